@@ -7,8 +7,8 @@ import { Audit } from './server/audit';
 
 const faults = fileURLToPath(new URL('faults.ts', import.meta.url));
 const SCRIPT = `
-  import { outliveFaults } from ${JSON.stringify(faults)};
-  outliveFaults();
+  import { logUncaughtErrors } from ${JSON.stringify(faults)};
+  logUncaughtErrors();
   let turns = 0;
   const go = () => {
     if (++turns > 3) return console.log('alive');

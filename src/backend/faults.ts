@@ -4,16 +4,16 @@
  */
 import { noteFault } from '../lib/base';
 
-const SAID_MAX = 100;
-const said = new Set<string>();
+const REPORTED_MAX = 100;
+const reported = new Set<string>();
 
 /** Logs each error once, because a timer that keeps hitting the same error would flood the log. */
 export function logFault(where: string, thrown: unknown): void {
   const { message } = noteFault(undefined, 'request', where, thrown);
   const line = `${where}: ${message}`;
-  if (said.has(line)) return;
-  if (said.size >= SAID_MAX) said.clear();
-  said.add(line);
+  if (reported.has(line)) return;
+  if (reported.size >= REPORTED_MAX) reported.clear();
+  reported.add(line);
   console.error(thrown instanceof Error && thrown.stack ? `${line}\n${thrown.stack}` : line);
 }
 
@@ -23,10 +23,10 @@ export function logged(where: string): (thrown: unknown) => void {
 }
 
 /** Logs uncaught exceptions and unhandled rejections instead of exiting. */
-export function outliveFaults(): void {
+export function logUncaughtErrors(): void {
   process.on('uncaughtException', logged('unexpected'));
 }
 
-export function sentenceOf(thrown: unknown): string {
+export function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);
 }

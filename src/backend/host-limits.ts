@@ -99,18 +99,18 @@ export function adviceOn(limits: HostLimits, plan: ClassPlan): string[] {
   const { clusters, machines } = plan;
   const short = (what: string, is: number, least: number, remedy: string) =>
     `The limit on ${what} is ${is}, but ${clusters} clusters may need ${least}. To raise it: ${remedy}`;
-  const told = settingsFor(limits, plan).map(({ what, setting, is, least }) =>
+  const advice = settingsFor(limits, plan).map(({ what, setting, is, least }) =>
     short(what, is, least, `sysctl -w ${setting}=${least}`),
   );
   const disks = clusters * machines;
   if (limits.loopDevices < disks)
-    told.push(
+    advice.push(
       short('loop devices', limits.loopDevices, disks, 'boot the kernel with loop.max_loop=0'),
     );
   const fit = Math.floor(limits.memoryBytes / MEMORY_EACH / machines);
   if (fit < clusters)
-    told.push(
+    advice.push(
       `This host has enough memory for about ${fit} clusters of ${machines} nodes. Use --sessions ${fit}`,
     );
-  return told;
+  return advice;
 }

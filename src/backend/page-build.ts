@@ -15,13 +15,13 @@ const SKIPPED =
 const STAMP = 'dist/.vite/sources';
 
 /** Throws if the build fails. */
-export function buildPage(root: string, tell: (text: string) => void = console.log): void {
+export function buildPage(root: string, log: (text: string) => void = console.log): void {
   const stamp = join(root, STAMP);
   const listing = SOURCES.flatMap((path) => describe(root, path)).join('\n');
   const digest = createHash('sha256').update(listing).digest('hex');
   const isBuilt = existsSync(stamp) && existsSync(join(root, 'dist/index.html'));
   if (isBuilt && readFileSync(stamp, 'utf8') === digest) return;
-  tell('Building the page. This can take a few minutes, and is skipped next time ...');
+  log('Building the page. This can take a few minutes, and is skipped next time ...');
   rmSync(stamp, { force: true });
   const vite = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error'];
   const { status } = spawnSync(process.execPath, vite, { cwd: root, stdio: 'inherit' });

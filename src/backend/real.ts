@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { attach } from './attach/main';
 import { ROOT_RISK } from './containers/driver';
 import { prepareDockerHost } from './containers/prepare';
-import { logFault, outliveFaults } from './faults';
+import { logFault, logUncaughtErrors } from './faults';
 import { checkHost, checkVisitor } from './host-check';
 import { install } from './install';
 import { Help, readOptions, usageOf, type Options } from './options';
@@ -154,9 +154,9 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     process.exit(0);
   }
   const { clusters } = offer;
-  const doors = { options: offer.options, page: PAGE, access, clusters, audit };
-  const server = await startHttpServer(doors);
-  outliveFaults();
+  const setup = { options: offer.options, page: PAGE, access, clusters, audit };
+  const server = await startHttpServer(setup);
+  logUncaughtErrors();
   // The terminal may be gone, or Ctrl-C may have ended the other side of a pipe.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   const stopped = waitForStop({
@@ -164,7 +164,7 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     signals: process,
     clusters: () => offer.count(),
     terminal: ownTerminal,
-    tell: console.log,
+    log: console.log,
   });
   const { port } = server.server.address() as AddressInfo;
   const own = `${options.cert === '' ? 'http' : 'https'}://${reachableName(options.listen)}:${port}`;

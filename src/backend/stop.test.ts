@@ -14,7 +14,7 @@ function backend({ flags = [] as string[], clusters = 2, hasTerminal = true } = 
     signals,
     clusters: () => clusters,
     terminal: () => (hasTerminal ? { input, output } : undefined),
-    tell: (text) => (seen.text += `${text}\n`),
+    log: (text) => (seen.text += `${text}\n`),
   }).then((ending) => (seen.ending = ending));
   /** Each step is a signal, the end of input, a read error or typed keys. */
   return async (...steps: string[]) => {

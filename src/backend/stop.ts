@@ -23,7 +23,7 @@ export interface StopPlan {
   readonly clusters: () => number;
   /** Undefined if nobody can answer. */
   readonly terminal: () => Terminal | undefined;
-  readonly tell: (text: string) => void;
+  readonly log: (text: string) => void;
 }
 
 const ANSWERS: ReadonlyMap<string, Ending | 'cancel'> = new Map([
@@ -40,7 +40,7 @@ export const countOf = (clusters: number) => `${clusters} cluster${clusters === 
 
 /** Resolves when the backend has to stop. Later signals are ignored, so they can't cut the shutdown short. */
 export function waitForStop(plan: StopPlan): Promise<Ending> {
-  const { options, signals, clusters, terminal, tell } = plan;
+  const { options, signals, clusters, terminal, log } = plan;
   return new Promise((resolve) => {
     let question: Interface | undefined;
     let isStopping = false;
@@ -48,12 +48,12 @@ export function waitForStop(plan: StopPlan): Promise<Ending> {
       if (isStopping) return;
       isStopping = true;
       question?.close();
-      if (clusters() > 0) tell(summaryOf(ending, clusters(), options));
+      if (clusters() > 0) log(summaryOf(ending, clusters(), options));
       resolve(ending);
     };
     const answer = (choice: Ending | 'cancel') => {
       question = undefined;
-      if (choice === 'cancel') tell('Still running.');
+      if (choice === 'cancel') log('Still running.');
       else stop(choice);
     };
     signals.on('SIGINT', () => {

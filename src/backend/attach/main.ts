@@ -16,21 +16,21 @@ const RUN = '/run/drydock-attached';
 
 export async function attach(options: Options, audit: Audit) {
   const addresses = options.attach.map((host) => readAddress(host, process.env));
-  const place = join(RUN, String(options.port));
-  makeSocketFolder(place);
-  await holdLock(place);
-  await takeOver(place);
-  const groups = new ControlGroups(groupOf(place));
+  const runFolder = join(RUN, String(options.port));
+  makeSocketFolder(runFolder);
+  await holdLock(runFolder);
+  await takeOver(runFolder);
+  const groups = new ControlGroups(groupOf(runFolder));
   await groups.remove('.');
-  const watcher = watchOver({ groups, state: place, seconds: 0 });
+  const watcher = watchOver({ groups, state: runFolder, seconds: 0 });
   const writable = options['attach-write'];
   const release = async () => {
     await groups.remove('.');
     watcher.release();
-    rmSync(place, { recursive: true, force: true });
+    rmSync(runFolder, { recursive: true, force: true });
   };
   try {
-    const folder = join(place, 'sessions');
+    const folder = join(runFolder, 'sessions');
     rmSync(folder, { recursive: true, force: true });
     const swarm = await AttachedSwarm.open(addresses, writable, groups, folder);
     const end = () => {

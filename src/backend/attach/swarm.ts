@@ -17,7 +17,7 @@ import { NODE_ROOT } from '../cluster/user-namespace';
 import type { EngineAddress } from './address';
 import { greetAll } from './one-swarm';
 import { refusalOf } from './permitted';
-import { makeSocketFolder, openBench, prepareBenches, sayAndEnd } from './workbench';
+import { makeSocketFolder, openBench, prepareBenches, printAndExit } from './workbench';
 
 interface Engine {
   readonly plan: { readonly name: string; readonly address: string };
@@ -38,7 +38,7 @@ const NOT_OURS = "Drydock doesn't control the nodes or links of an attached swar
 const UNNAMED: RealMachine = {
   power: 'on',
   socket: '/dev/null',
-  openTerminal: (cols, rows) => sayAndEnd(cols, rows, WITHOUT_PROXY),
+  openTerminal: (cols, rows) => printAndExit(cols, rows, WITHOUT_PROXY),
 };
 
 export class AttachedSwarm {
@@ -80,9 +80,9 @@ export class AttachedSwarm {
     }
     const taken = this.engines.some(({ plan }) => plan.name === info.Name);
     const name = taken ? `${info.Name}-${number}` : info.Name;
-    const place = { plan: { name, address: info.Swarm.NodeAddr }, power: 'on' as const, socket };
-    const watch = new EngineWatch(place, () => this.version++);
-    this.engines.push({ ...place, open, watch });
+    const target = { plan: { name, address: info.Swarm.NodeAddr }, power: 'on' as const, socket };
+    const watch = new EngineWatch(target, () => this.version++);
+    this.engines.push({ ...target, open, watch });
     watch.start();
   }
 
@@ -169,12 +169,12 @@ export class AttachedSwarm {
 
   private screens(): NodeScreen[] {
     const { cluster } = this;
-    const told = this.others().map((node) => {
+    const unattached = this.others().map((node) => {
       const answers = { ...NO_ANSWERS, info: infoOf(node), ...(cluster ? { cluster } : {}) };
-      const place = { name: nameOf(node), address: node.Status.Addr, power: 'on' as const };
-      return screenOf({ ...place, answers, raft: undefined, raftIds: new Map() });
+      const target = { name: nameOf(node), address: node.Status.Addr, power: 'on' as const };
+      return screenOf({ ...target, answers, raft: undefined, raftIds: new Map() });
     });
-    return [...this.engines.map(({ watch }) => watch.screen(new Map())), ...told];
+    return [...this.engines.map(({ watch }) => watch.screen(new Map())), ...unattached];
   }
 }
 

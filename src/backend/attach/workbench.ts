@@ -26,7 +26,7 @@ const SETTINGS = ['alternatives', 'bash.bashrc', 'bash_completion.d', 'localtime
 const LIMITS = { memoryBytes: 2 ** 30, pids: 300, cpus: 0 };
 const FILES_MAX_BYTES = String(64 << 20);
 const GROUP = 'terminals';
-const SAY = 'printf "\\033[2m%s\\033[0m\\n" "$1"; exec bash --login';
+const GREETING_SCRIPT = 'printf "\\033[2m%s\\033[0m\\n" "$1"; exec bash --login';
 
 /** All terminals share these limits, since they only need to run a client. */
 export async function prepareBenches(groups: ControlGroups): Promise<void> {
@@ -58,13 +58,13 @@ export function openBench(
     ...['--ro-bind', '/usr', '/usr', '--tmpfs', '/usr/local', ...links, '--proc', '/proc'],
     ...['--dev', '/dev', ...cluster('/tmp'), ...cluster('/root'), ...settings, ...own],
     ...['--bind', proxy, '/run/docker.sock', '--symlink', '/run', '/var/run', '--chdir', '/root'],
-    ...['sh', '-c', SAY, 'sh', greeting],
+    ...['sh', '-c', GREETING_SCRIPT, 'sh', greeting],
   ]);
   return openPty(command, cols, rows);
 }
 
 /** A terminal that prints this text and exits. */
-export function sayAndEnd(cols: number, rows: number, text: string): IPty {
+export function printAndExit(cols: number, rows: number, text: string): IPty {
   return openPty(['printf', '%s', text], cols, rows);
 }
 

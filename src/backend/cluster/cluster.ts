@@ -93,11 +93,11 @@ class ClusterNode implements ChaosNode {
   constructor(
     readonly machine: Machine,
     changed: () => void,
-    told: () => Omit<MeshKnowledge, 'networks'>,
+    meshKnowledge: () => Omit<MeshKnowledge, 'networks'>,
   ) {
     this.config = { name: machine.plan.name };
     this.watch = new EngineWatch(machine, changed);
-    this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, ...told() }));
+    this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, ...meshKnowledge() }));
   }
   get power(): 'on' | 'off' {
     return this.machine.power;
@@ -173,7 +173,7 @@ export class ManagedCluster {
     for (const left of machines) {
       const machine = new Machine(left.plan, driver.body(left.plan, managed.lan, left));
       const runs = await machine.resume(left);
-      const member = managed.placeOf(machine);
+      const member = managed.nodeFor(machine);
       managed.members.push(member);
       managed.network.add(left.plan.name);
       if (runs) member.start();
@@ -227,10 +227,10 @@ export class ManagedCluster {
     await this.breakLinks();
   }
 
-  private placeOf(machine: Machine): ClusterNode {
+  private nodeFor(machine: Machine): ClusterNode {
     const services = () => this.members.flatMap(({ watch }) => watch.cluster?.services ?? []);
-    const told = () => ({ services: services(), leaving: this.leaving });
-    return new ClusterNode(machine, () => this.noteNews(), told);
+    const meshKnowledge = () => ({ services: services(), leaving: this.leaving });
+    return new ClusterNode(machine, () => this.noteNews(), meshKnowledge);
   }
 
   private noteNews(): void {
@@ -295,7 +295,7 @@ export class ManagedCluster {
       ...{ folder: join(folder, name), group: `${id}/${name}` },
     };
     const machine = new Machine(plan, this.driver.body(plan, this.lan));
-    const member = this.placeOf(machine);
+    const member = this.nodeFor(machine);
     this.members.push(member);
     this.members.sort((a, b) => a.machine.plan.number - b.machine.plan.number);
     this.network.add(name);

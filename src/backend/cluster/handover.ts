@@ -60,10 +60,10 @@ function sinceOf(pid: number): string {
 
 /** Whether the cluster is running on this host and can be resumed as is. */
 export function isRunning({ endedAt, room: { site } }: SessionRecord): boolean {
-  return endedAt === undefined && standsHere(site);
+  return endedAt === undefined && isRunningLocally(site);
 }
 
-export function standsHere(site: SiteRecord): boolean {
+export function isRunningLocally(site: SiteRecord): boolean {
   return site.driver === undefined && isAlive(site.lan) && isAlive(site.users);
 }
 

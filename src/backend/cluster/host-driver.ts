@@ -1,7 +1,7 @@
 /** The driver for nodes in namespaces on this host. Each session gets its own LAN and its own UID range. */
 import type { Refusals } from '../../host';
 import type { BodyRecord, Driver, HostSite } from './driver';
-import { markOf, standsHere } from './handover';
+import { markOf, isRunningLocally } from './handover';
 import { HostBody, type Ground, type Site } from './host-body';
 import { createLan, reachIn } from './host-lan';
 import { Lan } from './lan';
@@ -25,7 +25,7 @@ export class HostDriver implements Driver {
   }
 
   runs(_session: string, left: HostSite): boolean {
-    return standsHere(left);
+    return isRunningLocally(left);
   }
 
   reserve(session: string, { root }: HostSite): void {
@@ -37,7 +37,7 @@ export class HostDriver implements Driver {
     const group = `${session}/lan`;
     const root = left?.root ?? freeRoot(new Set(this.roots.values()));
     this.roots.set(session, root);
-    const runs = left && standsHere(left);
+    const runs = left && isRunningLocally(left);
     const site = runs
       ? {
           users: new UserNamespace(left.users.pid, root),

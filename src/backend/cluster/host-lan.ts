@@ -11,11 +11,11 @@ import { Lan, type Reach } from './lan';
 const TRIES = 500;
 /** A script that opens a port in its own network namespace and passes it to its parent process. */
 const OPEN_PORT =
-  "const door = require('node:net').createServer(); process.on('disconnect', () => process.exit()); " +
-  "door.listen(Number(process.argv[1]), '0.0.0.0', () => process.send('', door, () => door.close()));";
+  "const socket = require('node:net').createServer(); process.on('disconnect', () => process.exit()); " +
+  "socket.listen(Number(process.argv[1]), '0.0.0.0', () => process.send('', socket, () => socket.close()));";
 const OPEN_UDP_PORT =
-  "const door = require('node:dgram').createSocket('udp4'); process.on('disconnect', () => process.exit()); " +
-  "door.bind(Number(process.argv[1]), () => process.send('', door, () => door.close()));";
+  "const socket = require('node:dgram').createSocket('udp4'); process.on('disconnect', () => process.exit()); " +
+  "socket.bind(Number(process.argv[1]), () => process.send('', socket, () => socket.close()));";
 
 /** All of a LAN's helper processes run in its cgroup. */
 export function reachIn(groups: ControlGroups, group: string): Reach {

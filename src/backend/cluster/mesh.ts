@@ -89,13 +89,13 @@ export function meshOrder(
   for (const [name, { VIP, Ports, Tasks }] of Object.entries(network.Services ?? {})) {
     const tasks = Tasks.map(({ EndpointIP }) => EndpointIP).toSorted();
     if (!isIPv4(VIP) || tasks.length === 0) continue;
-    const places = tasks.map((address, i) => `${i} : ${address}`).join(', ');
+    const targets = tasks.map((address, i) => `${i} : ${address}`).join(', ');
     // Packets for a service are marked with its address as a number.
     const mark = VIP.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
     const lead =
       way === 'ipvs'
         ? `meta mark set ${mark}`
-        : `dnat to numgen inc mod ${tasks.length} map { ${places} }`;
+        : `dnat to numgen inc mod ${tasks.length} map { ${targets} }`;
     spread.push(`${mark}=${tasks.join(',')}`);
     addresses.push(VIP);
     if (!network.Ingress) leads.push(`ip daddr ${VIP} ${lead}`);

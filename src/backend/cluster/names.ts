@@ -29,11 +29,11 @@ export function answerName(
   const end = at + 5;
   if (packet[at] !== 0 || end > packet.length) return undefined;
   const address = addressOf(labels.join('.').toLowerCase());
-  const isTold = address !== undefined && packet.readUInt16BE(at + 1) === TYPE_A;
-  const record = isTold ? [...RECORD, ...address.split('.').map(Number)] : [];
+  const hasAnswer = address !== undefined && packet.readUInt16BE(at + 1) === TYPE_A;
+  const record = hasAnswer ? [...RECORD, ...address.split('.').map(Number)] : [];
   const answer = Buffer.concat([packet.subarray(0, end), Buffer.from(record)]);
   const flags = ANSWER | (packet.readUInt16BE(2) & WANTS_RECURSION);
   answer.writeUInt16BE(address === undefined ? flags | NO_SUCH_NAME : flags, 2);
-  answer.fill(0, 6, HEADER).writeUInt16BE(isTold ? 1 : 0, 6);
+  answer.fill(0, 6, HEADER).writeUInt16BE(hasAnswer ? 1 : 0, 6);
   return answer;
 }

@@ -8,7 +8,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { Duplex } from 'node:stream';
-import { logged, sentenceOf } from '../faults';
+import { logged, messageOf } from '../faults';
 import type { PortListener } from './lan';
 
 export interface DeskAnswer {
@@ -58,7 +58,7 @@ export class PageProxy {
       if (rest === undefined) return;
       line.off('data', read);
       this.answer(key!, word!, about!)
-        .then(({ text: told, exitCode }) => line.end(`${exitCode}\0${told}`))
+        .then(({ text: output, exitCode }) => line.end(`${exitCode}\0${output}`))
         .catch(logged('terminal'));
     };
     line.on('error', () => undefined);
@@ -74,7 +74,7 @@ export class PageProxy {
       desk.edit(about);
       return { text: '', exitCode: 0 };
     } catch (error) {
-      return { text: `${word}: ${sentenceOf(error)}\n`, exitCode: 1 };
+      return { text: `${word}: ${messageOf(error)}\n`, exitCode: 1 };
     }
   }
 }

@@ -39,7 +39,7 @@ export function groupOf(state: string): string {
 
 export async function prepareGround(
   { state, diskBytes, archives, resumeSeconds }: GroundPlan,
-  tell: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<Prepared> {
   mkdirSync(state, { recursive: true, mode: 0o700 });
   await holdLock(state);
@@ -53,7 +53,7 @@ export async function prepareGround(
   const ground = { groups, netem: await hasNetem() };
   const inUse = left.map(({ room: cluster }) => cluster.plan.seed);
   const plan = { folder: join(state, 'seed'), diskBytes, archives, inUse };
-  const seed = await findSeed(plan, ground, tell);
+  const seed = await findSeed(plan, ground, log);
   const release = async () => {
     await groups.remove('.');
     watcher.release();

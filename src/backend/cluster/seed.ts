@@ -52,11 +52,11 @@ const LIMITS = { memoryBytes: 2 ** 31, pids: 2000, cpus: 0, diskBytesPerSecond: 
 const BUILD_MS = 600_000;
 
 /** Returns the seed's folder, building the seed first if necessary. */
-export async function findSeed(plan: SeedPlan, ground: Ground, tell: (text: string) => void) {
+export async function findSeed(plan: SeedPlan, ground: Ground, log: (text: string) => void) {
   const archives = archivesIn(plan.archives);
   const folder = join(plan.folder, keyOf(plan, archives));
   if (!existsSync(folder)) {
-    tell('Building the node disk and images. This is skipped next time ...');
+    log('Building the node disk and images. This is skipped next time ...');
     for (const name of foldersIn(plan.folder)) {
       const old = join(plan.folder, name);
       if (!plan.inUse.includes(old)) rmSync(old, { recursive: true, force: true });
@@ -70,7 +70,7 @@ export async function findSeed(plan: SeedPlan, ground: Ground, tell: (text: stri
     await buildImages(fresh, ground, archives);
     renameSync(fresh, folder);
   }
-  tell(readFileSync(join(folder, 'images.txt'), 'utf8').trimEnd());
+  log(readFileSync(join(folder, 'images.txt'), 'utf8').trimEnd());
   return folder;
 }
 
@@ -95,8 +95,8 @@ async function buildImages(folder: string, ground: Ground, archives: readonly st
     { folder: join(folder, 'hub'), library: '', identity: folder, librarian },
     (port) => lan.listen(port),
   );
-  const place = { name: 'seed', number: 0, address: nodeAddress(0), limits: LIMITS };
-  const plan = { ...place, group: 'seed/node', folder };
+  const base = { name: 'seed', number: 0, address: nodeAddress(0), limits: LIMITS };
+  const plan = { ...base, group: 'seed/node', folder };
   const machine = new Machine(plan, new HostBody(plan, ground, { lan, users }, ''));
   const must = async (command: readonly string[], input?: Buffer) => {
     const options = { timeoutMs: BUILD_MS, ...(input ? { input } : {}) };
@@ -110,10 +110,10 @@ async function buildImages(folder: string, ground: Ground, archives: readonly st
     await must(['mkdir', '/tmp/images']);
     const { stdout } = await attempt(['tar', '-C', IMAGES, '-c', '.']);
     await must(['tar', '-C', '/tmp/images', '--no-same-owner', '-x'], stdout);
-    const told = await must(['sh', '-c', 'cd /tmp/images && sh build.sh']);
+    const report = await must(['sh', '-c', 'cd /tmp/images && sh build.sh']);
     for (const archive of archives) await must(['docker', 'load', '-q'], readFileSync(archive));
     await must(['sh', '/tmp/images/publish.sh', librarian.name, librarian.password]);
-    writeFileSync(join(folder, 'images.txt'), told);
+    writeFileSync(join(folder, 'images.txt'), report);
     // Each node generates its own identity.
     await must(['rm', '-rf', '/tmp/images', '/etc/docker/key.json', '/root/.docker']);
     await machine.shutdown();

@@ -75,7 +75,7 @@ export class ContainerBody implements Body {
   constructor(
     private readonly plan: MachinePlan,
     private readonly lan: Lan,
-    private readonly place: ContainerPlan,
+    private readonly containerPlan: ContainerPlan,
     private readonly left?: BodyRecord,
   ) {}
 
@@ -85,8 +85,8 @@ export class ContainerBody implements Body {
   }
 
   async resume(socket: string): Promise<boolean> {
-    this.site = await this.place.findSite(this.left?.entrance);
-    const pid = await this.host.processOf(this.place.container);
+    this.site = await this.containerPlan.findSite(this.left?.entrance);
+    const pid = await this.host.processOf(this.containerPlan.container);
     if (pid === 0) return false;
     if (pid !== this.left?.process?.pid) {
       // Someone else started the container, so it has no link to the LAN.
@@ -109,8 +109,8 @@ export class ContainerBody implements Body {
   }
 
   async install(): Promise<void> {
-    this.site = await this.place.findSite();
-    const { image, diskBytes, container, flags } = this.place;
+    this.site = await this.containerPlan.findSite();
+    const { image, diskBytes, container, flags } = this.containerPlan;
     const { name, limits, folder } = this.plan;
     mkdirSync(folder, { recursive: true });
     // A backend that was killed may have left a half-created container.
@@ -125,7 +125,7 @@ export class ContainerBody implements Body {
   }
 
   async powerOn(): Promise<void> {
-    const { container } = this.place;
+    const { container } = this.containerPlan;
     await this.host.run(['start', container]);
     this.pid = await this.host.processOf(container);
     await this.lan.connect(this.plan.number, this.pid, this.plan.address, this.site?.cable);
@@ -133,12 +133,12 @@ export class ContainerBody implements Body {
 
   async powerOff(): Promise<void> {
     this.pid = 0;
-    const found = await this.host.named(this.place.container);
+    const found = await this.host.named(this.containerPlan.container);
     if (found) await this.host.halt([found]);
   }
 
   async freeze(frozen: boolean): Promise<void> {
-    await this.host.run([frozen ? 'pause' : 'unpause', this.place.container]);
+    await this.host.run([frozen ? 'pause' : 'unpause', this.containerPlan.container]);
   }
 
   slowDisk(): Promise<void> {
@@ -150,7 +150,9 @@ export class ContainerBody implements Body {
     // Remove an earlier backend's socket.
     rmSync(socket, { force: true });
     const call = ['docker', 'system', 'dial-stdio'];
-    this.listener = await openProxy(socket, () => this.host.dial(this.place.container, call));
+    this.listener = await openProxy(socket, () =>
+      this.host.dial(this.containerPlan.container, call),
+    );
   }
 
   async startEngine(socket: string): Promise<() => boolean> {
@@ -161,7 +163,7 @@ export class ContainerBody implements Body {
 
   inside(program: readonly string[], terminal?: string): string[] {
     const settings = ['env', '-C', '/root', 'TERM=xterm-256color', 'USER=root', 'HOME=/root'];
-    const { container } = this.place;
+    const { container } = this.containerPlan;
     if (terminal === undefined) return this.host.inside(container, [...settings, ...program]);
     const begin = ['sh', '-c', BEGIN_TERMINAL, terminal];
     return this.host.inside(container, [...begin, ...settings, ...program], true);
@@ -177,7 +179,7 @@ export class ContainerBody implements Body {
     this.leave();
     rmSync(this.plan.folder, { recursive: true, force: true });
     if (!this.site) return;
-    await this.host.run(['rm', '--force', '--volumes', this.place.container]);
+    await this.host.run(['rm', '--force', '--volumes', this.containerPlan.container]);
     await this.site.leave?.();
   }
 }

@@ -43,8 +43,8 @@ export class DockerHost {
   /** Containers that have all these labels. */
   async find(labels: readonly string[]): Promise<FoundContainer[]> {
     const format = `{{.Names}} {{.State}} {{.Label "${SESSION}"}}`;
-    const told = await this.run(['ps', '--all', '--format', format, ...labelFilters(labels)]);
-    return told
+    const output = await this.run(['ps', '--all', '--format', format, ...labelFilters(labels)]);
+    return output
       .split('\n')
       .filter(Boolean)
       .map((line) => {

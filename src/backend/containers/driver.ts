@@ -34,14 +34,14 @@ export class ContainerDriver implements Driver {
   readonly refuses = SHARED_DISK;
   readonly caution = ROOT_RISK;
 
-  constructor(private readonly place: ContainerTarget) {}
+  constructor(private readonly target: ContainerTarget) {}
 
   get netem(): boolean {
-    return this.place.netem;
+    return this.target.netem;
   }
 
   runs(session: string): boolean {
-    return this.place.running.has(session);
+    return this.target.running.has(session);
   }
 
   siteOf(): FarSite {
@@ -49,7 +49,7 @@ export class ContainerDriver implements Driver {
   }
 
   async openLan(session: string): Promise<Lan> {
-    const { host, image } = this.place;
+    const { host, image } = this.target;
     const container = lanOf(session);
     const isNew = await hold(host, {
       image,
@@ -67,7 +67,7 @@ export class ContainerDriver implements Driver {
   }
 
   body(plan: MachinePlan, lan: Lan, record?: BodyRecord): ContainerBody {
-    return this.bodyAt(plan, lan, () => Promise.resolve(this.place), record);
+    return this.bodyAt(plan, lan, () => Promise.resolve(this.target), record);
   }
 
   bodyAt(
@@ -76,7 +76,7 @@ export class ContainerDriver implements Driver {
     findSite: ContainerPlan['findSite'],
     record?: BodyRecord,
   ): ContainerBody {
-    const { image, diskBytes } = this.place;
+    const { image, diskBytes } = this.target;
     const [session = ''] = plan.group.split('/');
     const flags = labelFlags(this.labels(session));
     const container = nameOf(plan.group);
@@ -84,12 +84,12 @@ export class ContainerDriver implements Driver {
   }
 
   async halt(session: string): Promise<void> {
-    const { host } = this.place;
+    const { host } = this.target;
     await host.halt(await host.find(this.labels(session)));
   }
 
   clear(session: string): Promise<void> {
-    return this.place.host.removeAll(this.labels(session));
+    return this.target.host.removeAll(this.labels(session));
   }
 
   /** The Docker host's memory isn't tracked here. */
@@ -98,7 +98,7 @@ export class ContainerDriver implements Driver {
   }
 
   private labels(session: string): string[] {
-    return [...this.place.labels, sessionLabel(session)];
+    return [...this.target.labels, sessionLabel(session)];
   }
 }
 

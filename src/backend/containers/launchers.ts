@@ -80,7 +80,7 @@ export class Launchers {
   private async settle(): Promise<void> {
     const { manager, service } = this;
     const format = '{{.Node}}/{{.CurrentState}}/{{.Error}}';
-    let told = '';
+    let output = '';
     for (let tries = 0; tries < TRIES; tries++) {
       const ready = await this.readyNodes();
       const tasks = linesOf(
@@ -94,10 +94,10 @@ export class Launchers {
           .map((task) => task.split('/')[0]),
       );
       if (ready.every(({ name }) => running.has(name))) return;
-      told = tasks.map((task) => task.split('/').slice(2).join('/')).find(Boolean) ?? told;
+      output = tasks.map((task) => task.split('/').slice(2).join('/')).find(Boolean) ?? output;
       await setTimeout(TRY_MS);
     }
-    throw new Error(`Could not start a launcher on every swarm node: ${told}`);
+    throw new Error(`Could not start a launcher on every swarm node: ${output}`);
   }
 
   private async readyNodes() {
@@ -147,8 +147,8 @@ export class Launchers {
     const tasks = await this.manager.run(['service', 'ps', '--quiet', ...filters, this.service]);
     const format = '{{range .NetworksAttachments}}{{range .Addresses}}{{println .}}{{end}}{{end}}';
     const [task] = linesOf(tasks);
-    const told = task && (await this.manager.run(['inspect', '--format', format, task]));
-    const address = linesOf(told ?? '')[0]?.split('/')[0];
+    const output = task && (await this.manager.run(['inspect', '--format', format, task]));
+    const address = linesOf(output ?? '')[0]?.split('/')[0];
     if (address === undefined) throw new Error(`no launcher is running on swarm node ${node}`);
     return address;
   }

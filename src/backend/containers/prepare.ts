@@ -67,23 +67,23 @@ export interface FarGround {
 export async function prepareDockerHost(
   environment: NodeJS.ProcessEnv,
   { seed, owner, diskBytes, swarm, folder, kept, resumeSeconds }: FarPlan,
-  tell: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<FarGround> {
   const host = new DockerHost(environment);
   const info = JSON.parse(await host.run(['info', '--format', '{{json .}}'])) as HostInfo;
   const problem = errorAbout(info, swarm !== undefined);
   if (problem !== undefined) throw new Error(`The Docker host ${info.Name} ${problem}`);
   const labels = [`drydock.owner=${owner}`];
-  const image = await findImage(host, seed, tell);
+  const image = await findImage(host, seed, log);
   const netem = await tryRights(host, info.Name, image);
   await takeOverFar(folder);
-  const place = { host, image, labels, netem, diskBytes, running: new Set<string>() };
-  const launchers = swarm && new Launchers({ ...swarm, ...place, name: `drydock-${owner}` });
+  const target = { host, image, labels, netem, diskBytes, running: new Set<string>() };
+  const launchers = swarm && new Launchers({ ...swarm, ...target, name: `drydock-${owner}` });
   const watcher = watchFar({ host, labels, launchers, folder, seconds: resumeSeconds });
   await launchers?.start();
   const engines = async () => (await launchers?.engines()) ?? new Map([[info.Name, host]]);
   const nodes = await engines();
-  place.running = await sweep([...nodes.values()], labels, kept);
+  target.running = await sweep([...nodes.values()], labels, kept);
   const release = async () => {
     await sweep([...(await engines()).values()], labels, []);
     await launchers?.stop();
@@ -92,17 +92,17 @@ export async function prepareDockerHost(
   };
   const ends = { release, leave: (seconds: number) => watcher.wait(seconds) };
   if (!swarm || !launchers) {
-    tell(`Nodes run as containers on the Docker host ${info.Name}.`);
-    return { driver: new ContainerDriver(place), ...ends };
+    log(`Nodes run as containers on the Docker host ${info.Name}.`);
+    return { driver: new ContainerDriver(target), ...ends };
   }
-  await releaseReservations(host, labels, kept, place.running);
+  await releaseReservations(host, labels, kept, target.running);
   const trials = [...nodes].map(([name, engine]) => tryRights(engine, name, image));
-  place.netem = !(await Promise.all(trials)).includes(false);
-  tell(
+  target.netem = !(await Promise.all(trials)).includes(false);
+  log(
     `Nodes run as containers on the ${info.Swarm.Nodes} hosts in the swarm managed by ${info.Name}.`,
   );
   const { memoryBytes, together } = swarm;
-  return { driver: new SwarmDriver({ ...place, launchers, memoryBytes, together }), ...ends };
+  return { driver: new SwarmDriver({ ...target, launchers, memoryBytes, together }), ...ends };
 }
 
 /**
@@ -140,14 +140,14 @@ async function releaseReservations(
   ] as const) {
     const ids = (await manager.run([kind, ...list])).split('\n').filter(Boolean);
     if (ids.length === 0) continue;
-    const told = await manager.run([
+    const output = await manager.run([
       kind,
       'inspect',
       '-f',
       `{{index ${marks} "${SESSION}"}}`,
       ...ids,
     ]);
-    for (const session of new Set(told.split('\n'))) {
+    for (const session of new Set(output.split('\n'))) {
       const end = kept.includes(session) ? endServices : clearSwarm;
       if (!running.has(session)) await end(manager, [...labels, sessionLabel(session)]);
     }
@@ -178,11 +178,11 @@ export function errorAbout(info: HostInfo, asSwarm: boolean): string | undefined
   return `runs containers without full root privileges (${limited}), so a nested engine can't mount filesystems`;
 }
 
-async function findImage(host: DockerHost, seed: string, tell: (text: string) => void) {
+async function findImage(host: DockerHost, seed: string, log: (text: string) => void) {
   const image = `${REPOSITORY}:${keyOf(seed)}`;
   const known = await host.run(['images', '--format', '{{.Repository}}:{{.Tag}}', REPOSITORY]);
   if (known.split('\n').includes(image)) return image;
-  tell('Copying the node image to the Docker host. This is skipped next time ...');
+  log('Copying the node image to the Docker host. This is skipped next time ...');
   const line = `unshare --mount sh "$0" "$1" "$2" | ${host.command('import', '-', image).join(' ')}`;
   const command = ['bash', '-o', 'pipefail', '-c', line, join(FOLDER, 'image.sh'), seed];
   command.push(process.execPath);

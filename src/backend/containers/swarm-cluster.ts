@@ -45,7 +45,7 @@ export class SwarmCluster {
 
   constructor(
     private readonly session: string,
-    private readonly place: SwarmTarget,
+    private readonly target: SwarmTarget,
     /** The Swarm nodes on which this or an earlier backend left the cluster. */
     private readonly left: readonly string[] = [],
   ) {}
@@ -55,15 +55,15 @@ export class SwarmCluster {
   }
 
   private get labels(): string[] {
-    return [...this.place.labels, sessionLabel(this.session)];
+    return [...this.target.labels, sessionLabel(this.session)];
   }
 
   async openLan(): Promise<Lan> {
-    const { host: manager, image } = this.place;
+    const { host: manager, image } = this.target;
     const name = nameOf(this.session);
     const node = await this.reserveCapacity(name, this.left[0]);
     const host = await this.engineOf(node);
-    const driver = new ContainerDriver({ ...this.place, host });
+    const driver = new ContainerDriver({ ...this.target, host });
     const lan = await driver.openLan(this.session);
     const cables = new Cables({ manager, image, name, labels: this.labels, lan, host });
     this.centre = { node, driver, cables };
@@ -83,21 +83,21 @@ export class SwarmCluster {
       const leave = () => Promise.resolve((this.isFirstFree = true));
       return { host: await this.engineOf(near), node: near, leave };
     }
-    const node = await this.reserveCapacity(name, own ?? (this.place.together ? near : undefined));
+    const node = await this.reserveCapacity(name, own ?? (this.target.together ? near : undefined));
     const host = await this.engineOf(node);
-    const site = { host, node, leave: () => this.place.host.run(['service', 'rm', name]) };
+    const site = { host, node, leave: () => this.target.host.run(['service', 'rm', name]) };
     return node === near ? site : { ...site, cable: await cables.to(node, host) };
   }
 
   private async engineOf(node: string): Promise<DockerHost> {
-    const host = this.engines.get(node) ?? (await this.place.launchers.engineOf(node));
+    const host = this.engines.get(node) ?? (await this.target.launchers.engineOf(node));
     this.engines.set(node, host);
     return host;
   }
 
   /** Reserves resources for a node. Returns the ID of the Swarm node that was chosen. */
   private async reserveCapacity(service: string, node?: string): Promise<string> {
-    const { host, image, memoryBytes } = this.place;
+    const { host, image, memoryBytes } = this.target;
     const names = ['service', 'ls', '--format', '{{.Name}}', ...labelFilters(this.labels)];
     const isKept = node !== undefined && (await host.run(names)).split('\n').includes(service);
     if (isKept) return node;
@@ -115,30 +115,30 @@ export class SwarmCluster {
       ...(node === undefined ? [] : ['--constraint', `node.id==${node}`]),
       ...['--no-resolve-image', await host.idOf(image), 'sleep', 'infinity'],
     ]);
-    let told = '';
+    let status = '';
     for (let tries = 0; tries < TRIES; tries++) {
       const tasks = await host.run(['service', 'ps', '--quiet', service]);
       const format = '{{.Status.State}}/{{.NodeID}}/{{.Status.Err}}';
       if (tasks !== '')
-        told = await host.run(['inspect', '--format', format, tasks.split('\n')[0]!]);
-      const [state, chosen = ''] = told.split('/');
+        status = await host.run(['inspect', '--format', format, tasks.split('\n')[0]!]);
+      const [state, chosen = ''] = status.split('/');
       if (state === 'running') return chosen;
       if (state === 'pending' && tries > FULL_TRIES) break;
       await setTimeout(TRY_MS);
     }
     await host.run(['service', 'rm', service]);
-    throw new Error(`the swarm has no capacity for another node: ${told.split('/').at(-1)}`);
+    throw new Error(`the swarm has no capacity for another node: ${status.split('/').at(-1)}`);
   }
 
   /** The cluster's nodes stay where they are, but their reservations in the Swarm are released. */
   async halt(): Promise<void> {
     await this.atNodes(async (host) => host.halt(await host.find(this.labels)));
-    await endServices(this.place.host, this.labels);
+    await endServices(this.target.host, this.labels);
   }
 
   async clear(): Promise<void> {
     await this.atNodes((host) => host.removeAll(this.labels));
-    await clearSwarm(this.place.host, this.labels);
+    await clearSwarm(this.target.host, this.labels);
   }
 
   /** A Swarm node that is unreachable now is handled at the next start. */

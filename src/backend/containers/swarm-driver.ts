@@ -11,14 +11,14 @@ export class SwarmDriver implements Driver {
   readonly caution = ROOT_RISK;
   private readonly clusters = new Map<string, SwarmCluster>();
 
-  constructor(private readonly place: SwarmTarget) {}
+  constructor(private readonly target: SwarmTarget) {}
 
   get netem(): boolean {
-    return this.place.netem;
+    return this.target.netem;
   }
 
   runs(session: string): boolean {
-    return this.place.running.has(session);
+    return this.target.running.has(session);
   }
 
   siteOf(session: string): FarSite | undefined {
@@ -27,7 +27,7 @@ export class SwarmDriver implements Driver {
 
   reserve(session: string, left?: SiteRecord): void {
     const nodes = left?.driver === 'swarm' ? left.nodes : [];
-    this.clusters.set(session, new SwarmCluster(session, this.place, nodes));
+    this.clusters.set(session, new SwarmCluster(session, this.target, nodes));
   }
 
   openLan(session: string, left?: SiteRecord): Promise<Lan> {

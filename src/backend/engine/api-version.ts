@@ -24,8 +24,9 @@ export async function askAnyEngine(
   const answer = await ask(socket, call, timeoutMs);
   if (answer.status !== REFUSED) return answer;
   // A HEAD response has no body to carry the reason.
-  const told = call.method === 'HEAD' ? ask(socket, { ...call, method: 'GET' }, timeoutMs) : answer;
-  const again = inOldest(call, [(await told).body]);
+  const withBody =
+    call.method === 'HEAD' ? ask(socket, { ...call, method: 'GET' }, timeoutMs) : answer;
+  const again = inOldest(call, [(await withBody).body]);
   return again ? ask(socket, again, timeoutMs) : answer;
 }
 

@@ -7,7 +7,7 @@ import { Agent, createServer as createHttpServer, request } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { sentenceOf } from '../faults';
+import { messageOf } from '../faults';
 
 export type Dial = () => Duplex;
 /** Returns the reason a request is blocked, or undefined if it is allowed. */
@@ -57,7 +57,7 @@ export function openGuardedProxy(path: string, dial: Dial, refusal: Refusal): Pr
     try {
       forward(agent, asked, answer);
     } catch (error) {
-      refuse(answer, sentenceOf(error), 502);
+      refuse(answer, messageOf(error), 502);
     }
   });
   server.on('upgrade', ({ method = '', url = '' }: IncomingMessage, socket) => {

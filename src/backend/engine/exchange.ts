@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream';
 import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
 import { encodeUtf8 } from '../../lib/base';
 import type { ApiExchange, ApiHandlers } from '../../host';
-import { sentenceOf } from '../faults';
+import { messageOf } from '../faults';
 
 const ANSWER_MAX_BYTES = 256 << 20;
 /** Headers from the browser side that aren't forwarded to the engine. */
@@ -24,7 +24,7 @@ export function plain(bytes: Buffer): Uint8Array {
 
 /** An engine's response to a malformed request. */
 export function badRequest(thrown: unknown): LookAnswer {
-  const body = encodeUtf8(JSON.stringify({ message: sentenceOf(thrown) }));
+  const body = encodeUtf8(JSON.stringify({ message: messageOf(thrown) }));
   return { status: 400, headers: { 'Content-Type': 'application/json' }, body };
 }
 

@@ -94,11 +94,11 @@ function silence(
   const { from, to, port, answered } = connection;
   const isOurs = from === address && screens.some((screen) => screen.address === to);
   if (answered || !isOurs || SWARM_PORTS.has(port)) return [];
-  const place = { node: name, asker: name };
+  const origin = { node: name, asker: name };
   const hop = { kind: 'hop', flow: flowOf(connection) } as const;
   return [
-    { ...place, record: { ...hop, step: 'connect', in: '', program: '', to, port } },
-    { ...place, record: { ...hop, step: 'timeout', in: '', to, port } },
+    { ...origin, record: { ...hop, step: 'connect', in: '', program: '', to, port } },
+    { ...origin, record: { ...hop, step: 'timeout', in: '', to, port } },
   ];
 }
 
@@ -125,7 +125,7 @@ class Way {
   hops(): FoundHop[] {
     const { to, port, answeredBy, answeredPort, answered } = this.connection;
     const direct = this.containerAt(to);
-    if (direct) return this.isProxied(direct) ? [] : this.told([], direct, to, port);
+    if (direct) return this.isProxied(direct) ? [] : this.hopsFor([], direct, to, port);
     if (!this.isOwn(to) || !answered) return [];
     const served = this.screen.containers.find(({ Ports }) =>
       Ports.some((each) => each.Type === 'tcp' && each.PublicPort === port),
@@ -136,7 +136,7 @@ class Way {
       const way = isLed
         ? ({ by: 'iptables', port, to: answeredBy, toPort: answeredPort } as const)
         : ({ by: 'docker-proxy', port, to: '', toPort: inside } as const);
-      return this.told([{ step: 'published-port', ...way }], served, addressOf(served), inside);
+      return this.hopsFor([{ step: 'published-port', ...way }], served, addressOf(served), inside);
     }
     if (!isLed) return [];
     return this.throughMesh();
@@ -153,15 +153,15 @@ class Way {
       containers.map((container) => ({ name, container, at: ingressOf(container) })),
     );
     const task = tasks.find(({ at }) => at !== '' && at === led?.answeredBy);
-    if (!task) return this.told([mesh], undefined, '', 0);
+    if (!task) return this.hopsFor([mesh], undefined, '', 0);
     const serviceOf = ({ Labels }: ContainerSummary) => Labels[SERVICE_LABEL] ?? '';
     const service = serviceOf(task.container);
     const of = tasks.filter(({ at, container }) => at && serviceOf(container) === service).length;
     const choice = { step: 'ipvs', service, to: task.at, of } as const;
-    return this.told([mesh, choice], task.container, task.at, port, task.name);
+    return this.hopsFor([mesh, choice], task.container, task.at, port, task.name);
   }
 
-  private told(
+  private hopsFor(
     steps: readonly HopStep[],
     container: ContainerSummary | undefined,
     takenAt: string,

@@ -28,7 +28,7 @@ const SOON_MS = 120;
 const ANSWER_MS = 4000;
 const LINE_MAX = 4000;
 /** Matches the engine's log lines about Raft and gossip. */
-const TELLING = 'module=raft|memberlist|gossip cluster|change state Node';
+const RELEVANT_LOG_LINES = 'module=raft|memberlist|gossip cluster|change state Node';
 
 type Lane = 'engine' | 'swarm';
 
@@ -215,7 +215,7 @@ export class EngineWatch {
   }
 
   private follow(): void {
-    const find = `tail -n +1 -F /var/log/dockerd.log | grep --line-buffered -E "${TELLING}"`;
+    const find = `tail -n +1 -F /var/log/dockerd.log | grep --line-buffered -E "${RELEVANT_LOG_LINES}"`;
     const command = this.machine.inside?.(['sh', '-c', find]);
     if (!command) return;
     const log = spawn(command[0]!, command.slice(1), {

@@ -187,8 +187,8 @@ export class Answers {
       }
     }
     const digest = this.store.putManifest(repository, isTag ? what : undefined, bytes);
-    const place = `/v2/${repository}/manifests/${digest}`;
-    response.writeHead(201, { Location: place, 'Docker-Content-Digest': digest }).end();
+    const location = `/v2/${repository}/manifests/${digest}`;
+    response.writeHead(201, { Location: location, 'Docker-Content-Digest': digest }).end();
   }
 
   private async upload(ask: Ask, method: string): Promise<void> {
@@ -245,9 +245,9 @@ function accepted({ response, repository }: Ask, id: string, came: number): void
 }
 
 function stored({ response, repository }: Ask, digest: string): void {
-  const place = `/v2/${repository}/blobs/${digest}`;
+  const location = `/v2/${repository}/blobs/${digest}`;
   response.writeHead(201, {
-    Location: place,
+    Location: location,
     'Docker-Content-Digest': digest,
     'Content-Length': 0,
   });

@@ -6,7 +6,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { ClassRoster } from '../../host';
 import { isOwnOrigin, type Access } from './access';
-import { sentenceOf } from '../faults';
+import { messageOf } from '../faults';
 import type { Options } from '../options';
 import type { Audit } from './audit';
 import type { Clusters } from './clusters';
@@ -74,7 +74,7 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
     try {
       await carryOut(data, tools);
     } catch (refusal) {
-      return reply.code(400).send({ error: sentenceOf(refusal) });
+      return reply.code(400).send({ error: messageOf(refusal) });
     }
     audit.note('teacher', `pupils ${data.verb}`, 'ids' in data ? data.ids.join(' ') : '');
     return rosterOf(tools);
@@ -86,8 +86,8 @@ function rosterOf({ access, clusters, options }: Tools): ClassRoster {
   const { diskBytes } = clusters;
   return {
     pupils: students.map((student) => {
-      const { link: _, ...told } = student;
-      return { ...told, token: access.tokenOf(student) };
+      const { link: _, ...fields } = student;
+      return { ...fields, token: access.tokenOf(student) };
     }),
     openToken: open.isOpen ? access.tokens.student : '',
     most: { machines: options['nodes-max'], ...(diskBytes === undefined ? {} : { diskBytes }) },

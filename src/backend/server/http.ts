@@ -118,11 +118,11 @@ function serveClusters(server: FastifyInstance, { access, clusters, options }: H
       socket.close(1008, why);
       return;
     }
-    const tell = (message: object) => socket.send(JSON.stringify({ batch: [message] }));
+    const send = (message: object) => socket.send(JSON.stringify({ batch: [message] }));
     const listener: Listener = {
       from: request.ip,
-      notice: (text) => tell({ kind: 'notice', text }),
-      ended: (message) => tell({ kind: 'failure', message }),
+      notice: (text) => send({ kind: 'notice', text }),
+      ended: (message) => send({ kind: 'failure', message }),
     };
     const owner = ownerFor(member, request.query);
     const session =

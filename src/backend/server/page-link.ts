@@ -19,7 +19,7 @@ import type { RealCluster } from '../engine/cluster';
 import { badRequest } from '../engine/exchange';
 import { lookAt, writeFile } from '../engine/look';
 import { RequestFinder } from '../engine/requests';
-import { logFault, logged, sentenceOf } from '../faults';
+import { logFault, logged, messageOf } from '../faults';
 import { endProgram } from '../cluster/command';
 import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
@@ -96,15 +96,15 @@ export class PageLink {
     try {
       this.take(message);
     } catch (error) {
-      if (message.kind !== 'fetched') this.refuse(message, sentenceOf(error));
+      if (message.kind !== 'fetched') this.refuse(message, messageOf(error));
     }
   }
 
   private refuse(about: Subject, why: string): void {
     if ('terminal' in about) {
       const { terminal } = about;
-      this.tell({ kind: 'terminal', terminal, data: `\r\ndrydock: ${why}\r\n` });
-      if (!this.terminals.has(terminal)) this.tell({ kind: 'terminal-closed', terminal });
+      this.post({ kind: 'terminal', terminal, data: `\r\ndrydock: ${why}\r\n` });
+      if (!this.terminals.has(terminal)) this.post({ kind: 'terminal-closed', terminal });
       return;
     }
     const { call } = about;
@@ -113,10 +113,10 @@ export class PageLink {
     this.exchanges.delete(call);
     if (!exchange) {
       const { status, headers, body: data } = badRequest(why);
-      this.tell({ kind: 'api-head', call, head: { status, headers, hijacked: false } });
-      this.tell({ kind: 'api-data', call, data });
+      this.post({ kind: 'api-head', call, head: { status, headers, hijacked: false } });
+      this.post({ kind: 'api-data', call, data });
     }
-    this.tell({ kind: 'api-end', call });
+    this.post({ kind: 'api-end', call });
   }
 
   close(): void {
@@ -132,7 +132,7 @@ export class PageLink {
     this.socket.send(toJson(message));
   }
 
-  private tell(message: FromCluster): void {
+  private post(message: FromCluster): void {
     this.send({ batch: [message] });
   }
 
@@ -141,7 +141,7 @@ export class PageLink {
       const value = await this.call(name, args);
       this.send({ answer: call, ...(value === undefined ? {} : { value }) });
     } catch (error) {
-      this.send({ answer: call, error: sentenceOf(error) });
+      this.send({ answer: call, error: messageOf(error) });
     }
   }
 
@@ -237,16 +237,16 @@ export class PageLink {
   }: ToCluster & { kind: 'terminal-open' }): void {
     if (this.terminals.has(terminal)) throw new Error('this terminal is already open');
     const machine = this.cluster?.machine(node);
-    const closed = () => this.tell({ kind: 'terminal-closed', terminal });
+    const closed = () => this.post({ kind: 'terminal-closed', terminal });
     if (machine?.power !== 'on' || this.terminals.size >= TERMINALS_MAX) return closed();
     const way = this.cluster?.pageProxy?.admit({
       chaos: (line) => this.breakBy(line),
-      edit: (path) => this.tell({ kind: 'edit', terminal, path }),
+      edit: (path) => this.post({ kind: 'edit', terminal, path }),
     });
     const shell = machine.openTerminal(cols, rows, way?.variable);
     this.terminals.set(terminal, shell);
     shell.onData((data) => {
-      this.tell({ kind: 'terminal', terminal, data });
+      this.post({ kind: 'terminal', terminal, data });
       this.flowControl.give(terminal, data.length);
       if (this.flowControl.isBehind(terminal)) shell.pause();
     });
@@ -281,12 +281,12 @@ export class PageLink {
     const machine = this.cluster?.machine(node);
     const end = () => {
       this.exchanges.delete(call);
-      this.tell({ kind: 'api-end', call });
+      this.post({ kind: 'api-end', call });
     };
     if (machine?.power !== 'on' || this.exchanges.size >= EXCHANGES_MAX) return end();
     const exchange = openAtAnyEngine(machine.socket, request, {
-      head: (head) => this.tell({ kind: 'api-head', call, head }),
-      data: (data) => this.tell({ kind: 'api-data', call, data }),
+      head: (head) => this.post({ kind: 'api-head', call, head }),
+      data: (data) => this.post({ kind: 'api-data', call, data }),
       end,
     });
     this.exchanges.set(call, exchange);
@@ -307,13 +307,13 @@ export class PageLink {
 
   private update(): void {
     try {
-      if (this.cluster) this.tellNews(this.cluster);
+      if (this.cluster) this.postUpdate(this.cluster);
     } catch (error) {
       logFault('update', error);
     }
   }
 
-  private tellNews(cluster: RealCluster): void {
+  private postUpdate(cluster: RealCluster): void {
     const { inputs } = this;
     const { flights = [], traffic = NO_TRAFFIC } = this.seen ?? {};
     const { hops } = this;
@@ -331,7 +331,7 @@ export class PageLink {
     const clock = { now: this.session.ageMs() * 1000, speed: 1, paused: false };
     const { nodes, links } = cluster;
     const rest = { inputs, flights, traffic, xray: hops, knownUntil: undefined };
-    this.tell({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
+    this.post({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
   }
 
   /** Polls for as long as the page is connected and the LAN can be inspected. */

@@ -59,17 +59,17 @@ export class Session {
   enter(listener: Listener, isGuest: boolean): void {
     (isGuest ? this.guests : this.own).add(listener);
     this.usedAt = Date.now();
-    this.tell();
+    this.sendNotices();
   }
 
   leave(listener: Listener): void {
     this.own.delete(listener);
-    if (this.guests.delete(listener)) this.tell();
+    if (this.guests.delete(listener)) this.sendNotices();
   }
 
   announce(text: string): void {
     this.announcement = text;
-    this.tell();
+    this.sendNotices();
   }
 
   /** The nodes' warnings about full disks. */
@@ -81,7 +81,7 @@ export class Session {
   hint(about: string, text: string): void {
     if ((this.hints.get(about) ?? '') === text) return;
     this.hints.set(about, text);
-    this.tell();
+    this.sendNotices();
   }
 
   /** The remaining time in milliseconds. Also warns the cluster's pages before it expires. */
@@ -98,7 +98,7 @@ export class Session {
     const warning = isNear ? `This cluster shuts down in ${minutes} min${unless}.${back}` : '';
     if (warning !== this.warning) {
       this.warning = warning;
-      this.tell();
+      this.sendNotices();
     }
     return left;
   }
@@ -114,7 +114,7 @@ export class Session {
     };
   }
 
-  private tell(): void {
+  private sendNotices(): void {
     const watched = this.guests.size > 0 ? 'Your teacher is viewing this cluster.' : '';
     const shared = [this.caution, this.announcement, this.warning, ...this.hints.values()];
     for (const listener of this.own) listener.notice(sentences([...shared, watched]));

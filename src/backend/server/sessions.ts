@@ -11,7 +11,7 @@ import { writeRecord, type SessionRecord } from '../cluster/handover';
 import { inGigabytes, diskSpaceAt, type DiskShare } from '../cluster/disk-share';
 import type { Driver } from '../cluster/driver';
 import { ManagedCluster, type ClusterPlan } from '../cluster/cluster';
-import { logFault, logged, sentenceOf } from '../faults';
+import { logFault, logged, messageOf } from '../faults';
 import type { Options } from '../options';
 import type { Audit } from './audit';
 import type { Role } from './access';
@@ -113,7 +113,7 @@ export class Sessions implements Clusters {
         session.leave();
         const at = this.line.findIndex((waiter) => waiter.listener === listener);
         if (at >= 0) this.line.splice(at, 1);
-        this.tellLine();
+        this.notifyQueue();
       },
     };
   }
@@ -186,7 +186,7 @@ export class Sessions implements Clusters {
   announce(text: string): void {
     this.announcement = text;
     for (const held of this.sessions.values()) held.announce(text);
-    this.tellLine();
+    this.notifyQueue();
   }
 
   /** Ends a member's cluster permanently and admits the next in the queue. */
@@ -205,8 +205,8 @@ export class Sessions implements Clusters {
     const text = this.saved.get(member);
     if (text === undefined || this.options.keep === 0) return this.end(member, why);
     const record = JSON.parse(text) as SessionRecord;
-    const told = `${why}. Its nodes are kept for ${durationOf(this.options.keep)}`;
-    return this.close(member, told, async (cluster) => {
+    const message = `${why}. Its nodes are kept for ${durationOf(this.options.keep)}`;
+    return this.close(member, message, async (cluster) => {
       await cluster?.halt();
       await this.driver.halt(member);
       this.keep({ ...record, endedAt: Date.now() });
@@ -310,12 +310,12 @@ export class Sessions implements Clusters {
     const save = () => {
       if (this.sessions.get(member) === held) this.save(held.record);
     };
-    const stand = (made: ManagedCluster) => {
+    const onReady = (made: ManagedCluster) => {
       this.failures.delete(member);
       made.onChange = save;
       save();
     };
-    cluster.then(stand, (error: unknown) => this.giveUp(member, error)).catch(logged('end'));
+    cluster.then(onReady, (error: unknown) => this.giveUp(member, error)).catch(logged('end'));
     return held;
   }
 
@@ -323,7 +323,7 @@ export class Sessions implements Clusters {
   private giveUp(member: string, error: unknown): Promise<void> {
     const failures = (this.failures.get(member) ?? 0) + 1;
     this.failures.set(member, failures);
-    const why = sentenceOf(error);
+    const why = messageOf(error);
     return failures < TRIES_MAX ? this.rest(member, why) : this.end(member, why);
   }
 
@@ -401,16 +401,16 @@ export class Sessions implements Clusters {
     if (this.free > 0 && this.line.length === 0) return Promise.resolve();
     return new Promise((enter) => {
       this.line.push({ listener, enter });
-      this.tellLine();
+      this.notifyQueue();
     });
   }
 
   private admit(): void {
     for (let free = this.free; free > 0 && this.line.length > 0; free--) this.line.shift()!.enter();
-    this.tellLine();
+    this.notifyQueue();
   }
 
-  private tellLine(): void {
+  private notifyQueue(): void {
     this.line.forEach(({ listener }, ahead) => {
       const held = ahead === 0 ? 'you are next' : `${ahead} ahead of you`;
       const text = `All clusters are in use (${held}). Yours will start automatically.`;

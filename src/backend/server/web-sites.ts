@@ -20,7 +20,7 @@ import type { AddressInfo, Server } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
 import { publishedPorts } from '../../api';
-import { sentenceOf } from '../faults';
+import { messageOf } from '../faults';
 import type { RealCluster } from '../engine/cluster';
 import { COOKIE, ownerFor, type Access } from './access';
 import type { Clusters } from './clusters';
@@ -84,8 +84,8 @@ export class WebSites {
       const target = readTarget(asked.url.slice('/port/'.length).replace(/\?.*$/, ''));
       if (!target) return turnAway(reply, 404, 'Expected a path such as /port/node1/80/');
       const owner = ownerFor(member, asked.query);
-      const place = this.placeOf(member.id, { ...target, owner });
-      const { port } = (await this.listen(place)).address() as AddressInfo;
+      const slot = this.slotOf(member.id, { ...target, owner });
+      const { port } = (await this.listen(slot)).address() as AddressInfo;
       const { protocol, hostname } = new URL(
         this.plan.publicOrigin || `${asked.protocol}://${asked.hostname}`,
       );
@@ -96,42 +96,42 @@ export class WebSites {
     });
   }
 
-  private placeOf(member: string, site: Site): number {
+  private slotOf(member: string, site: Site): number {
     const own = this.opened.get(member) ?? { sites: [], next: 0 };
     this.opened.set(member, own);
     const known = own.sites.findIndex(
       ({ owner, node, port }) => owner === site.owner && node === site.node && port === site.port,
     );
     if (known >= 0) return known;
-    const place = own.next++ % SITES_MAX;
-    own.sites[place] = site;
-    return place;
+    const slot = own.next++ % SITES_MAX;
+    own.sites[slot] = site;
+    return slot;
   }
 
   /** Listens on a slot's port, or on any free port if that one is taken. */
-  private listen(place: number): Promise<Server> {
+  private listen(slot: number): Promise<Server> {
     const { port, listen, tls } = this.plan;
     const answer: RequestListener = (asked, response) => {
-      this.answer(place, asked, response).catch((error: unknown) => fail(response, error));
+      this.answer(slot, asked, response).catch((error: unknown) => fail(response, error));
     };
-    this.servers[place] ??= new Promise((resolve, reject) => {
+    this.servers[slot] ??= new Promise((resolve, reject) => {
       const server = tls ? createSecureServer(tls, answer) : createServer(answer);
       server.on('upgrade', (asked: IncomingMessage, socket: Duplex, first: Buffer) => {
         socket.on('error', () => undefined);
-        this.upgrade(place, asked, socket, first).catch((error: unknown) =>
-          refuseLine(socket, '503 Service Unavailable', sentenceOf(error)),
+        this.upgrade(slot, asked, socket, first).catch((error: unknown) =>
+          refuseLine(socket, '503 Service Unavailable', messageOf(error)),
         );
       });
       server.once('error', () => server.listen(0, listen).once('error', reject));
-      server.listen(port === 0 ? 0 : port + 1 + place, listen, () => resolve(server));
+      server.listen(port === 0 ? 0 : port + 1 + slot, listen, () => resolve(server));
     });
-    return this.servers[place];
+    return this.servers[slot];
   }
 
   /** Finds a request's target, or returns an error message if there is none. */
-  private async find(place: number, { headers }: IncomingMessage) {
+  private async find(slot: number, { headers }: IncomingMessage) {
     const member = this.access.member(headers)?.id ?? '';
-    const target = this.opened.get(member)?.sites[place];
+    const target = this.opened.get(member)?.sites[slot];
     const cluster = target && (await this.clusters.visit(target.owner));
     if (!cluster)
       return "You have no port open at this address. Use the port links in a node's inspector.";
@@ -142,16 +142,16 @@ export class WebSites {
     return { cluster, target };
   }
 
-  private async answer(place: number, asked: IncomingMessage, response: ServerResponse) {
-    const found = await this.find(place, asked);
+  private async answer(slot: number, asked: IncomingMessage, response: ServerResponse) {
+    const found = await this.find(slot, asked);
     if (typeof found === 'string') return refuse(response, 404, found);
     const { cluster, target } = found;
     forward(cluster, target, asked, response);
   }
 
   /** Proxies an upgrade to WebSocket or any other protocol. After that, raw bytes are relayed. */
-  private async upgrade(place: number, asked: IncomingMessage, socket: Duplex, first: Buffer) {
-    const found = await this.find(place, asked);
+  private async upgrade(slot: number, asked: IncomingMessage, socket: Duplex, first: Buffer) {
+    const found = await this.find(slot, asked);
     if (typeof found === 'string') return refuseLine(socket, '404 Not Found', found);
     const line = found.cluster.dial(found.target.node, found.target.port);
     line.once('error', () => socket.destroy());
@@ -216,7 +216,7 @@ function forward(
 
 function fail(response: ServerResponse, thrown: unknown): void {
   if (response.headersSent) response.destroy();
-  else refuse(response, 502, sentenceOf(thrown));
+  else refuse(response, 502, messageOf(thrown));
 }
 
 /** Sends an error response to a client that requested a WebSocket. */
