@@ -6,7 +6,7 @@ export const TERMINAL_THEMES: Readonly<Record<Theme, ITheme>> = {
   dark: {
     background: '#0a1119',
     foreground: '#e8edf2',
-    cursor: '#ff7a52',
+    cursor: '#7cb0ff',
     cursorAccent: '#0a1119',
     selectionBackground: '#2f4a63',
     black: '#1a2634',
@@ -29,7 +29,7 @@ export const TERMINAL_THEMES: Readonly<Record<Theme, ITheme>> = {
   light: {
     background: '#ffffff',
     foreground: '#14202b',
-    cursor: '#b83a14',
+    cursor: '#1d4fc4',
     cursorAccent: '#ffffff',
     selectionBackground: '#cfd9e2',
     black: '#14202b',
