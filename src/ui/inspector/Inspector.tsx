@@ -6,6 +6,7 @@ import { FlightFacts } from './FlightFacts';
 import './inspector.css';
 import { LinkFacts } from './LinkFacts';
 import { NodeFacts } from './NodeFacts';
+import { ObjectFacts } from './ObjectFacts';
 import { ServiceFacts } from './ServiceFacts';
 import { TaskFacts } from './TaskFacts';
 
@@ -28,6 +29,7 @@ export function Inspector() {
         <X size={14} aria-hidden />
       </button>
       {selection.kind === 'node' && <NodeFacts name={selection.node} />}
+      {'node' in selection && 'id' in selection && <ObjectFacts selection={selection} />}
       {selection.kind === 'task' && <TaskFacts id={selection.task} />}
       {selection.kind === 'service' && <ServiceFacts id={selection.service} />}
       {selection.kind === 'cause' && <CauseFacts id={selection.id} />}

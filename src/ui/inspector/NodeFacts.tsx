@@ -3,7 +3,7 @@ import type { Node, NodeScreen } from '../../api';
 import type { NodeState } from '../../host';
 import { clusterRecords } from '../state/session';
 import { useCluster } from '../state/cluster-store';
-import { select } from '../state/page-store';
+import { lookInside, select } from '../state/page-store';
 import { nodeActions } from '../views/topology/actions';
 import { Actions, Facts, type Fact } from './Facts';
 import { PortLinks } from './PortLinks';
@@ -13,6 +13,7 @@ export function NodeFacts({ name }: { readonly name: string }) {
   const screen = useCluster((s) => s.screens[name]);
   const state = useCluster((s) => s.nodes.find((n) => n.name === name));
   const records = useCluster((s) => clusterRecords(s.screens));
+  const isOneOfSeveral = useCluster((s) => s.nodes.length > 1);
   if (!screen || !state) return <p>{name} has shown nothing yet.</p>;
   const { containers } = screen;
   const record = records?.nodes.find((n) => n.ID === screen.info?.Swarm.NodeID);
@@ -21,6 +22,13 @@ export function NodeFacts({ name }: { readonly name: string }) {
     <>
       <h2>{name}</h2>
       <Facts facts={facts} />
+      {isOneOfSeveral && screen.power === 'on' && (
+        <div className="inspector-actions">
+          <button type="button" onClick={() => lookInside(name)}>
+            Look inside
+          </button>
+        </div>
+      )}
       <PortLinks nodes={[name]} />
       <h3>Containers</h3>
       {containers.length === 0 ? (
@@ -33,10 +41,10 @@ export function NodeFacts({ name }: { readonly name: string }) {
             <li key={container.Id}>
               <button
                 type="button"
-                disabled={container.Labels['com.docker.swarm.task.id'] === undefined}
                 onClick={() => {
                   const task = container.Labels['com.docker.swarm.task.id'];
                   if (task !== undefined) select({ kind: 'task', task });
+                  else select({ kind: 'container', node: name, id: container.Id });
                 }}
               >
                 {containerName(container.Names[0])}

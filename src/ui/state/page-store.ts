@@ -6,8 +6,16 @@ import { firstShells, frontShell, showShell, type Shells } from './shells';
 
 export type View = ViewName;
 export type Theme = 'dark' | 'light';
+export type ObjectKind = 'container' | 'image' | 'network' | 'volume' | 'bind';
+/** An object on one node: a container or an image by its ID, the others by their name or path. */
+export interface ObjectSelection {
+  readonly kind: ObjectKind;
+  readonly node: string;
+  readonly id: string;
+}
 /** What the inspector shows. */
 export type Selection =
+  | ObjectSelection
   | { readonly kind: 'node'; readonly node: string }
   | { readonly kind: 'task'; readonly task: string }
   | { readonly kind: 'service'; readonly service: string }
@@ -23,6 +31,8 @@ interface PageState {
   readonly theme: Theme;
   readonly view: View;
   readonly selection: Selection;
+  /** The node that the picture shows from inside, in a cluster of several. */
+  readonly openNode: string | undefined;
   /** Node whose terminal is in front. */
   readonly terminal: string;
   readonly shells: Shells;
@@ -57,6 +67,7 @@ export const usePage = create<PageState>(() => ({
   theme: document.documentElement.dataset['theme'] === 'light' ? 'light' : 'dark',
   view: 'topology',
   selection: undefined,
+  openNode: undefined,
   terminal: 'node1',
   shells: firstShells('node1'),
   guideOpen: true,
@@ -97,6 +108,8 @@ export function setTheme(theme: Theme): void {
 }
 export const setView = (view: View): void => usePage.setState({ view });
 export const select = (selection: Selection): void => usePage.setState({ selection });
+export const lookInside = (openNode: string | undefined): void =>
+  usePage.setState({ openNode, view: 'topology', selection: undefined, cutting: false });
 export const setShells = (change: (shells: Shells) => Shells): void =>
   usePage.setState(({ shells: before }) => {
     const shells = change(before);

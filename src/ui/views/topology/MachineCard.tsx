@@ -11,6 +11,7 @@ import { useCluster, type ClusterState } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { swarmNumber } from '../../state/swarms';
 import { PortLink } from '../../web/PortLink';
+import { ContainerChip } from './ContainerChip';
 import type { Detail } from './layout';
 import { MEANINGS, factsOf, ledByNobody, recordOf } from './machine-facts';
 import { discOf, hueOf, rankOf, taskLabel, tasksOn } from './facts';
@@ -42,10 +43,18 @@ export const MachineCard = memo(function MachineCard({ data, selected }: NodePro
   const isOff = isCrashed || state.power === 'off';
   const rank = isOff ? 'alone' : rankOf(screen);
   const tasks = tasksOn(records?.tasks ?? [], nodeId);
+  const chips = [
+    ...tasks.map((task) => <TaskChip key={task.ID} task={task} />),
+    ...(screen?.containers ?? [])
+      .filter(({ Labels }) => Labels['com.docker.swarm.task.id'] === undefined)
+      .toSorted((a, b) => Number(b.State === 'running') - Number(a.State === 'running'))
+      .map((container) => <ContainerChip key={container.Id} node={name} container={container} />),
+  ];
   const places = rows * 2;
   return (
     <div
       className="machine"
+      data-object={`node:${name}`}
       data-rank={rank}
       data-power={isOff ? 'off' : 'on'}
       data-crashed={isCrashed}
@@ -75,13 +84,11 @@ export const MachineCard = memo(function MachineCard({ data, selected }: NodePro
           {facts}
         </p>
       </div>
-      {tasks.length > 0 && (
+      {chips.length > 0 && (
         <ul className="machine-tasks">
-          {tasks.slice(0, tasks.length > places ? places - 1 : places).map((task) => (
-            <TaskChip key={task.ID} task={task} />
-          ))}
-          {tasks.length > places && (
-            <li className="machine-more">{tasks.length - places + 1} more</li>
+          {chips.slice(0, chips.length > places ? places - 1 : places)}
+          {chips.length > places && (
+            <li className="machine-more">{chips.length - places + 1} more</li>
           )}
         </ul>
       )}
@@ -124,6 +131,7 @@ function TaskChip({ task }: { readonly task: Task }) {
       <button
         type="button"
         className="nodrag"
+        data-object={`task:${name}.${task.Slot ?? task.NodeID}`}
         title={`${name}: ${task.Status.State}${task.Status.Err ? `, ${task.Status.Err}` : ''}`}
         onClick={(event) => {
           event.stopPropagation();

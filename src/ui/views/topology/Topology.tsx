@@ -11,9 +11,9 @@ import {
   type NodeTypes,
 } from '@xyflow/react';
 import { useEffect, useMemo, useState } from 'react';
-import { useCluster } from '../../state/cluster-store';
+import { useCluster, type ClusterState } from '../../state/cluster-store';
 import { clusterRecords } from '../../state/session';
-import { select, showTerminal, usePage, type Selection } from '../../state/page-store';
+import { lookInside, select, showTerminal, usePage, type Selection } from '../../state/page-store';
 import { lazyPart } from '../../faults/lazy-part';
 import { pointIn, zoomOf } from '../zoom';
 import type { MenuAnchor } from './ActionMenu';
@@ -24,10 +24,16 @@ import { LinkEdge, type LinkLine } from './LinkEdge';
 import { MachineCard, type MachineNode } from './MachineCard';
 import { MachineChip } from './MachineChip';
 import { ClusterTools } from './ClusterTools';
-import { arrange, type Arrangement, type Size } from './layout';
+import { arrange, arrangeHost, type Arrangement, type Size } from './layout';
 import './topology.css';
 
-const TYPES: NodeTypes = { machine: MachineCard, chip: MachineChip, sign: MachineChip };
+const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
+const TYPES: NodeTypes = {
+  host: HostScene,
+  machine: MachineCard,
+  chip: MachineChip,
+  sign: MachineChip,
+};
 const ActionMenu = lazyPart(() => import('./ActionMenu').then((m) => m.ActionMenu));
 const EDGE_TYPES: EdgeTypes = { link: LinkEdge };
 /** So much of a card that was moved stays in sight when there is less room. */
@@ -42,18 +48,20 @@ export function Topology() {
 }
 
 function Diagram() {
-  const machines = useCluster((s) => s.nodes);
+  const all = useCluster((s) => s.nodes.map(({ name }) => name).join(' '));
   const cutting = usePage((s) => s.cutting);
   const [nodes, setNodes] = useState<MachineNode[]>([]);
   const [menu, setMenu] = useState<MenuAnchor>();
-  const names = useMemo(() => machines.map((m) => m.name).join(' '), [machines]);
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
   const rows = useCluster((s) => Math.ceil(mostTasks(clusterRecords(s.screens)?.tasks ?? []) / 2));
-  const room = useMemo(
-    () => arrange(names === '' ? 0 : names.split(' ').length, { width, height }, rows),
-    [names, width, height, rows],
-  );
+  const wanted = usePage((s) => s.openNode);
+  const open = useCluster((s) => hostToOpen(s, wanted));
+  const [names, room] = useMemo(() => {
+    const host = open === undefined ? undefined : arrangeHost({ width, height });
+    if (host) return [open!, host] as const;
+    return [all, arrange(all === '' ? 0 : all.split(' ').length, { width, height }, rows)] as const;
+  }, [open, all, width, height, rows]);
   const edges = useMemo(() => (room.links ? mesh(names) : []), [names, room.links]);
   const shown = useMemo(
     () => (width === 0 || names === '' ? [] : placed(names, nodes, room, { width, height })),
@@ -76,6 +84,7 @@ function Diagram() {
           select({ kind: 'node', node: node.id });
           showTerminal(node.id);
         }}
+        onNodeDoubleClick={(_event, node) => lookInside(node.id)}
         onNodeContextMenu={(event, node) => {
           event.preventDefault();
           setMenu({ kind: 'node', node: node.id, ...placeOf(event) });
@@ -103,10 +112,18 @@ function Diagram() {
         <FlightLayer nodes={shown} />
         {cutting && <CutLayer nodes={shown} />}
       </ReactFlow>
-      <ClusterTools />
+      <ClusterTools isInside={names !== all} />
       {menu && <ActionMenu place={menu} close={() => setMenu(undefined)} />}
     </div>
   );
+}
+
+/** The node to show from inside: the one that was opened, or the only one. It must be running. */
+function hostToOpen({ nodes, screens }: ClusterState, wanted: string | undefined) {
+  const node = nodes.length === 1 ? nodes[0] : nodes.find(({ name }) => name === wanted);
+  const screen = node && screens[node.name];
+  const isRunning = screen?.power === 'on' && screen.crashed === undefined && !node?.frozen;
+  return isRunning ? screen.name : undefined;
 }
 
 function changed(changes: NodeChange<MachineNode>[], before: MachineNode[]): MachineNode[] {
@@ -122,13 +139,13 @@ function changed(changes: NodeChange<MachineNode>[], before: MachineNode[]): Mac
 function placed(
   names: string,
   before: readonly MachineNode[],
-  { detail, width, rows, places }: Arrangement,
+  { detail, width, height, rows, places }: Arrangement,
   canvas: Size,
 ): MachineNode[] {
   const known = new Map(before.map((node) => [node.id, node]));
   return names.split(' ').map((name, i) => {
     const node = known.get(name);
-    const moved = node?.data.moved === true;
+    const moved = node?.data.moved === true && detail !== 'host';
     const from = moved ? node.position : places[i]!;
     const position = moved
       ? {
@@ -139,11 +156,15 @@ function placed(
     const isSame =
       node?.type === detail &&
       node.data.rows === rows &&
+      node.width === width &&
+      node.height === height &&
       node.position.x === position.x &&
       node.position.y === position.y;
     if (isSame) return node;
     const data = { name, rows, moved };
-    return { ...node, id: name, type: detail, ariaLabel: name, width, position, data };
+    const own = { id: name, type: detail, ariaLabel: name, width, position, data };
+    if (height !== undefined) return { ...own, height, draggable: false };
+    return node?.type === 'host' ? own : { ...node, ...own };
   });
 }
 

@@ -12,13 +12,15 @@ export interface Size {
   readonly height: number;
 }
 
-/** How much is drawn of each machine: all of it, a chip with its name, or its sign alone. */
-export type Detail = 'machine' | 'chip' | 'sign';
+/** How much is drawn of each node: everything inside it, a card, a chip with its name, or only its sign. */
+export type Detail = 'host' | 'machine' | 'chip' | 'sign';
 
 export interface Arrangement {
   readonly detail: Detail;
   /** Of a card. */
   readonly width: number;
+  /** Set where the contents don't determine it. */
+  readonly height?: number;
   /** How many rows of tasks a card has room for. */
   readonly rows: number;
   /** Top left corners. */
@@ -34,6 +36,8 @@ const WIDTH = 272;
 const HEAD = 66;
 const ROW = 30;
 const MAX_ROWS = 5;
+const HOST_MIN: Size = { width: 300, height: 160 };
+const HOST_MAX: Size = { width: 1280, height: 520 };
 const CHIP: Size = { width: 148, height: 56 };
 const SIGN: Size = { width: 40, height: 40 };
 /** Between cards at least, so that links can be seen. */
@@ -48,6 +52,19 @@ function roomIn({ width, height }: Size) {
   const phone = width <= 720 && height > width;
   const [x, top] = [phone ? 10 : 20, phone ? 104 : 64];
   return { x, y: top, width: width - 2 * x, height: height - top - 8 };
+}
+
+/** One node that fills the canvas; undefined if the canvas is too small for that. */
+export function arrangeHost(canvas: Size): Arrangement | undefined {
+  // Cards keep a margin for the leader's ring, which the host doesn't need.
+  const cards = roomIn(canvas);
+  const space = { ...cards, y: cards.y - 8, height: cards.height + 14 };
+  if (space.width < HOST_MIN.width || space.height < HOST_MIN.height) return undefined;
+  const width = Math.min(space.width, HOST_MAX.width);
+  const height = Math.min(space.height, HOST_MAX.height);
+  const x = Math.round(space.x + (space.width - width) / 2);
+  const y = Math.round(space.y + (space.height - height) / 2);
+  return { detail: 'host', width, height, rows: 0, places: [{ x, y }], links: false, zoom: 1 };
 }
 
 /** `rows` of tasks are to be shown, if there is room. */

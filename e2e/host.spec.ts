@@ -1,0 +1,98 @@
+/** The picture of one Docker host: every command changes it, and it fits at every size. */
+import { expect, test, type Page } from '@playwright/test';
+import { accessible } from './accessible';
+import { openPage, prompt, speed, type } from './terminal';
+
+const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
+
+/** Objects that overlap each other or leave the host's box, and text below 12 px. Runs in the page. */
+function layoutFaults(): string[] {
+  const host = document.querySelector('.host-box')!;
+  const outer = host.getBoundingClientRect();
+  const objects = [...host.querySelectorAll<HTMLElement>('[data-object]')];
+  const boxes = objects.map(
+    (each) => [each.dataset['object']!, each.getBoundingClientRect()] as const,
+  );
+  const overlap = (a: DOMRect, b: DOMRect) =>
+    a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
+  return [
+    ...boxes.flatMap(([name, box], i) => [
+      ...boxes.slice(i + 1).flatMap(([other, b]) => (overlap(box, b) ? `${name} on ${other}` : [])),
+      ...(box.left < 0 ||
+      box.right > outer.right ||
+      box.top < outer.top ||
+      box.bottom > outer.bottom
+        ? [`${name} is outside`]
+        : []),
+    ]),
+    ...[...host.querySelectorAll('*')]
+      .filter((each) => Number.parseFloat(getComputedStyle(each).fontSize) < 12)
+      .map((each) => `small text: ${each.textContent}`),
+  ];
+}
+
+test('each command changes the picture of a host', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  await speed(page, '10×');
+  const run = (line: string) => type(page, 'node1', line);
+  const host = object(page, 'node:node1');
+
+  await run('docker run -d --name web -p 8080:80 -v data:/data nginx:alpine');
+  await expect(object(page, 'container:web')).toContainText(/running.*writable layer · \d/);
+  await expect(object(page, 'image:nginx:alpine')).toContainText(/\d layers.*pulled/);
+  await expect(object(page, 'registry:Docker Hub')).toBeVisible();
+  await expect(object(page, 'volume:data')).toHaveAccessibleName(/used by 1 container/);
+  await expect(object(page, 'port:node1:8080')).toBeVisible();
+  await run('curl localhost:80');
+  await expect(host).toContainText('connection refused');
+  await expect(page.locator('[data-wire="failure"]')).toHaveCount(1);
+  await run('curl -s localhost:8080 | head -1');
+  await expect(page.locator('[data-wire="request"]')).toHaveCount(1);
+  await run('docker exec web wget -q nowhere');
+  await expect(host).toContainText('web → nowhere: name not found');
+  await run('docker network create front && docker network connect front web');
+  await expect(object(page, 'network:front')).toHaveAccessibleName(
+    'network front, 1 container, new',
+  );
+  await run('docker run --name hog -m 8m nginx:alpine tail /dev/zero');
+  await expect(object(page, 'container:hog')).toContainText('out of memory');
+  await accessible(page);
+
+  await prompt(page);
+  await object(page, 'container:web').press('Enter');
+  await page.getByRole('button', { name: 'docker stop web' }).click();
+  await expect(object(page, 'container:web')).toContainText('exited (0)');
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
+  await run('docker rm web');
+  await expect(host).toContainText('Removed container web');
+  await expect(object(page, 'volume:data')).toHaveAccessibleName(/unused/);
+
+  await run('for i in $(seq 10 21); do docker run -d --name app-$i -p 90$i:80 nginx:alpine; done');
+  await expect(host).toContainText('12 containers');
+  for (const [width, height] of [
+    [1366, 657],
+    [1440, 900],
+    [390, 844],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    if (width < 720) await page.getByRole('navigation').getByText('Cluster').click();
+    await expect(object(page, 'container:app-21')).toBeInViewport();
+    await expect.poll(() => page.evaluate(layoutFaults)).toEqual([]);
+  }
+});
+
+test('a node of a cluster can be opened and closed', async ({ page }) => {
+  await openPage(page, '/?nodes=2');
+  await prompt(page);
+  await speed(page, '10×');
+  await type(page, 'node2', 'docker run -d --name box alpine sleep infinity');
+  await expect(object(page, 'node:node2').locator('[data-object="container:box"]')).toBeVisible();
+  await object(page, 'node:node2').getByText('node2').click();
+  await page.getByRole('button', { name: 'Look inside' }).click();
+  await expect(object(page, 'image:alpine:latest')).toBeVisible();
+  await expect(object(page, 'node:node1')).toHaveCount(0);
+  await page.getByRole('button', { name: 'All nodes' }).click();
+  await expect(object(page, 'node:node1')).toBeVisible();
+});
