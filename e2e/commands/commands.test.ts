@@ -16,7 +16,7 @@ const HASH = /^[0-9a-f]{16}\n$/m;
 /** The slowest commands come first, so that the two parallel lanes finish together. */
 const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: number])[] = [
   ['npm run bench -- --quick', /page load to the first prompt, cold +\d+ ms/],
-  ['npm run check', PASSED],
+  ['npm run check -- src/scripts/suite/reports.ts', PASSED],
   ['npm run test:browsers -- chromium', PASSED],
   ['npm run test:fuzz -- --seeds 1 --lines 5', PASSED],
   ['npm run gen:packs', /make\.ts/],

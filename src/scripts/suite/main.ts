@@ -6,7 +6,7 @@
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { findBrowser } from '../../testing/find-browser';
 import { root } from '../install.mjs';
@@ -16,7 +16,7 @@ import { isFull } from '../../testing/sample';
 import { runStep, tool } from '../../testing/tools';
 import { exitOnHelp } from '../../testing/usage';
 
-const USAGE = `Usage:  npm test -- [OPTIONS]
+const USAGE = 'usage: npm test [-- --full]\n       npm run check [-- EXISTING_FILE...]';
 
 Run the test suite. By default, the slowest tests are sampled.
 
@@ -79,9 +79,10 @@ async function staticChecks(toLint: readonly string[]): Promise<void> {
   await Promise.all(Array.from({ length: LANES }, lane));
 }
 
-async function checkChanges(): Promise<void> {
-  const unpushed = unpushedFiles();
-  const changed = unpushed.length > 0 ? unpushed : changedFiles();
+/** `named`: files to check instead of the changed ones. */
+async function checkChanges(named: readonly string[]): Promise<void> {
+  const wanted = named.length > 0 ? named : unpushedFiles();
+  const changed = wanted.length > 0 ? wanted : changedFiles();
   const rulesChanged = changed.some((file) => /^(\.oxlintrc|package-lock)\.json$/.test(file));
   const isStyled = (file: string) =>
     STYLED.includes(file.split('/')[0]!) &&
@@ -129,13 +130,17 @@ function list(heading: string, lines: readonly string[]): void {
   if (lines.length > 0) console.log(['', heading, ...lines.map((line) => `  ${line}`)].join('\n'));
 }
 
-function readMode(): 'fast' | 'full' | 'plain' | undefined {
+function readArguments() {
   try {
-    const { values } = parseArgs({
+    const { values, positionals } = parseArgs({
       options: { fast: { type: 'boolean' }, full: { type: 'boolean' } },
+      allowPositionals: true,
     });
-    if (values.fast && values.full) return undefined;
-    return values.fast ? 'fast' : values.full ? 'full' : 'plain';
+    if (values.fast ? values.full : positionals.length > 0) return undefined;
+    const from = process.env['INIT_CWD'] ?? root;
+    const files = positionals.map((file) => relative(root, resolve(from, file)).replaceAll(sep, '/'));
+    if (!files.every((file) => existsSync(join(root, file)))) return undefined;
+    return { mode: values.fast ? 'fast' : values.full ? 'full' : 'plain', files };
   } catch {
     return undefined;
   }
@@ -143,7 +148,7 @@ function readMode(): 'fast' | 'full' | 'plain' | undefined {
 
 async function main(): Promise<number> {
   exitOnHelp(USAGE);
-  const mode = readMode();
+  const { mode, files = [] } = readArguments() ?? {};
   if (mode === undefined) {
     console.error(USAGE);
     return 2;
@@ -151,7 +156,7 @@ async function main(): Promise<number> {
   if (mode === 'full') process.env['DRYDOCK_FULL'] = '1';
   folder = mkdtempSync(join(tmpdir(), 'drydock-suite-'));
   try {
-    await (mode === 'fast' ? checkChanges() : runSuite());
+    await (mode === 'fast' ? checkChanges(files) : runSuite());
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

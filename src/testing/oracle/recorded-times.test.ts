@@ -1,5 +1,6 @@
 /** Conformance tests against a real swarm's timings for faults and services, and against real gossip. */
 import { playRecordings } from './testdata/play-recordings';
 
-playRecordings('timing', { cases: 24 });
+// Each timing is a distribution, measured over many seeds.
+playRecordings('timing', { cases: 24, casesInFull: 3 });
 playRecordings('gossip', { cases: 8 });

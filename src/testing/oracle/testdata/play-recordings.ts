@@ -13,9 +13,14 @@ export interface Share {
   readonly files?: number;
   /** One case of each file in so many, for a kind that has few, long files. */
   readonly cases?: number;
+  /** The same for `npm test -- --full`. Only for statistical runs. */
+  readonly casesInFull?: number;
 }
 
-export function playRecordings(kind: string, { files = 1, cases = 1 }: Share): void {
+export function playRecordings(
+  kind: string,
+  { files = 1, cases = 1, casesInFull = 1 }: Share,
+): void {
   const pathOf = (file: string) => `e2e/recordings/${kind}/${basename(file)}`;
   const played = sample(`recordings, ${kind}`, recordingsOf(kind), { oneIn: files, pathOf });
   test.each(played.map((file) => [basename(file), file]))(
@@ -23,7 +28,7 @@ export function playRecordings(kind: string, { files = 1, cases = 1 }: Share): v
     PATIENCE,
     async (name, file) => {
       const said: string[] = [];
-      const sampling = { oneIn: cases, pathOf: () => pathOf(file) };
+      const sampling = { oneIn: cases, oneInFull: casesInFull, pathOf: () => pathOf(file) };
       const result = await play(kind, file, {
         only: [],
         pick: (all) => sample(`recordings, ${kind}/${name}`, all, sampling),
