@@ -16,12 +16,12 @@ import { isFull } from '../../testing/sample';
 import { runStep, tool } from '../../testing/tools';
 import { exitOnHelp } from '../../testing/usage';
 
-const USAGE = 'usage: npm test [-- --full]\n       npm run check [-- EXISTING_FILE...]';
+const USAGE = `Usage:  npm test -- [OPTIONS] [FILE...]
 
 Run the test suite. By default, the slowest tests are sampled.
 
 Options:
-  --fast   Run only the quick checks (same as npm run check)
+  --fast   Run only the quick checks (same as npm run check), on your changes or on FILE...
   --full   Run the full suite`;
 const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
 /** Each check uses one core. */
@@ -138,7 +138,9 @@ function readArguments() {
     });
     if (values.fast ? values.full : positionals.length > 0) return undefined;
     const from = process.env['INIT_CWD'] ?? root;
-    const files = positionals.map((file) => relative(root, resolve(from, file)).replaceAll(sep, '/'));
+    const files = positionals.map((file) =>
+      relative(root, resolve(from, file)).replaceAll(sep, '/'),
+    );
     if (!files.every((file) => existsSync(join(root, file)))) return undefined;
     return { mode: values.fast ? 'fast' : values.full ? 'full' : 'plain', files };
   } catch {
