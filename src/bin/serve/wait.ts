@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../lib/base';
 import type { ClusterUpdate, SimulatedHost } from '../../host';
 import type { Check } from '../../labs';
-import { parseSentence, plainSentence } from '../../labs/texts';
+import { parseSentence, plainSentence } from '../../labs/check';
 import { waiting } from './conditions';
 
 /** The exit code of `timeout`. */
