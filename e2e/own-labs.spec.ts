@@ -122,7 +122,7 @@ test('a dropped lab is stored in the URL', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await drop(page, 'labs', { 'data.md': 'no lab' }, 'data.md');
-  await expect(page.getByRole('alert')).toContainText('a lab has at least one step');
+  await expect(page.getByRole('alert')).toContainText('this lab has no steps');
   await drop(page, 'labs', { 'data.md': LAB.replaceAll('\n', '\r\n') }, 'data.md');
   await expect(page).toHaveURL(/#lab=/);
   await solve(page);
@@ -200,7 +200,7 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await expect(text).toBeFocused();
   await page.keyboard.press('Control+a');
   await page.keyboard.insertText('---\nmachines: 1\n---\n## One\n```chekc\n```\n');
-  await expect(workshop).toContainText('Line 5 there is no block "chekc"; is "check" meant?');
+  await expect(workshop).toContainText('Line 5 unknown block type "chekc"; did you mean "check"?');
   await page.keyboard.press('Control+a');
   await page.keyboard.insertText('---\ntitle: Recorded\nmachines: 1\n---\n');
   await workshop.getByRole('button', { name: 'Record what I do' }).click();

@@ -21,7 +21,7 @@ test('a package is downloaded once, and a failed download fails its command', as
     page,
     'node1',
     install('lodash'),
-    /request to \/lodash failed, reason: a file of Drydock did not come/,
+    /request to \/lodash failed, reason: the download from the Drydock site failed/,
   );
   await type(page, 'node1', 'docker ps -q | wc -l', /^0$/m);
   expect(asked.filter((address) => /packs\/cors/.test(address)).length).toBeLessThan(3);

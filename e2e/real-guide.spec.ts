@@ -89,6 +89,8 @@ test('"Save my files" is offered only while the backend is connected', async ({ 
   const save = page.getByRole('link', { name: 'Save my files' });
   await expect(save).toBeVisible();
   await socket!.close();
-  await expect(page.getByText('The connection to the backend is lost. Trying')).toBeVisible();
+  await expect(
+    page.getByText('The connection to the backend was lost. Reconnecting'),
+  ).toBeVisible();
   await expect(save).toBeHidden();
 });

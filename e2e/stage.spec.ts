@@ -58,7 +58,7 @@ test('a talk lists the problems in its file', async ({ page }) => {
   await page.route('**/talk.md', (route) => route.fulfill({ body, contentType: 'text/markdown' }));
   await page.goto('/stage.html?talk=talk.md');
   await expect(page.locator('section').first()).toHaveText('One');
-  await expect(page.getByText('Error, line 9: this block has no end')).toBeVisible();
+  await expect(page.getByText('Error, line 9: this block is not closed')).toBeVisible();
   await accessible(page);
   await page.getByText('1 error and 1 note in this talk').press('Space');
   await expect(page.getByText('Error, line 9')).toBeHidden();

@@ -147,7 +147,7 @@ test('services: explains why a task is pending and how to fix it, and shows a hi
 test('request: traces each hop and shows where a request stopped', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
   await cluster.type('node1', 'chaos demo mesh-cut\n');
-  await cluster.waitFor('The end.', 600);
+  await cluster.waitFor('Demo finished.', 600);
   await expect(view.locator('.hops')).toContainText('round robin chooses');
   await view.locator('.request-list [data-outcome="no answer"]').click();
   await expect(view.locator('.hops-sum')).toContainText(

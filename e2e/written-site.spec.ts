@@ -76,7 +76,7 @@ test('the single-file page needs no server', async ({ page }) => {
   const install = (name: string) => `npm install ${name} 2>&1 | grep -E "added|reason"`;
   const both = `${install('express@4 express-5@npm:express@5')}; ${install('mongoose')}`;
   await type(page, 'node1', `docker run --rm node:20-alpine sh -c '${both}'`, /added \d+ packages/);
-  await shows(page, /failed, reason: a page in one file holds only/);
+  await shows(page, /failed, reason: the single-file page includes only/);
   expect(asked).toEqual([address]);
   expect(failed).toEqual([]);
 });

@@ -24,7 +24,7 @@ export function onDemand(part: PartName, name: string, size?: ProgramSize): Prog
     // Who goes on from a checkpoint has run here before.
     const answer = start.resume === undefined ? yield* sys.compute<LoadAnswer>(job) : true;
     if (answer !== true) {
-      yield* sys.write(2, `${name}: its code did not come: ${answer.why}\n`);
+      yield* sys.write(2, `${name}: cannot load this program: ${answer.why}\n`);
       return NOT_THERE;
     }
     return yield* there.get(part)!.get(name)!(start);

@@ -177,7 +177,8 @@ export class ClusterDriver implements ClusterControl {
     const { status, headers } = await this.look(node, jsonRequest('GET', `/xray/files?${query}`));
     if (status === 200 && headers['Content-Type'] === 'application/json')
       throw new Error(`${path} is a folder.`);
-    if (status >= 400) throw new Error(`${path} cannot be written: something else is in its way.`);
+    if (status >= 400)
+      throw new Error(`${path} cannot be written. Check that no part of the path is a file.`);
   }
 
   async look(node: string, request: ApiRequest): Promise<LookAnswer> {

@@ -26,5 +26,9 @@ export function jobsOf(
 const loadCode = (load: typeof loadPart, { load: part }: LoadJob): Promise<LoadAnswer> =>
   load(part as PartName).then(
     () => true,
-    () => ({ isKept: true, missing: part, why: 'a file of Drydock is not to be had now' }),
+    () => ({
+      isKept: true,
+      missing: part,
+      why: 'the download failed; check your connection and try again',
+    }),
   );

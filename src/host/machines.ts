@@ -34,6 +34,6 @@ export function onTodaysMachines(run: string): string {
 /** Error for a run that needs a simulator build that is unavailable here. */
 export class NoMachines extends Error {
   constructor(readonly machines: string) {
-    super(`there are no machines ${machines} here`);
+    super(`simulator build ${machines} is not available`);
   }
 }

@@ -33,7 +33,7 @@ async function refusalOf(address: string, mayAsk: MayAsk): Promise<Missing | und
   const url = URL.canParse(address) ? new URL(address) : undefined;
   const origin = url && /^https?:$/.test(url.protocol) ? url.origin : undefined;
   if (origin !== undefined && (await mayAsk(origin))) return undefined;
-  return { isKept: true, missing: origin ?? address, why: 'it was not allowed' };
+  return { isKept: true, missing: origin ?? address, why: 'permission was not granted' };
 }
 
 async function follow(

@@ -28,7 +28,7 @@ export function packsAnswer(
   for (const [i, pack] of packs.entries()) {
     const bytes = found[i];
     if (!bytes || !isPack(pack, bytes, hashHere))
-      return { isKept: true, missing: pack, why: 'a file of Drydock did not come' };
+      return { isKept: true, missing: pack, why: 'the download from the Drydock site failed' };
     whole.push(bytes);
   }
   return whole;

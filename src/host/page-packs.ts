@@ -6,6 +6,10 @@ export function packsOfPage({ packs }: PacksJob): PacksAnswer {
   const held = new Map(Object.entries(JSON.parse(text) as Record<string, string>));
   const missing = packs.find((pack) => !held.has(pack));
   if (missing !== undefined)
-    return { isKept: true, missing, why: 'a page in one file holds only the packages used most' };
+    return {
+      isKept: true,
+      missing,
+      why: 'the single-file page includes only the most common packages',
+    };
   return packs.map((pack) => Uint8Array.from(atob(held.get(pack)!), (one) => one.charCodeAt(0)));
 }

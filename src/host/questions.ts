@@ -12,7 +12,7 @@ export type Ask = (job: Question) => Promise<Reply>;
 export const NOT_ALLOWED: FetchAnswer = {
   isKept: true,
   missing: 'the registry',
-  why: 'who runs this cluster has allowed none',
+  why: 'this cluster is not allowed to contact any registry',
 };
 
 /** Pending requests that another thread answers, tracked by number. */

@@ -116,7 +116,7 @@ describe.each([
 
   test('follows a redirect to another origin only if that is allowed', async () => {
     expect(await installAt('away')).toMatch(
-      /\$OTHER was not asked: \$R\/away\/left-behind\/? redirects there, and it was not allowed[^]*exit 1/,
+      /\$OTHER was not contacted: \$R\/away\/left-behind\/? redirects there, and permission was not granted[^]*exit 1/,
     );
     expect(asked.filter((url) => url.startsWith(`${other}/`))).toEqual([]);
     allowed.push(other);
@@ -124,7 +124,7 @@ describe.each([
   });
 
   test('gives up on a redirect loop', async () => {
-    expect(await installAt('loop')).toMatch(/nobody answered[^]*exit 1/);
+    expect(await installAt('loop')).toMatch(/no response[^]*exit 1/);
   });
 });
 
@@ -248,7 +248,9 @@ test('the run replays without the registry', async () => {
 test('no registry is contacted without permission', async () => {
   const closed = newHost();
   await closed.start();
-  expect(await npmAt('ok', closed)).toMatch(/registry .* was not asked: .*allowed none[^]*E404/);
+  expect(await npmAt('ok', closed)).toMatch(
+    /registry .* was not contacted: .*not allowed to contact any registry[^]*E404/,
+  );
   expect(asked).toEqual([]);
   await closed.stop();
 });

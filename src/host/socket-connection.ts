@@ -28,8 +28,8 @@ interface Waiting {
 }
 
 /** Used when no reason was given. */
-export const LOST = 'The connection to the backend is lost';
-const TOO_LARGE = `a real machine takes files of up to ${MESSAGE_FILE_MB} MB from the page`;
+export const LOST = 'The connection to the backend was lost';
+const TOO_LARGE = `in real mode, the page can upload files of up to ${MESSAGE_FILE_MB} MB`;
 
 /** A client other than a page opens its own socket, with its member's cookie. */
 export type OpenSocket = (address: string) => WebSocket;

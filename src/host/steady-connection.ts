@@ -9,7 +9,7 @@ import { LOST } from './socket-connection';
 /** Retries last for one minute. */
 const TRIES = 60;
 const TRY_MS = 1000;
-const NEW_SHELL = '\r\n\x1b[2mConnected again; this is a new shell.\x1b[0m\r\n';
+const NEW_SHELL = '\r\n\x1b[2mReconnected. This is a new shell.\x1b[0m\r\n';
 
 type Receive = Parameters<Connect>[0];
 type Call = (...args: readonly unknown[]) => Promise<unknown>;
@@ -97,7 +97,7 @@ class Steady {
     this.receive([
       {
         kind: 'notice',
-        text: 'The connection to the backend is lost. Trying again ...',
+        text: 'The connection to the backend was lost. Reconnecting…',
         offline: true,
       },
       ...[...this.exchanges].map((call) => ({ kind: 'api-end', call }) as const),

@@ -48,7 +48,7 @@ async function run(
   const printed = `${stdout}${stderr}`.trimEnd();
   if (printed !== '') report?.(printed.replace(/^/gm, '  '));
   if (answer.exitCode !== 0) {
-    throw new Error(`${node}: "${command}" ended with ${exitCode}: ${printed}`);
+    throw new Error(`${node}: "${command}" exited with code ${exitCode}: ${printed}`);
   }
   await host.runTo((Math.floor(endedAt / STEP_US) + 2) * STEP_US);
   return answer;

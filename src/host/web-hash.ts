@@ -117,7 +117,7 @@ export class WebHasher {
       // Terminate the worker, or its late response would be mistaken for the next task's.
       const timer = setTimeout(() => {
         this.end();
-        reject(new Error('the worker is silent'));
+        reject(new Error('the hash worker is not responding'));
       }, PATIENCE_MS);
       worker.onmessage = ({ data }) => {
         clearTimeout(timer);

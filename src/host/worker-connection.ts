@@ -11,7 +11,7 @@ export function connectWorker(spawn: () => WorkerLike, lock?: string): Connect {
     const worker = spawn();
     const control = new MessageChannel();
     const streams = new MessageChannel();
-    worker.onerror = (event) => broke(`the cluster's worker is gone: ${event.message}`);
+    worker.onerror = (event) => broke(`the cluster's web worker stopped: ${event.message}`);
     streams.port1.onmessage = ({ data }) => receive(data as readonly FromCluster[]);
     const ports: Ports = { control: control.port2, streams: streams.port2, ...(lock && { lock }) };
     worker.postMessage(ports, [control.port2, streams.port2]);

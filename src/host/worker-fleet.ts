@@ -34,7 +34,7 @@ class Lane {
     private readonly outside: Ask,
   ) {
     worker.onmessage = ({ data }) => this.receive(data as FromNodes);
-    worker.onerror = (event) => this.fail(`a worker is gone: ${event.message}`);
+    worker.onerror = (event) => this.fail(`a web worker stopped: ${event.message}`);
   }
 
   tell(message: ToNodes): void {

@@ -15,7 +15,9 @@ test('writing a file from outside follows symlinks, and fails if the path is blo
   await run('mkdir folder; touch file; ln -s file link; ln -s folder way; ln -s nowhere lost');
   await expect(write('folder')).rejects.toThrow('/root/folder is a folder.');
   for (const path of ['file/below', 'lost'])
-    await expect(write(path)).rejects.toThrow('something else is in its way');
+    await expect(write(path)).rejects.toThrow(
+      'cannot be written. Check that no part of the path is a file',
+    );
   await write('link');
   await write('way/new/one');
   expect((await run('cat file folder/new/one')).stdout).toBe('link\nway/new/one\n');

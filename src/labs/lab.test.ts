@@ -57,9 +57,11 @@ test('an invalid lab reports where the error is', () => {
   const head = '---\ntitle: x\nminutes: 1\nnodes: 2\nseed: 1\n---\n';
   expect(() => parseLab('x', 'no fields')).toThrow(LabError);
   expect(() => parseLab('x', `${head}## One\n\`\`\`check\nthe moon is full\n\`\`\`\n`)).toThrow(
-    'x:9: this check is not understood: the moon is full',
+    'x:9: unknown check: the moon is full',
   );
-  expect(() => parseLab('x', `${head}## One\n\`\`\`run\nls\n\`\`\`\n`)).toThrow('names its node');
+  expect(() => parseLab('x', `${head}## One\n\`\`\`run\nls\n\`\`\`\n`)).toThrow(
+    'needs a node name',
+  );
 });
 
 test('checks inspect the cluster and the terminal output', () => {
@@ -101,7 +103,7 @@ test('a container that ran only briefly does not pass a check, but one seen twic
 test('an unrecognized check suggests one about the same kind of object', () => {
   expect(() =>
     parseLab('x', '---\nmachines: 1\n---\n## One\n```check\ncontainer db runs\n```\n'),
-  ).toThrow('One that is: container web is running on node1');
+  ).toThrow('A similar valid check: container web is running on node1');
 });
 
 test('the manual documents every kind of sentence', () => {

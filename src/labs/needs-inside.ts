@@ -6,11 +6,11 @@ import { startedPrograms } from './started-image';
 
 /** Patterns in a lab's commands and files that are known to fail with any image. */
 const KNOWN = [
-  [/^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m, 'a Java that compiles and runs'],
-  [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, 'a .NET that compiles and runs'],
-  [/^RUN (.*&& *)?cargo (build|install|run)\b/m, 'a Rust that compiles'],
-  [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, 'a C that compiles'],
-  [/--(replicaof|slaveof)\b/, "Redis' replication"],
+  [/^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m, 'a Java compiler and runtime'],
+  [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, 'a .NET compiler and runtime'],
+  [/^RUN (.*&& *)?cargo (build|install|run)\b/m, 'a Rust compiler'],
+  [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, 'a C compiler'],
+  [/--(replicaof|slaveof)\b/, 'Redis replication'],
 ] as const;
 /** Each probe has to start a container. */
 const TRIED_MAX = 40;

@@ -37,9 +37,9 @@ test('lists exactly what a lab needs and the nodes lack', () => {
     'in https://github.com/dockersamples/dotnetconf19: a program that prints, since no .NET runs here',
     'the site https://news.example.org',
     'the program ltrace',
-    'what is in the image prom/pushgateway',
-    'a .NET that compiles and runs',
-    "Redis' replication",
+    'the contents of the image prom/pushgateway',
+    'a .NET compiler and runtime',
+    'Redis replication',
     'the program jshell in the image openjdk',
   ]);
 });

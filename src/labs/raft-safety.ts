@@ -129,7 +129,7 @@ export class RaftSafety<E extends LogEntry> {
       const entry = view.at(index);
       if (!entry) continue;
       if (entry.index !== index)
-        this.report('log matching', `${name} holds ${entry.index} at ${index}`);
+        this.report('log matching', `${name} has entry ${entry.index} at log index ${index}`);
       now.set(index, entry);
       const old = known.entries.get(index);
       if (old !== entry) {
@@ -154,8 +154,8 @@ export class RaftSafety<E extends LogEntry> {
     else if (known.text !== text || (known.before ?? before) !== (before ?? known.before))
       this.report(
         'log matching',
-        `${name} has at ${entry.index} of term ${entry.term} "${text}" behind term ${before}, ` +
-          `another had "${known.text}" behind term ${known.before}`,
+        `${name} has "${text}" at index ${entry.index}, term ${entry.term}, after term ${before}, ` +
+          `but another node had "${known.text}" after term ${known.before}`,
       );
     else known.before ??= before;
   }
@@ -207,8 +207,8 @@ export class RaftSafety<E extends LogEntry> {
       else if (fact.term !== entry.term || fact.text !== text)
         this.report(
           'state machine safety',
-          `${name} ${verb} at ${index} "${text}" of term ${entry.term}, ` +
-            `another "${fact.text}" of term ${fact.term}`,
+          `${name} ${verb} "${text}" from term ${entry.term} at index ${index}, ` +
+            `but another node had "${fact.text}" from term ${fact.term}`,
         );
       else if (term < fact.committedIn) facts.set(index, { ...fact, committedIn: term });
     }

@@ -13,42 +13,42 @@ export interface RealLimit {
 
 const lacks = (image: string) => ({
   why: `it needs the image ${image}`,
-  where: 'with the usual images',
+  where: 'with the default images',
 });
-const NO_PROXY = 'the nginx here is a stand-in, which passes nothing on';
-const NO_SYSTEMCTL = 'these machines have no systemctl';
+const NO_PROXY = 'the nginx image is a placeholder that cannot proxy requests';
+const NO_SYSTEMCTL = 'the nodes do not have systemctl';
 
 export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
   Object.entries({
     '01-process': {
       step: 'Look from outside',
-      why: 'the nginx here is a stand-in, whose processes have other names',
+      why: 'the nginx image is a placeholder with different process names',
     },
     '03-small-images': { step: 'The shipyard comes along', ...lacks('golang:1.21') },
     '05-compose': { step: 'Write it down', why: 'it needs Docker 28 with Compose' },
     '05-compose-to-swarm': { step: 'More than one', why: 'it needs Docker 28 with Compose' },
     '06-upgrade': {
       step: 'Give it the newer engine',
-      why: "all machines run their host's Docker, and install nothing",
+      why: "all nodes run the host's Docker Engine and cannot install another version",
     },
     '07-by-hand': {
       step: 'Not more than its share',
-      why: 'the limit stands in another file there',
-      where: 'if the host has control groups of version 2, as most do',
+      why: 'the limit is stored in a different file',
+      where: 'if the host uses cgroup v2, as most do',
     },
     '09-a-and-b': { step: 'Everybody sees A', why: NO_PROXY },
     '10-one-port': { step: 'A doorman', why: NO_PROXY },
     '12-restarts-for-ever': { step: 'Make it so', ...lacks('postgres:16-alpine') },
     '12-rumours': {
       step: 'Who asks whom?',
-      why: 'the lab makes its swarm by ssh, which these machines do not answer',
+      why: 'the lab creates its swarm over SSH, and the nodes do not run an SSH server',
     },
     '13-remote': { step: 'Open to everybody', why: NO_SYSTEMCTL },
     '14-after-the-restart': { step: 'Make it so', why: NO_SYSTEMCTL },
     '14-by-hand': {
       step: 'Who is the parent?',
       why: 'it needs pstree',
-      where: 'unless the host has the package psmisc',
+      where: 'unless the psmisc package is installed on the host',
     },
     '15-front-door': { step: 'Make it so', why: NO_PROXY },
     '17-linuxkit': { step: 'The least that boots', why: 'it needs linuxkit and its images' },

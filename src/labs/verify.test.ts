@@ -27,10 +27,10 @@ test('scripts have no side effects, and setup runs before its step', async () =>
 
 test('reports a check that proves nothing, and one that never passes', async () => {
   expect(await prove(`## One\n${FILE}`, '```setup\ntouch a\n```\n')).toEqual([
-    ['One', '5: "The file is there" holds before anything is done in this step'],
+    ['One', '5: "The file is there" already passes at the start of this step'],
   ]);
   expect(await prove(`## One\n${FILE}`, '```run\nls\n```\n', '## Two')).toEqual([
-    ['One', '5: "The file is there" does not hold after the solution'],
+    ['One', '5: "The file is there" still fails after the solution has run'],
   ]);
 });
 
@@ -41,5 +41,5 @@ test('faults occur on schedule, and questions have answers', async () => {
       '! docker pull alpine\n```\n```question\nWhich?\n= node1$ ls /nowhere\n```\n',
       '```run\nls\n```\n',
     ),
-  ).toEqual([['One', '4: no answer comes from node1$ ls /nowhere']]);
+  ).toEqual([['One', '4: the answer command failed or printed nothing: node1$ ls /nowhere']]);
 });

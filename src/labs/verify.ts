@@ -102,7 +102,7 @@ class Player {
     await this.look(true);
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
       if (this.progress.results[i]?.done)
-        this.fail(line, `"${sentence}" holds before anything is done in this step`);
+        this.fail(line, `"${sentence}" already passes at the start of this step`);
     }
     for (const line of step.solution) {
       if (this.failures.length > 0) break;
@@ -126,7 +126,7 @@ class Player {
         this.faults.push({ at: machines.now + act.after * SECOND, line: act.line });
       } else if (!machines.nodes.includes(act.kind === 'file' ? act.file.node : act.node)) {
         const { node } = act.kind === 'file' ? act.file : act;
-        this.fail(line, `there is no machine ${node}`);
+        this.fail(line, `no such node: ${node}`);
       } else if (act.kind === 'file') {
         await machines.writeFile(act.file.node, act.file.path, act.file.text);
       } else {
@@ -135,7 +135,11 @@ class Player {
           scriptCommand(await this.fill(act.text)),
         );
         if (exitCode !== 0)
-          this.fail(line, `the setup on ${act.node} ended with ${exitCode}`, stderr.trimEnd());
+          this.fail(
+            line,
+            `the setup on ${act.node} exited with code ${exitCode}`,
+            stderr.trimEnd(),
+          );
       }
     }
     await this.pass(() => false, LOOK_US);
@@ -153,7 +157,7 @@ class Player {
     else if (line.kind === 'wait') {
       const holds = () => line.check.evaluate(this.view()).done;
       if (!(await this.pass(holds, PATIENCE_US, LOOK_US)))
-        this.fail(step.line, `the solution waits in vain: ${line.check.sentence}`);
+        this.fail(step.line, `the solution timed out waiting for: ${line.check.sentence}`);
     } else if (line.kind === 'keys' || line.kind === 'command') await this.type(step, line);
   }
 
@@ -164,7 +168,7 @@ class Player {
     const { machines } = this;
     const shell = line.kind === 'keys' ? line : line.command;
     const { node } = shell;
-    if (!machines.nodes.includes(node)) return this.fail(step.line, `there is no machine ${node}`);
+    if (!machines.nodes.includes(node)) return this.fail(step.line, `no such node: ${node}`);
     const terminal = this.terminalOf(shell);
     // Wait for a new shell's first prompt, so that it isn't mistaken for the end of the first command.
     if (shell.slot !== undefined && terminal.text === '') await this.waitForPrompt(terminal, 0);
@@ -181,7 +185,7 @@ class Player {
     machines.type(terminal, `${text.replaceAll('\n', '\r')}\r`);
     if (line.typed === 'moment') return void (await this.pass(() => false, SECOND));
     if (!(await this.waitForPrompt(terminal, from)))
-      this.fail(step.line, `no prompt came after ${shellName(shell)}$ ${text}`);
+      this.fail(step.line, `timed out waiting for the prompt after ${shellName(shell)}$ ${text}`);
   }
 
   /** Waits for the shell's prompt, or for that of a program asking for input. */
@@ -208,7 +212,7 @@ class Player {
     }
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
       if (!this.progress.results[i]!.done)
-        this.fail(line, `"${sentence}" does not hold after the solution`);
+        this.fail(line, `"${sentence}" still fails after the solution has run`);
     }
     await this.askQuestions(step);
   }
@@ -220,7 +224,11 @@ class Player {
       if (!asks) continue;
       const told = await this.machines.attempt(asks.node, scriptCommand(asks.text), SCRIPT_US);
       if (told.exitCode === 0 && told.stdout.trim() !== '') continue;
-      this.fail(line, `no answer comes from ${asks.node}$ ${asks.text}`, told.stderr.trimEnd());
+      this.fail(
+        line,
+        `the answer command failed or printed nothing: ${asks.node}$ ${asks.text}`,
+        told.stderr.trimEnd(),
+      );
     }
   }
 

@@ -213,7 +213,7 @@ it('resumes after a disconnect with a new shell', async () => {
   await shells(1);
   for (const client of server.websocketServer.clients) client.terminate();
   await shells(2);
-  expect(text).toContain('Connected again');
+  expect(text).toContain('Reconnected');
   const ping = { method: 'GET', path: '/_ping', ...BODY };
   expect((await page.look('node1', ping)).status).toBe(200);
   expect(failed).not.toHaveBeenCalled();

@@ -48,7 +48,7 @@ test("each error names its file, and a broken scenario doesn't stop the others",
     '--read',
   );
   expect(output).toContain('WRONG  index.json, line 2: not valid JSON');
-  expect(output).toContain('WRONG  b.md, line 1: a lab has at least one step');
+  expect(output).toContain('WRONG  b.md, line 1: this lab has no steps');
   expect(output).toMatch(/c\.md: Grüße\s+1 read, 2 failed$/);
   expect(code).toBe(1);
 });

@@ -22,9 +22,9 @@ export const BUILDERS: readonly (readonly [name: string, program: Program])[] = 
   ...INSTALLERS,
 ];
 
-const COMPILES = 'compiles nothing: what it makes is there, and says so when it runs';
-const BY_NAME = 'installs packages by name only: to load one fails';
-const FEW_GEMS = 'has Sinatra, Rack, WEBrick, redis and Nokogiri; other gems come by name only';
+const COMPILES = 'does not compile code: its output is a placeholder';
+const BY_NAME = 'installs placeholder packages, which fail to load';
+const FEW_GEMS = 'installs Sinatra, Rack, WEBrick, redis and Nokogiri; other gems are placeholders';
 
 /** Programs that do not do their work, by name, with what they do instead. */
 export const STAND_INS: Readonly<Record<string, string>> = wordTable({
@@ -35,9 +35,9 @@ export const STAND_INS: Readonly<Record<string, string>> = wordTable({
   ),
   ...Object.fromEntries(['composer', 'pecl'].map((name) => [name, BY_NAME])),
   ...Object.fromEntries(['gem', 'bundle'].map((name) => [name, FEW_GEMS])),
-  zsh: 'is bash under another name',
-  java: 'runs no program: a server answers "501 Not Implemented", any other ends',
-  'built-program': 'was compiled by name only, and ends at once',
-  'unsimulated-server': 'runs, but nothing is in it: requests get "501 Not Implemented"',
+  zsh: 'runs bash instead',
+  java: 'does not run Java code: servers respond with "501 Not Implemented", and other programs exit',
+  'built-program': 'is a placeholder for a compiled program, and exits immediately',
+  'unsimulated-server': 'is a placeholder that responds with "501 Not Implemented"',
 });
 export { limitOfNpmProgram } from './npm-programs';

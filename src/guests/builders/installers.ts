@@ -42,7 +42,7 @@ function* composer(start: ProcessStart): Sys<number> {
   }
   yield* writeText('vendor/autoload.php', '<?php\n');
   yield* err(
-    'composer: not simulated: packages stand in vendor/ by name only\nGenerating autoload files',
+    'composer: not simulated: the packages in vendor/ are placeholders\nGenerating autoload files',
   );
   return 0;
 }

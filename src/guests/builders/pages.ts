@@ -62,7 +62,7 @@ export function* buildPage(name: string, made: PageTool, target?: string): Sys<n
     .replace(/%PUBLIC_URL%|<%= BASE_URL %>\/?/g, '')
     .replace('</head>', `<script defer="defer" src="/${script}"></script></head>`);
   yield* writeText(`${output}/index.html`, text);
-  const says = JSON.stringify(`not simulated: what ${name} makes of the sources`);
+  const says = JSON.stringify(`not simulated: the build output of ${name}`);
   yield* writeText(`${output}/${script}`, `throw new Error(${says});\n`);
   yield* note(name, `${output}/${script}`);
   return 0;

@@ -27,9 +27,7 @@ export function* refuse(tool: string, what: string): Sys<number> {
 
 /** Tells that a result stands for the real one. */
 export const note = (tool: string, name: string) =>
-  err(
-    `${tool}: not simulated: compiling. ${name} stands for the result and says so when it is run`,
-  );
+  err(`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`);
 
 export interface Built {
   readonly name: string;

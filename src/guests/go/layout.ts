@@ -106,14 +106,13 @@ export function keyOf(type: Type, value: unknown): unknown {
     return JSON.stringify(t.fields.map((field, i) => partKey(field.type, (value as unknown[])[i])));
   if (t instanceof ArrayType)
     return JSON.stringify((value as unknown[]).map((each) => partKey(t.of, each)));
-  if (value instanceof Ref) throw new NotSimulated('pointers to single values as keys of a map');
+  if (value instanceof Ref) throw new NotSimulated('pointers to scalar values as map keys');
   return value;
 }
 
 function partKey(type: Type, value: unknown): unknown {
   const key = keyOf(type, value);
-  if (typeof key === 'object' && key !== null)
-    throw new NotSimulated('pointers within the keys of a map');
+  if (typeof key === 'object' && key !== null) throw new NotSimulated('pointers inside map keys');
   return typeof key === 'bigint' ? `${key}n` : key;
 }
 

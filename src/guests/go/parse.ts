@@ -169,6 +169,6 @@ export function parseFile(source: SourceFile, complaints: Complaint[]): File | u
   const file = new Parser(source, found).file1();
   complaints.push(...found);
   if (!file || found.some(isSyntax)) return undefined;
-  refuseDeepTree(file, DEPTH_MAX, () => new NotSimulated('code that is nested so deeply'));
+  refuseDeepTree(file, DEPTH_MAX, () => new NotSimulated('very deeply nested code'));
   return file;
 }

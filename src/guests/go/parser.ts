@@ -27,7 +27,7 @@ export abstract class Tokens {
   private lastLine = -1;
   private readonly nesting = new Nesting(
     DEPTH_MAX,
-    () => new NotSimulated('code that is nested so deeply'),
+    () => new NotSimulated('very deeply nested code'),
   );
 
   constructor(

@@ -8,7 +8,9 @@ import { sys, type Sys } from '../../linux/kernel';
 /** The responses, or a sentence if the requests were not allowed. */
 export function* fetchOutside(job: Required<FetchJob>): Sys<readonly FetchedFile[] | string> {
   const answer = yield* sys.compute<FetchAnswer>(job);
-  return 'fetched' in answer ? answer.fetched : `${answer.missing} was not asked: ${answer.why}`;
+  return 'fetched' in answer
+    ? answer.fetched
+    : `${answer.missing} was not contacted: ${answer.why}`;
 }
 
 export const textIn = ({ data }: FetchedFile): string =>

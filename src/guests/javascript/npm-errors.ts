@@ -31,8 +31,8 @@ export const notFound = (name: string, range: string, registry = ''): NpmError =
     '404 Note that you can also install from a',
     '404 tarball, folder, http url, or git url.',
     '404 ',
-    '404 Machines of Drydock reach no network. What they do not have comes as a file:',
-    `404 npm pack ${name} on another computer makes one, npm install ./FILE.tgz takes it.`,
+    '404 Drydock does not include this package. To install it from a file, run',
+    `404 "npm pack ${name}" on another computer, then "npm install ./FILE.tgz" here.`,
   ]);
 
 export const noVersion = (name: string, range: string): NpmError =>

@@ -117,7 +117,7 @@ export function standInsOf(tree: Tree): readonly string[] {
     ...(named.length === 0
       ? []
       : [
-          `not simulated: ${told(named.map(({ name }) => name))}: installed by name only`,
+          `not simulated: ${told(named.map(({ name }) => name))}: installed as a placeholder`,
           'A package that needs no native code can come as a file: `npm pack NAME` makes one, `npm install ./FILE.tgz` takes it.',
         ]),
     ...(others.length === 0

@@ -214,7 +214,10 @@ function* news(version: string, { env }: ProcessStart): Sys<void> {
 
 function* init(args: readonly string[]): Sys<number> {
   if (!args.some((arg) => /^(?:-y|--yes|-f)$/.test(arg)))
-    throw new NpmError(['not simulated: the questions of npm init; use -y'], NOT_SIMULATED);
+    throw new NpmError(
+      ['not simulated: the interactive prompts of npm init; use -y'],
+      NOT_SIMULATED,
+    );
   const folder = yield* sys.getcwd();
   const found = yield* findProject(false);
   const old = found.folder === folder ? found.manifest : {};

@@ -53,7 +53,7 @@ export function* npx(start: ProcessStart, args: readonly string[]): Sys<number> 
 const byNameOnly = (name: string) =>
   new NpmError(
     [
-      `not simulated: the package ${name}; it can come as a file: npm pack ${name} makes one, npm install ./FILE.tgz takes it`,
+      `not simulated: the package ${name}; to install it from a file, run "npm pack ${name}" on another computer, then "npm install ./FILE.tgz" here`,
     ],
     NOT_SIMULATED,
   );

@@ -58,7 +58,7 @@ export function readOptions(argv: readonly string[], version: string): Options |
     if (flag === '--') break;
     if (flag === '-v' || flag === '--version') return { answer: `v${version}\n`, code: 0 };
     if (flag === '-h' || flag === '--help')
-      return { answer: 'node: not simulated: its help\n', code: 125 };
+      return { answer: 'node: not simulated: --help\n', code: 125 };
     flags.push(flag);
     const [, name, given] = /^(--eval|--print|-e|-p|-pe|-ep)(?:=(.*))?$/s.exec(flag) ?? [];
     if (name !== undefined) {

@@ -135,7 +135,7 @@ function* writeExecutable(path: string, packed: Packed): Sys<void> {
 
 /** It fetches the Node that pkg packs; here pkg has that. */
 export function* pkgFetch(): Sys<number> {
-  yield* err('pkg-fetch: nothing is fetched: the pkg of Drydock brings its Node along');
+  yield* err('pkg-fetch: nothing to download: in Drydock, pkg already includes Node.js');
   return 0;
 }
 

@@ -32,7 +32,7 @@ function refuseDeep(text: string): void {
     const letter = text[i]!;
     if ('([{'.includes(letter)) depth++;
     else if (')]}'.includes(letter)) depth--;
-    if (depth > DEPTH_MAX) throw new NotSimulated('TypeScript that is nested so deeply');
+    if (depth > DEPTH_MAX) throw new NotSimulated('very deeply nested TypeScript');
   }
 }
 
@@ -61,7 +61,8 @@ export function withoutTypes(text: string, file: string, options: TypeScriptOpti
       enableLegacyTypeScriptModuleInterop: options.interop === false,
     }).code;
   } catch (error) {
-    if (error instanceof RangeError) throw new NotSimulated('TypeScript that is so long-winded');
+    if (error instanceof RangeError)
+      throw new NotSimulated('very large or very deeply nested TypeScript');
     const { message, loc } = error as { message: string; loc?: { line: number; column: number } };
     const plain = message.replace(/^Error transforming [^:]*: /, '').replace(/ \(\d+:\d+\)$/, '');
     const [, line = '1', column = '1'] = /\((\d+):(\d+)\)$/.exec(message) ?? [];

@@ -97,7 +97,7 @@ function* run(
 
 function* init(tool: string, args: readonly string[], version: string): Sys<number> {
   if (tool !== 'yarn' || !args.some((arg) => /^(?:-y|--yes)$/.test(arg)))
-    throw new NpmError([`not simulated: ${tool} init, but for yarn init -y`], 125);
+    throw new NpmError([`not simulated: ${tool} init, except for yarn init -y`], 125);
   const folder = yield* sys.getcwd();
   const found = yield* findProject(false);
   const name = folder.slice(folder.lastIndexOf('/') + 1);

@@ -24,7 +24,7 @@ export abstract class Cursor {
   protected readonly functionUses = new Map<string, string>();
   protected readonly nesting = new Nesting(
     DEPTH_MAX,
-    () => new NotSimulated('code that is nested so deeply'),
+    () => new NotSimulated('very deeply nested code'),
   );
   private at = 0;
 

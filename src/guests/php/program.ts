@@ -116,7 +116,10 @@ export function* php(start: ProcessStart): Sys<number> {
 function* prompt(start: ProcessStart): Sys<number> {
   yield* sys.write(1, 'Interactive shell\n\n');
   if (yield* sys.isatty(0)) {
-    yield* sys.write(2, 'php: not simulated: the interactive shell (-r runs a line)\n');
+    yield* sys.write(
+      2,
+      'php: not simulated: the interactive shell (use -r to run a line of code)\n',
+    );
     return 125;
   }
   const source = textOfBytes(yield* sys.readAll(0));

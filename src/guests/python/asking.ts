@@ -16,7 +16,10 @@ export function setRunning(machine: Asked): void {
 }
 
 export function askNow(fn: Value, args: readonly Value[]): Value {
-  if (!running) throw typeError('not simulated: a method of a key before the program runs');
+  if (!running)
+    throw typeError(
+      'not simulated: calling __hash__ or __eq__ of a dictionary key before the program starts',
+    );
   return running.callNow(fn, args);
 }
 

@@ -16,7 +16,10 @@ export function* archivePackage(path: string, short: string): Sys<Package | unde
   if (!ARCHIVE.test(path)) return undefined;
   const found = fromSource(readSource(bytes, place), path, short);
   if (Object.keys(found.files).length > 0) return found;
-  throw new NotInstallable(`pip: not simulated: building ${path}: no module lies in it`, 125);
+  throw new NotInstallable(
+    `pip: not simulated: building ${path}: it contains no Python module`,
+    125,
+  );
 }
 
 function* filesBelow(folder: string, above: string, found: Map<string, Uint8Array>): Sys<void> {

@@ -45,7 +45,7 @@ export function readOptions(argv: readonly string[], version: string): Options |
     } else if (/^-[WX]/.test(flag)) {
       if (flag.length === 2) rest.shift();
     } else if (flag === '-h' || flag === '--help')
-      return { answer: 'python3: not simulated: its help\n', code: 125 };
+      return { answer: 'python3: not simulated: --help\n', code: 125 };
     else if (!IGNORED.test(flag)) {
       const unknown = flag.startsWith('--')
         ? `unknown option ${flag}`

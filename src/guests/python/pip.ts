@@ -285,7 +285,7 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
   yield* say(`Successfully installed ${all.join(' ')}\n`);
   const named = order.filter(isByName).map(({ name }) => name);
   if (named.length > 0)
-    yield* err(`WARNING: not simulated: ${named.join(', ')}: installed by name only\n`);
+    yield* err(`WARNING: not simulated: ${named.join(', ')}: installed as a placeholder\n`);
   if (unchecked.length > 0)
     yield* err(`WARNING: not simulated: checking the hashes of ${unchecked.join(', ')}\n`);
   if (!place.isVirtual && (yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
@@ -482,7 +482,7 @@ function* uninstall(place: Place, args: readonly string[]): Sys<number> {
       `Found existing installation: ${found.name} ${found.version}\nUninstalling ${title}:\n`,
     );
     if (!yes) {
-      yield* err('pip: not simulated: the question of pip uninstall; use -y\n');
+      yield* err('pip: not simulated: the confirmation prompt of pip uninstall; use -y\n');
       return 125;
     }
     yield* removeFiles(place, found);

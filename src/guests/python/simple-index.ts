@@ -116,7 +116,7 @@ export class SimpleIndex {
 function* fetchOne(url: string, accept: string, as: 'text' | 'bytes'): Sys<FetchedFile | string> {
   const answer = yield* fetchOutside({ fetch: [url], accept, as });
   if (typeof answer === 'string') return answer;
-  return answer[0]!.status === 0 ? `${url}: nobody answered` : answer[0]!;
+  return answer[0]!.status === 0 ? `${url}: no response` : answer[0]!;
 }
 
 /** The newest of offers that are sorted by version; undefined if it needs native code. */

@@ -301,7 +301,9 @@ export class Vm {
       }
       if (step.value.call === 'work' && ++slices < SLICES_MAX) continue;
       work.return(null);
-      throw typeError('not simulated: a __hash__ or __eq__ of a key that waits or takes long');
+      throw typeError(
+        'not simulated: dictionary keys whose __hash__ or __eq__ blocks or runs for a long time',
+      );
     }
   }
 

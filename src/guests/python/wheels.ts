@@ -93,7 +93,7 @@ export function fromWheel(bytes: Uint8Array, path: string, short: string): Packa
     throw new NotInstallable(`ERROR: ${wheel.split('-')[0]!} has an invalid wheel`);
   const native = [...contents.keys()].find((name) => /\.(?:so|pyd)$/.test(name));
   if (native !== undefined)
-    throw new NotInstallable(`pip: not simulated: native code: ${wheel} has ${native}`, 125);
+    throw new NotInstallable(`pip: not simulated: native code: ${wheel} contains ${native}`, 125);
   const files: Record<string, Uint8Array> = {};
   for (const [name, content] of contents) {
     const [, part, rest = ''] = /^[^/]+\.data\/([^/]+)\/(.*)$/.exec(name) ?? [];
@@ -120,7 +120,7 @@ export function readSource(bytes: Uint8Array, path: string): Contents {
     return withoutFirst(new Map(entries.map(({ name, data }) => [name, data])));
   } catch (error) {
     if (!(error instanceof ArchiveError)) throw error;
-    throw new NotInstallable(`ERROR: ${path} is no archive: ${error.message}`);
+    throw new NotInstallable(`ERROR: ${path} is not a valid archive: ${error.message}`);
   }
 }
 

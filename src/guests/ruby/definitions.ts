@@ -40,7 +40,7 @@ export abstract class Definitions extends Places {
         'superclass must be an instance of Class (given an instance of Module)',
       );
     if (parent && parent.ancestors.length > PARENTS_MAX)
-      throw new NotSimulated('classes with so many ancestors');
+      throw new NotSimulated('classes with this many ancestors');
     return new RubyClass(this.core(parent ? 'Class' : 'Module'), undefined, parent, !parent);
   }
 

@@ -86,7 +86,7 @@ export class World {
     if (key instanceof Text) return `"${key.text}`;
     if (key instanceof Float) return `f${key.value}`;
     if (typeof key !== 'object' || key === null) return String(key);
-    if (depth > KEY_DEPTH_MAX) throw new NotSimulated('keys that are nested so deeply');
+    if (depth > KEY_DEPTH_MAX) throw new NotSimulated('very deeply nested keys');
     const joined = (items: Iterable<Value>) =>
       JSON.stringify([...items].map((item) => this.keyOf(item, depth + 1))).replaceAll('\\', '');
     if (Array.isArray(key)) return joined(key);
@@ -110,7 +110,7 @@ export class World {
 
   singletonOf(value: Value): RubyClass {
     if (!(value instanceof RubyObject))
-      throw new NotSimulated('methods of one array or number alone');
+      throw new NotSimulated('singleton methods on an array or a number');
     if (value.singleton) return value.singleton;
     const parent =
       value instanceof RubyClass && value.parent ? this.singletonOf(value.parent) : value.class_;

@@ -87,7 +87,7 @@ export function* flowProxy({ resume }: ProcessStart): Sys<number> {
     yield* catchSignals(['TERM', 'INT']);
     const listener = yield* sys.listen('0.0.0.0', 80);
     const listeners = [yield* sys.listen('0.0.0.0', API_PORT)];
-    yield* sys.write(2, 'Starting "Docker Flow: Proxy", as Drydock has rebuilt it in small\n');
+    yield* sys.write(2, 'Starting "Docker Flow: Proxy" (a simplified version for Drydock)\n');
     state = { listener, listeners, connections: [], accepted: 0 };
   }
   yield* serve(state, undefined, answer, resume !== undefined);

@@ -31,7 +31,7 @@ export function pathOfProgram(file: string, manager: Manager): string {
 }
 
 const noService = (name: string, image: string): Files => ({
-  [`/etc/init.d/${name}`]: `#!/bin/sh\necho "not simulated: servers of databases as packages; ${image}" >&2\nexit 125\n`,
+  [`/etc/init.d/${name}`]: `#!/bin/sh\necho "not simulated: database servers installed from packages; ${image}" >&2\nexit 125\n`,
 });
 
 const nginxConf = (user: string, includes: readonly string[], site = '') => `user ${user};
@@ -211,14 +211,14 @@ const FILES: readonly (readonly [names: RegExp, files: (manager: Manager) => Fil
   ],
   [
     /^postgresql(-\d+)?$/,
-    (manager) => onDebian(manager, noService('postgresql', 'the image postgres has one')),
+    (manager) => onDebian(manager, noService('postgresql', 'use the postgres image instead')),
   ],
   [
     /^((default-)?mysql|mariadb)-server$/,
     (manager) =>
       onDebian(manager, {
-        ...noService('mysql', 'the image mysql has one'),
-        ...noService('mariadb', 'the image mariadb has one'),
+        ...noService('mysql', 'use the mysql image instead'),
+        ...noService('mariadb', 'use the mariadb image instead'),
       }),
   ],
 ];

@@ -47,7 +47,7 @@ export function* apkRemoved(names: readonly string[]): Sys<number> {
   return 0;
 }
 
-const NO_VERSIONS = 'apk: not simulated: versions of packages\n';
+const NO_VERSIONS = 'apk: not simulated: package versions\n';
 
 export function* askApk(command: string, args: readonly string[]): Sys<number> {
   const names = args.filter((arg) => !arg.startsWith('-'));

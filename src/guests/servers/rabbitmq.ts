@@ -109,7 +109,7 @@ export function* rabbitmqPlugins({ argv }: ProcessStart): Sys<number> {
   yield* sys.write(1, `The following plugins have been ${verb}d:\n${listed}`);
   yield* sys.write(1, 'Offline change; changes will take effect at broker restart.\n');
   if (verb === 'enable')
-    yield* sys.write(2, 'not simulated: plugins of RabbitMQ; they are enabled by name only\n');
+    yield* sys.write(2, 'not simulated: RabbitMQ plugins; enabling them has no effect\n');
   return 0;
 }
 

@@ -89,7 +89,7 @@ function* refuseAll({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
 
 const STATUS = '501 Not Implemented';
 const explain = (name: string) =>
-  `not simulated: ${name}. Its container runs, but nothing is in it`;
+  `not simulated: ${name}. The container runs, but only as a placeholder`;
 
 /** Says so to whoever asks `name` for a page. */
 export function* refuse(request: HttpRequest, name: string): Sys<HttpResponse> {

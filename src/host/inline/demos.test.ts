@@ -116,7 +116,7 @@ describe('chaos demo', () => {
     cluster.runFor(5_000_000);
     expect(run.stdout).toContain('node2$ docker swarm join --token');
     expect(run.stdout).toContain('chaos crash node1\n');
-    expect(cluster.chaos('demo split-vote').text).toContain('"leader-crash" is under way');
+    expect(cluster.chaos('demo split-vote').text).toContain('"leader-crash" is already running');
     expect(cluster.chaos('demo stop').text).toBe('stopped leader-crash\n');
     cluster.runFor(1_000_000);
     expect(run.exitCode).toBe(130);

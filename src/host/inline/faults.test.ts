@@ -51,7 +51,7 @@ test('only the faulting program exits, as in a crash', () => {
   const cluster = clusterWithFault();
   const { stdout, stderr } = cluster.exec('node1', './planted; echo "left $?"');
   expect(stdout).toBe('at work\nleft 134\n');
-  expect(stderr).toContain("planted: ended by a fault of Drydock's own: TypeError\n");
+  expect(stderr).toContain('planted: terminated by an internal Drydock error: TypeError\n');
   const told = cluster
     .takeXray()
     .flatMap(({ record }) => (record.kind === 'fault' ? [record] : []));
@@ -65,7 +65,7 @@ test("a terminal's shell returns to its prompt, and restarts if the fault was in
   cluster.runFor(SECOND_US);
   cluster.type(terminal, './planted\r');
   cluster.runFor(3 * SECOND_US);
-  expect(terminal.text).toMatch(/fault of Drydock's own: TypeError\r\n[^]*Aborted[^]*# $/);
+  expect(terminal.text).toMatch(/internal Drydock error: TypeError\r\n[^]*Aborted[^]*# $/);
   cluster.type(terminal, 'exec ./planted\r');
   cluster.runFor(3 * SECOND_US);
   cluster.type(terminal, 'echo $((6*7))\r');
@@ -98,7 +98,7 @@ test('a request returns 500, and the daemon keeps running', () => {
   const listed = cluster.exec('node1', 'docker ps');
   expect(listed.exitCode).toBe(1);
   expect(listed.stderr).toMatch(
-    /^Error response from daemon: a fault of Drydock's own in GET .*: RangeError\n$/,
+    /^Error response from daemon: internal Drydock error in GET .*: RangeError\n$/,
   );
   expect(cluster.exec('node1', 'docker run --rm alpine echo fine').stdout).toBe('fine\n');
   expect(faults()).toEqual(['request, GET /containers/json: planted here']);

@@ -52,14 +52,18 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
   const place = placeOf(block, reading);
   const text = block.lines.join('\n').trim();
   if (!place) {
-    problems.error(block.line, `a command names its node: ${block.block} node1`);
+    problems.error(block.line, `this block needs a node name, for example: ${block.block} node1`);
     return undefined;
   }
-  if (text === '') problems.error(block.line, 'this block holds no command');
+  if (text === '') problems.error(block.line, 'this block is empty: add a command');
   const [, number, words = ''] = /^(?::([1-9])\b)?\s*([^]*)$/.exec(place.words)!;
-  if (words.startsWith(':')) problems.advise(block.line, 'further shells are node1:2 to node1:9');
+  if (words.startsWith(':'))
+    problems.advise(
+      block.line,
+      'invalid shell number: use node1:2 to node1:9 for additional shells',
+    );
   else if (words !== '')
-    problems.advise(block.line, `"${words}" does nothing here: the command stands below`);
+    problems.advise(block.line, `"${words}" is ignored: put the command on the next line`);
   adviseOnScript(block, problems);
   return {
     ...shellOf(place.node, number),
@@ -84,7 +88,10 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
   const place = placeOf(block, reading);
   const name = place?.words.trim() ?? '';
   if (!place || name === '' || name.includes(' ')) {
-    reading.problems.error(block.line, 'a file names its node and its path: file node1 app.py');
+    reading.problems.error(
+      block.line,
+      'a file block needs a node name and a path, for example: file node1 app.py',
+    );
     return undefined;
   }
   const { node } = place;
@@ -107,12 +114,15 @@ export function readChecks(block: Block, reading: Reading): Check[] {
   if (block.rest !== '') {
     const place = placeOf(block, reading);
     if (!place) {
-      problems.error(block.line, 'a script names its node: check node1 What is then so');
+      problems.error(
+        block.line,
+        'a check script needs a node name, for example: check node1 The file exists',
+      );
       return [];
     }
     adviseOnScript(block, problems);
     const script = block.lines.join('\n').trim();
-    if (script === '') problems.error(block.line, 'this block holds no script');
+    if (script === '') problems.error(block.line, 'this block is empty: add a script');
     const title = place.words === '' ? script.split('\n')[0]!.replace(/^#\s*/, '') : place.words;
     const sentence = title.replaceAll('`', '');
     return [{ ...commandCheck({ node: place.node, text: script }, sentence), line: block.line }];
@@ -124,8 +134,8 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     const check = parseCheck(sentence);
     if (check) return [{ ...check, line }];
     const similar = problems.all.length < SUGGESTIONS_MAX ? similarSentence(sentence) : undefined;
-    const like = similar === undefined ? '' : `. One that is: ${similar}`;
-    problems.error(line, `this check is not understood: ${written.trim()}${like}`);
+    const like = similar === undefined ? '' : `. A similar valid check: ${similar}`;
+    problems.error(line, `unknown check: ${written.trim()}${like}`);
     return [];
   });
 }
@@ -145,7 +155,7 @@ export function readAct(block: Block, reading: Reading): LabAct[] {
   }
   const place = placeOf(block, reading);
   if (!place) {
-    reading.problems.error(block.line, 'a setup names its node: setup node1');
+    reading.problems.error(block.line, 'a setup block needs a node name, for example: setup node1');
     return [];
   }
   if (place.words !== '') {

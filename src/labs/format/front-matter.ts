@@ -43,14 +43,14 @@ export function readSettings(lines: readonly string[], problems: Problems) {
     if (!value) return undefined;
     const number = Number(value.text);
     if (Number.isInteger(number) && number >= low && number <= high) return number;
-    problems.error(value.line, `${name} is a whole number from ${low} to ${high}`);
+    problems.error(value.line, `${name} must be a whole number from ${low} to ${high}`);
     return undefined;
   };
   const engine = word('engine');
   if (engine !== undefined && versionNamed(engine) === undefined)
     problems.error(
       values.get('engine')!.line,
-      'engine is no version of Docker, such as 20.10 or 28',
+      'engine must be a Docker version, such as 20.10 or 28',
     );
   const optional = { engine, view: word('view'), path: word('path'), start: word('start') };
   const settings: Omit<LabSettings, 'title'> = {
@@ -86,7 +86,7 @@ function valuesOf(lines: readonly string[], problems: Problems) {
   if (start > 0 && !SETTING.test(first ?? '')) return { values, length: 0 };
   const end = lines.findIndex((line, i) => i > start && MARK.test(line));
   if (end < 0) {
-    problems.error(start + 1, 'the settings have no end: a second line --- is missing');
+    problems.error(start + 1, 'the front matter is not closed: add a --- line after the settings');
     return { values, length: start + 1 };
   }
   for (let i = start + 1; i < end; i++) {
@@ -101,11 +101,11 @@ function valuesOf(lines: readonly string[], problems: Problems) {
       if (earlier) advise(`${name} is already set on line ${earlier.line}; line ${used} is used`);
       const text = settingValue(value, KINDS[name] ?? 'word', advise);
       values.set(name, { text, line: i + 1 });
-    } else if (written === '') advise('a setting is a name, a colon and its value');
+    } else if (written === '') advise('invalid setting: write it as "name: value"');
     else {
       const meant = nearest(written.toLowerCase(), FIELDS);
-      const known = meant ? `is "${meant}" meant?` : `there are ${FIELDS.join(', ')}`;
-      advise(`there is no setting "${written}"; ${known}`);
+      const known = meant ? `did you mean "${meant}"?` : `the settings are ${FIELDS.join(', ')}`;
+      advise(`unknown setting "${written}"; ${known}`);
     }
   }
   return { values, length: end + 1 };

@@ -115,7 +115,7 @@ function withoutComments(text: string, start: number, problems: Problems): strin
   if (tokens.some(({ type, content }) => type === 'text' && content.includes('<!--')))
     problems.advise(
       start + text.slice(0, text.lastIndexOf('<!--')).split('\n').length,
-      'this <!-- hides nothing: a comment needs its -->, and starts on a line of its own if it spans paragraphs',
+      'this <!-- does not start a comment: close it with -->, and put it on its own line if the comment spans paragraphs',
     );
   let [kept, from] = ['', 0];
   for (const { content } of tokens.filter(isComment)) {
@@ -164,7 +164,7 @@ export function checkFences(
   );
   if (isClosed && inner < 0) return true;
   const where = inner < 0 ? 'below it' : `before line ${start + inner + 2}`;
-  const text = `this block has no end: a line ${mark} is missing ${where}`;
+  const text = `this block is not closed: add a ${mark} line ${where}`;
   // The end of a list item or quote also ends a code sample, and no other block is lost.
   const isLost = inner >= 0 && liveWord(node.lines[inner]!) !== undefined;
   const isWrong = isLost || (!isClosed && (!parent || isLive(word.toLowerCase())));

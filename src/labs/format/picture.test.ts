@@ -24,8 +24,10 @@ test('an invalid picture is reported with its line number', () => {
   const told = (text: string) =>
     read(text).problems.map(({ line, text: words }) => `${line}: ${words}`);
   expect(told('a\nb -> (c')).toEqual([
-    '4: a box is a name, (a note) and ": what it holds", not: (c',
+    '4: a box must have the form "name (note): contents", but this one is: (c',
   ]);
-  expect(told('')).toEqual(['2: this block holds no picture']);
-  expect(told('a\n'.repeat(21))).toEqual(['2: a picture has up to 20 lines of up to 200 letters']);
+  expect(told('')).toEqual(['2: this picture block is empty: add at least one box']);
+  expect(told('a\n'.repeat(21))).toEqual([
+    '2: this picture is too large: the limit is 20 lines of 200 characters',
+  ]);
 });

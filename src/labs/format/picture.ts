@@ -14,9 +14,12 @@ export function readPicture({ line, lines }: Block, problems: Problems): Picture
   const rows = lines.flatMap((text, i) =>
     text.trim() === '' ? [] : { text: text.trim(), at: line + 1 + i },
   );
-  if (rows.length === 0) problems.error(line, 'this block holds no picture');
+  if (rows.length === 0) problems.error(line, 'this picture block is empty: add at least one box');
   if (rows.length > ROWS_MAX || rows.some(({ text }) => text.length > LINE_MAX)) {
-    problems.error(line, `a picture has up to ${ROWS_MAX} lines of up to ${LINE_MAX} letters`);
+    problems.error(
+      line,
+      `this picture is too large: the limit is ${ROWS_MAX} lines of ${LINE_MAX} characters`,
+    );
     return [];
   }
   return rows.map(({ text, at }) =>
@@ -24,7 +27,10 @@ export function readPicture({ line, lines }: Block, problems: Problems): Picture
       if (i % 2 === 1) return [];
       const [, name = '', note = '', holds = ''] = BOX.exec(piece.trim()) ?? [];
       if (name === '')
-        problems.error(at, `a box is a name, (a note) and ": what it holds", not: ${piece}`);
+        problems.error(
+          at,
+          `a box must have the form "name (note): contents", but this one is: ${piece}`,
+        );
       const before = pieces[i - 1] ?? '|';
       const arrow = before === '|' ? {} : { arrow: before.slice(1, -2) };
       return [

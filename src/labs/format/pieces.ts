@@ -102,6 +102,6 @@ function kindOf(word: string, line: number, problems: Problems): BlockKind | und
   const name = word.toLowerCase();
   if (isBlock(name)) return name;
   const meant = name === '' || LANGUAGES.has(name) ? undefined : nearest(name, BLOCKS);
-  if (meant) problems.error(line, `there is no block "${word}"; is "${meant}" meant?`);
+  if (meant) problems.error(line, `unknown block type "${word}"; did you mean "${meant}"?`);
   return undefined;
 }

@@ -15,11 +15,10 @@ export function plainText(source: string, problems: Problems): string {
     return '';
   }
   const text = source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
-  if (text.includes('\0'))
-    problems.error(1, 'this file is no text, or is stored as UTF-16: save it as UTF-8');
+  if (text.includes('\0')) problems.error(1, 'this file is binary or UTF-16: save it as UTF-8');
   else if (text.includes(REPLACED)) {
     const line = text.slice(0, text.indexOf(REPLACED)).split('\n').length;
-    problems.error(line, 'a letter here is not UTF-8: save the file as UTF-8');
+    problems.error(line, 'this line contains invalid UTF-8: save the file as UTF-8');
   }
   return text;
 }
@@ -35,13 +34,13 @@ export const straightQuotes = (text: string): string =>
 export function adviseOnLetters(lines: readonly string[], first: number, problems: Problems): void {
   for (const [i, line] of lines.entries()) {
     if (/[\u2018-\u201f]/.test(line))
-      problems.advise(first + i, 'these quotes are curled, and mean nothing to a shell: " or \'');
+      problems.advise(first + i, 'the shell does not recognize curly quotes: use " or \'');
     if (/(^|\s)[\u2013\u2014][\w-]/.test(line))
-      problems.advise(first + i, 'this dash is a long one, and begins no option: - or --');
+      problems.advise(first + i, 'an en dash or em dash does not start an option: use - or --');
     if (line.includes('\u00a0'))
       problems.advise(
         first + i,
-        'a blank here is a no-break space, which a shell takes for a letter',
+        'the shell does not split words at a no-break space: use a regular space',
       );
   }
 }

@@ -28,11 +28,14 @@ export function readQuestion({ line, lines }: Block, problems: Problems): LabQue
     else ask.push(own);
   }
   const isTyped = answers.length > 0 || asks !== undefined;
-  if (ask.join('').trim() === '') problems.error(line, 'this block asks nothing');
+  if (ask.join('').trim() === '') problems.error(line, 'this question block has no question text');
   if (isTyped && choices.length > 0)
-    problems.error(line, 'a question has choices to pick, or answers (=) to type, not both');
+    problems.error(line, 'a question can have choices or typed answers (=), but not both');
   else if (!isTyped && !choices.some(({ isRight }) => isRight))
-    problems.error(line, 'no answer is the right one: mark it "- [x] ...", or write it as "= ..."');
+    problems.error(
+      line,
+      'this question has no correct answer: mark one with "- [x] ...", or write it as "= ..."',
+    );
   return {
     ask: ask.join('\n').trim(),
     choices,

@@ -85,30 +85,33 @@ test('accepts files saved by other systems and word processors', () => {
     'node1 is the leader',
   ]);
   expect(problemsOf('## One\n```run node1\necho “hi” –n\n```')).toEqual([
-    '3: these quotes are curled, and mean nothing to a shell: " or \'',
-    '3: this dash is a long one, and begins no option: - or --',
+    '3: the shell does not recognize curly quotes: use " or \'',
+    '3: an en dash or em dash does not start an option: use - or --',
   ]);
   expect(problemsOf('#\0#\0 \0O\0')[0]).toContain('save it as UTF-8');
   expect(problemsOf('## One\ncaf\ufffd')).toEqual([
-    '2: a letter here is not UTF-8: save the file as UTF-8',
+    '2: this line contains invalid UTF-8: save the file as UTF-8',
   ]);
 });
 
 test.each([
-  ['## One\n```run node1\nls', '2: this block has no end: a line ``` is missing below it'],
-  ['## One\n```chekc\nls\n```', '2: there is no block "chekc"; is "check" meant?'],
-  ['---\nmachnes: 2\n---\n## One', '2: there is no setting "machnes"; is "machines" meant?'],
-  ['---\nnodes: many\n---\n## One', '2: nodes is a whole number from 1 to 1000'],
-  ['---\nengine: new\n---\n## One', '2: engine is no version of Docker, such as 20.10 or 28'],
-  ['---\ntitle: x\n## One', '1: the settings have no end: a second line --- is missing'],
+  ['## One\n```run node1\nls', '2: this block is not closed: add a ``` line below it'],
+  ['## One\n```chekc\nls\n```', '2: unknown block type "chekc"; did you mean "check"?'],
+  ['---\nmachnes: 2\n---\n## One', '2: unknown setting "machnes"; did you mean "machines"?'],
+  ['---\nnodes: many\n---\n## One', '2: nodes must be a whole number from 1 to 1000'],
+  ['---\nengine: new\n---\n## One', '2: engine must be a Docker version, such as 20.10 or 28'],
+  ['---\ntitle: x\n## One', '1: the front matter is not closed: add a --- line after the settings'],
   ['---\nstart: a.run\n---\n## One', "2: the saved run a.run is missing from the lab's folder"],
-  ['## One\n```question\nWhy?\n- [ ] a\n```', '2: no answer is the right one'],
-  ['```run node1\nls\n```\n## One', '1: before the first step'],
+  ['## One\n```question\nWhy?\n- [ ] a\n```', '2: this question has no correct answer'],
+  [
+    '```run node1\nls\n```\n## One',
+    '1: only setup, file and chaos blocks can come before the first step',
+  ],
   ['## One\n```solution\nnode1$ ls\nls\n```', '4: not understood: ls'],
-  ['## One\n```solution\nwrite b\n```', '3: the step offers no file /root/b'],
+  ['## One\n```solution\nwrite b\n```', '3: this step has no file block for /root/b'],
   [
     '## One\n```check\nservice web runs 3 tasks\n```',
-    '3: this check is not understood: service web runs 3 tasks. One that is: service web has 5 running tasks',
+    '3: unknown check: service web runs 3 tasks. A similar valid check: service web has 5 running tasks',
   ],
 ])('%j is reported in plain language', (text, told) => {
   expect(problemsOf(text)[0]).toContain(told);
@@ -119,7 +122,7 @@ test('a solution in a separate file', () => {
   const solution = (source: string) => new Map([['solution.txt', source]]);
   expect(problemsOf(text, solution('# One\nnode1$ ls\n# Two\nnode2$ ls\n'))).toEqual([]);
   expect(problemsOf(text, solution('node1$ ls\n# Three\n'))).toEqual([
-    '1: a line "# Step" has to say first which step this solves',
+    '1: this line belongs to no step: add a "# Step title" line above it',
     '2: the lab has no step "Three"',
   ]);
 });

@@ -65,7 +65,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
     else takeStart(start, piece, reading);
   }
   if (steps.length === 0 && !problems.all.some(({ isError }) => isError))
-    problems.error(1, 'a lab has at least one step: a line "## What to do"');
+    problems.error(1, 'this lab has no steps: add a heading such as "## What to do"');
   const own = new Problems(SOLUTION_FILE);
   takeSolutionFile(steps, fileNamed(beside, SOLUTION_FILE), own);
   const run = settings.start === undefined ? undefined : fileNamed(beside, settings.start);
@@ -107,7 +107,8 @@ function takeStart(start: Draft, block: Block, reading: Reading): void {
     const file = readFile(block, reading);
     if (file) start.setup.push({ kind: 'file', file });
   } else {
-    const why = 'before the first step (a line "## What to do") stand only setup, file and chaos';
+    const why =
+      'only setup, file and chaos blocks can come before the first step: add a heading such as "## What to do"';
     reading.problems.error(block.line, why);
   }
 }
@@ -157,7 +158,7 @@ function takeSolutionFile(steps: Draft[], source: string | undefined, problems: 
     const { value, line } = placed;
     if (value.kind !== 'step') {
       if (step) step.solution?.push(placed);
-      else problems.error(line, 'a line "# Step" has to say first which step this solves');
+      else problems.error(line, 'this line belongs to no step: add a "# Step title" line above it');
       continue;
     }
     step = byTitle.get(value.title);
@@ -172,7 +173,7 @@ function stepOf(draft: Draft, problems: Problems): LabStep {
   const files = new Set(step.parts.flatMap((part) => (part.kind === 'file' ? part.file.path : [])));
   for (const { line, value } of solution ?? []) {
     if (value.kind === 'write' && !files.has(value.path))
-      problems.error(line, `the step offers no file ${value.path}`);
+      problems.error(line, `this step has no file block for ${value.path}`);
   }
   const lines = solution?.map(({ value }) => value) ?? shownSolution(step);
   return { ...step, solution: withWritesCounted(lines) };

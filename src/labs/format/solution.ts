@@ -55,7 +55,7 @@ function readLine(text: string, step: string): SolutionLine | string | undefined
   const [, node = '', number, sign = '', typed = ''] = TYPED.exec(text) ?? [];
   if (sign === '^') {
     const keys = keysOf(typed);
-    if (keys === undefined) return `keys are ${KEY_NAMES.join(', ')}, ^C, x, "text"`;
+    if (keys === undefined) return `unknown key: use ${KEY_NAMES.join(', ')}, ^C, x, "text"`;
     return { kind: 'keys', ...shellOf(node, number), keys };
   }
   if (sign !== '') {
@@ -72,7 +72,7 @@ function readLine(text: string, step: string): SolutionLine | string | undefined
     const check = parseCheck(plainSentence(rest));
     if (check?.script)
       return `a solution cannot wait for a command; put it in a check block: ${text}`;
-    return check ? { kind: 'wait', check } : `cannot wait for: ${text}`;
+    return check ? { kind: 'wait', check } : `unknown wait condition: ${text}`;
   }
   return `not understood: ${text}`;
 }

@@ -87,7 +87,7 @@ test('a Katacoda scenario with misspellings', () => {
   expect(parseLab('x', text)).toMatchObject({ title: 'Containers', minutes: 15, nodes: 2 });
   expect(parseLab('x', text).ending).toBe('Done Well.');
   expect(parseLab('x', text).intro).toBe(
-    '**Not taken over:** the file lost, which is missing.\n\nWelcome.',
+    '**Not imported:** the file lost, which is missing.\n\nWelcome.',
   );
   expect(partsOf(text)).toEqual([
     {
@@ -330,7 +330,7 @@ test('a post gets the images and Docker version of its date, with a note', () =>
       commands[3],
     ].map((text) => `node1$ ${text}`),
   );
-  expect(parseLab('x', old).intro).toContain('`golang` is `golang:1.15`');
+  expect(parseLab('x', old).intro).toContain('`golang` is pinned to `golang:1.15`');
   const today = dated('2024-01-01', ...commands);
   expect(partsOf(today)[0]!.parts).toEqual(commands.map((text) => `node1$ ${text}`));
   expect(parseLab('x', today).intro).toBe('');

@@ -24,8 +24,8 @@ export function takeAssets(
     if (found.length === 0) lab.left.add(`the file ${file}, which is missing`);
     const paths: string[] = [];
     for (const { place, text } of found) {
-      if (/[\0\ufffd]/.test(text)) lab.left.add(`the file ${place}, which is no text`);
-      else if (/\s/.test(place)) lab.left.add(`the file ${place}, whose name has a blank`);
+      if (/[\0\ufffd]/.test(text)) lab.left.add(`the file ${place}, which is not a text file`);
+      else if (/\s/.test(place)) lab.left.add(`the file ${place}, whose name contains a space`);
       else {
         const path = absolute(`${target.replace(/\/?$/, '/')}${place}`);
         lab.block(`setup ${node} ${path}`, text);

@@ -12,13 +12,14 @@ export function takeForEditor(lab: LabText, tag: string, text: string, folder: s
   const marker = said('marker') ?? '';
   const before = lab.files.get(path);
   if (target === 'insert' && !before?.includes(marker)) {
-    lab.left.add(`what ${name} holds before texts are put into it`);
+    lab.left.add(`the original contents of ${name}, which the scenario inserts text into`);
     return false;
   }
   let whole = text;
   if (target === 'insert') whole = before!.replace(marker, () => text.trimEnd());
   else if (target === 'append' || target === 'prepend') {
-    if (before === undefined) lab.left.add(`what ${name} holds before texts are appended to it`);
+    if (before === undefined)
+      lab.left.add(`the original contents of ${name}, which the scenario adds text to`);
     whole = target === 'append' ? `${before ?? ''}\n${text}` : `${text.trimEnd()}\n${before ?? ''}`;
   }
   lab.block(`file node1 ${path}`, whole);

@@ -147,13 +147,13 @@ function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): 
   };
   const key = /ctrl-seq/i.test(rest) ? /^\^(ESC|[A-Z])$/.exec(text)?.[1] : undefined;
   if (key !== undefined)
-    return key === 'ESC' ? press('Press Esc.', 'Esc') : press(`Press Ctrl ${key}.`, text);
+    return key === 'ESC' ? press('Press Esc.', 'Esc') : press(`Press Ctrl+${key}.`, text);
   if (/no-newline/i.test(rest) && !text.includes('\n'))
-    return press(`Type \`${text}\`, without Enter.`, JSON.stringify(text));
-  if (/interrupt/i.test(rest)) press('First press Ctrl C.', '^C');
+    return press(`Type \`${text}\` without pressing Enter.`, JSON.stringify(text));
+  if (/interrupt/i.test(rest)) press('First press Ctrl+C.', '^C');
   // Images have had no such field since Docker 26, and BuildKit left it empty before.
   const today = text.replace(/(?<=\bdocker .*inspect .*\.)ContainerConfig(?=\.)/g, 'Config');
-  if (today !== text) lab.changes.add('`.ContainerConfig` of an image is `.Config`');
+  if (today !== text) lab.changes.add('the image field `.ContainerConfig` is now `.Config`');
   lab.block(`run ${node}`, today);
 }
 

@@ -101,10 +101,12 @@ test('the node gets pip and Node when the text assumes them', () => {
 });
 
 test('texts that exceed the limits are rejected with a readable message', () => {
-  expect(() => scenario('a'.repeat(4001))).toThrow('a line of its text has more than 4,000');
-  expect(() => scenario('a\n'.repeat(100_001))).toThrow('its text has more than 200,000');
+  expect(() => scenario('a'.repeat(4001))).toThrow('a line of the text has more than 4,000');
+  expect(() => scenario('a\n'.repeat(100_001))).toThrow('the text has more than 200,000');
   const more = `<pre class="file" data-filename="a" data-target="append">${'a'.repeat(99)}</pre>\n`;
-  expect(() => scenario(more.repeat(1000))).toThrow('with its files it has more than 4,000,000');
+  expect(() => scenario(more.repeat(1000))).toThrow(
+    'the lab and its files have more than 4,000,000',
+  );
   expect(scenario(`![](data:image/png;base64,${'A'.repeat(500_000)})`).offered).toEqual([]);
 });
 

@@ -33,7 +33,8 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
   };
   const { intro, finish, steps, assets } = scenario.details;
   const image = scenario.backend.imageid ?? 'docker';
-  if (!DOCKERS.test(image)) lab.left.add(`machines of the kind ${image}: these have only Docker`);
+  if (!DOCKERS.test(image))
+    lab.left.add(`the ${image} environment (Drydock nodes have only Docker)`);
   const all = [...files].flatMap(([name, text]) => (name === INDEX_FILE ? [] : text)).join('\n');
   const pages = plainPages([intro, ...steps].map((page) => textOf(page.text) ?? ''));
   const machines =
@@ -59,7 +60,7 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
     const verify = textOf(page.verify);
     const text = pages[i + 1]!.replace(/^\s*# .*\n/, '');
     takeMarkdown(lab, text, { ...layout, hasCheck: verify !== undefined });
-    if (verify !== undefined) lab.block('check node1 What this step asks for is there', verify);
+    if (verify !== undefined) lab.block('check node1 The step is complete', verify);
     const answer = textOf(page.answer ?? page.solution);
     if (answer !== undefined) lab.block('hint', answer);
   }

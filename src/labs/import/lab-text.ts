@@ -69,7 +69,7 @@ export class LabText {
 
   /** Adds lines that put the terminal in the state that the text assumes. */
   typeFirst(lines: readonly string[]): void {
-    if (lines.length > 0) this.prose('First this, to get to where the text begins:');
+    if (lines.length > 0) this.prose('First, run these commands to prepare for this step:');
     for (const line of lines) this.block('run node1', line);
   }
 
@@ -106,11 +106,12 @@ export class LabText {
 
   block(head: string, text: string): void {
     if (text.trim() === '' && /^(run|check)\b/.test(head)) return;
-    if (/^file \S+ .*\s/.test(head)) return void this.left.add('a file whose name has a blank');
-    if (this.steps === 0 && !BEFORE_STEPS.test(head)) this.step('To begin with');
+    if (/^file \S+ .*\s/.test(head))
+      return void this.left.add('a file whose name contains a space');
+    if (this.steps === 0 && !BEFORE_STEPS.test(head)) this.step('Introduction');
     const inside = text.replace(/^\n+/, '').trimEnd();
     this.letters += inside.length;
-    if (this.letters > LAB_MAX) throw tooLong('with its files it has', LAB_MAX);
+    if (this.letters > LAB_MAX) throw tooLong('the lab and its files have', LAB_MAX);
     const [kind, node = '', path] = head.split(' ');
     if (path !== undefined && (kind === 'file' || kind === 'setup'))
       this.files.set(absolute(path), inside);
@@ -157,10 +158,10 @@ export class LabText {
       ([name, value]) => `${name}: ${settingText(String(value))}`,
     );
     const left = [...this.left].join('; ').replace(/[\r\n]/g, ' ');
-    if (left !== '') this.lines.unshift(`**Not taken over:** ${left}.`, '');
+    if (left !== '') this.lines.unshift(`**Not imported:** ${left}.`, '');
     const changes = [...this.changes].join('; ');
     if (changes !== '')
-      this.lines.unshift(`**Changed, as Docker has since it was written:** ${changes}.`, '');
+      this.lines.unshift(`**Adapted for current Docker versions:** ${changes}.`, '');
     const body = this.lines.join('\n').replace(/\n{3,}/g, '\n\n');
     return `---\n${head.join('\n')}\n---\n\n${body.trim()}\n`;
   }

@@ -9,7 +9,7 @@ export const LAB_MAX = 4_000_000;
 const count = (letters: number): string => letters.toLocaleString('en');
 
 export const tooLong = (what: string, most: number): Error =>
-  new Error(`${what} more than ${count(most)} letters, which is the most that is imported`);
+  new Error(`${what} more than ${count(most)} characters, which is the import limit`);
 
 /** Normalizes the line endings of a lesson's pages and removes inline images. Throws a readable message. */
 export function plainPages(pages: readonly string[]): string[] {
@@ -20,9 +20,9 @@ export function plainPages(pages: readonly string[]): string[] {
       .replace(/\r\n?/g, '\n')
       .replace(/(?<=;base64,)[\w+/=]{200,}/g, '');
     letters += text.length;
-    if (letters > TEXT_MAX) throw tooLong('its text has', TEXT_MAX);
+    if (letters > TEXT_MAX) throw tooLong('the text has', TEXT_MAX);
     if (text.split('\n').some((line) => line.length > LINE_MAX))
-      throw tooLong('a line of its text has', LINE_MAX);
+      throw tooLong('a line of the text has', LINE_MAX);
     return text.replace(/\n(?:[ \t]*\n){19,}/g, '\n\n');
   });
 }

@@ -36,7 +36,7 @@ export class ItsTime {
         ([own, until, uses]) => own === name && day < until && uses.test(post),
       )?.[3];
       if (tag === undefined) return image;
-      changes.add(`\`${name}\` is \`${name}:${tag}\``);
+      changes.add(`\`${name}\` is pinned to \`${name}:${tag}\``);
       return `${name}:${tag}`;
     });
     const detached = day < WAITS_SINCE ? dated.replace(NEVER_RUNS, '$& --detach') : dated;

@@ -323,7 +323,7 @@ export class Scheduler implements Wakeable {
     if (thrown instanceof ListenerFault || !process.isAlive || isFirst) throw thrown;
     const where = `${process.comm} (pid ${process.globalPid})`;
     const { message } = noteFault(this.kernel.runtime, 'program', where, thrown);
-    const text = `${process.comm}: ended by a fault of Drydock's own: ${message}\n`;
+    const text = `${process.comm}: terminated by an internal Drydock error: ${message}\n`;
     this.kernel.complain(process, text);
     this.kernel.lifecycle.exit(process, { termSignal: 'ABRT', isFault: true });
   }

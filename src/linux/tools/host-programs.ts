@@ -20,12 +20,12 @@ import { zip } from './files/zip';
 import { perl } from './text/perl';
 import { type Context, type Tool } from './tool';
 
-const CAPTURING = 'capturing packets; the page shows them on the links of the topology';
+const CAPTURING = 'packet capture; the Topology view shows the traffic on each link';
 
 /** Programs that are not simulated, each with a suggested alternative. */
 export const ABSENT: Readonly<Record<string, string>> = wordTable({
   man: "manual pages; try 'docker COMMAND --help'",
-  htop: "its windows; try 'top' or 'docker stats'",
+  htop: "the interactive display; try 'top' or 'docker stats'",
   tcpdump: CAPTURING,
   ngrep: CAPTURING,
   gcc: 'compilers',

@@ -20,7 +20,7 @@ const bash = shellProgram('bash');
 /** Most commands that people type into zsh also work in bash. */
 const zsh: Program = function* (start) {
   if (start.resume === undefined && start.image === undefined)
-    yield* sys.write(2, 'zsh: not simulated: the syntax of zsh; bash stands in for it\n');
+    yield* sys.write(2, 'zsh: not simulated: zsh syntax; running bash instead\n');
   return yield* bash(start);
 };
 

@@ -15,7 +15,7 @@ const SUBJECTS = limits(SOURCES);
 test('the list that terminals print is up to date', async () => {
   const text = terminalText(SUBJECTS);
   expect(text).not.toMatch(/`|\$\{/);
-  const file = `/** What is not simulated. Generated from the source by \`npx vitest run scripts/limits -u\`. */
+  const file = `/** Features that are not simulated. Do not edit: \`npx vitest run scripts/limits -u\` generates this file. */
 export const LIMITS = \`
 ${text.replaceAll('\\', '\\\\')}\`;
 `;

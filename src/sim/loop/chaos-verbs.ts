@@ -100,12 +100,12 @@ function powerVerb(
 }
 
 const mustBeOn = (cluster: ClusterView, node: string) =>
-  cluster.power(node) === 'off' ? 'is down already' : undefined;
+  cluster.power(node) === 'off' ? 'is already down' : undefined;
 const mustRun = (cluster: ClusterView, node: string) =>
   cluster.power(node) === 'off'
     ? 'is down'
     : cluster.frozen(node)
-      ? 'is frozen already'
+      ? 'is already frozen'
       : undefined;
 
 function arrow(pairs: readonly [string, string][]): string {
@@ -121,6 +121,7 @@ function linkChanges(pairs: [string, string][], settings: Partial<LinkSettings>)
 
 function shareVerb(
   verb: string,
+  effect: string,
   summary: string,
   field: 'lossPermille' | 'duplicatePermille' | 'reorderPermille',
 ): Verb {
@@ -129,9 +130,9 @@ function shareVerb(
     summary,
     run(words): Outcome {
       const pairs = words.direction();
-      const permille = words.value('share', '10%', parseShare);
+      const permille = words.value('percentage', '10%', parseShare);
       words.end();
-      const text = `${verb} of ${formatShare(permille)} on ${arrow(pairs)}`;
+      const text = `${effect} of ${formatShare(permille)} on ${arrow(pairs)}`;
       return { changes: linkChanges(pairs, { [field]: permille }), text };
     },
   };
@@ -139,7 +140,7 @@ function shareVerb(
 
 const cut: Verb = {
   usage: 'cut A B',
-  summary: 'cut a link; "cut A to B" cuts one way',
+  summary: 'cut a link in both directions ("cut A to B" cuts only one)',
   run(words): Outcome {
     const pairs = words.direction();
     words.end();
@@ -149,7 +150,7 @@ const cut: Verb = {
 
 const heal: Verb = {
   usage: 'heal [A B]',
-  summary: 'make a link whole and quick again, or all of them',
+  summary: 'restore a link, or all links, to the default settings',
   run(words, { names }): Outcome {
     if (words.peek() !== undefined) {
       const pairs = words.direction();
@@ -165,7 +166,7 @@ const heal: Verb = {
 
 const partition: Verb = {
   usage: 'partition A,B / C',
-  summary: 'cut all links between the groups; without a second group, from all the others',
+  summary: 'cut all links between groups (default second group: all other nodes)',
   run(words, { names }): Outcome {
     const groups = [words.nodes()];
     while (words.skip('|', '/', 'vs', 'from')) groups.push(words.nodes());
@@ -174,10 +175,10 @@ const partition: Verb = {
     const rest = names.filter((name) => !grouped.includes(name));
     if (groups.length === 1) groups.push(rest);
     if (groups.some((group) => group.length === 0)) {
-      throw new ChaosError('a partition has machines on both sides', 1);
+      throw new ChaosError('a partition needs at least one node on each side', 1);
     }
     const twice = grouped.find((name, index) => grouped.indexOf(name) !== index);
-    if (twice) throw new ChaosError(`${twice} is on two sides`);
+    if (twice) throw new ChaosError(`${twice} is in more than one group`);
     const pairs = groups.flatMap((group, index) =>
       groups.flatMap((other, at) =>
         at === index
@@ -192,12 +193,14 @@ const partition: Verb = {
 
 const delay: Verb = {
   usage: 'delay A B TIME [JITTER]',
-  summary: 'make a link slow ("200ms"), with up to so much more at random',
+  summary: 'add latency to a link ("200ms"), plus a random delay of up to JITTER',
   run(words): Outcome {
     const pairs = words.direction();
-    const delayUs = words.value('time', '200ms', positiveDelay);
+    const delayUs = words.value('duration', '200ms', positiveDelay);
     const jitterUs =
-      words.peek() === undefined ? DEFAULT_LINK.jitterUs : words.value('time', '50ms', parseDelay);
+      words.peek() === undefined
+        ? DEFAULT_LINK.jitterUs
+        : words.value('duration', '50ms', parseDelay);
     words.end();
     const text = `delay of ${formatDelay(delayUs)} on ${arrow(pairs)}`;
     return { changes: linkChanges(pairs, { delayUs, jitterUs: Math.max(0, jitterUs) }), text };
@@ -206,7 +209,7 @@ const delay: Verb = {
 
 const bandwidth: Verb = {
   usage: 'bandwidth A B RATE',
-  summary: 'limit a link ("10mbit")',
+  summary: 'limit the bandwidth of a link ("10mbit")',
   run(words): Outcome {
     const pairs = words.direction();
     const bytesPerSecond = words.value('rate', '10mbit', parseRate);
@@ -218,13 +221,13 @@ const bandwidth: Verb = {
 
 const drop: Verb = {
   usage: 'drop A B [COUNT]',
-  summary: 'lose the next message from A to B; "drop message N" loses one that is on its way',
+  summary: 'drop the next messages from A to B ("drop message N" drops one in flight)',
   run(words, cluster): Outcome {
     if (words.skip('message')) {
       const flight = words.value('number', '1234', wholeNumber);
       words.end();
       if (!cluster.isUnderWay(flight))
-        throw new ChaosError(`message ${flight} is not on its way`, 1);
+        throw new ChaosError(`message ${flight} is not in flight`, 1);
       return { changes: [{ kind: 'message', flight, lost: true }], text: `drop message ${flight}` };
     }
     const [from, to] = words.direction()[0]!;
@@ -238,11 +241,13 @@ const drop: Verb = {
 
 const slowDisk: Verb = {
   usage: 'slow-disk NODE TIME|off',
-  summary: 'make each write of a disk take so long',
+  summary: 'make every disk write on a node take TIME',
   run(words): Outcome {
     const node = words.node();
     const off = words.skip('off');
-    const diskDelayUs = off ? DEFAULT_DISK_DELAY_US : words.value('time', '500ms', positiveDelay);
+    const diskDelayUs = off
+      ? DEFAULT_DISK_DELAY_US
+      : words.value('duration', '500ms', positiveDelay);
     words.end();
     const text = `writes on ${node} take ${formatDelay(diskDelayUs)}`;
     return { changes: [{ kind: 'condition', node, condition: { diskDelayUs } }], text };
@@ -251,28 +256,28 @@ const slowDisk: Verb = {
 
 const diskFull: Verb = {
   usage: 'disk-full NODE [off]',
-  summary: 'fill the disk of a node, or make room again',
+  summary: 'fill the disk of a node ("off" frees the space)',
   run(words): Outcome {
     const node = words.node();
     const full = !words.skip('off');
     if (full) words.skip('on');
     words.end();
-    const text = full ? `the disk of ${node} is full` : `the disk of ${node} has room again`;
+    const text = full ? `the disk on ${node} is full` : `the disk on ${node} is no longer full`;
     return { changes: [{ kind: 'condition', node, condition: { diskFull: full } }], text };
   },
 };
 
 const skew: Verb = {
   usage: 'skew NODE TIME',
-  summary: 'set the clock of a node wrong ("5m" ahead, "-30s" behind, "0s" right)',
+  summary: 'shift the clock of a node ("5m" ahead, "-30s" behind, "0s" to reset)',
   run(words): Outcome {
     const node = words.node();
-    const skewUs = words.value('time', '-30s', parseDelay);
+    const skewUs = words.value('duration', '-30s', parseDelay);
     words.end();
     const text =
       skewUs === 0
-        ? `the clock of ${node} is right`
-        : `the clock of ${node} is ${formatDelay(Math.abs(skewUs))} ${skewUs > 0 ? 'ahead' : 'behind'}`;
+        ? `the clock on ${node} is correct`
+        : `the clock on ${node} is ${formatDelay(Math.abs(skewUs))} ${skewUs > 0 ? 'ahead' : 'behind'}`;
     return { changes: [{ kind: 'condition', node, condition: { skewUs } }], text };
   },
 };
@@ -282,14 +287,15 @@ function killVerb(verb: string, summary: string, oom: boolean): Verb {
     usage: `${verb} CONTAINER on NODE`,
     summary,
     run(words, cluster): Outcome {
-      const container = words.take('a container');
+      const container = words.take('container name');
       words.skip('on', '@');
       const node = words.node();
       words.end();
       const objection = mustBeOn(cluster, node);
       if (objection) throw new ChaosError(`${node} ${objection}`, 1);
       const input: Input = { kind: 'fault', fault: { kind: 'kill-container', container, oom } };
-      if (!/^[\w.-]+$/.test(container)) throw new ChaosError(`"${container}" is no container`);
+      if (!/^[\w.-]+$/.test(container))
+        throw new ChaosError(`"${container}" is not a valid container name or ID`);
       const command = `docker start ${container}`;
       const undo: Input = { kind: 'exec', exec: 'undo', command, stdin: '' };
       return {
@@ -302,7 +308,7 @@ function killVerb(verb: string, summary: string, oom: boolean): Verb {
 
 const campaign: Verb = {
   usage: 'campaign NODE...',
-  summary: 'let the election timers of managers run out now, at the same instant',
+  summary: 'expire the election timeouts of these managers at the same instant',
   run(words, cluster): Outcome {
     const nodes = words.nodes();
     words.end();
@@ -318,11 +324,11 @@ const campaign: Verb = {
 
 const registry: Verb = {
   usage: 'registry down|limit|up',
-  summary: 'make Docker Hub unreachable, or refuse pulls without a login, or well again',
+  summary: 'make Docker Hub unreachable, rate-limit anonymous pulls, or restore it',
   run(words, { names }): Outcome {
     const word = words.take('"down", "limit" or "up"');
     if (word !== 'down' && word !== 'up' && word !== 'limit') {
-      throw new ChaosError(`"${word}" is neither "down" nor "limit" nor "up"`);
+      throw new ChaosError(`invalid state "${word}"; use "down", "limit" or "up"`);
     }
     words.end();
     const condition = { registryDown: word === 'down', registryLimited: word === 'limit' };
@@ -331,26 +337,29 @@ const registry: Verb = {
       node,
       condition,
     }));
-    const state = word === 'limit' ? 'limited' : word;
+    const state = word === 'limit' ? 'rate-limited' : word;
     return { changes, text: `the registry is ${state}` };
   },
 };
 
 const powerCut: Verb = {
   usage: 'power-cut',
-  summary: 'take the power from the whole room',
+  summary: 'power off all nodes at once',
   run(words, cluster): Outcome {
     words.end();
     const running = cluster.names.filter((node) => cluster.power(node) === 'on');
-    if (running.length === 0) throw new ChaosError('every machine is down already', 1);
+    if (running.length === 0) throw new ChaosError('all nodes are already down', 1);
     const changes = running.map((node): Change => ({ kind: 'power', node, action: 'crash' }));
-    return { changes, text: 'the room has no power' };
+    return { changes, text: 'powered off all nodes' };
   },
 };
 
 /** All verbs but `list`, `undo` and `help`, in the order in which help shows them. */
 export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
-  ['crash', powerVerb('crash', 'kill a node at once, as kill -9 does', mustBeOn, () => ['crash'])],
+  [
+    'crash',
+    powerVerb('crash', 'power off a node without shutting it down', mustBeOn, () => ['crash']),
+  ],
   [
     'restart',
     powerVerb(
@@ -360,22 +369,22 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
       (cluster, node) => (cluster.power(node) === 'on' ? ['crash', 'boot'] : ['boot']),
     ),
   ],
-  ['stop', powerVerb('stop', 'stop a node in good order', mustBeOn, () => ['shutdown'])],
+  ['stop', powerVerb('stop', 'shut down a node gracefully', mustBeOn, () => ['shutdown'])],
   [
     'start',
     powerVerb(
       'start',
       'start a node that is down',
-      (cluster, node) => (cluster.power(node) === 'on' ? 'is running already' : undefined),
+      (cluster, node) => (cluster.power(node) === 'on' ? 'is already running' : undefined),
       () => ['boot'],
     ),
   ],
-  ['freeze', powerVerb('freeze', 'hold a node still, as SIGSTOP does', mustRun, () => ['freeze'])],
+  ['freeze', powerVerb('freeze', 'pause a node, like SIGSTOP', mustRun, () => ['freeze'])],
   [
     'thaw',
     powerVerb(
       'thaw',
-      'let a frozen node go on',
+      'resume a frozen node',
       (cluster, node) => (cluster.frozen(node) ? undefined : 'is not frozen'),
       () => ['thaw'],
     ),
@@ -384,16 +393,35 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['heal', heal],
   ['partition', partition],
   ['delay', delay],
-  ['loss', shareVerb('loss', 'lose so many of the messages', 'lossPermille')],
-  ['duplicate', shareVerb('duplicate', 'send so many of them twice', 'duplicatePermille')],
-  ['reorder', shareVerb('reorder', 'let so many of them be overtaken', 'reorderPermille')],
+  [
+    'loss',
+    shareVerb('loss', 'loss', 'drop a percentage of the messages on a link', 'lossPermille'),
+  ],
+  [
+    'duplicate',
+    shareVerb(
+      'duplicate',
+      'duplication',
+      'deliver a percentage of the messages twice',
+      'duplicatePermille',
+    ),
+  ],
+  [
+    'reorder',
+    shareVerb(
+      'reorder',
+      'reordering',
+      'deliver a percentage of the messages out of order',
+      'reorderPermille',
+    ),
+  ],
   ['bandwidth', bandwidth],
   ['drop', drop],
   ['slow-disk', slowDisk],
   ['disk-full', diskFull],
   ['skew', skew],
   ['kill', killVerb('kill', 'kill a container', false)],
-  ['oom', killVerb('oom', 'kill a container as the out-of-memory killer does', true)],
+  ['oom', killVerb('oom', 'kill a container as if it had run out of memory', true)],
   ['campaign', campaign],
   ['registry', registry],
   ['power-cut', powerCut],

@@ -106,7 +106,7 @@ export class Words {
   }
 
   node(): string {
-    return this.known(this.take('a node'));
+    return this.known(this.take('node name'));
   }
 
   /** Parses "node1,node2" or "node1 node2", up to an operator or the end. */
@@ -116,7 +116,7 @@ export class Words {
       this.next++;
       for (const name of word.split(',')) if (name !== '') found.push(this.known(name));
     }
-    if (found.length === 0) throw new ChaosError(`missing a node\n${this.usage}`);
+    if (found.length === 0) throw new ChaosError(`missing node name\n${this.usage}`);
     return [...new Set(found)];
   }
 
@@ -128,10 +128,13 @@ export class Words {
     if (!oneWay) this.skip('<->', 'and');
     if (!oneWay && this.peek() === '-') {
       this.next++;
-      throw new ChaosError('the shell takes ">" for a redirection; write "A to B" for one way');
+      throw new ChaosError(
+        'the shell treats ">" as a redirection; write "A to B" for one direction',
+      );
     }
     const to = this.node();
-    if (from === to) throw new ChaosError(`${from} has no link to itself`);
+    if (from === to)
+      throw new ChaosError(`${from} has no link to itself; name two different nodes`);
     return oneWay
       ? [[from, to]]
       : [
@@ -144,7 +147,7 @@ export class Words {
     const word = this.take(what);
     const value = parse(word);
     if (value !== undefined) return value;
-    throw new ChaosError(`"${word}" is no ${what}; write it like ${example}`);
+    throw new ChaosError(`invalid ${what} "${word}"; use a value such as ${example}`);
   }
 
   private everyPair(): [string, string][] {
@@ -156,7 +159,7 @@ export class Words {
 
   private known(name: string): string {
     if (this.names.includes(name)) return name;
-    throw new ChaosError(`no such node: ${name} (there are ${this.names.join(', ')})`, 1);
+    throw new ChaosError(`no such node: ${name} (available nodes: ${this.names.join(', ')})`, 1);
   }
 }
 

@@ -29,16 +29,16 @@ describe('chaos reports what it did', () => {
     ['delay node1 node2 200ms', 'delay of 200ms on node1 <-> node2\n'],
     ['delay all 1.5s 20ms', 'delay of 1.5s on all links\n'],
     ['loss node1 node2 10%', 'loss of 10% on node1 <-> node2\n'],
-    ['duplicate node1 to node2 2.5%', 'duplicate of 2.5% on node1 -> node2\n'],
+    ['duplicate node1 to node2 2.5%', 'duplication of 2.5% on node1 -> node2\n'],
     ['bandwidth node1 node2 10mbit', 'bandwidth of 10mbit on node1 <-> node2\n'],
     ['drop node1 node2', 'drop the next message node1 -> node2\n'],
     ['slow-disk node1 500ms', 'writes on node1 take 500ms\n'],
-    ['disk-full node1', 'the disk of node1 is full\n'],
-    ['skew node1 -30s', 'the clock of node1 is 30s behind\n'],
+    ['disk-full node1', 'the disk on node1 is full\n'],
+    ['skew node1 -30s', 'the clock on node1 is 30s behind\n'],
     ['kill web.1 on node3', 'kill web.1 on node3\n'],
     ['oom web.1 on node3', 'oom web.1 on node3\n'],
     ['registry down', 'the registry is down\n'],
-    ['power-cut', 'the room has no power\n'],
+    ['power-cut', 'powered off all nodes\n'],
     ['heal', 'healed all links\n'],
     ['list', 'nothing is broken\n'],
   ])('%s', (line, text) => {
@@ -49,18 +49,22 @@ describe('chaos reports what it did', () => {
 describe('chaos reports errors', () => {
   it.each([
     ['explode', 'chaos: "explode" is not a chaos command; see "chaos help"\n', 2],
-    ['crash', 'chaos: missing a node\nusage: chaos crash NODE...\n', 2],
-    ['crash nodeX', 'chaos: no such node: nodeX (there are node1, node2, node3, node4)\n', 1],
-    ['start node1', 'chaos: node1 is running already\n', 1],
+    ['crash', 'chaos: missing node name\nusage: chaos crash NODE...\n', 2],
+    [
+      'crash nodeX',
+      'chaos: no such node: nodeX (available nodes: node1, node2, node3, node4)\n',
+      1,
+    ],
+    ['start node1', 'chaos: node1 is already running\n', 1],
     ['thaw node1', 'chaos: node1 is not frozen\n', 1],
-    ['cut node1 node1', 'chaos: node1 has no link to itself\n', 2],
+    ['cut node1 node1', 'chaos: node1 has no link to itself; name two different nodes\n', 2],
     [
       'cut node1 -',
-      'chaos: the shell takes ">" for a redirection; write "A to B" for one way\n',
+      'chaos: the shell treats ">" as a redirection; write "A to B" for one direction\n',
       2,
     ],
-    ['delay node1 node2 fast', 'chaos: "fast" is no time; write it like 200ms\n', 2],
-    ['loss node1 node2 300%', 'chaos: "300%" is no share; write it like 10%\n', 2],
+    ['delay node1 node2 fast', 'chaos: invalid duration "fast"; use a value such as 200ms\n', 2],
+    ['loss node1 node2 300%', 'chaos: invalid percentage "300%"; use a value such as 10%\n', 2],
     ['heal node1 node2 now', 'chaos: unexpected "now"\nusage: chaos heal [A B]\n', 2],
     ['undo', 'chaos: nothing to undo\n', 1],
   ])('%s', (line, text, exitCode) => {
@@ -110,7 +114,7 @@ describe('chaos list and help', () => {
     expect(check('help').text).toContain('  crash NODE...');
     expect(check('').text).toContain('usage: chaos COMMAND');
     expect(check('help cut').text).toBe(
-      'usage: chaos cut A B\n\ncut a link; "cut A to B" cuts one way\n',
+      'usage: chaos cut A B\n\ncut a link in both directions ("cut A to B" cuts only one)\n',
     );
   });
 });
@@ -140,12 +144,12 @@ it('drops a message in flight, but not one that has arrived', () => {
   const other = cluster.clone();
   const line = `drop message ${flight.id}`;
   expect(say(line)).toBe(`${line}\n`);
-  expect(say(line)).toBe(`chaos: message ${flight.id} is not on its way\n`);
+  expect(say(line)).toBe(`chaos: message ${flight.id} is not in flight\n`);
   const [heard, usual] = [cluster, other].map((each) => {
     each.runUntil(flight.arrivesAt! + 1);
     const { seen } = each.machine('node2') as ToyMachine;
     return seen.filter((step) => step.endsWith('message')).length;
   });
   expect(heard).toBe(usual! - 1);
-  expect(say('drop message 999999')).toContain('is not on its way');
+  expect(say('drop message 999999')).toContain('is not in flight');
 });

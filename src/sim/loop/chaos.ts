@@ -265,7 +265,10 @@ export class Chaos {
     }
     for (const [from, to] of this.network.pairs()) {
       const count = this.network.dropping(from, to);
-      if (count > 0) lines.push(`${from} -> ${to}: drops the next ${count}`);
+      if (count > 0)
+        lines.push(
+          `${from} -> ${to}: drops the next ${count === 1 ? 'message' : `${count} messages`}`,
+        );
     }
     return lines.length === 0 ? 'nothing is broken\n' : `${lines.join('\n')}\n`;
   }
@@ -316,7 +319,8 @@ function faultsOf(node: string, condition: Condition): Fault[] {
   }
   const registry = { of: 'registry', mend: 'registry up' } as const;
   if (registryDown) faults.push({ ...registry, text: 'the registry is unreachable' });
-  if (condition.registryLimited) faults.push({ ...registry, text: 'the registry limits pulls' });
+  if (condition.registryLimited)
+    faults.push({ ...registry, text: 'the registry rate-limits pulls' });
   return faults;
 }
 
@@ -330,9 +334,10 @@ function describeLink(settings: LinkSettings): string {
   }
   if (settings.lossPermille > 0) words.push(`loss ${formatShare(settings.lossPermille)}`);
   if (settings.duplicatePermille > 0) {
-    words.push(`duplicates ${formatShare(settings.duplicatePermille)}`);
+    words.push(`duplication ${formatShare(settings.duplicatePermille)}`);
   }
-  if (settings.reorderPermille > 0) words.push(`reorders ${formatShare(settings.reorderPermille)}`);
+  if (settings.reorderPermille > 0)
+    words.push(`reordering ${formatShare(settings.reorderPermille)}`);
   if (settings.bytesPerSecond !== DEFAULT_LINK.bytesPerSecond) {
     words.push(formatRate(settings.bytesPerSecond));
   }
@@ -346,12 +351,12 @@ function helpText(verb: string | undefined): string {
   }
   if (found) return `usage: chaos ${found.usage}\n\n${found.summary}\n`;
   const rows = [...CHAOS_VERBS.values()].map(({ usage, summary }) => [usage, summary] as const);
-  rows.push(['demo [NAME]', 'play a ready-made failure, step by step; without a name, list them']);
-  rows.push(['mend', 'make everything whole that is broken']);
-  rows.push(['list', 'show what is broken']);
-  rows.push(['undo', 'take the last step back']);
-  rows.push(['help [COMMAND]', 'show this']);
+  rows.push(['demo [NAME]', 'run a failure demo step by step, or list the demos']);
+  rows.push(['mend', 'restore all nodes, links, disks, clocks and the registry']);
+  rows.push(['list', 'list the active faults']);
+  rows.push(['undo', 'undo the last chaos command']);
+  rows.push(['help [COMMAND]', 'show this help, or the usage of one command']);
   const width = Math.max(...rows.map(([usage]) => usage.length));
   const lines = rows.map(([usage, summary]) => `  ${usage.padEnd(width)}  ${summary}`);
-  return `usage: chaos COMMAND\n\nBreaks things, and mends them.\n\n${lines.join('\n')}\n`;
+  return `usage: chaos COMMAND\n\nInjects faults into the cluster and restores it. A and B are node names.\n\n${lines.join('\n')}\n`;
 }

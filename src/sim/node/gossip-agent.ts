@@ -96,7 +96,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
   }
 
   onNode(event: 'join' | 'leave' | 'failed', name: string, address: string): void {
-    const what = { join: 'joined the gossip', leave: 'left', failed: 'was found dead' }[event];
+    const what = { join: 'joined', leave: 'left', failed: 'was declared dead' }[event];
     const text = `gossip: node ${name} at ${address} ${what}`;
     const note: NoteRecord = { kind: 'note', topic: 'network', text };
     this.runtime.report(note);

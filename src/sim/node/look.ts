@@ -58,7 +58,7 @@ function answerXray(system: System, call: ApiCall): void {
     const scheduler = system.daemon?.swarm.life?.manager?.part('scheduler');
     const found = scheduler?.explainTask?.(call.path.slice('/xray/tasks/'.length));
     if (found) call.json(200, found);
-    else call.fail({ status: 404, message: 'no such task waits for this scheduler' });
+    else call.fail({ status: 404, message: 'no such pending task on this manager' });
   } else if (call.path === '/xray/gossip') {
     const found = gossipXray(system);
     if (found) call.json(200, found);
@@ -77,7 +77,7 @@ function answerLimits(system: System, call: ApiCall): void {
   const planned = { context, dockerfile, args: new Map<string, string>(), target: '' };
   const found = readNow(system, askBuildLimits(planned));
   if (found) call.json(200, found);
-  else call.fail({ status: 404, message: `${dockerfile}: nothing is known of it` });
+  else call.fail({ status: 404, message: `${dockerfile}: cannot read or check this Dockerfile` });
 }
 
 /**
@@ -98,7 +98,7 @@ function answerFile({ kernel }: System, call: ApiCall): void {
       return;
     }
     if (inode.type !== 'file') {
-      return call.fail({ status: 400, message: `${path} is no regular file` });
+      return call.fail({ status: 400, message: `${path} is not a regular file` });
     }
     const offset = call.query.get('offset');
     if (offset === undefined && fs.stat(inode).size > FILE_MAX_BYTES) {

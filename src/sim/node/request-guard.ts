@@ -23,7 +23,7 @@ export class RequestGuard implements Guard {
     const { call } = this;
     const where = `${call.method} ${call.path}`;
     const { message } = noteFault(this.runtime, 'request', where, thrown);
-    call.fail({ status: 500, message: `a fault of Drydock's own in ${where}: ${message}` });
+    call.fail({ status: 500, message: `internal Drydock error in ${where}: ${message}` });
     call.end();
   }
 }

@@ -120,6 +120,6 @@ export function takeSharedFiles(kernel: Kernel, call: ApiCall): boolean {
   if (call.path !== '/_drydock/files' || call.method !== 'PUT') return false;
   const request = sharingOf(call.headers['x-files'] ?? '');
   if (request) call.json(200, take(kernel, request, call.body));
-  else call.fail({ status: 400, message: 'the header X-Files does not say what is given' });
+  else call.fail({ status: 400, message: 'missing or invalid X-Files header' });
   return true;
 }

@@ -86,7 +86,7 @@ export class Terminals {
   /** Handles a power loss: the panes stay open but go dark. */
   lose(): void {
     for (const id of this.lines.keys()) {
-      this.output(id, '\r\n\u001b[2mConnection to the machine is lost.\u001b[0m\r\n');
+      this.output(id, '\r\n\u001b[2mConnection to the node was lost.\u001b[0m\r\n');
       this.outbox.put({ kind: 'terminal-closed', terminal: id });
     }
     this.lines.clear();

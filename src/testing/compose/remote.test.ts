@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { runConfig } from './run-config';
 
-const REFUSED = /^not simulated: Compose files from elsewhere/;
+const REFUSED = /^not simulated: remote Compose files/;
 const extending = (file: string) => `services: {web: {extends: {file: "${file}", service: web}}}`;
 
 test.each([

@@ -37,7 +37,7 @@ export function mistakes(cluster: InlineCluster, { name, files, steps }: Project
   if ((build.exitCode === 0) === (refusal !== undefined))
     return [`${name}: the build exited with code ${build.exitCode}:\n${build.text.slice(-1500)}`];
   const limits = shell('chaos limits /root/p').text;
-  if (build.exitCode === 0 && limits.includes('a build fails here'))
+  if (build.exitCode === 0 && limits.includes('the build fails here'))
     wrong.push(`${name}: the build succeeds, but "chaos limits" says it fails:\n${limits}`);
   for (const { kind, text, expected } of steps) {
     const [first = '', ...rest] = text.split(' ');

@@ -102,13 +102,13 @@ test('no attribute runs code', () => {
 });
 
 test.each([
-  [`${F}cluster\nls\n\n---\n# Lost`, '1: this block has no end: a line ``` is missing below it'],
+  [`${F}cluster\nls\n\n---\n# Lost`, '1: this block is not closed: add a ``` line below it'],
   [
     `${F}cluster\n---\n${F}cluster\n${F}`,
-    '1: this block has no end: a line ``` is missing before line 3',
+    '1: this block is not closed: add a ``` line before line 3',
   ],
   [`a\n\n    ${F}cluster\n    ${F}`, '3: this cluster block is only shown as text'],
-  [`${F}clutser\n${F}`, '1: there is no block "clutser"; did you mean "cluster"?'],
+  [`${F}clutser\n${F}`, '1: unknown block type "clutser"; did you mean "cluster"?'],
   [`${F}cluster rfat\n${F}`, '1: there is no view "rfat"; did you mean "raft"?'],
   [`${F}cluster ndoes=5\n${F}`, '1: there is no attribute "ndoes"; did you mean "nodes"?'],
   [`${F}cluster nodes=five\n${F}`, '1: nodes must be a whole number from 1 to 1000, not "five"'],
@@ -117,8 +117,8 @@ test.each([
   [`${F}cluster nodes=1\n> Go\nnode2$ ls\n${F}`, '3: there is no node2'],
   [`${F}cluster\n  > Go\n${F}`, '2: this line is typed as a command'],
   ['---\nmarp: true\n\n# One', '1: if this is front matter, its second line --- is missing'],
-  ['# One\n<!-- note', '2: this <!-- hides nothing'],
-  ['# One\ncaf\ufffd', '2: a letter here is not UTF-8'],
+  ['# One\n<!-- note', '2: this <!-- does not start a comment'],
+  ['# One\ncaf\ufffd', '2: this line contains invalid UTF-8'],
 ])('%j is reported with its line', (text, message) => {
   expect(problemsOf(text)).toEqual([expect.stringContaining(message)]);
 });

@@ -123,7 +123,7 @@ function clusterOf({ word, rest, start, lines }: Fence, problems: Problems): Cut
   const name = word.toLowerCase();
   if (!isCluster(name)) {
     if (nearest(name, ['cluster']) || name.startsWith('cluster'))
-      problems.error(start + 1, `there is no block "${word}"; did you mean "cluster"?`);
+      problems.error(start + 1, `unknown block type "${word}"; did you mean "cluster"?`);
     return undefined;
   }
   const attributes = readAttributes(rest, (text) => problems.error(start + 1, text));

@@ -68,5 +68,5 @@ test('labs in a git bundle, with differences between versions', () => {
   } finally {
     rmSync(folder, { recursive: true });
   }
-  expect(() => unpackTexts('x.bundle', strToU8('nothing'))).toThrow('it is no git bundle');
+  expect(() => unpackTexts('x.bundle', strToU8('nothing'))).toThrow('not a git bundle');
 });

@@ -29,7 +29,7 @@ export function choose(
 class Choice {
   private readonly overrides: Overrides;
   private readonly nesting = new Nesting(DEPTH_MAX, () =>
-    notSimulated(`groups or targets that build on more than ${DEPTH_MAX} others`),
+    notSimulated(`groups or targets that depend on more than ${DEPTH_MAX} others`),
   );
 
   constructor(

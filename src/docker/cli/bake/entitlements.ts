@@ -26,7 +26,7 @@ export function parseAllowed(given: readonly string[]): Rights {
   for (const text of given) {
     const [, key = text, path = ''] = /^([^=]*)=(.*)$/.exec(text) ?? [];
     if (text in NAMED || text === 'ssh') rights.named.add(text);
-    else if (key === 'device') throw notSimulated('devices of builds');
+    else if (key === 'device') throw notSimulated('the device entitlement');
     else if (!['fs', 'fs.read', 'fs.write'].includes(key))
       throw new CliError(`unknown entitlement key ${goQuote(key)}`);
     if (key === 'fs' || key === 'fs.read') rights.read.add(path);

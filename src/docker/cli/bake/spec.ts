@@ -26,8 +26,8 @@ export function specOf(fields: Fields): BuildSpec {
     ((fields.get(name) ?? []) as readonly Entry[]).map((entry) => entryText(name, entry));
   const contexts = map('contexts');
   for (const place of contexts.values())
-    if (place.startsWith('target:')) throw notSimulated('contexts that are other targets');
-  if (texts('annotations').length > 0) throw notSimulated('annotations of images');
+    if (place.startsWith('target:')) throw notSimulated('using another target as a build context');
+  if (texts('annotations').length > 0) throw notSimulated('image annotations');
   const context = text('context');
   const file = text('dockerfile');
   const shm = text('shm-size');

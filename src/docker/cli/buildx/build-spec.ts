@@ -199,7 +199,7 @@ function cacheSource(text: string): readonly string[] {
     fields.find((field) => field.startsWith(`${name}=`))?.slice(name.length + 1);
   const type = find('type');
   if (type === undefined) throw new CliError(`type required form> ${goQuote(text)}`);
-  if (type !== 'registry') throw notSimulated(`caches of the type ${type}`);
+  if (type !== 'registry') throw notSimulated(`the cache backend ${type}`);
   return [find('ref') ?? ''];
 }
 

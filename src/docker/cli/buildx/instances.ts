@@ -102,5 +102,7 @@ export function* chooseBuilder(c: Invocation): Sys<string> {
   if (name === c.client.context) return name;
   const found = yield* new Instances(c.env).find(name);
   if (!found) throw new CliError(`no builder ${goQuote(name)} found`);
-  throw notSimulated(`builds by the driver ${found.Driver}; docker buildx use ${c.client.context}`);
+  throw notSimulated(
+    `building with the ${found.Driver} driver; run "docker buildx use ${c.client.context}"`,
+  );
 }

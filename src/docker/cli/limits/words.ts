@@ -6,8 +6,10 @@ export function limitsText(limits: readonly BuildLimit[], dockerfile: string): s
   if (limits.length === 0) return '';
   const stops = limits.some((limit) => limit.stops);
   const lines = limits.map(({ lines: [line], text, stops: isLast }) => {
-    return `  ${dockerfile}:${line}: ${text}${isLast ? ' (a build fails here)' : ''}\n`;
+    return `  ${dockerfile}:${line}: ${text}${isLast ? ' (the build fails here)' : ''}\n`;
   });
-  const head = stops ? 'this will not build as it does elsewhere' : 'some of this only stands in';
-  return `Drydock, not docker: ${head}.\n${lines.join('')}`;
+  const head = stops
+    ? 'this build needs features that are not simulated'
+    : 'parts of this build use placeholders';
+  return `Note from Drydock: ${head}.\n${lines.join('')}`;
 }

@@ -110,7 +110,7 @@ export function findPath(
   const isBelow = ({ point }: ContainerMount) =>
     `${cleanPath(`/${path}`)}/`.startsWith(`${point.Destination}/`);
   if (container.mounts.some((mount) => isRemote(core, mount) && isBelow(mount)))
-    return { status: 501, message: 'not simulated: copying from and to a volume of a plugin' };
+    return { status: 501, message: 'not simulated: copying files to or from a plugin volume' };
   const walker = walkerIn(core, container);
   const follow = /(^|\/)\.?$/.test(path);
   const found = attempt((): FoundPath => {

@@ -36,7 +36,7 @@ export function logQuota(containers: number): number {
 
 /** The notice shown in place of dropped lines that a real disk would have kept. */
 export function missingLines(at: number): LogEntry {
-  const text = 'not simulated: a log of any length; the lines before this one are gone\n';
+  const text = 'not simulated: logs of unlimited length; earlier lines were dropped\n';
   return { stream: 'stderr', at, line: encodeUtf8(text) };
 }
 

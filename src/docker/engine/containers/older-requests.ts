@@ -18,7 +18,7 @@ export interface Understood {
 const refuse = (message: string, status = 400): ApiError => ({ status, message });
 
 const SYSCTLS = 'com.docker.network.endpoint.sysctls';
-const NO_INTERFACE_SYSCTLS = refuse('not simulated: kernel settings of one interface', 501);
+const NO_INTERFACE_SYSCTLS = refuse('not simulated: per-interface sysctls', 501);
 
 export function understand(call: ApiCall, sent: CreateRequest): Understood | ApiError {
   const host: Partial<HostConfig> = { ...sent.HostConfig };

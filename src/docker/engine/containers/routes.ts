@@ -122,7 +122,10 @@ function start(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams): 
     const message =
       'starting container with non-empty request body was deprecated since API v1.22 and removed in v1.24';
     if (compareVersions(call.version, '1.24') >= 0) return call.fail({ status: 400, message });
-    return call.fail({ status: 501, message: 'not simulated: settings given to start' });
+    return call.fail({
+      status: 501,
+      message: 'not simulated: a request body when starting a container',
+    });
   }
   const container = engine.core.container(name);
   if (isApiError(container)) return call.fail(container);

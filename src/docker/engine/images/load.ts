@@ -47,7 +47,7 @@ function manifestOf(files: ArchiveFiles): readonly ManifestItem[] {
     if (index) return index;
     // A legacy archive that predates manifests: its names would only be in `repositories`.
     files.get('repositories');
-    throw new ArchiveError('not simulated: archives of images without a manifest.json');
+    throw new ArchiveError('not simulated: image archives without a manifest.json');
   }
   const value = readJson(file);
   if (value === null) return [];

@@ -148,7 +148,7 @@ function overlayFlaw({
   }
   const configs = ipam?.Config ?? [];
   if (configs.some(({ Subnet }) => /^[\da-f:.]*:[\da-f:.]*\/\d+$/i.test(Subnet ?? '')))
-    return { status: 501, message: 'not simulated: IPv6 subnets of overlay networks' };
+    return { status: 501, message: 'not simulated: IPv6 subnets on overlay networks' };
   return checkSubnets(configs);
 }
 

@@ -55,7 +55,7 @@ function* command(start: ProcessStart): Sys<number> {
       if (needsModule(start.env) || (yield* moduleOf('.'))) return yield* get(args);
       return yield* getIntoGopath(args, start);
     case 'fmt':
-      yield* err('gofmt: not simulated: formatting. All files stay as they are');
+      yield* err('gofmt: not simulated: formatting. No files were changed');
       return 0;
     case 'generate':
     case 'clean':

@@ -74,8 +74,7 @@ function* require(module: Module, wanted: readonly Wanted[]): Sys<void> {
   for (const { name, version } of wanted) {
     const before = all.get(name)?.split(' ')[0];
     if (before === version) continue;
-    if (!VERSIONS.has(name))
-      yield* err(`go: not simulated: the module ${name} is there by its name only`);
+    if (!VERSIONS.has(name)) yield* err(`go: not simulated: the module ${name} is a placeholder`);
     yield* err(
       `go: ${before ? 'upgraded' : 'added'} ${name} ${before ? `${before} => ` : ''}${version}`,
     );

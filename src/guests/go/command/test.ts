@@ -69,7 +69,9 @@ function* testOne(
   const made = yield* attempt(compiled(program, start, [], '', 'test', extra));
   if (made === 'stand-in' || 'code' in made) {
     if (made === 'stand-in')
-      yield* err(`go: not simulated: tests of ${path}, which needs packages that are not here`);
+      yield* err(
+        `go: not simulated: tests of ${path}, which needs packages that Drydock does not include`,
+      );
     return { line: `FAIL\t${path} [build failed]`, failed: true };
   }
   const before = (yield* sys.clock()).monotonicUs;

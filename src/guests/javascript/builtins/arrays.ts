@@ -36,7 +36,7 @@ export function itemsOf(vm: Vm, v: Value): Value[] {
 
 function changeable(self: Value): JsArray {
   if (!(self instanceof JsArray))
-    return fail('TypeError', 'not simulated: array methods on others');
+    return fail('TypeError', 'not simulated: mutating array methods on non-arrays');
   if (self.frozen || !self.extensible)
     fail('TypeError', 'Cannot add property 0, object is not extensible');
   return self;

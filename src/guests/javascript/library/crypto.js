@@ -63,7 +63,7 @@ class KeyObject {
 }
 function pair(key) {
   const text = String(key !== null && typeof key === 'object' && key.key ? key.key : key);
-  if (text.includes('-----BEGIN')) $.notSimulated('crypto with keys of pairs');
+  if (text.includes('-----BEGIN')) $.notSimulated('public-key cryptography');
   throw Object.assign(new Error('error:1E08010C:DECODER routines::unsupported'), {
     library: 'DECODER routines',
     reason: 'unsupported',

@@ -185,7 +185,7 @@ class Server extends EventEmitter {
       port = port.port;
     }
     if (done) this.once('listening', done);
-    if (typeof port === 'string' && isNaN(port)) $.notSimulated('listening on a socket file');
+    if (typeof port === 'string' && isNaN(port)) $.notSimulated('listening on a Unix socket');
     if (port !== undefined && typeof port !== 'function' && !(+port >= 0 && +port < 65536))
       throw $.coded(
         RangeError,

@@ -76,8 +76,8 @@ function notFetched(packages: readonly Package[], { missing, why }: Missing): Np
     'code ECONNRESET',
     'errno ECONNRESET',
     `network request to /${name} failed, reason: ${why}`,
-    `network It can come as a file: npm pack ${name} on another computer makes one,`,
-    'network npm install ./FILE.tgz takes it.',
+    `network To install it from a file, run "npm pack ${name}" on another computer,`,
+    'network then "npm install ./FILE.tgz" here.',
   ]);
 }
 

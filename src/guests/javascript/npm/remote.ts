@@ -26,7 +26,7 @@ const ACCEPT = 'application/vnd.npm.install-v1+json; q=1.0, application/json; q=
 /** npm's error for a response other than 200. */
 export function httpError({ status }: FetchedFile, url: string): NpmError {
   if (status === 0)
-    return new NpmError(['code ECONNREFUSED', `request to ${url} failed, reason: nobody answered`]);
+    return new NpmError(['code ECONNREFUSED', `request to ${url} failed, reason: no response`]);
   const lines = [`${status} ${reasonPhrase(status)} - GET ${url}`];
   if (status === 403)
     lines.push(
@@ -95,7 +95,7 @@ export class Remote {
     const answer = yield* fetchOutside({ fetch: [url], accept: ACCEPT, as: 'text' });
     if (typeof answer === 'string' || answer[0]!.status === 0) {
       this.silent.add(registry);
-      const why = typeof answer === 'string' ? answer : `${url}: nobody answered`;
+      const why = typeof answer === 'string' ? answer : `${url}: no response`;
       yield* sys.write(2, `npm WARN registry ${why}\n`);
       return undefined;
     }

@@ -10,7 +10,7 @@ class LZMAError(Exception):
     pass
 def _known(format):
     if format not in (FORMAT_AUTO, FORMAT_XZ):
-        raise NotImplementedError('not simulated: formats of lzma besides xz')
+        raise NotImplementedError('not simulated: lzma formats other than xz')
 def compress(data, format=FORMAT_XZ, check=-1, preset=None, filters=None):
     _known(format)
     return _deflate.xz(bytes(data))

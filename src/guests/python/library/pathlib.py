@@ -105,7 +105,7 @@ class PurePosixPath(PurePath):
     pass
 class PureWindowsPath(PurePath):
     def __init__(self, *parts):
-        raise NotImplementedError('not simulated: paths of Windows')
+        raise NotImplementedError('not simulated: Windows paths')
 
 class Path(PurePath):
     @classmethod

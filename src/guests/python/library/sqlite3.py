@@ -208,7 +208,7 @@ class Connection:
         self._converts, self._functions = detect_types, set()
         path = os.fsdecode(database)
         if uri and path.startswith('file:'):
-            raise NotImplementedError('not simulated: addresses of databases in sqlite3')
+            raise NotImplementedError('not simulated: database URIs in sqlite3')
         _ids[0] += 1
         self._id, self._timeout, self._thread = _ids[0], timeout, threading.get_ident() if check_same_thread else None
         self._path = None if path in (':memory:', '') else os.path.abspath(path)
@@ -239,7 +239,7 @@ class Connection:
         if data != self._seen:
             if not _sqlite.load(self._id, data):
                 if data.startswith(b'SQLite format 3\0'):
-                    raise NotImplementedError('not simulated: database files that a real SQLite wrote')
+                    raise NotImplementedError('not simulated: database files written by real SQLite')
                 raise DatabaseError('file is not a database')
             self._seen = data
     def _save(self):
@@ -360,7 +360,7 @@ class Connection:
                 raise NotImplementedError(done[1])
             name = done[1].rpartition('no such function: ')[2].lower()
             if name in self._functions:
-                raise NotImplementedError(f'not simulated: {name}, a function of Python, in SQL')
+                raise NotImplementedError(f'not simulated: calling the Python function {name} from SQL')
             raise globals()[done[0]](done[1])
         if done[3] is not None:
             self._rowid = done[3]

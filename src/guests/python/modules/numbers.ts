@@ -123,7 +123,8 @@ const absolute = (x: bigint) => (x < 0n ? -x : x);
 const FACTORS_MAX = 100_000n;
 /** n * (n - 1) * ... as many factors as `count`; of both halves first, which keeps them short. */
 function falling(n: bigint, count: bigint): bigint {
-  if (count > FACTORS_MAX) throw raised('OverflowError', 'not simulated: a product so large');
+  if (count > FACTORS_MAX)
+    throw raised('OverflowError', 'not simulated: products of more than 100,000 factors');
   if (count < 2n) return count <= 0n ? 1n : n;
   const half = count / 2n;
   return falling(n, half) * falling(n - half, count - half);
@@ -227,7 +228,8 @@ const unit = (twister: Twister) =>
 /** `_randbelow_with_getrandbits` */
 function below(twister: Twister, n: number): number {
   if (n <= 0) throw valueError('empty range for randrange()');
-  if (!Number.isSafeInteger(n)) throw raised('OverflowError', 'not simulated: a range so large');
+  if (!Number.isSafeInteger(n))
+    throw raised('OverflowError', 'not simulated: ranges of 2^53 values or more');
   const bits = n.toString(2).length;
   for (;;) {
     let r: number;

@@ -86,7 +86,7 @@ module Rack
     servers = Gem.__installed & %w[thin puma webrick]
     raise "Server handler (thin,puma,reel,HTTP,webrick) not found." if servers.empty?
     other = (servers - %w[webrick]).first
-    warn "#{other}: WEBrick stands in for it here" if other
+    warn "#{other}: running WEBrick instead" if other
     __library("webrick") unless defined?(WEBrick)
     server = WEBrick::HTTPServer.new(config.merge(Port: port, BindAddress: host))
     server.mount_proc("/") do |request, response|

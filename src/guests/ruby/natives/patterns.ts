@@ -60,8 +60,7 @@ function compile(ruby: Interpreter, source: string, options: string): RegExp {
   const key = `${options}/${source}`;
   const known = compiled.get(key);
   if (known) return known;
-  if (nestsTooDeeply(source))
-    throw new NotSimulated('a regular expression that is nested so deeply');
+  if (nestsTooDeeply(source)) throw new NotSimulated('very deeply nested regular expressions');
   const flags = `g${options.includes('i') ? 'i' : ''}${options.includes('m') ? 's' : ''}`;
   try {
     const made = new LinearRegExp(translated(source, options.includes('x')), flags);

@@ -116,7 +116,7 @@ export abstract class Calls extends Literals {
         if (params.length === 1 && closing) params.push({ kind: 'rest', name: '*' });
         break;
       }
-      if (this.peek(/\.\.\./y)) throw new NotSimulated('passing arguments on with ...');
+      if (this.peek(/\.\.\./y)) throw new NotSimulated('argument forwarding with ...');
       if (this.take(/\(/y)) {
         params.push({ kind: 'plain', name: '', target: this.unpacking() });
         continue;

@@ -15,7 +15,7 @@ export function parse(text: string, file: string, scope: Scope): Node {
     .replaceAll('\r\n', '\n')
     .replace(/^__END__$[^]*/m, '')}`;
   const tree = new Parser(source, scope, file, 0).whole();
-  refuseDeepTree(tree, DEPTH_MAX, () => new NotSimulated('programs that are nested so deeply'));
+  refuseDeepTree(tree, DEPTH_MAX, () => new NotSimulated('very deeply nested programs'));
   return deepFreeze(tree);
 }
 

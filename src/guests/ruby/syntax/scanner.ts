@@ -32,7 +32,7 @@ export abstract class Scanner {
     private readonly firstLine = 1,
     protected readonly nesting = new Nesting(
       NESTING_MAX,
-      () => new NotSimulated('programs that are nested so deeply'),
+      () => new NotSimulated('very deeply nested programs'),
     ),
   ) {}
 

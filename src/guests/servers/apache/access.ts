@@ -156,7 +156,7 @@ function* askPassword(visit: Visit, rule: Rule): Sys<Page | undefined> {
     .trim();
   const fits = hash === undefined ? false : passwordFits(password, hash);
   if (fits === undefined)
-    return yield* failed('not simulated: passwords hashed in that way', 'authn_file');
+    return yield* failed('not simulated: this password hash type', 'authn_file');
   if (!fits) {
     const mismatch = `AH01617: user ${user}: authentication failure for "${uri}": Password Mismatch`;
     const unknown = `AH01618: user ${user} not found: ${uri}`;

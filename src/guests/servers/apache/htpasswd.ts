@@ -78,7 +78,7 @@ function* change(
   if (password === undefined) return yield* say('htpasswd: password verification error', 3);
   if (flags.includes('v')) {
     const fits = passwordFits(password, lines[at]!.slice(user.length + 1));
-    if (fits === undefined) return yield* say('not simulated: htpasswd: that kind of hash', 125);
+    if (fits === undefined) return yield* say('not simulated: htpasswd: this hash type', 125);
     return fits
       ? yield* say(`Password for user ${user} correct.`, 0)
       : yield* say('password verification failed', 3);

@@ -66,7 +66,7 @@ export function readRule(
     const [, key = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(word)!;
     const name = SHORT[key.toLowerCase()];
     if (name === undefined) return `RewriteRule: unknown flag '${word}'`;
-    if (UNSIMULATED.test(name)) return `not simulated: httpd: the flag ${name} of RewriteRule`;
+    if (UNSIMULATED.test(name)) return `not simulated: httpd: the RewriteRule flag ${name}`;
     // Several variables may be set.
     flags[name] = name === 'E' && flags['E'] ? `${flags['E']}\n${value}` : value;
   }

@@ -42,7 +42,7 @@ function customLog(
   [file = '', format = FORMAT, condition]: readonly string[],
   { path, directive, common: { formats } }: Here,
 ): string | undefined {
-  if (file.startsWith('|')) return 'not simulated: httpd: logs through a program';
+  if (file.startsWith('|')) return 'not simulated: httpd: piping logs to a program';
   const env = condition === undefined ? undefined : /^env=(.+)$/.exec(condition)?.[1];
   if (condition?.startsWith('expr=')) return 'not simulated: httpd: CustomLog expr=';
   if (condition !== undefined && env === undefined) return 'error in condition clause';
@@ -138,7 +138,7 @@ export const SERVER_DIRECTIVES: Readonly<Record<string, Apply>> = wordTable<
     return undefined;
   },
   errorlog: (server, [file = ''], { path }) => {
-    if (file.startsWith('|')) return 'not simulated: httpd: logs through a program';
+    if (file.startsWith('|')) return 'not simulated: httpd: piping logs to a program';
     server.errorLog = path(file);
     return undefined;
   },

@@ -132,7 +132,7 @@ export class ConfigReader {
           at = skipSection(lines, at, frame);
         else frames.push(frame);
         if (frames.length > SECTIONS_MAX)
-          throw faultAt('not simulated: httpd: sections in so many sections', place);
+          throw faultAt('not simulated: httpd: very deeply nested sections', place);
       } else yield* this.directive(line, into, place);
     }
     const open = frames.at(-1);

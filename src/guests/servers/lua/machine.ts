@@ -146,8 +146,7 @@ export class Machine {
 
   private block(body: Block, scope: Scope): End {
     for (const statement of body) {
-      if (++this.steps > STEPS_MAX)
-        throw new LuaError('not simulated: scripts that run for so long');
+      if (++this.steps > STEPS_MAX) throw new LuaError('not simulated: very long-running scripts');
       const end = this.statement(statement, scope);
       if (end !== undefined) return end;
     }
@@ -213,8 +212,7 @@ export class Machine {
     outer: Scope,
   ): Generator<Scope> {
     const fresh = () => {
-      if (++this.steps > STEPS_MAX)
-        throw new LuaError('not simulated: scripts that run for so long');
+      if (++this.steps > STEPS_MAX) throw new LuaError('not simulated: very long-running scripts');
       return new Scope(outer, outer.more);
     };
     if (statement.op === 'while') {

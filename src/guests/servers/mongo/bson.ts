@@ -53,7 +53,7 @@ class Reader {
   }
 
   entries(depth: number): (readonly [string, Value])[] {
-    if (depth > DEPTH_MAX) throw notSimulated('documents that are so deep');
+    if (depth > DEPTH_MAX) throw notSimulated('very deeply nested documents');
     const end = this.at + this.view.getInt32(this.at, true);
     this.at += 4;
     const found: [string, Value][] = [];
@@ -182,7 +182,7 @@ function encoded(value: Value, depth: number): readonly [number, readonly Uint8A
 }
 
 function docBytes(entries: readonly (readonly [string, Value])[], depth: number): Uint8Array {
-  if (depth > DEPTH_MAX) throw notSimulated('documents that are so deep');
+  if (depth > DEPTH_MAX) throw notSimulated('very deeply nested documents');
   const parts = entries.flatMap(([name, value]) => {
     // That of an answer is a double, which drivers of Python show.
     const isOk = depth === 0 && name === 'ok' && typeof value === 'number';

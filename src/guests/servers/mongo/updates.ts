@@ -147,7 +147,7 @@ export function updated(doc: Doc, update: Doc, filter: Doc, now: number, isNew =
         `Unknown modifier: ${name}. Expected a valid update modifier or pipeline-style update specified as an array`,
       );
     for (const [path, by] of Object.entries(fields as Doc)) {
-      if (path.includes('$[')) throw notSimulated('array filters of updates');
+      if (path.includes('$[')) throw notSimulated('array filters in updates');
       const steps = placed(next, path, filter);
       const old = reached(next, steps)[0];
       if (change(old, by, now) === undefined && old === undefined) continue;

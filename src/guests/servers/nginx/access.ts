@@ -49,8 +49,7 @@ function* byPassword(visit: Visit): Sys<Refusal | undefined> {
       .split(':')[0]!
       .trim(),
   );
-  if (fits === undefined)
-    return { status: 501, text: 'not simulated: passwords hashed in that way' };
+  if (fits === undefined) return { status: 501, text: 'not simulated: this password hash type' };
   if (!fits) return { ...ask, text: `user "${user}": password mismatch` };
   visit.user = user;
   return undefined;

@@ -288,7 +288,7 @@ function expiresOf(directive: Directive | undefined): string | undefined {
   const [first = 'off', second] = directive?.args ?? [];
   if (first === 'off') return undefined;
   if (second !== undefined || first.startsWith('@'))
-    throw faultAt('not simulated: expires at a time of day', directive!);
+    throw faultAt('not simulated: expires with a time of day', directive!);
   if (!/^(epoch|max|\$\w+)$/.test(first) && timeUs(first.replace(/^[-+]/, '')) === undefined)
     throw faultAt('"expires" directive invalid value', directive!);
   return first;

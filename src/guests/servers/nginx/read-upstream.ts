@@ -110,7 +110,7 @@ export function* readProxy(
   const [given = ''] = directive.args;
   const url = isHttp ? given : `http://${given.replace(/^uwsgi:\/\//, '')}`;
   if (/^https?:\/\/unix:/.test(url))
-    throw faultAt(`not simulated: ${directive.name} to a socket file`, directive);
+    throw faultAt(`not simulated: ${directive.name} to a Unix socket`, directive);
   const [, host, path] = /^https?:\/\/([^/]+)(\/.*)?$/.exec(url) ?? [];
   const port = url.startsWith('https:') ? 443 : 80;
   const varies = url.includes('$');
@@ -170,7 +170,7 @@ function redirectsOf({ scopes, path: own }: Here, url: string, path: string | un
     if (from === 'off') return [];
     if (from === 'default') return [preset];
     if (from.startsWith('~'))
-      throw faultAt('not simulated: proxy_redirect with a pattern', directive);
+      throw faultAt('not simulated: proxy_redirect with a regular expression', directive);
     if (to === undefined) throw faultAt(`invalid parameter "${from}"`, directive);
     return [[from, to]];
   });

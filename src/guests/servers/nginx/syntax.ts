@@ -109,7 +109,7 @@ export function* readFile(file: string, from?: Place, depth = 0): Sys<Directive[
 class Parser {
   private at = 0;
   private readonly nesting = new Nesting(BLOCKS_MAX, () =>
-    faultAt('not simulated: blocks in so many blocks', this.list[this.at - 1]!),
+    faultAt('not simulated: very deeply nested blocks', this.list[this.at - 1]!),
   );
 
   constructor(

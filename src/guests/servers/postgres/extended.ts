@@ -166,7 +166,7 @@ function bound(world: World, session: Session, fields: Fields): Done {
     return literal(fields.value(), format === 1, statement.types[i] ?? 0);
   });
   if (fields.ints(2).includes(1))
-    return refused(world, session, '0A000', 'not simulated: results in binary form');
+    return refused(world, session, '0A000', 'not simulated: results in binary format');
   const own: Portal = { text: filled(statement.text, values) };
   const next = { ...session, portals: withEntry(session.portals, portal, own) };
   return said(world, next, message('2', ''));

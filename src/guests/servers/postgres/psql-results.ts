@@ -13,7 +13,7 @@ type Command = (psql: Psql, args: readonly string[], buffer: string) => Sys<Verd
 /** `\o FILE`; without a file back to where they came before. */
 export function* sendTo(psql: Psql, file: string | undefined): Sys<Verdict> {
   if (file?.startsWith('|') === true) {
-    yield* say(psql, 'not simulated: psql with results for another program');
+    yield* say(psql, 'not simulated: piping psql results to a program');
     return 'failed';
   }
   if (file !== undefined) {

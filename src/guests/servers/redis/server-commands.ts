@@ -73,7 +73,7 @@ const ACL_USER = [
   ...['flags', ['on', 'nopass'], 'passwords', [], 'commands', '+@all', 'keys', '~*'],
   ...['channels', '&*', 'selectors', []],
 ];
-const NO_USERS = always(failure('ERR users beside the default one are not simulated'));
+const NO_USERS = always(failure('ERR users other than default are not simulated'));
 const ACL: Table = [
   ['WHOAMI', 2, always('default')],
   ['USERS', 2, always(['default'])],
@@ -113,7 +113,7 @@ const MEMORY: Table = [
   ],
   ['DOCTOR', 2, always(HEALTHY)],
   ['PURGE', 2, always(OK)],
-  ['STATS', 2, always(failure('ERR MEMORY STATS is not simulated, INFO memory is'))],
+  ['STATS', 2, always(failure('ERR MEMORY STATS is not simulated; use INFO memory'))],
   ['MALLOC-STATS', 2, always(`Allocated: ${humanSize(1_200_000)}\n`)],
 ];
 
@@ -175,7 +175,7 @@ const MODULE: Table = [
 const FUNCTION: Table = [
   ['LIST', -2, always([])],
   ['FLUSH', -2, always(OK)],
-  ['LOAD', -3, always(failure('ERR functions are not simulated, scripts for EVAL are'))],
+  ['LOAD', -3, always(failure('ERR functions are not simulated; use EVAL scripts'))],
 ];
 
 const wish =

@@ -136,7 +136,7 @@ function set(work: Work, args: readonly string[]): Reply {
     const about = `ERR CONFIG SET failed (possibly related to argument '${args[i]!}') - `;
     if (FIXED.test(name)) return failure(`${about}can't set immutable config`);
     if (name === 'notify-keyspace-events' && args[i + 1] !== '')
-      return failure('ERR notifications of the key space are not simulated');
+      return failure('ERR keyspace notifications are not simulated');
     const read = readSetting(name, args[i + 1]!);
     if ('fault' in read) return failure(about + read.fault);
     settings = settings.with(name, read.value);

@@ -240,7 +240,8 @@ export const STRINGS: Table = [
     -3,
     (work, [a = '', b = '', ...options]) => {
       const [x, y] = [work.value(a, 'string') ?? '', work.value(b, 'string') ?? ''];
-      if (x.length * y.length > 1_000_000) return failure('ERR such long texts are not simulated');
+      if (x.length * y.length > 1_000_000)
+        return failure('ERR such long strings are not simulated');
       const found = common(x, y);
       return /^len$/i.test(options[0] ?? '') ? found.length : found;
     },

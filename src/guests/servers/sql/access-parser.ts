@@ -57,7 +57,7 @@ function readRoleOptions(reader: TokenReader) {
     } else if (token.kind === 'word' && ATTRIBUTES.test(token.text))
       options.push(reader.take().text.toUpperCase());
     else if (reader.isWord('role') || reader.isWord('user') || reader.isWord('admin'))
-      throw notSimulated(`${token.raw.toUpperCase()} behind CREATE ROLE`);
+      throw notSimulated(`${token.raw.toUpperCase()} in CREATE ROLE`);
     else reader.fail();
   }
   return { options, groups, ...(password !== undefined && { password }) };

@@ -316,7 +316,7 @@ function withColumnName(table: Table, at: number, name: string, dialect: Dialect
   if (table.columns.some((column) => column.name === name))
     throw new SqlError('column-exists', name, { table: '' });
   if (table.checks.length > 0 && dialect === 'mysql')
-    throw notSimulated('to rename columns of tables with checks');
+    throw notSimulated('renaming columns in tables with CHECK constraints');
   const turned = <T extends { readonly columns: readonly string[] }>(item: T): T => ({
     ...item,
     columns: item.columns.map((column) => (column === old ? name : column)),

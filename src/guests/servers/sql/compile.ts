@@ -168,7 +168,7 @@ function rowidOf(expression: Op<'column'>, scope: Scope): Typed | undefined {
       own.isKey === true &&
       own.type === 'bigint',
   );
-  if (!key) throw notSimulated('rowid of a table without INTEGER PRIMARY KEY');
+  if (!key) throw notSimulated('rowid in a table without INTEGER PRIMARY KEY');
   return column({ ...expression, name: key.name, table: key.table }, scope);
 }
 

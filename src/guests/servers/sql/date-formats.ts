@@ -195,7 +195,7 @@ function readPart(parts: Parts, word: string, raw: string, rest: string, isTight
   const field = Object.hasOwn(FIELDS, word) ? FIELDS[word] : undefined;
   if (!field) {
     if (/^(TZ|TZH|TZM|OF|Q|ID|D|W|WW|IW)$/.test(word)) return rest.replace(/^[-+]?\w+/, '');
-    throw notSimulated(`${raw} when a date is read`);
+    throw notSimulated(`${raw} when parsing a date`);
   }
   const [name, width] = field;
   const digits = new RegExp(isTight || word === 'MS' ? `^[-+]?\\d{1,${width}}` : '^[-+]?\\d+').exec(

@@ -127,7 +127,7 @@ export function logarithmTo(base: string, text: string): string {
 
 export function exponentialOfDecimal(text: string): string {
   const size = Number(text) * 0.434294481903252;
-  if (size > 4000) throw notSimulated('numbers of so many digits');
+  if (size > 4000) throw notSimulated('numbers with this many digits');
   const scale = shownScale(Math.trunc(size), scaleOf(text));
   const deep = scale + SPARE + Math.max(0, Math.ceil(size));
   return unfixed(exponentialOf(fixed(text, deep), deep), deep, scale);
@@ -143,7 +143,7 @@ export function powerOfDecimal(base: string, exponent: string): string {
     throw said('2201F', 'a negative number raised to a non-integer power yields a complex result');
   const given = Math.max(scaleOf(base), scaleOf(exponent));
   const size = Number(exponent) * tenthLogarithm(Number(base));
-  if (Math.abs(size) > 4000) throw notSimulated('numbers of so many digits');
+  if (Math.abs(size) > 4000) throw notSimulated('numbers with this many digits');
   const scale = shownScale(Math.trunc(size), given);
   if (isWhole && Math.abs(Number(exponent)) <= 4000) {
     let result = '1';

@@ -12,7 +12,7 @@ const DIGITS_MAX = 2000;
 const read = (value: string | number): Decimal => {
   const text = typeof value === 'string' && isDecimal(value) ? value : plain(Number(value));
   const point = text.indexOf('.');
-  if (text.length > DIGITS_MAX) throw notSimulated('numbers of so many digits');
+  if (text.length > DIGITS_MAX) throw notSimulated('numbers with this many digits');
   return point < 0
     ? { digits: BigInt(text), scale: 0 }
     : {

@@ -68,9 +68,9 @@ function statementPlan(statement: Statement, planner: Planner): PlanNode {
       return planner.change(statement);
     case 'create-table':
       if (statement.query) return planner.query(statement.query, outermost(planner.work));
-      throw notSimulated('EXPLAIN of that');
+      throw notSimulated('this use of EXPLAIN');
     default:
-      throw notSimulated('EXPLAIN of that');
+      throw notSimulated('this use of EXPLAIN');
   }
 }
 

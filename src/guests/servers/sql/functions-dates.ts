@@ -204,7 +204,7 @@ function shownSpan(value: Span, format: string): string {
     word.startsWith('"') ? word : String(hours).padStart(2, '0'),
   );
   if (/Y|MON|DAY|DY/i.test(format.replace(/"[^"]*"/g, '')))
-    throw notSimulated('that format of an interval');
+    throw notSimulated('this interval format');
   return shownInstant(
     ((value.us % DAY_US) + DAY_US) % DAY_US,
     days.replace(/DD/g, String(value.days).padStart(2, '0')),

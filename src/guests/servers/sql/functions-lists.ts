@@ -109,7 +109,7 @@ export const LIST_FUNCTIONS: Functions = {
     ...{ args: [2, 2], type: 'item list' },
     run([item = null, sizes = null], work) {
       const [count = 0, ...more] = listItems(textOf(sizes)).map(Number);
-      if (more.length > 0) throw notSimulated('array_fill of arrays in arrays');
+      if (more.length > 0) throw notSimulated('array_fill with more than one dimension');
       work.keep(count);
       return listText(Array.from({ length: count }, () => item));
     },

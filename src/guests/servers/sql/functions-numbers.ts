@@ -93,7 +93,7 @@ const wholes = (run: (x: number, y: number) => number): SqlFunction => ({
 
 function factorial(n: number): string {
   if (n < 0) throw said('22003', 'factorial of a negative number is undefined');
-  if (n > 700) throw notSimulated('numbers of so many digits');
+  if (n > 700) throw notSimulated('numbers with this many digits');
   let product = 1n;
   for (let i = 2n; i <= n; i++) product *= i;
   return String(product);

@@ -206,7 +206,7 @@ const format: SqlFunction = {
       return sign + text.slice(sign.length).padStart(size - sign.length, '0');
     });
     if (/%[^%\s]/.test(made.replace(/%%/g, '')) && /%[^-+0, .\ddisfxX%]/.test(sqliteText(pattern)))
-      throw notSimulated('that format of printf');
+      throw notSimulated('this printf format');
     return made;
   },
 };

@@ -167,7 +167,7 @@ export const SYSTEM_FUNCTIONS: Functions = {
   pg_sleep: {
     ...{ args: [1, 1], type: 'void' },
     run: ([seconds = 0], work) => {
-      if (!(Number(seconds) >= 0)) throw notSimulated('pg_sleep of less than nothing');
+      if (!(Number(seconds) >= 0)) throw notSimulated('pg_sleep with a negative duration');
       work.sleep(Number(seconds));
       return '';
     },

@@ -142,7 +142,7 @@ const substring: SqlFunction = {
   ...{ args: [2, 3], type: 'text' },
   run([text = null, from = 1, count], work, types) {
     if (typeof from === 'string' && types[1] === 'text') {
-      if (count !== undefined) throw notSimulated("substring with SQL's own patterns");
+      if (count !== undefined) throw notSimulated('substring with SQL regular expressions');
       const found = patternOf(from, 's').exec(textOf(text));
       return found ? (found[1] ?? found[0]) : null;
     }

@@ -72,7 +72,8 @@ const KNOWN = new Map(
 export function shownNumber(value: SqlValue, type: string, format: string): string {
   const picture = pictureOf(format);
   const given = shownText(value, type);
-  if (!Number.isFinite(Number(given))) throw notSimulated('to_char of what is no number');
+  if (!Number.isFinite(Number(given)))
+    throw notSimulated('to_char with a numeric format and a non-numeric value');
   if (picture.has('RN')) {
     const text =
       Number(given) >= 1 && Number(given) < 4000

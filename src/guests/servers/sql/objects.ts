@@ -88,7 +88,7 @@ const parseViewQuery = (text: string, work: Work) => {
   return value.op === 'query' ? value.query : notAQuery();
 };
 const notAQuery = (): never => {
-  throw notSimulated('that view');
+  throw notSimulated('this view');
 };
 
 export const indexNames = (database: Database): string[] =>

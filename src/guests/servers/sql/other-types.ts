@@ -114,7 +114,7 @@ export function otherOf(
 }
 
 function bits(text: string, type: string): string {
-  if (!/^[01]*$/.test(text)) throw notSimulated('bits that are not written as 0 and 1');
+  if (!/^[01]*$/.test(text)) throw notSimulated('bit strings with digits other than 0 and 1');
   const size = Number(/\((\d+)\)/.exec(type)?.[1] ?? (type === 'bit' ? 1 : Infinity));
   if (!type.startsWith('bit varying') && text.length !== size)
     throw said('22026', `bit string length ${text.length} does not match type ${type}`);

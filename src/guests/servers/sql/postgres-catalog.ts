@@ -395,7 +395,7 @@ export function postgresTable(
   if (!found) {
     if (isSchema) throw notSimulated(`information_schema.${name}`);
     if (schema === undefined && name.startsWith('pg_'))
-      throw notSimulated(`the catalogue's ${name}`);
+      throw notSimulated(`the system catalog object ${name}`);
     return undefined;
   }
   if (schema !== undefined && !isSchema) return undefined;

@@ -65,7 +65,8 @@ function readTypeDefinition(reader: TokenReader): Statement {
     );
     return { kind: 'create-enum', name, labels };
   }
-  if (!reader.isMark('(')) throw notSimulated(`types made by ${reader.take().raw.toUpperCase()}`);
+  if (!reader.isMark('('))
+    throw notSimulated(`types defined with ${reader.take().raw.toUpperCase()}`);
   const fields = reader.inParentheses(() =>
     reader.list(() => ({ name: reader.name().name, type: readType(reader).type })),
   );
@@ -85,7 +86,7 @@ function readDomain(reader: TokenReader): Statement {
       const own = named ?? `${name.name}_check${checks.length === 0 ? '' : checks.length}`;
       checks.push({ name: own, text: text.slice(1, -1).trim() });
     } else if (reader.skip('not', 'null')) isRequired = true;
-    else if (reader.isWord('default')) throw notSimulated('defaults of domains');
+    else if (reader.isWord('default')) throw notSimulated('default values for domains');
     else if (!reader.skip('null')) break;
   }
   return { kind: 'create-type', name, type: { kind: 'domain', type, isRequired, checks } };
@@ -260,7 +261,7 @@ export function readCopy(reader: TokenReader): Statement {
   const direction = reader.choose('from', 'to');
   if (direction === undefined || (isQuery && direction === 'from')) reader.fail();
   const isStream = reader.choose('stdin', 'stdout') !== undefined;
-  if (!isStream && reader.isWord('program')) throw notSimulated('COPY of a program');
+  if (!isStream && reader.isWord('program')) throw notSimulated('COPY to or from a program');
   const file = isStream ? undefined : reader.string();
   const options = reader.rest();
   const isCsv = /\bcsv\b/i.test(options);

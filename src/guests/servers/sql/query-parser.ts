@@ -219,7 +219,7 @@ function readGroups(reader: TokenReader): Pick<SelectCore, 'groupBy' | 'sets'> {
         const parts = reader.list(readSome);
         if (kind === 'rollup')
           return [...parts, []].map((_, i) => parts.slice(0, parts.length - i).flat());
-        if (parts.length > 12) throw notSimulated('CUBE of more than 12 columns');
+        if (parts.length > 12) throw notSimulated('CUBE with more than 12 columns');
         const all = 2 ** parts.length;
         return Array.from({ length: all }, (_, i) =>
           parts.flatMap((part, at) => ((i >> (parts.length - 1 - at)) & 1 ? [] : part)),

@@ -156,9 +156,9 @@ export function readCreateTrigger(reader: TokenReader, replaces: boolean): State
   } while (reader.skip('or'));
   reader.expect('on');
   const table = reader.tableName();
-  if (reader.isWord('referencing')) throw notSimulated('REFERENCING of a trigger');
+  if (reader.isWord('referencing')) throw notSimulated('REFERENCING in a trigger');
   if (reader.isWord('deferrable') || reader.isWord('initially'))
-    throw notSimulated('triggers that fire later');
+    throw notSimulated('deferred triggers');
   let isRow = false;
   if (reader.skip('for')) {
     reader.skip('each');

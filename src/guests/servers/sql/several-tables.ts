@@ -13,7 +13,7 @@ export interface Apart {
 function flat(source: Source, conditions: Expression[]): Source[] {
   if (source.op !== 'join') return [source];
   if (source.kind !== 'inner' || source.using || source.isNatural === true)
-    throw notSimulated('such a join in UPDATE or DELETE');
+    throw notSimulated('this kind of join in UPDATE or DELETE');
   const all = [...flat(source.left, conditions), ...flat(source.right, conditions)];
   if (source.on) conditions.push(source.on);
   return all;
@@ -33,7 +33,8 @@ export function apart(
   const conditions: Expression[] = where ? [where] : [];
   const all = flat(source, conditions);
   const own = target === undefined ? all[0]! : all.find((one) => nameOf(one) === target);
-  if (own?.op !== 'table') throw notSimulated('changes of such a table');
+  if (own?.op !== 'table')
+    throw notSimulated('modifying anything but a plain table in a multi-table statement');
   const [first, ...rest] = all.filter((one) => one !== own);
   const others = rest.reduce<Source | undefined>(
     (left, right) => left && { op: 'join', kind: 'inner', left, right },

@@ -55,7 +55,7 @@ export function withRowid(
 export function readKeyOptions(reader: TokenReader): { readonly isNeverAgain?: boolean } {
   reader.choose('asc', 'desc');
   if (reader.isWord('on') && reader.isWord('conflict', 1))
-    throw notSimulated('ON CONFLICT of a constraint');
+    throw notSimulated('ON CONFLICT on a constraint');
   return reader.skip('autoincrement') ? { isNeverAgain: true } : {};
 }
 

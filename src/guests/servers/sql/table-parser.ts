@@ -126,7 +126,7 @@ function readPostgresOptions(reader: TokenReader): Partial<CreateTable> {
     else if (reader.skip('tablespace') || reader.skip('using')) reader.label();
     else if (reader.skip('on', 'commit')) {
       if (reader.skip('preserve', 'rows')) continue;
-      throw notSimulated('ON COMMIT of temporary tables');
+      throw notSimulated('ON COMMIT for temporary tables');
     } else return options;
   }
 }
@@ -195,7 +195,7 @@ export function readKeyColumns(reader: TokenReader): readonly IndexPart[] {
       if (reader.dialect === 'postgres') return readIndexPart(reader);
       if (reader.isMark('(') || reader.isMark('(', 1)) {
         const isLength = reader.isName() && reader.peek(2).kind === 'number';
-        if (!isLength) throw notSimulated('indexes of expressions');
+        if (!isLength) throw notSimulated('indexes on expressions');
       }
       const column = reader.name();
       if (reader.isMark('(')) reader.inParentheses(() => reader.number());
@@ -265,7 +265,7 @@ function readReference(reader: TokenReader) {
 /** Constraints are checked at once, which they may say. */
 function skipDeferral(reader: TokenReader): boolean {
   if (reader.skip('initially', 'deferred') || reader.skip('deferrable', 'initially', 'deferred'))
-    throw notSimulated('constraints that are checked later');
+    throw notSimulated('deferred constraints');
   return (
     reader.skip('not', 'deferrable') ||
     reader.skip('deferrable') ||
@@ -309,7 +309,7 @@ function readColumnOption(reader: TokenReader, column: Column): Column | undefin
   if (reader.skip('default')) return { ...column, initial: readDefault(reader) };
   if (reader.dialect === 'sqlite') {
     if (reader.skip('collate') && reader.label().name.toLowerCase() !== 'binary')
-      throw notSimulated('COLLATE of a column');
+      throw notSimulated('COLLATE on a column');
     if (reader.isWord('generated') || reader.isWord('as')) throw notSimulated('generated columns');
     return skipDeferral(reader) ? column : undefined;
   }

@@ -13,7 +13,7 @@ import type { Notice, Work } from './work';
 export function createTrigger(statement: Of<'create-trigger'>, work: Work): void {
   const { table: of, trigger, replaces } = statement;
   const name = keyOf(of);
-  if (entry(work.database.views, name)) throw notSimulated('triggers of views');
+  if (entry(work.database.views, name)) throw notSimulated('triggers on views');
   const table = tableNamed(work.database, { ...of, at: -1 });
   const routine = entry(work.database.routines, trigger.routine)?.[0];
   if (!routine) throw said('42883', `function ${trigger.routine}() does not exist`);

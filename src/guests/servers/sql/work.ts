@@ -113,7 +113,7 @@ export class Work {
 
   spend(steps = 1): void {
     this.steps += steps;
-    if (this.steps > STEPS_MAX) throw notSimulated('so much work in one statement');
+    if (this.steps > STEPS_MAX) throw notSimulated('this much work in one statement');
   }
 
   sleep(seconds: number): void {
@@ -126,7 +126,7 @@ export class Work {
 
   /** Before a text of that many letters is made. */
   write(length: number): void {
-    if (!(length <= TEXT_MAX)) throw notSimulated('texts of more than 16 million letters');
+    if (!(length <= TEXT_MAX)) throw notSimulated('strings longer than 16 million characters');
     this.spend(Math.max(0, length) / LETTERS_A_STEP);
   }
 

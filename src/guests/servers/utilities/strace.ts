@@ -19,8 +19,8 @@ import { Lines, type Seen, type Wishes } from './strace-lines';
 import { ORDERS, summaryText } from './strace-summary';
 
 const FEWER =
-  "strace: these are the calls of Drydock's kernel. A real run has more (brk, mmap, the loading of libraries):\n" +
-  'strace: make no seccomp profile for a real machine from them.\n';
+  "strace: these system calls come from Drydock's kernel. Real programs make more (brk, mmap, library loading),\n" +
+  'strace: so do not use this output to write a seccomp profile for a real host.\n';
 /** Where the child waits until it is seized. */
 const GATE = 3;
 const WRITE_ANEW = { write: true, create: true, truncate: true };

@@ -27,7 +27,7 @@ export function readGitBundle(bytes: Uint8Array): GitBundle {
   const pack = indexOf(bytes, encodeUtf8('\n\nPACK'), 0) + 2;
   const head = decodeUtf8(bytes.subarray(0, Math.max(pack, 0))).split('\n');
   if (pack < 2 || !/^# v[23] git bundle$/.test(head[0]!))
-    throw new PackingError('it is no git bundle');
+    throw new PackingError('not a git bundle');
   if (head.some((line) => line.startsWith('-')))
     throw new PackingError(
       'this bundle holds only what is new: make it with "git bundle create FILE HEAD"',

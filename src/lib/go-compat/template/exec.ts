@@ -75,7 +75,7 @@ class Executor {
 
   private walk(statement: Statement, dot: unknown): Flow {
     this.node = statement;
-    if (++this.steps > STEPS_MAX) this.fail('exceeded the number of steps of this simulation');
+    if (++this.steps > STEPS_MAX) this.fail("exceeded Drydock's step limit");
     switch (statement.kind) {
       case 'text':
         this.out += statement.text;
@@ -107,7 +107,7 @@ class Executor {
 
   private print(value: unknown): void {
     this.out += value === undefined || value === null ? '<no value>' : printValue(value);
-    if (this.out.length > TEXT_MAX) this.fail('exceeded the output of this simulation');
+    if (this.out.length > TEXT_MAX) this.fail("exceeded Drydock's output limit");
   }
 
   private range(
@@ -122,7 +122,7 @@ class Executor {
     // The pipeline declared the variables once; each iteration gets its own.
     const base = this.vars.length;
     for (const [key, item] of items) {
-      if (++this.steps > STEPS_MAX) this.fail('exceeded the number of steps of this simulation');
+      if (++this.steps > STEPS_MAX) this.fail("exceeded Drydock's step limit");
       if (names.length === 1) this.set(names[0]!, item, statement.pipe.assign, depth);
       if (names.length === 2) {
         this.set(names[0]!, key, statement.pipe.assign, depth);
@@ -295,7 +295,7 @@ class Executor {
   private checkSize(values: readonly unknown[]): void {
     let size = 0;
     for (const value of values) if (typeof value === 'string') size += value.length;
-    if (size > TEXT_MAX) this.fail('exceeded the length of a text of this simulation');
+    if (size > TEXT_MAX) this.fail("exceeded Drydock's string length limit");
   }
 
   /** `and` and `or` short-circuit. */

@@ -19,7 +19,7 @@ function pageOf(host: string): string {
   const title = isExample ? 'Example Domain' : host;
   const words = isExample
     ? 'This name is kept free for examples.\n<a href="https://www.iana.org/domains/example">More information...</a>'
-    : `Drydock: this page stands for ${host}, whose own pages are not simulated.`;
+    : `Drydock: this is a placeholder for ${host}, whose real pages are not simulated.`;
   return `<!doctype html>\n<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n<p>${words}</p>\n</body>\n</html>\n`;
 }
 

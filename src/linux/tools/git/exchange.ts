@@ -63,7 +63,7 @@ export function* openRemote(tool: Context, url: string): Sys<Remote> {
   if (files) return { url, files, branch: files.branch };
   yield* tool.flush();
   yield* tool.say(
-    `not simulated: git: ${url}: of the Internet's repositories there are only small copies of ` +
+    `not simulated: git: ${url}: cloning from the internet, except for reduced copies of ` +
       `${lessonNames().join(', ')}\n`,
   );
   throw new ToolExit(125);
@@ -117,7 +117,7 @@ export function* copyObjects(repo: Repository, remote: Remote, isTold: boolean):
     for (const path of Object.keys(own)) count += path.split('/').length;
   }
   if (!isTold) return;
-  yield* tool.say('remote: Drydock: a small copy of this project, rebuilt for lessons\n');
+  yield* tool.say('remote: Drydock: this is a reduced copy of the project, made for lessons\n');
   if (!(yield* sys.isatty(2))) return;
   const total = count + 2;
   yield* tool.say(

@@ -57,7 +57,7 @@ function* readWords(tool: Context): Sys<{ flags: Flags; words: string[] }> {
       names.includes(name) && (dashes === '-') === (name.length === 1 && name !== 'o');
     if (words.length === 0 && OTHER_COMMANDS.includes(word))
       yield* tool.notSimulated(
-        `${word}: only "linuxkit build" is, and nothing boots what it makes`,
+        `${word}: only "linuxkit build" is supported, and its output cannot be booted`,
       );
     if (dashes === undefined) words.push(word);
     else if (isKnown(OTHER_FLAGS)) yield* tool.notSimulated(`build ${dashes}${name}`);
@@ -81,7 +81,7 @@ function* readWords(tool: Context): Sys<{ flags: Flags; words: string[] }> {
 function* readConfigs(tool: Context, paths: readonly string[]): Sys<Config> {
   let whole = NO_CONFIG;
   for (const path of paths) {
-    if (/^https?:\/\//.test(path)) yield* tool.notSimulated('build of a file at a URL');
+    if (/^https?:\/\//.test(path)) yield* tool.notSimulated('build with a URL');
     const bytes =
       path === '-' ? yield* sys.readAll(0) : yield* readOrFail(path, 'cannot open config file: ');
     const {
@@ -110,7 +110,7 @@ function* wantsTar(tool: Context, flags: Flags): Sys<boolean> {
     throw new BuildError('format type tar must be the only format specified');
   for (const format of formats) {
     if (OTHER_FORMATS.includes(format))
-      yield* tool.notSimulated(`build --format ${format}; tar and kernel+initrd are`);
+      yield* tool.notSimulated(`build --format ${format}; use tar or kernel+initrd`);
     if (format !== 'tar' && format !== 'kernel+initrd')
       throw new BuildError(`error parsing formats: unknown format type ${format}`);
   }

@@ -67,7 +67,7 @@ function* runSave(tool: Context): Sys<number> {
 
 function* runIptables(tool: Context): Sys<number> {
   if (tool.args.some((word) => CHANGE.test(word)))
-    return yield* tool.notSimulated(`rules of one's own: ${tool.args.join(' ')}`);
+    return yield* tool.notSimulated(`with custom rules: ${tool.args.join(' ')}`);
   if (tool.args.some((word) => ['-V', '--version'].includes(word))) {
     yield* tool.print(`${VERSION}\n`);
     return 0;

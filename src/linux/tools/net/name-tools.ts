@@ -173,7 +173,7 @@ function* runDrill(tool: Context): Sys<number> {
   const words = tool.args.filter((word) => !/^(-Q|A|IN)$/i.test(word));
   const [name = '-'] = words;
   if (words.length !== 1 || /^[-@]/.test(name))
-    return yield* tool.notSimulated('other questions than that for the addresses of a name');
+    return yield* tool.notSimulated('queries other than address lookups');
   const found = (yield* askServer(name))?.addresses;
   if (tool.args.includes('-Q')) {
     for (const address of found ?? []) yield* tool.print(`${address}\n`);

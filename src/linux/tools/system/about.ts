@@ -28,7 +28,7 @@ function* runDpkg(tool: Context): Sys<number> {
     return yield* tool.notSimulated(option || 'without an option');
   const status = yield* sys.attempt(sys.readText('/var/lib/dpkg/status'));
   if (status instanceof SysError)
-    return yield* tool.notSimulated(`${option}: the packages of the base`);
+    return yield* tool.notSimulated(`${option}: packages of the base system`);
   const packages = status.split(/\n(?=Package: )/).map((text) => ({
     text,
     name: /^Package: (.*)/.exec(text)?.[1] ?? '',

@@ -77,7 +77,7 @@ function* wantedOf(tool: Context, words: readonly string[]): Sys<readonly Wanted
   const unknown = words.map((word) => word.split('=')[0]!).filter((n) => !PACKAGES.includes(n));
   if (unknown.length > 0)
     yield* tool.notSimulated(
-      `for ${unknown.join(' ')}: of the machine's packages only ${PACKAGES.join(', ')}; ` +
+      `for ${unknown.join(' ')}: on a node, the only available packages are ${PACKAGES.join(', ')}; ` +
         'build an image with what you need',
     );
   const wanted = words.map((word): Wanted => {
@@ -116,8 +116,7 @@ function* install(
   const known = all.filter(({ name }) => before.has(name));
   const same = known.filter(({ name, version }) => version === before.get(name));
   const older = known.filter(({ name, version }) => isOlder(version, before.get(name)!));
-  if (older.length > 0)
-    yield* tool.notSimulated(`for an engine that goes back to an older version`);
+  if (older.length > 0) yield* tool.notSimulated('to downgrade Docker Engine');
   const upgraded = known.filter((each) => !same.includes(each));
   const fresh = flags.has('only-upgrade') ? [] : all.filter(({ name }) => !before.has(name));
   for (const { name } of same)

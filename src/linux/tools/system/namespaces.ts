@@ -129,7 +129,7 @@ function* runLsns(tool: Context): Sys<number> {
     short: 't:p:lno:',
     long: { type: '=t', task: '=p', list: 'l', noheadings: 'n', output: '=o' },
   });
-  if (operands.length > 0) yield* tool.notSimulated('of one namespace');
+  if (operands.length > 0) yield* tool.notSimulated('for a single namespace');
   const rows = new Map<string, NamespaceRow>();
   const wanted = new Set<string>();
   const pids = (yield* sys.readdir('/proc'))

@@ -92,7 +92,7 @@ function* runSystemctl(tool: Context): Sys<number> {
     return 0;
   }
   if (verb === '' || verb.startsWith('-'))
-    return yield* tool.notSimulated('lists of units; name docker.service');
+    return yield* tool.notSimulated('without a unit name; specify docker.service');
   const strange = units.find((unit) => !isDocker(unit));
   const full = strange === undefined || strange.includes('.') ? strange : `${strange}.service`;
   if (full !== undefined) {

@@ -69,7 +69,7 @@ function* passOn(
   skip = 0,
 ): Sys<number> {
   const { flags, operands } = yield* tool.options({ short, long, posix: true });
-  if (flags.has('p')) yield* tool.notSimulated('of a process that runs');
+  if (flags.has('p')) yield* tool.notSimulated('on a running process');
   const words = operands.slice(skip);
   if (words.length > 0) return yield* becomeProgram(tool, words, tool.env);
   if (tool.name === 'ionice' && operands.length === 0) {

@@ -56,7 +56,7 @@ const EYES: Readonly<Record<string, string>> = wordTable({
 function* runCowsay(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({ short: 'bdgpstwynlf:e:T:W:' });
   if (flags.has('l') || (values.get('f') ?? 'default') !== 'default')
-    return yield* tool.notSimulated('other animals');
+    return yield* tool.notSimulated('with other animals');
   const text = operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0));
   const lines = flags.has('n')
     ? text.replace(/\n$/, '').split('\n')

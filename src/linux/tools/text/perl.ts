@@ -275,11 +275,9 @@ function* runPerl(tool: Context): Sys<number> {
   }
   const options = yield* readOptions(tool);
   const { code, files, loops, chomps, suffix, isWhole } = options;
-  if (code.length === 0)
-    return yield* tool.notSimulated(`${files[0] ?? '-'}: whole programs of Perl`);
+  if (code.length === 0) return yield* tool.notSimulated(`${files[0] ?? '-'}: full Perl programs`);
   const steps = compiled(code.join('\n'));
-  if (!steps)
-    return yield* tool.notSimulated(`${code.join(' ').slice(0, 60)}: whole programs of Perl`);
+  if (!steps) return yield* tool.notSimulated(`${code.join(' ').slice(0, 60)}: full Perl programs`);
   let out = '';
   const print = (text: string) => void (out += chomps ? `${text}\n` : text);
   const pass = (line: Line) => {

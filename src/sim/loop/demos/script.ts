@@ -60,7 +60,7 @@ function parseLine(line: string): Step {
   }
   if (line.startsWith('machine ')) return { kind: 'add', engine: line.slice(8) };
   const match = RUN.exec(line);
-  if (!match) throw new Error(`no step of a demonstration: ${line}`);
+  if (!match) throw new Error(`invalid demo step: ${line}`);
   const [, save, until, on, sign, command] = match;
   return {
     kind: 'run',

@@ -75,7 +75,10 @@ export class Stage {
     if (verb === 'stop') return this.stop();
     const demo = found(verb);
     if (this.demo) {
-      throw new ChaosError(`"${this.demo.name}" is under way; "chaos demo stop" ends it`, 1);
+      throw new ChaosError(
+        `demo "${this.demo.name}" is already running; stop it with "chaos demo stop"`,
+        1,
+      );
     }
     Object.assign(this, { demo, by, waiting: undefined, cast: {}, exitCode: undefined, dueAt: 0 });
     this.steps = [{ kind: 'mend' }, ...parseScript(demo.script)];
@@ -105,7 +108,7 @@ export class Stage {
   }
 
   private stop(): Spoken {
-    if (!this.demo) throw new ChaosError('no demonstration is under way', 1);
+    if (!this.demo) throw new ChaosError('no demo is running', 1);
     const { name } = this.demo;
     this.end(STOPPED, 'Stopped.');
     return spoken(`stopped ${name}\n`);
@@ -115,7 +118,7 @@ export class Stage {
   next(now: number, cluster: ClusterNow): Cue | undefined {
     this.dueAt = Infinity;
     if (this.waiting) {
-      this.end(1, `given up: this took too long`);
+      this.end(1, 'Demo failed: a command timed out');
       return undefined;
     }
     for (let step = this.steps.shift(); step; step = this.steps.shift()) {
@@ -137,7 +140,10 @@ export class Stage {
           this.steps.unshift(...this.prepare(step.kind, cluster));
       }
     }
-    this.end(0, 'The end. "chaos demo" has more; "chaos list" tells what is still broken.');
+    this.end(
+      0,
+      'Demo finished. Run "chaos demo" for more demos, or "chaos list" to see the remaining faults.',
+    );
     return undefined;
   }
 
@@ -149,7 +155,7 @@ export class Stage {
 
   private add(engine: string | undefined): Cue {
     const more = engine === undefined ? '' : `, with Docker ${engine}`;
-    this.say({ kind: 'answer', text: `(one more machine${more})` });
+    this.say({ kind: 'answer', text: `(added a node${more})` });
     return { act: { kind: 'add', engineVersion: versionNamed(engine) }, logged: true };
   }
 
@@ -196,7 +202,8 @@ export class Stage {
     const { step } = waiting;
     if (exitCode !== 0 && step.until) {
       const giveUpAt = step.giveUpAt ?? waiting.deadline;
-      if (soonest > giveUpAt) this.end(1, 'given up: this did not come about');
+      if (soonest > giveUpAt)
+        this.end(1, 'Demo failed: the cluster did not reach the expected state');
       // The command is shown once; retries are silent.
       else this.steps.unshift({ kind: 'wait', us: AGAIN_US }, { ...step, quiet: true, giveUpAt });
       return;
@@ -205,17 +212,17 @@ export class Stage {
     if (step.save !== undefined) this.cast[step.save] = output;
     const shown = exitCode !== 0 || (step.save === undefined && step.quiet !== true && !step.until);
     if (shown && output !== '') this.sayAnswer(firstLines(output));
-    if (exitCode !== 0) this.end(1, `given up: exit code ${exitCode}`);
+    if (exitCode !== 0) this.end(1, `Demo failed: a command exited with code ${exitCode}`);
   }
 
   /** Takes the response to one of the demo's chaos commands. */
   answered(text: string, exitCode: number): void {
-    if (exitCode !== 0) this.end(1, `given up: ${text.trim()}`);
+    if (exitCode !== 0) this.end(1, `Demo failed: ${text.trim()}`);
   }
 
   /** Reports that a node needed by a step does not exist. */
   missing(node: string): void {
-    this.end(1, `given up: there is no ${node}`);
+    this.end(1, `Demo failed: no such node: ${node}`);
   }
 
   /** `text` is the terminal's version of the line, which may have more detail than the page gets. */
@@ -258,7 +265,7 @@ function spoken(text: string): Spoken {
 
 function found(name: string): Demonstration {
   const demo = DEMONSTRATIONS.find((each) => each.name === name);
-  if (!demo) throw new ChaosError(`no demonstration "${name}"; "chaos demo" lists them`);
+  if (!demo) throw new ChaosError(`no such demo: "${name}"; run "chaos demo" to list the demos`);
   return demo;
 }
 

@@ -67,7 +67,10 @@ class StageReader {
     this.entrypoint = base?.entrypoint;
     this.cmd = base?.cmd;
     if (!base && !this.image && !stage.isScratch)
-      this.tell(stage.lines, { text: `there is no image ${stage.baseName} here`, stops: true });
+      this.tell(stage.lines, {
+        text: `image ${stage.baseName} is not available in Drydock`,
+        stops: true,
+      });
     for (const instruction of stage.instructions) this.read(instruction);
   }
 
@@ -75,7 +78,7 @@ class StageReader {
     const isEnd = this.isStarting && stops;
     this.found.push({
       lines,
-      text: isEnd ? `${text}: a container ends at once` : text,
+      text: isEnd ? `${text}, so the container exits immediately` : text,
       stops: stops && !this.isStarting,
     });
   }
@@ -155,11 +158,11 @@ class StageReader {
     const at = (names: readonly string[]) => this.lineWith(names[0]!, lines);
     if (unknown.length > 0)
       this.tell(at(unknown), {
-        text: `${words[0]} has no package ${listed(unknown)} here`,
+        text: `${words[0]} cannot install ${listed(unknown)}: not available in Drydock`,
         stops: true,
       });
     if (named.length > 0)
-      this.tell(at(named), { text: `there by name only: ${listed(named)}`, stops: false });
+      this.tell(at(named), { text: `installed as placeholders: ${listed(named)}`, stops: false });
   }
 
   /** The script that a command starts, from the build context or from package.json. */
@@ -216,7 +219,7 @@ function npmLimit(name: string): ProgramLimit | undefined {
   if (limit === undefined) return undefined;
   return limit === 'fails'
     ? { text: 'is not simulated', stops: true }
-    : { text: 'compiles nothing: what it makes is there, and says so when it runs', stops: false };
+    : { text: 'does not compile code: its output is a placeholder', stops: false };
 }
 
 /** Strips leading wrappers such as `sudo` and `env A=b`, and their options. */

@@ -9,7 +9,7 @@ import { LIMITS } from './list';
 
 const WIDTH_MAX = 100;
 const NARROWEST = 40;
-const HELP = '  limits [WORD | FOLDER]   tell what is not simulated';
+const HELP = '  limits [WORD | FOLDER]   list what is not simulated';
 
 export const withLimits = (chaos: Program): Program =>
   function* chaosWithLimits(start): Sys<number> {
@@ -35,7 +35,8 @@ function* tellLimits(words: readonly string[]): Sys<number> {
   if (!(stat instanceof SysError)) return yield* tellFile(wanted, stat.type === 'dir');
   const text = about(wanted, width);
   if (text !== '') yield* sys.write(1, text);
-  else yield* sys.write(2, `nothing with "${wanted}" is on the list; what fails says why\n`);
+  else
+    yield* sys.write(2, `no entries match "${wanted}"; run "chaos limits" to list the subjects\n`);
   return text === '' ? 1 : 0;
 }
 
@@ -46,11 +47,11 @@ function* tellFile(path: string, isFolder: boolean): Sys<number> {
     ...{ context: folder, dockerfile, args: new Map<string, string>(), target: '' },
   });
   if (!found) {
-    yield* sys.write(2, `cannot read ${dockerfile}, or the docker daemon does not answer\n`);
+    yield* sys.write(2, `cannot read ${dockerfile}, or the Docker daemon is not responding\n`);
     return 1;
   }
   const text = limitsText(found, dockerfile);
-  yield* sys.write(1, text === '' ? `${dockerfile}: nothing that is known not to work\n` : text);
+  yield* sys.write(1, text === '' ? `${dockerfile}: no known problems\n` : text);
   return 0;
 }
 
@@ -64,11 +65,11 @@ const SUBJECTS = LIMITS.trim()
 
 function subjects(width: number): string {
   const rows = SUBJECTS.map(({ name, items }) => `${name} (${items.length})`);
-  return `Not simulated, by subjects. What you meet of it says so and fails.
+  return `Features that are not simulated, by subject. Using one prints "not simulated" and usually fails.
 
 ${wrapped(rows.join('; '), width)}
-"chaos limits WORD" tells all of a subject, or whatever has the word in it; "chaos limits FOLDER" tells what the
-Dockerfile in a folder will not do here.
+Run "chaos limits WORD" to list a subject, or to search for a word.
+Run "chaos limits FOLDER" to check the Dockerfile in a folder before you build it.
 `;
 }
 

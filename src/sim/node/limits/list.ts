@@ -1,4 +1,4 @@
-/** What is not simulated. Generated from the source by `npx vitest run scripts/limits -u`. */
+/** Features that are not simulated. Do not edit: `npx vitest run scripts/limits -u` generates this file. */
 export const LIMITS = `
 docker: Build contexts and archives larger than 512 MiB; Cluster volumes (CSI); Creating engine
 plugins; docker plugin push; docker plugin upgrade; docker system dial-stdio to another node;

@@ -29,6 +29,10 @@ export function tellBuildLimits(engine: Engine, call: ApiCall): boolean {
   if (call.path !== BUILD_LIMITS || call.method !== 'POST') return false;
   const question = questionOf(decodeUtf8(call.body));
   if (question) call.json(200, buildLimits(engine, question));
-  else call.fail({ status: 400, message: 'no question about a Dockerfile' });
+  else
+    call.fail({
+      status: 400,
+      message: 'invalid request body: expected JSON with dockerfile, files, args and target',
+    });
   return true;
 }

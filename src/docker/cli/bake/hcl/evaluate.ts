@@ -39,7 +39,7 @@ export class Evaluation {
   private readonly known = new Map<string, HclValue>();
   private readonly pending = new Set<string>();
   private readonly nesting = new Nesting(DEPTH_MAX, () =>
-    notSimulated(`expressions that are more than ${DEPTH_MAX} deep`),
+    notSimulated(`expressions nested more than ${DEPTH_MAX} levels deep`),
   );
 
   constructor(
@@ -61,7 +61,8 @@ export class Evaluation {
   private steps = 0;
 
   value(expression: Expression, scope: Scope): HclValue {
-    if (++this.steps > STEPS_MAX) throw notSimulated('bake files that reckon for so long');
+    if (++this.steps > STEPS_MAX)
+      throw notSimulated('Bake files that take more than a million steps to evaluate');
     return this.nesting.within(() => this.find(expression, scope));
   }
 
@@ -107,7 +108,7 @@ export class Evaluation {
       throw new HclError('Invalid template interpolation value', why, part.span);
     });
     if (texts.reduce((sum, text) => sum + text.length, 0) > LENGTH_MAX)
-      throw notSimulated(`texts of more than ${LENGTH_MAX} letters in bake files`);
+      throw notSimulated(`strings longer than ${LENGTH_MAX} characters in Bake files`);
     return texts.join('');
   }
 
@@ -225,7 +226,7 @@ export class Evaluation {
     if (own) return this.ownFunction(own, values);
     if (name === 'timestamp') return this.around.now;
     if (name === 'homedir') return this.around.env['HOME'] ?? '/root';
-    if (NOT_SIMULATED.includes(name)) throw notSimulated(`the function ${name} of bake files`);
+    if (NOT_SIMULATED.includes(name)) throw notSimulated(`the Bake function ${name}`);
     const known = Object.hasOwn(FUNCTIONS, name) ? FUNCTIONS[name] : undefined;
     if (!known)
       throw new HclError(

@@ -29,7 +29,7 @@ type HclFunction = (...args: HclValue[]) => HclValue;
 export const LENGTH_MAX = 1 << 20;
 const withinLimit = (length: number) => {
   if (length > LENGTH_MAX)
-    throw new FunctionFault(`the result has more than ${LENGTH_MAX} letters`);
+    throw new FunctionFault(`the result is longer than ${LENGTH_MAX} characters`);
 };
 
 const needed = <T>(value: T | undefined, type: string): T => {

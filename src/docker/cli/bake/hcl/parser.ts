@@ -45,7 +45,7 @@ class HclParser {
   /** Inside brackets, a newline counts as whitespace. */
   private isFree = false;
   private readonly nesting = new Nesting(DEPTH_MAX, () =>
-    notSimulated(`HCL that is nested more than ${DEPTH_MAX} deep`),
+    notSimulated(`HCL nested more than ${DEPTH_MAX} levels deep`),
   );
 
   constructor(
@@ -184,13 +184,13 @@ class HclParser {
     for (;;) {
       if (this.peek('[')) {
         const key = this.within(() => {
-          if (this.peek('*')) throw notSimulated('splat expressions of HCL');
+          if (this.peek('*')) throw notSimulated('HCL splat expressions');
           return this.expression();
         }, ']');
         found = { kind: 'member', of: found, key, span: this.span(from) };
       } else if (this.peek('.') && !this.peek('...')) {
         this.at++;
-        if (this.peek('*')) throw notSimulated('splat expressions of HCL');
+        if (this.peek('*')) throw notSimulated('HCL splat expressions');
         const start = this.at;
         const name = this.match(WORD) || this.match(NUMBER);
         if (name === '')
@@ -240,7 +240,7 @@ class HclParser {
     while (!this.peek(end)) {
       items.push(this.expression());
       this.skip(false);
-      if (this.peek('...')) throw notSimulated('lists that become arguments in HCL');
+      if (this.peek('...')) throw notSimulated('expanding a list into function arguments in HCL');
       if (this.peek(end)) break;
       this.expect(',', 'Missing item separator');
     }
@@ -309,7 +309,7 @@ class HclParser {
       this.expect('=>', "Invalid 'for' expression");
       key = item;
       item = this.expression();
-      if (this.peek('...')) throw notSimulated('grouping by for in HCL');
+      if (this.peek('...')) throw notSimulated('grouping in HCL for expressions');
     }
     this.skip(false);
     const start = this.at;
@@ -347,7 +347,7 @@ class HclParser {
     if (this.peek('$${') || this.peek('%%{')) {
       add(text.slice(this.at + 1, this.at + 3));
       this.at += 3;
-    } else if (this.peek('%{')) throw notSimulated('directives in templates of HCL');
+    } else if (this.peek('%{')) throw notSimulated('HCL template directives');
     else if (this.peek('${')) {
       this.at += this.peek('${~') ? 2 : 1;
       parts.push(this.within(() => this.expression(), '}'));

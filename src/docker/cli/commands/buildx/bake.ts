@@ -87,7 +87,7 @@ export const buildxBake = buildxCommand({
 function* bake(c: Invocation): Sys<number | void> {
   const { flags, args, env } = c;
   if (args[0] !== undefined && /^(https?|git|ssh):\/\/|^github\.com\/|^git@/.test(args[0]))
-    throw notSimulated('bake files of other machines');
+    throw notSimulated('remote Bake definitions');
   const allowed = parseAllowed(flags.list('allow'));
   const list = flags.text('list');
   const onlyPrints = flags.bool('print');
@@ -212,7 +212,8 @@ function* answers(
 ): Sys<number> {
   const call = parseCall(flags);
   const asked = [...built].filter(([name]) => specOf(targets.get(name)!).call !== '');
-  if (asked.length > 0 && call.isJson) throw notSimulated('answers of several targets as JSON');
+  if (asked.length > 0 && call.isJson)
+    throw notSimulated('JSON output of --call for several targets');
   let code = 0;
   for (const [at, [name, { response, prepared }]] of asked.entries()) {
     if (at > 0) yield* line('');

@@ -99,7 +99,7 @@ const ls = buildxCommand({
 
 function testOf(text: string): (build: PastBuild) => boolean {
   const [, name = '', operator = '', value = ''] = /^(\w+)(!?=)(.*)$/.exec(text) ?? [];
-  if (!['status', 'ref'].includes(name)) throw notSimulated(`the filter ${text} of past builds`);
+  if (!['status', 'ref'].includes(name)) throw notSimulated(`the build history filter ${text}`);
   return (build) =>
     (name === 'ref' ? build.ref === value : statusOf(build).toLowerCase() === value) ===
     (operator === '=');
@@ -161,7 +161,7 @@ const rm = buildxCommand({
 
 function* inspect(env: Environment, ref: string, format: string): Sys<void> {
   const build = yield* pastBuild(env, 'default', ref);
-  if (!['pretty', ''].includes(format)) throw notSimulated(`the format ${format} of a past build`);
+  if (!['pretty', ''].includes(format)) throw notSimulated(`the build history format ${format}`);
   const { attributes, steps, error, createdAt } = build;
   const { unixUs } = yield* sys.clock();
   const rows = [

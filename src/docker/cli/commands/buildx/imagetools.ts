@@ -90,7 +90,7 @@ const create = buildxCommand({
     if (args.length === 0 && files.length === 0) throw new CliError('no sources specified');
     if (!isDry && tags.length === 0)
       throw new CliError("can't push with no tags specified, please set --tag or --dry-run");
-    if (flags.list('annotation').length > 0) throw notSimulated('annotations of an image index');
+    if (flags.list('annotation').length > 0) throw notSimulated('annotations on an image index');
     const names = [...(yield* readSources(files)), ...args];
     if (flags.bool('append') && tags.length > 0) names.unshift(tags[0]!);
     const sources: FoundManifest[] = [];

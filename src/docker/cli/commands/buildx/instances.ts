@@ -45,7 +45,7 @@ export const buildxCreate = buildxCommand(
       const found = yield* instances.find(name);
       if (flags.bool('leave')) yield* leave(c, instances, name, found);
       else yield* instances.save(changed(c, name, found));
-      if (flags.bool('bootstrap')) throw notSimulated('starting a builder of its own');
+      if (flags.bool('bootstrap')) throw notSimulated('bootstrapping a separate builder');
       if (flags.bool('use')) yield* instances.use(name);
       if (!flags.bool('leave')) yield* line(name);
     },

@@ -8,7 +8,7 @@ import { notSimulated } from '../../errors';
 
 // eslint-disable-next-line require-yield
 function* refuse(): Generator<never, never> {
-  throw notSimulated('completion scripts of other shells');
+  throw notSimulated('completion scripts for other shells');
 }
 
 const completionBash: Command = {

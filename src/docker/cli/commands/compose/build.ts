@@ -74,7 +74,7 @@ export const composeBuild = composeCommand({
   *run(session) {
     const { flags, args } = session;
     for (const name of ['builder', 'check', 'sbom', 'provenance'])
-      if (flags.changed(name)) throw notSimulated(`--${name} of docker compose build`);
+      if (flags.changed(name)) throw notSimulated(`docker compose build --${name}`);
     if (flags.changed('progress'))
       yield* err(
         '--progress is a global compose flag, better use `docker compose --progress xx build ...\n',

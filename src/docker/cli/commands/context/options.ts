@@ -54,7 +54,7 @@ export interface GivenEndpoint {
 }
 
 export function refuseKubernetes(flags: FlagSet): void {
-  if (flags.changed('kubernetes')) throw notSimulated('Kubernetes endpoints of contexts');
+  if (flags.changed('kubernetes')) throw notSimulated('Kubernetes endpoints in contexts');
 }
 
 /** `--default-stack-orchestrator`, which without a Kubernetes endpoint can only be swarm. */

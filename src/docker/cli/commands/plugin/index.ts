@@ -35,7 +35,7 @@ const pluginCreate: Command = {
     const failed = yield* sys.attempt(sys.readText(`${folder}/config.json`));
     if (failed instanceof SysError)
       throw new CliError(`open ${folder}/config.json: ${errnoText(failed)}`);
-    throw notSimulated('engine plugins of your own');
+    throw notSimulated('creating engine plugins');
   },
 };
 
@@ -219,7 +219,7 @@ const pluginUpgrade: Command = {
   args: between(1, 2),
   *run({ name }) {
     yield* get(`/plugins/${name}/json`, { missing: ['plugin', name] });
-    throw notSimulated('other releases of plugins');
+    throw notSimulated('upgrading plugins');
   },
 };
 

@@ -86,7 +86,7 @@ export const swarmCa: Command = {
       throw new CliError(
         'the --ca-cert flag requires that a --ca-key flag and/or --external-ca flag be provided as well',
       );
-    if (external) throw notSimulated('certificate authorities outside the swarm');
+    if (external) throw notSimulated('external certificate authorities');
     applyCaFlags(swarm.Spec, flags, cert);
     const { CAConfig } = swarm.Spec;
     if (cert !== '') CAConfig.SigningCACert = cert;

@@ -16,7 +16,7 @@ export const systemDialStdio: Command = {
   flags: [],
   args: noArgs,
   *run({ client }) {
-    if (!client.host.startsWith('unix://')) throw notSimulated('dial-stdio to another machine');
+    if (!client.host.startsWith('unix://')) throw notSimulated('dial-stdio to another node');
     const path = client.host.slice('unix://'.length);
     const daemon = yield* sys.attempt(sys.connectUnix(path));
     if (typeof daemon !== 'number')

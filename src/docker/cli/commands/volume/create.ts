@@ -28,7 +28,7 @@ export const volumeCreate: Command = {
   completes: ['none'],
   *run({ command, flags, args }) {
     if (command.flags.some(({ name, onManagers }) => onManagers && flags.changed(name)))
-      throw notSimulated('volumes of a cluster');
+      throw notSimulated('cluster volumes (CSI)');
     let name = flags.text('name');
     if (args.length === 1) {
       if (name !== '')

@@ -19,7 +19,7 @@ const REMOTE =
 export const isRemote = (path: string): boolean => REMOTE.test(path);
 
 export function refuseRemote(path: string): void {
-  if (isRemote(path)) throw notSimulated(`Compose files from elsewhere: ${path}`);
+  if (isRemote(path)) throw notSimulated(`remote Compose files: ${path}`);
 }
 
 /** Maximum number of symlinks to follow for one path. */

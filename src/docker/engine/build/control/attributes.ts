@@ -21,7 +21,8 @@ const SAME: Readonly<Record<string, string>> = wordTable({
 /** The reason the solve cannot be built, or undefined. */
 export function refuseSolve(message: SolveMessage): string | undefined {
   const { attributes, frontend, hasDefinition, exporters } = message;
-  if (hasDefinition || frontend === '') return 'not simulated: solving a definition of the client';
+  if (hasDefinition || frontend === '')
+    return 'not simulated: build graphs (LLB definitions) sent by the client';
   if (frontend !== 'dockerfile.v0') return `not simulated: frontend ${frontend}`;
   if (exporters.length > 1) return 'multiple exporters are not supported';
   const request = attributes.get('requestid');

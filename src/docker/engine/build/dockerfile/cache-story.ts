@@ -131,7 +131,7 @@ export class CacheStory {
     const story = this.story(step);
     story.endedAt = this.runtime.now;
     story.hit = true;
-    const text = 'Nothing that this step looks at has changed since it was last done.';
+    const text = 'The inputs of this step have not changed since the last build.';
     this.tell(step, { state: 'cached', cache: { hit: true, text } });
   }
 
@@ -187,17 +187,17 @@ export class CacheStory {
 function sentenceOf(cause: CacheMissCause): string {
   switch (cause.kind) {
     case 'first':
-      return 'Nothing like it was done here before.';
+      return 'This step has not been built on this node before.';
     case 'disabled':
-      return 'The build was told not to look (--no-cache).';
+      return 'The cache is disabled (--no-cache).';
     case 'parent':
-      return 'It stands on a step that was done anew.';
+      return 'An earlier step was rebuilt.';
     case 'base':
-      return 'The base image is another one than last time.';
+      return 'The base image has changed.';
     case 'instruction':
       return `The instruction has changed: it was ${JSON.stringify(cause.before)}.`;
     case 'argument':
-      return `${cause.name} has another value: ${shown(cause.now)}, before ${shown(cause.before)}.`;
+      return `${cause.name} has changed from ${shown(cause.before)} to ${shown(cause.now)}.`;
     case 'files': {
       const [first] = cause.files;
       const more = cause.total > 1 ? ` and ${cause.total - 1} more` : '';

@@ -73,7 +73,7 @@ const SPECIAL = '@*#?-$!0';
 
 /** Maximum nesting depth of braces. */
 const WORDS_NESTED = 500;
-const TOO_NESTED = `not simulated: words nested more than ${WORDS_NESTED} deep`;
+const TOO_NESTED = `not simulated: variable expansions nested more than ${WORDS_NESTED} levels deep`;
 
 class Words {
   private readonly done: string[] = [];

@@ -42,7 +42,7 @@ function hintFor(
   if (!last) return [];
   const savedUs = saved.reduce((sum, { id }) => sum + lasted(stories.get(id)), 0);
   const count = saved.length === 1 ? '1 step' : `${saved.length} steps`;
-  const text = `Behind "${last.text}", "${step.text}" would have left ${count} in the cache.`;
+  const text = `Moving "${step.text}" after "${last.text}" would have kept ${count} cached.`;
   return [{ step: step.id, behind: last.id, saved: saved.map(({ id }) => id), savedUs, text }];
 }
 

@@ -83,7 +83,7 @@ class Bottle:
         self.routes += getattr(routes, 'routes', routes)
     def mount(self, prefix, app):
         if not isinstance(app, Bottle):
-            raise NotImplementedError('not simulated: applications within Bottle that are not its own')
+            raise NotImplementedError('not simulated: mounting non-Bottle applications in Bottle')
         self.routes += [Route(app, prefix.rstrip('/') + each.rule, each.method, each.callback, each.name, each.plugins, each.skiplist, each.config) for each in app.routes]
     def get_url(self, routename, **values):
         rule = {key: each.rule for each in self.routes for key in (each.rule, each.name)}[routename]

@@ -59,7 +59,7 @@ class Task:
         self.apply_async(asked.args, asked.kwargs, asked.queue, countdown=countdown, task_id=asked.id, retries=asked.retries + 1)
         raise Retry(exc, countdown)
     def s(self, *args, **kwargs):
-        raise NotImplementedError('not simulated: signatures of Celery')
+        raise NotImplementedError('not simulated: Celery signatures')
     si = signature = s
 
 def _decorator(app, tasks, args, options):
@@ -91,13 +91,13 @@ class Celery:
         self.conf.update(obj if isinstance(obj, dict) else {name: getattr(obj, name) for name in dir(obj) if not name.startswith('_')})
     def autodiscover_tasks(self, packages=None):
         if packages is None:
-            raise NotImplementedError('not simulated: the tasks of Django in Celery')
+            raise NotImplementedError('not simulated: Django tasks in Celery')
         self.conf.include += [each + '.tasks' for each in (packages() if callable(packages) else packages)]
     def AsyncResult(self, task_id):
         return AsyncResult(task_id, app=self)
     def _redis(self, url):
         if not (url or '').startswith('redis://'):
-            raise NotImplementedError('not simulated: Celery by way of ' + (url or 'amqp').partition(':')[0])
+            raise NotImplementedError('not simulated: Celery with the broker ' + (url or 'amqp').partition(':')[0])
         import redis
         key = (url, threading.get_ident())
         if key not in self._clients:

@@ -107,7 +107,7 @@ class Command:
     def main(self, args=None, prog_name=None, complete_var=None, standalone_mode=True, windows_expand_args=True, **extra):
         name, code = prog_name or _program_name(), 0
         if os.environ.get(complete_var or '_%s_COMPLETE' % name.upper().replace('-', '_').replace('.', '_')):
-            raise NotImplementedError('not simulated: completion of click in shells')
+            raise NotImplementedError('not simulated: shell completion in click')
         try:
             result = self._run(name, list(sys.argv[1:] if args is None else args), extra)
         except Exit as end:

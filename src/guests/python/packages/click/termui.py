@@ -113,7 +113,7 @@ def pause(info=None, err=False):
 
 def echo_via_pager(text_or_generator, color=None):
     if is_terminal(sys.stdin) and is_terminal(sys.stdout):
-        raise NotImplementedError('not simulated: the pager of click')
+        raise NotImplementedError('not simulated: the click pager')
     echo(''.join(map(str, text_or_generator() if callable(text_or_generator) else text_or_generator)), color=color)
 
 def edit(*args, **kwargs):

@@ -77,7 +77,7 @@ class _Standard(LazyFile):
 
 def open_file(filename, mode='r', encoding=None, errors='strict', lazy=False, atomic=False):
     if atomic:
-        raise NotImplementedError('not simulated: atomic files of click')
+        raise NotImplementedError('not simulated: atomic files in click')
     if os.fspath(filename) == '-':
         return _Standard((get_binary_stream if 'b' in mode else get_text_stream)('stdin' if 'r' in mode else 'stdout'))
     if lazy:

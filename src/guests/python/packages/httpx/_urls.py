@@ -94,7 +94,7 @@ class URL:
         if port and not str(port).isdigit():
             raise InvalidURL('Invalid port: %r' % port)
         if not self.host.isascii():
-            raise NotImplementedError('not simulated: international names of hosts in httpx')
+            raise NotImplementedError('not simulated: internationalized host names in httpx')
         self.port = None if not port or int(port) == PORTS.get(self.scheme) else int(port)
         path = _escaped(_without_dots(parts['path'] or '') if self.host else parts['path'] or '')
         self._parts = {**parts, 'userinfo': parts['userinfo'] or '', 'port': self.port, 'path': path, 'query': _escaped(parts['query'], '?`{}'), 'fragment': _escaped(parts['fragment'], '?#{}')}

@@ -21,7 +21,7 @@ class Markdown:
         self.reset().registerExtensions(extensions, extension_configs or {})
     def __getattr__(self, name):
         if name in ('preprocessors', 'parser', 'inlinePatterns', 'treeprocessors', 'postprocessors', 'htmlStash', 'registerExtension'):
-            raise NotImplementedError("not simulated: extensions of Markdown that are not its own")
+            raise NotImplementedError("not simulated: third-party Markdown extensions")
         raise AttributeError("'Markdown' object has no attribute %r" % name)
     def registerExtensions(self, extensions, configs):
         for each in extensions:

@@ -240,7 +240,7 @@ class Redis(_Commands):
     def pubsub(self, **kw):
         return PubSub(self, **kw)
     def lock(self, name, timeout=None, blocking_timeout=None, **kw):
-        raise NotImplementedError('not simulated: locks of redis-py')
+        raise NotImplementedError('not simulated: redis-py locks')
 
 class Pipeline(_Commands):
     def __init__(self, client, transaction):

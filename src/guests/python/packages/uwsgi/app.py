@@ -157,7 +157,7 @@ def run():
         sys.exit(1)
     host, sign, port = bind.rpartition(':')
     if not sign:
-        _say('not simulated: uWSGI at a socket file')
+        _say('not simulated: uWSGI on a Unix socket')
         sys.exit(1)
     server = socket.socket()
     server.bind((host or '0.0.0.0', int(port)))

@@ -5,7 +5,7 @@ import secrets
 def _hashed(method, salt, password):
     kind, *more = method.split(':')
     if kind != 'pbkdf2':
-        raise NotImplementedError('not simulated: hashes of passwords by ' + kind)
+        raise NotImplementedError('not simulated: password hashing with ' + kind)
     name, rounds = more + ['sha256', '260000'][len(more):]
     return 'pbkdf2:%s:%s$%s$%s' % (name, rounds, salt, hashlib.pbkdf2_hmac(name, password.encode(), salt.encode(), int(rounds)).hex())
 def generate_password_hash(password, method='pbkdf2:sha256', salt_length=16):

@@ -142,7 +142,7 @@ class Dir
 
     def glob(pattern)
       folder, slash, name = pattern.rpartition("/")
-      __not_simulated("patterns for folders") if folder.include?("*") || pattern.match?(/[{\[?]/)
+      __not_simulated("glob patterns for directories") if folder.include?("*") || pattern.match?(/[{\[?]/)
       own = /\A(?!\.)#{name.split("*", -1).map { |part| Regexp.escape(part) }.join(".*")}\z/
       place = slash.empty? ? "." : folder + slash
       exist?(place) ? children(place).grep(own).sort.map { |found| folder + slash + found } : []

@@ -92,7 +92,7 @@ module Kernel
 
   def Integer(value, exception: true)
     return value.to_i if value.is_a?(Numeric) || value&.match?(/\A\s*[-+]?(0|[1-9](_?\d)*)\s*\z/)
-    __not_simulated("Integer() of other bases than ten") if value&.match?(/\A0[\dxbo]/)
+    __not_simulated("Integer() with a base other than 10") if value&.match?(/\A0[\dxbo]/)
     return unless exception
     value.nil? ? raise(TypeError, "can't convert nil into Integer") : raise(ArgumentError, "invalid value for Integer(): #{value.inspect}")
   end

@@ -4,7 +4,7 @@ class BasicObject
   def initialize; end
 
   def instance_eval(text = nil, &block)
-    block ? instance_exec(self, &block) : __not_simulated("instance_eval of a text")
+    block ? instance_exec(self, &block) : __not_simulated("instance_eval with a string")
   end
 
   def method_missing(name, *)

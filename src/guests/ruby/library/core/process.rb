@@ -156,7 +156,7 @@ module Gem
     top = name.split("/")[0]
     gem = name.match?(%r{\Asinatra/(?!base)}) ? "sinatra-contrib" : top
     is_there = KNOWN.key?(gem) ? __installed.include?(gem) : __real?("libraries", top) || __installed.any? { |own| own.tr("-_", "") == top.tr("-_", "") }
-    __not_simulated("#{top}, if it comes with one of the gems that are there by name only") if !is_there && !name.start_with?("/", ".") && (__installed - KNOWN.keys).any?
+    __not_simulated("#{top}, which may belong to a gem that is installed as a placeholder") if !is_there && !name.start_with?("/", ".") && (__installed - KNOWN.keys).any?
     raise LoadError, "cannot load such file -- #{name}" unless is_there
     __not_simulated("require '#{name}'") unless __in_library?(name)
   end

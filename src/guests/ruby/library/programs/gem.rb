@@ -18,7 +18,7 @@ module Gem
 
   def self.__tell_of(tool, names)
     others = names - KNOWN.keys
-    warn "#{tool}: not simulated: installed by name only: #{others.join(", ")}" if others.any?
+    warn "#{tool}: not simulated: installed as a placeholder: #{others.join(", ")}" if others.any?
   end
 end
 
@@ -26,7 +26,7 @@ if $0 == "gem"
   command, *names = ARGV.grep(/\A[a-z]/i)
   case command
   when "update", "sources", "cleanup" then nil
-  when "list" then Gem.__installed.sort.each { |name| puts "#{name} (#{Gem::KNOWN[name] || "by name only"})" }
+  when "list" then Gem.__installed.sort.each { |name| puts "#{name} (#{Gem::KNOWN[name] || "placeholder"})" }
   when "install"
     names.map! { |name| name.split(":")[0] }
     names.each do |name|

@@ -53,7 +53,7 @@ module Sinatra
 
     %w[GET POST PUT PATCH DELETE HEAD OPTIONS].each do |verb|
       define_method(verb.downcase) do |path, conditions = nil, &block|
-        __not_simulated("conditions of Sinatra's routes") if conditions
+        __not_simulated("Sinatra route conditions") if conditions
         (verb == "GET" ? %w[GET HEAD] : [verb]).each { |own| __own(own) << [*__pattern(path), block] }
       end
     end

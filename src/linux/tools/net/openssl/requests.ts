@@ -101,7 +101,7 @@ export function* req(tool: Context): Sys<number> {
   );
   const { flags, values } = args;
   if (values.has('config') || values.has('extensions'))
-    return yield* tool.notSimulated('req with a configuration of your own');
+    return yield* tool.notSimulated('req with a custom configuration file');
   if (flags.has('in')) return yield* showRequest(tool, args);
   const random = yield* randomStream();
   const keyFile = values.get('key');

@@ -92,7 +92,7 @@ function* runSshpass(tool: Context): Sys<number> {
     (flags.has('e') ? tool.env['SSHPASS'] : undefined) ??
     (file === undefined ? undefined : (yield* sys.readText(file)).split('\n')[0]);
   if (password === undefined || operands.length === 0)
-    return yield* tool.notSimulated('anything but -p, -f or -e, and a command');
+    return yield* tool.notSimulated('without a command, or without one of -p, -f and -e');
   const path = yield* findProgram(tool.env, operands[0]!);
   if (path === undefined)
     return yield* tool.fail('Failed to run command: No such file or directory', 3);

@@ -194,7 +194,7 @@ function* runScp(tool: Context): Sys<number> {
   for (const source of operands.slice(0, -1)) {
     const [, fromHost, fromPath] = remoteOf(source) ?? [];
     if (fromHost !== undefined && toHost !== undefined)
-      return yield* tool.notSimulated('from one other machine to another');
+      return yield* tool.notSimulated('between two remote hosts');
     if (fromHost === undefined && toHost === undefined) {
       const cp = (yield* findProgram(tool.env, 'cp')) ?? '/bin/cp';
       const fds: [number, number][] = [0, 1, 2].map((fd) => [fd, fd]);

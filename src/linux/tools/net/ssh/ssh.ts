@@ -122,7 +122,7 @@ function* runSsh(tool: Context): Sys<number> {
   const hasKeys = (yield* sys.isatty(0)) && !flags.has('n');
   const hasTerminal = hasKeys && !flags.has('T') && (command === '' || flags.has('t'));
   if (flags.has('s') && command !== 'sftp')
-    return yield* tool.notSimulated('other subsystems than sftp');
+    return yield* tool.notSimulated('subsystems other than sftp');
   const request = {
     user,
     term: tool.env['TERM'] ?? 'dumb',

@@ -30,7 +30,7 @@ class Library:
             return f
         return decorator(f) if f else decorator
     def inclusion_tag(self, *args, **kwargs):
-        raise NotImplementedError('not simulated: inclusion tags of templates')
+        raise NotImplementedError('not simulated: inclusion tags in templates')
 _MARK = re.compile(r'(\{%.*?%\}|\{\{.*?\}\}|\{#.*?#\})', re.S)
 _WORDS = re.compile(r'(?:[^\s"\']*(?:"[^"]*"|\'[^\']*\'))+\S*|\S+')
 _MISSING = object()

@@ -4,7 +4,7 @@ from . import Extension
 
 def _refuse_abbreviations(text):
     if re.search(r'(?m)^\*\[.+\] ?:', text):
-        raise NotImplementedError('not simulated: abbreviations of Markdown')
+        raise NotImplementedError('not simulated: Markdown abbreviations')
     return text
 
 class ExtraExtension(Extension):

@@ -176,5 +176,5 @@ class Test(BaseCommand):
     def add_arguments(self, parser):
         parser.add_argument('args', nargs='*')
     def handle(self, *args, **options):
-        raise NotImplementedError('not simulated: tests of Django')
+        raise NotImplementedError('not simulated: Django tests')
 COMMANDS = {'check': Check, 'collectstatic': CollectStatic, 'createsuperuser': CreateSuperuser, 'flush': Flush, 'makemigrations': MakeMigrations, 'migrate': Migrate, 'runserver': RunServer, 'shell': Shell, 'showmigrations': ShowMigrations, 'test': Test}

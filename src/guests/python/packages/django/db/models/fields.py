@@ -274,7 +274,7 @@ class ManyToManyField:
     order = 10 ** 9
     def __init__(self, to, related_name=None, through=None, blank=False, verbose_name=None, db_table=None, symmetrical=None, help_text='', **more):
         if through is not None:
-            raise NotImplementedError('not simulated: ManyToManyField with a table of its own')
+            raise NotImplementedError('not simulated: ManyToManyField with a through model')
         self.to, self.related_name, self.blank, self.verbose_name = to, related_name, blank, verbose_name
     def contribute(self, model, name):
         from .base import Model, when_known

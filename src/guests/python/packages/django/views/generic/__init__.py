@@ -37,7 +37,7 @@ class DeleteView(DetailView):
         return HttpResponseRedirect(self.success_url)
 class _Forms(View):
     def dispatch(self, request, *args, **kwargs):
-        raise NotImplementedError('not simulated: forms of Django')
+        raise NotImplementedError('not simulated: Django forms')
 class FormView(_Forms):
     pass
 class CreateView(_Forms):
