@@ -127,11 +127,18 @@ function grouped(subjects: readonly Subject[]) {
   }));
 }
 
-function wrap(words: readonly string[], width: number): string {
+/** Length in the generated source file, where each backslash is escaped. */
+const escapedLength = (text: string): number => text.replaceAll('\\', '\\\\').length;
+
+function wrap(
+  words: readonly string[],
+  width: number,
+  lengthOf = (text: string) => text.length,
+): string {
   const lines: string[] = [];
   for (const word of words) {
     const line = lines.at(-1);
-    if (line === undefined || line.length + 1 + word.length > width) lines.push(word);
+    if (line === undefined || lengthOf(`${line} ${word}`) > width) lines.push(word);
     else lines[lines.length - 1] = `${line} ${word}`;
   }
   return `${lines.join('\n')}\n`;
@@ -142,7 +149,7 @@ export function terminalText(subjects: readonly Subject[]): string {
   return grouped(subjects)
     .flatMap(({ sections }) => sections)
     .map(({ name, entries }) => `${name}: ${entries.map(({ plain }) => plain).join('; ')}`)
-    .map((text) => wrap(text.split(' '), TERMINAL_WIDTH))
+    .map((text) => wrap(text.split(' '), TERMINAL_WIDTH, escapedLength))
     .join('\n');
 }
 

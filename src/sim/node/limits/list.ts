@@ -227,10 +227,11 @@ sind(); sinh(); strip(); table_to_xml(); tand(); tanh(); The directory format of
 to_ascii(); to_tsquery(); to_tsvector(); trim_scale(); unistr(); upper_inc(); xmlagg();
 xmlcomment(); xpath()
 
-psql: \\bind; \\copyright; \\crosstabview; \\dA; \\dAc; \\dAf; \\dAo; \\dAp; \\dC; \\de; \\des; \\det; \\deu;
-\\dew; \\dF; \\dFd; \\dFp; \\dFt; \\dl; \\dP; \\dPi; \\dPt; \\drds; \\dRp; \\dRs; \\dX; \\e; \\edit; \\ef;
-\\errverbose; \\ev; \\gdesc; \\h; \\H; \\help; \\html; \\lo_export; \\lo_import; \\lo_list; \\lo_unlink;
-\\password; \\prompt; \\s; \\T; Piping query results to a program
+psql: \\bind; \\copyright; \\crosstabview; \\dA; \\dAc; \\dAf; \\dAo; \\dAp; \\dC; \\de; \\des;
+\\det; \\deu; \\dew; \\dF; \\dFd; \\dFp; \\dFt; \\dl; \\dP; \\dPi; \\dPt; \\drds; \\dRp; \\dRs;
+\\dX; \\e; \\edit; \\ef; \\errverbose; \\ev; \\gdesc; \\h; \\H; \\help; \\html; \\lo_export;
+\\lo_import; \\lo_list; \\lo_unlink; \\password; \\prompt; \\s; \\T; Piping query results to a
+program
 
 mysql: aes_decrypt(); aes_encrypt(); ANALYZE; asin(); atan(); atan2(); benchmark(); bin_to_uuid();
 BINLOG; bit_length(); CACHE; CALL; CHANGE; charset(); CHECK; CHECKSUM; CLONE; coercibility();
