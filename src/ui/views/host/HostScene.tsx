@@ -9,10 +9,10 @@ import { PortLink } from '../../web/PortLink';
 import { rankOf } from '../topology/facts';
 import { factsOf } from '../topology/machine-facts';
 import type { MachineNode } from '../topology/MachineCard';
-import { changesBetween, NO_CHANGES } from './changes';
+import { changesBetween, NO_CHANGES, type Changes } from './changes';
 import { atLevel, useLevel } from './fit';
 import './host.css';
-import { modelOf, type HostPort } from './model';
+import { modelOf, type HostModel, type HostPort } from './model';
 import { ContainerBox, ImageStack, MountBox, NetworkBar } from './Objects';
 import { requestOf, type HostRequest } from './request';
 import { useDetails } from './use-details';
@@ -60,7 +60,9 @@ function Scene({ screen, width, height }: SceneProps) {
   const details = useDetails(screen);
   const { verbs, removed, transfer, request } = useLastCommand(screen);
   const whole = useMemo(() => modelOf(screen, details), [screen, details]);
-  const closedPort = request?.hasFailed && !request.from && !request.to ? request.port : undefined;
+  const isForHost = [screen.address, '127.0.0.1', '::1'].includes(request?.address ?? '');
+  const closedPort =
+    isForHost && request?.hasFailed && !request.from && !request.to ? request.port : undefined;
   const notes = [request?.outcome, removed, facts.length];
   const layoutKey = JSON.stringify([whole, width, height, notes], (key, value: unknown) =>
     key === 'writableBytes' ? undefined : value,
@@ -69,8 +71,6 @@ function Scene({ screen, width, height }: SceneProps) {
   const ports = Math.floor((height - HEADER) / PORT_HEIGHT) - Number(closedPort !== undefined);
   const model = useMemo(() => atLevel(whole, level, ports), [whole, level, ports]);
   const isNarrow = width < NARROW;
-  const source = screen.containers.find(({ Id }) => Id === request?.from);
-  const isEmpty = whole.images.length + whole.networks.length + whole.mounts.length === 0;
   return (
     <div
       ref={scene}
@@ -80,7 +80,7 @@ function Scene({ screen, width, height }: SceneProps) {
       data-paused={isPaused}
     >
       <div className="host-side">
-        {request && !source && !isNarrow && (
+        {request && !request.from && !isNarrow && (
           <p className="host-outside" data-anchor="client">
             <strong>You</strong> <code>{request.program}</code>
           </p>
@@ -92,20 +92,7 @@ function Scene({ screen, width, height }: SceneProps) {
         data-rank={rankOf(screen)}
         aria-label={`node ${node}`}
       >
-        <header>
-          <strong>{node}</strong>
-          <span>{facts}</span>
-          {!request && removed.length === 0 && <code>{screen.address}</code>}
-          {request && (
-            <Outcome request={request} source={source && containerName(source.Names[0])} />
-          )}
-          {removed.length > 0 && (
-            <p className="host-note">
-              Removed {removed.length > 2 ? `${removed.length} objects` : joinNames(removed)}
-            </p>
-          )}
-          {model.hidden > 0 && <p className="host-more">{model.hidden} not shown</p>}
-        </header>
+        <Header {...{ screen, facts, request, removed }} hidden={model.hidden} />
         <div className="host-wall">
           {model.ports.map((port) => (
             <Port key={port.name} node={node} port={port} />
@@ -116,33 +103,7 @@ function Scene({ screen, width, height }: SceneProps) {
             </span>
           )}
         </div>
-        <div className="host-inside" data-anchor="inside">
-          <div data-fits>
-            {model.networks.map((network, index) => (
-              <NetworkBar key={network.name} {...{ node, verbs, network, index }} />
-            ))}
-            <div className="host-floor">
-              {model.images.map((image) => (
-                <div key={image.id} className="host-family">
-                  <div>
-                    {image.containers.map((container) => (
-                      <ContainerBox
-                        key={container.id}
-                        {...{ node, verbs, container }}
-                        networks={model.networks}
-                      />
-                    ))}
-                  </div>
-                  <ImageStack {...{ node, verbs, image }} />
-                </div>
-              ))}
-              {model.mounts.map((mount) => (
-                <MountBox key={mount.name} node={node} mount={mount} />
-              ))}
-            </div>
-            {isEmpty && <p className="host-empty">No images or containers yet.</p>}
-          </div>
-        </div>
+        <Inside {...{ node, model, verbs }} />
       </section>
       <div className="host-side" data-end>
         {transfer && !isNarrow && (
@@ -162,6 +123,71 @@ function Scene({ screen, width, height }: SceneProps) {
         request={request}
         layout={layoutKey}
       />
+    </div>
+  );
+}
+
+interface HeaderProps {
+  readonly screen: NodeScreen;
+  readonly facts: string;
+  readonly request: HostRequest | undefined;
+  readonly removed: readonly string[];
+  readonly hidden: number;
+}
+
+function Header({ screen, facts, request, removed, hidden }: HeaderProps) {
+  const source = screen.containers.find(({ Id }) => Id === request?.from);
+  return (
+    <header>
+      <strong>{screen.name}</strong>
+      <span>{facts}</span>
+      {!request && removed.length === 0 && <code>{screen.address}</code>}
+      {request && <Outcome request={request} source={source && containerName(source.Names[0])} />}
+      {removed.length > 0 && (
+        <p className="host-note">
+          Removed {removed.length > 2 ? `${removed.length} objects` : joinNames(removed)}
+        </p>
+      )}
+      {hidden > 0 && <p className="host-more">{hidden} not shown</p>}
+    </header>
+  );
+}
+
+interface InsideProps {
+  readonly node: string;
+  readonly model: HostModel;
+  readonly verbs: Changes['verbs'];
+}
+
+function Inside({ node, model, verbs }: InsideProps) {
+  const isEmpty = model.images.length + model.networks.length + model.mounts.length === 0;
+  return (
+    <div className="host-inside" data-anchor="inside">
+      <div data-fits>
+        {model.networks.map((network, index) => (
+          <NetworkBar key={network.name} {...{ node, verbs, network, index }} />
+        ))}
+        <div className="host-floor">
+          {model.images.map((image) => (
+            <div key={image.id} className="host-family">
+              <div>
+                {image.containers.map((container) => (
+                  <ContainerBox
+                    key={container.id}
+                    {...{ node, verbs, container }}
+                    networks={model.networks}
+                  />
+                ))}
+              </div>
+              <ImageStack {...{ node, verbs, image }} />
+            </div>
+          ))}
+          {model.mounts.map((mount) => (
+            <MountBox key={mount.name} node={node} mount={mount} />
+          ))}
+        </div>
+        {isEmpty && <p className="host-empty">No images or containers yet.</p>}
+      </div>
     </div>
   );
 }

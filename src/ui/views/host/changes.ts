@@ -3,17 +3,19 @@ import type { ImageSummary, NodeScreen } from '../../../api';
 import { containerName, imageName } from '../../state/words';
 import { listedImages, stateOf } from './model';
 
+/** An image that came from a registry or went to one. */
+export interface Transfer {
+  readonly kind: 'pull' | 'push';
+  readonly image: string;
+  readonly registry: string;
+}
+
 export interface Changes {
   /** What happened to an object, by its ID, or by its name for a network: "started", "built". */
   readonly verbs: Readonly<Record<string, string>>;
   /** "container web", "image nginx:latest". */
   readonly removed: readonly string[];
-  /** An image that came from a registry or went to one. */
-  readonly transfer?: {
-    readonly kind: 'pull' | 'push';
-    readonly image: string;
-    readonly registry: string;
-  };
+  readonly transfer?: Transfer;
 }
 
 export const NO_CHANGES: Changes = { verbs: {}, removed: [] };
@@ -28,7 +30,7 @@ const registryOf = (reference: string) =>
 /** `isBuild`: the command built an image. In the containerd image store, that has a digest like a pulled one. */
 export function changesBetween(before: NodeScreen, now: NodeScreen, isBuild: boolean): Changes {
   const verbs: Record<string, string> = {};
-  let transfer: Changes['transfer'];
+  let transfer: Transfer | undefined;
   for (const image of listedImages(now)) {
     const old = before.images.find(({ Id }) => Id === image.Id);
     const gained = (list: readonly string[] | null, had: readonly string[] | null | undefined) =>

@@ -55,6 +55,7 @@ export function useLevel(box: RefObject<HTMLElement | null>, key: string): numbe
       (card) => (card as HTMLElement).offsetTop,
     );
     const overflows = isTooTall || (level === 0 && new Set(tops).size > 1);
+    // oxlint-disable-next-line react/set-state-in-effect -- Only the browser's layout tells what fits.
     if (overflows && level < LIMITS.length - 1) setFound({ key, level: level + 1 });
   }, [box, key, level]);
   return level;

@@ -12,6 +12,8 @@ export interface HostRequest {
   readonly program: string;
   /** "localhost:8080", or the name that was looked up. */
   readonly target: string;
+  /** The destination; undefined if its name wasn't found. */
+  readonly address: string | undefined;
   readonly port: number | undefined;
   readonly isPublished: boolean;
   /** The container that the connection reached. */
@@ -54,7 +56,13 @@ function describe(
   const connect = hops.find((hop) => hop.step === 'connect');
   if (!connect) {
     if (first.step !== 'dns' || first.addresses !== undefined) return undefined;
-    const unknown = { port: undefined, isPublished: false, to: undefined, program: '' };
+    const unknown = {
+      address: undefined,
+      port: undefined,
+      isPublished: false,
+      to: undefined,
+      program: '',
+    };
     return {
       ...unknown,
       flow,
@@ -74,6 +82,7 @@ function describe(
     from,
     program: connect.program,
     target: `${first.step === 'dns' ? first.name : connect.to}:${connect.port}`,
+    address: connect.to,
     port: connect.port,
     isPublished: published !== undefined,
     to: (reached && 'container' in reached ? find(reached.container) : undefined) ?? publisher?.Id,

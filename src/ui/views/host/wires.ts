@@ -1,6 +1,7 @@
 /** Routes the lines between the objects of the host scene, from their measured boxes. */
-import type { Changes } from './changes';
+import type { Transfer } from './changes';
 import type { Fitted } from './fit';
+import type { HostPort } from './model';
 import type { HostRequest } from './request';
 
 export interface Box {
@@ -15,7 +16,7 @@ export interface Wire {
   readonly kind: 'image' | 'network' | 'port' | 'mount' | 'transfer' | 'request' | 'failure';
   /** An SVG path. */
   readonly path: string;
-  /** The network's position in the model, which selects its color. */
+  /** The position of its network, port or mount in the model. It selects a network's color. */
   readonly index?: number;
 }
 
@@ -28,10 +29,19 @@ const bottom = (box: Box) => box.y + box.height;
 const middleX = (box: Box) => box.x + box.width / 2;
 const middleY = (box: Box) => box.y + box.height / 2;
 
-/** From a port on the wall to the top of its container. Each port has a lane of its own above the containers. */
-function portRoute(port: Box, container: Box, wall: Box, lane: number): Point[] {
-  const [x, y] = [wall.x - 4 - 4 * (lane % 3), container.y - 7 - 4 * (lane % 3)];
-  const entry = container.x + 18 + 8 * (lane % 3);
+/** The point on a container's top edge where the wire of a network arrives. */
+const dropAt = (box: Box, network: number) => right(box) - 16 - 10 * network;
+
+/** Boxes by `KIND:ID`. The host's interior is `inside`. */
+type Boxes = ReadonlyMap<string, Box>;
+
+/** From a port on the wall to the top of its container. Neighboring ports take different lanes. */
+function portRoute(boxes: Boxes, { name, members }: HostPort, index: number): Point[] | undefined {
+  const [port, container] = [boxes.get(`port:${name}`), boxes.get(`container:${members[0]}`)];
+  if (!port || !container) return undefined;
+  const lane = index % 3;
+  const [x, y] = [boxes.get('inside')!.x - 4 - 4 * lane, container.y - 7 - 4 * lane];
+  const entry = container.x + 18 + 8 * lane;
   return [
     [right(port), middleY(port)],
     [x, middleY(port)],
@@ -41,103 +51,97 @@ function portRoute(port: Box, container: Box, wall: Box, lane: number): Point[] 
   ];
 }
 
+/** The wires from one container to its image, networks, ports and mounts. */
+function wiresOf(model: Fitted, boxes: Boxes, id: string, imageId: string): Wire[] {
+  const box = boxes.get(`container:${id}`)!;
+  const wires: Wire[] = [];
+  const add = (kind: Wire['kind'], index: number, points: readonly Point[]) =>
+    wires.push({ key: `${id} ${kind} ${index}`, kind, index, path: through(...points) });
+  add('image', 0, [
+    [middleX(box), bottom(box)],
+    [middleX(box), boxes.get(`image:${imageId}`)!.y],
+  ]);
+  for (const [index, { name, members }] of model.networks.entries()) {
+    const [x, bar] = [dropAt(box, index), boxes.get(`network:${name}`)!];
+    if (members.includes(id))
+      add('network', index, [
+        [x, middleY(bar)],
+        [x, box.y],
+      ]);
+  }
+  for (const [index, port] of model.ports.entries())
+    if (port.members.includes(id)) add('port', index, portRoute(boxes, port, index)!);
+  for (const [index, { kind, name, members }] of model.mounts.entries()) {
+    const mount = boxes.get(`${kind}:${name}`)!;
+    const [x, y] = [right(box) - 24 - 8 * (index % 3), bottom(box) + 5 + 3 * (index % 3)];
+    const end: Point = [middleX(mount), y < mount.y ? mount.y : bottom(mount)];
+    if (members.includes(id)) add('mount', index, [[x, bottom(box)], [x, y], [end[0], y], end]);
+  }
+  return wires;
+}
+
+function transferWire(boxes: Boxes, { kind, image: id }: Transfer): Wire[] {
+  const [registry, image] = [boxes.get('registry'), boxes.get(`image:${id}`)];
+  if (!registry || !image) return [];
+  const [x, y] = [right(image) - 12, Math.max(bottom(boxes.get('inside')!), bottom(image)) + 4];
+  const pull: Point[] = [
+    [middleX(registry), bottom(registry)],
+    [middleX(registry), y],
+    [x, y],
+    [x, bottom(image) + 3],
+  ];
+  const path = through(...(kind === 'pull' ? pull : pull.toReversed()));
+  return [{ key: `${kind} ${id}`, kind: 'transfer', path }];
+}
+
+/** Over a network between two containers, or from the client to a port. Empty if an end isn't drawn. */
+function requestRoute(model: Fitted, boxes: Boxes, request: HostRequest): Point[] {
+  const [from, to] = [request.from, request.to].map((id) => boxes.get(`container:${id}`));
+  const network = model.networks.findIndex(({ members }) =>
+    [request.from, request.to].every((id) => members.includes(id ?? '')),
+  );
+  if (from && to && network >= 0 && !request.isPublished) {
+    const y = middleY(boxes.get(`network:${model.networks[network]!.name}`)!);
+    const [x1, x2] = [dropAt(from, network), dropAt(to, network)];
+    return [
+      [x1, from.y],
+      [x1, y],
+      [x2, y],
+      [x2, to.y],
+    ];
+  }
+  const lane = model.ports.findIndex(({ port }) => request.isPublished && port === request.port);
+  const target = boxes.get('closed') ?? to;
+  const rest: Point[] | undefined =
+    lane >= 0
+      ? portRoute(boxes, model.ports[lane]!, lane)
+      : target && [[target.x, middleY(target)]];
+  const client = boxes.get('client');
+  if (!client || !rest) return [];
+  const [x, y] = [right(client), middleY(client)];
+  return [[x, y], [x + 8, y], [x + 8, rest[0]![1]], ...rest];
+}
+
 export function routeWires(
   model: Fitted,
-  boxes: ReadonlyMap<string, Box>,
-  transfer: Changes['transfer'],
+  boxes: Boxes,
+  transfer: Transfer | undefined,
   request: HostRequest | undefined,
   selected: string | undefined,
 ): Wire[] {
-  const wires: Wire[] = [];
-  const containerOf = (id: string | undefined) => boxes.get(`container:${id}`);
-  const inside = boxes.get('inside');
-  if (!inside) return [];
-  const all = model.images.flatMap(({ containers }) => containers);
-  const isOneRow = new Set(all.map(({ id }) => containerOf(id)?.y)).size <= 1;
-  // Wires would cross the other rows, so then only the selected container has them.
-  const wiredBox = (id: string | undefined) =>
-    isOneRow || id === selected ? containerOf(id) : undefined;
-
-  for (const { id, containers } of model.images) {
-    const image = boxes.get(`image:${id}`)!;
-    for (const box of containers.flatMap((container) => wiredBox(container.id) ?? [])) {
-      const path = through([middleX(box), bottom(box)], [middleX(box), image.y]);
-      wires.push({ key: `image ${path}`, kind: 'image', path });
-    }
-  }
-  const dropAt = (box: Box, index: number) => right(box) - 16 - 10 * index;
-  for (const [index, { name, members }] of model.networks.entries()) {
-    const bar = boxes.get(`network:${name}`)!;
-    for (const id of members) {
-      const box = wiredBox(id);
-      if (!box) continue;
-      const path = through([dropAt(box, index), middleY(bar)], [dropAt(box, index), box.y]);
-      wires.push({ key: `${name} ${id}`, kind: 'network', path, index });
-    }
-  }
-  const portRoutes = new Map<number, Point[]>();
-  for (const [lane, { name, port, members }] of model.ports.entries()) {
-    const box = containerOf(members[0]);
-    if (!box) continue;
-    portRoutes.set(port, portRoute(boxes.get(`port:${name}`)!, box, inside, lane));
-    if (wiredBox(members[0]))
-      wires.push({ key: `port ${name}`, kind: 'port', path: through(...portRoutes.get(port)!) });
-  }
-  for (const [lane, { kind, name, members }] of model.mounts.entries()) {
-    const mount = boxes.get(`${kind}:${name}`)!;
-    for (const id of members) {
-      const box = wiredBox(id);
-      if (!box) continue;
-      const [x, y] = [right(box) - 24 - 8 * (lane % 3), bottom(box) + 5 + 3 * (lane % 3)];
-      const path = through(
-        [x, bottom(box)],
-        [x, y],
-        [middleX(mount), y],
-        [middleX(mount), y < mount.y ? mount.y : bottom(mount)],
-      );
-      wires.push({ key: `${name} ${id}`, kind: 'mount', path });
-    }
-  }
-
-  const [registry, image] = [boxes.get('registry'), boxes.get(`image:${transfer?.image}`)];
-  if (transfer && registry && image) {
-    const y = Math.max(bottom(inside), bottom(image)) + 4;
-    const points: Point[] = [
-      [middleX(registry), bottom(registry)],
-      [middleX(registry), y],
-      [right(image) - 12, y],
-      [right(image) - 12, bottom(image) + 3],
-    ];
-    const path = through(...(transfer.kind === 'pull' ? points : points.toReversed()));
-    wires.push({ key: `${transfer.kind} ${transfer.image}`, kind: 'transfer', path });
-  }
-
-  if (request) {
-    const [from, to, client] = [
-      containerOf(request.from),
-      containerOf(request.to),
-      boxes.get('client'),
-    ];
-    const points: Point[] = [];
-    const network = model.networks.findIndex(({ members }) =>
-      [request.from, request.to].every((id) => members.includes(id ?? '')),
-    );
-    const route = request.isPublished ? portRoutes.get(request.port ?? 0) : undefined;
-    const closed = boxes.get('closed');
-    if (from && to && network >= 0 && !route) {
-      const y = middleY(boxes.get(`network:${model.networks[network]!.name}`)!);
-      const [x1, x2] = [dropAt(from, network), dropAt(to, network)];
-      points.push([x1, from.y], [x1, y], [x2, y], [x2, to.y]);
-    } else if (client) {
-      const start: Point = [right(client), middleY(client)];
-      const end =
-        route ??
-        (closed ? [[closed.x, middleY(closed)] as const] : to && [[to.x, middleY(to)] as const]);
-      if (end) points.push(start, [start[0] + 8, start[1]], [start[0] + 8, end[0]![1]], ...end);
-    }
+  const all = model.images.flatMap(({ id: image, containers }) =>
+    containers.map(({ id }) => ({ id, image })),
+  );
+  // Wires would cross the other rows, so with several rows only the selected container has them.
+  const isOneRow = new Set(all.map(({ id }) => boxes.get(`container:${id}`)!.y)).size <= 1;
+  const wires = all
+    .filter(({ id }) => isOneRow || id === selected)
+    .flatMap(({ id, image }) => wiresOf(model, boxes, id, image));
+  if (transfer) wires.push(...transferWire(boxes, transfer));
+  const route = request ? requestRoute(model, boxes, request) : [];
+  if (request && route.length > 0) {
     const kind = request.hasFailed ? 'failure' : 'request';
-    if (points.length > 0)
-      wires.push({ key: `request ${request.flow}`, kind, path: through(...points) });
+    wires.push({ key: `request ${request.flow}`, kind, path: through(...route) });
   }
   return wires;
 }
