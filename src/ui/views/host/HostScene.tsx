@@ -116,13 +116,7 @@ function Scene({ screen, width, height }: SceneProps) {
           </p>
         )}
       </div>
-      <WireLayer
-        scene={scene}
-        model={model}
-        transfer={transfer}
-        request={request}
-        layout={layoutKey}
-      />
+      <WireLayer {...{ scene, model, transfer, request }} layout={layoutKey} />
     </div>
   );
 }
