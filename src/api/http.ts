@@ -5,11 +5,9 @@
  * after its head.
  */
 import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
-import { API, OLDEST, releaseOf, retold, valueIn, type ByRelease } from './versions';
+import { API, releaseOf, retold, valueIn, type ByRelease } from './versions';
 import { compareVersions } from './api-version';
 
-/** The API version that the page and the labs use. Every engine supports it. */
-export const API_VERSION = API[OLDEST].version;
 /** Errors are plain text up to and including this version (`firstAPIVersionWithJSONErrors`). */
 const TEXT_ERRORS_UNTIL = '1.23';
 

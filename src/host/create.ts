@@ -119,4 +119,4 @@ function poolSize(): number {
   return Math.max(1, (globalThis.navigator?.hardwareConcurrency ?? 2) - 1);
 }
 
-export { runTrace, type TraceOptions } from './trace-run';
+export { runTrace } from './trace-run';

@@ -9,6 +9,5 @@ export const SEND_FILES = '/moby.filesync.v1.FileSend/DiffCopy';
 export const CREDENTIALS = '/moby.filesync.v1.Auth/Credentials';
 export const GET_SECRET = '/moby.buildkit.secrets.v1.Secrets/GetSecret';
 export const CHECK_AGENT = '/moby.sshforward.v1.SSH/CheckAgent';
-export const FORWARD_AGENT = '/moby.sshforward.v1.SSH/ForwardAgent';
 export const UPLOAD = '/moby.upload.v1.Upload/Pull';
 export const HEALTH_CHECK = '/grpc.health.v1.Health/Check';

@@ -25,10 +25,6 @@ import {
  * space if it differs.
  */
 export type Kind = string;
-export interface Shape {
-  readonly name: string;
-  readonly fields: Readonly<Record<string, Kind>>;
-}
 export type Shapes = Readonly<Record<string, Readonly<Record<string, Kind>>>>;
 
 const known = new Map<object, Map<Shapes, Shapes>>();

@@ -8,7 +8,6 @@
  */
 import { encodeUtf8, descend, down, type Descent } from '../../lib/base';
 import { ELF_HEADER_BYTES, elfHeader, type FileType } from '../../linux/kernel';
-import { digestOf } from './digest';
 
 export interface LayerNode {
   readonly type: FileType;
@@ -123,18 +122,4 @@ function* freezeNode(open: OpenNode): Descent<LayerNode> {
     children.set(name, frozen);
   }
   return Object.freeze({ ...open.node, children: Object.freeze(children) });
-}
-
-/** A digest of a layer's whole contents, used as the diff ID when the real tar is unknown. */
-export function layerDigest(layer: LayerNode, salt: string): string {
-  const lines: string[] = [salt];
-  descend(describe(layer, '', lines));
-  return digestOf(lines.join('\n'));
-}
-
-function* describe(node: LayerNode, path: string, lines: string[]): Descent<void> {
-  const data = node.data ? digestOf(node.data) : (node.target ?? '');
-  lines.push([path, node.type, node.mode, node.uid, node.gid, node.mtimeUs, data].join(' '));
-  for (const [name, child] of node.children ?? [])
-    yield* down(describe(child, `${path}/${name}`, lines));
 }

@@ -1,15 +1,8 @@
 /** The engine's only public entry point. */
-export { Engine, type EngineScreen } from './engine';
-export {
-  EngineDisk,
-  type Completion,
-  type EngineOptions,
-  type NamespaceFinder,
-  type SwarmFace,
-} from './core';
+export { Engine } from './engine';
+export { EngineDisk, type Completion, type SwarmFace } from './core';
 export { hashHere, hashLargeWith } from '../content';
 export type { HubName } from '../hub';
-export { pullReference } from './images/routes';
 export type { PullWatcher } from './images/pulling';
 export type { Image } from '../content';
 export { hostileLab } from './images/hostile-lab';
@@ -32,4 +25,3 @@ export { BACKGROUND_PROGRAM, background } from './background-program';
 export * from './network';
 export { ENGINE_ROUTES } from './api-routes';
 export { stagesAhead, type StageAhead } from './build/stages-ahead';
-export type { ImagePrograms } from './build/image-programs';

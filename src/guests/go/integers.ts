@@ -15,7 +15,6 @@ const UINT = 5;
 const UINTPTR = 7;
 const UINT32 = 8;
 const UINT16 = 9;
-const UINT8 = 10;
 
 const narrow = (value: bigint): Whole => {
   const number = Number(value);
@@ -114,5 +113,3 @@ function shifted(op: number, kind: number, x: Whole, y: Whole): Whole {
   if (typeof x === 'number') return by < 32 && isSmall(x) ? x >> by : Math.floor(x / 2 ** by);
   return narrow(x >> BigInt(by));
 }
-export const isUnsignedKind = (kind: number): boolean => kind >= UINT && kind <= UINT8;
-export const KIND_UINT16 = UINT16;

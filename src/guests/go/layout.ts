@@ -13,7 +13,7 @@ import {
   under,
   type Type,
 } from './type';
-import { GoMap, Iface, NIL_SLICE, Ref, RuntimeError } from './values';
+import { Iface, NIL_SLICE, Ref, RuntimeError } from './values';
 import { NotSimulated } from './refusals';
 import { typeText } from './type-text';
 
@@ -115,5 +115,3 @@ function partKey(type: Type, value: unknown): unknown {
   if (typeof key === 'object' && key !== null) throw new NotSimulated('pointers inside map keys');
   return typeof key === 'bigint' ? `${key}n` : key;
 }
-
-export const sizeOfMap = (map: GoMap | null): number => map?.entries.size ?? 0;

@@ -9,7 +9,7 @@ import { methodOf } from './dispatch';
 import { copyOf } from './layout';
 import type { Struct } from './type';
 import { OVER, PARKED, type Outcome, type Vm } from './vm';
-import { Closure, GoPanic, Iface, nilDereference, RuntimeError, type GoMap } from './values';
+import { Closure, GoPanic, Iface, nilDereference, RuntimeError } from './values';
 import { printed } from './print';
 import { STRING } from './type';
 import { sys } from '../../linux/kernel';
@@ -171,4 +171,3 @@ export const CALLS: Handlers = {
     return undefined;
   },
 };
-export type Entries = GoMap['entries'];

@@ -2,9 +2,9 @@
 import { Channel, type Goroutine, type Waiter } from './goroutine';
 import type { Handlers } from './handler';
 import { zeroOf } from './layout';
-import { STRING, type Type } from './type';
+import { type Type } from './type';
 import { PARKED, type Vm } from './vm';
-import { GoPanic, Iface, RuntimeError } from './values';
+import { RuntimeError } from './values';
 
 const closed = (what: string) => new RuntimeError(what, '');
 
@@ -151,5 +151,3 @@ export const CHANNELS: Handlers = {
     return PARKED;
   },
 };
-
-export const plainPanic = (text: string): GoPanic => new GoPanic(new Iface(STRING, text));

@@ -6,7 +6,6 @@ import { signatureText, typeText } from './type-text';
 import {
   ANY,
   ArrayType,
-  Basic,
   Interface,
   MapType,
   Named,
@@ -162,8 +161,3 @@ export function unsatisfied(
     : `${shown} missing in ${list.join(' | ')}`;
   return `${shown} does not satisfy ${wanted} (${why})`;
 }
-
-export const isBasicKind = (type: Type, ...kinds: readonly string[]): boolean => {
-  const t = under(type);
-  return t instanceof Basic && kinds.includes(t.kind);
-};

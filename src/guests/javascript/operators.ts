@@ -16,7 +16,6 @@ import {
   toNumber,
   toPrimitive,
   toText,
-  typeOf,
   type Primitive,
 } from './conversions';
 import { fail } from './fault';
@@ -230,4 +229,3 @@ export function quickUnary(op: string, v: Primitive): Value {
 
 /** As `===`, but NaN is itself and 0 is not -0. */
 export const sameValue = (a: Value, b: Value): boolean => Object.is(a, b);
-export { typeOf };

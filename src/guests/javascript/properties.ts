@@ -17,7 +17,6 @@ import {
   JsFunction,
   JsNative,
   JsObject,
-  JsProxy,
   Slot,
   type Key,
   type Property,
@@ -267,5 +266,3 @@ export function enumerableKeys(vm: Vm, o: JsObject): string[] {
     (key): key is string => typeof key === 'string' && isEnumerable(vm, o, key),
   );
 }
-
-export const isProxy = (v: Value): v is JsProxy => v instanceof JsProxy;

@@ -244,8 +244,3 @@ export const CLASS_OPERATIONS: Readonly<Record<string, Handler>> = wordTable({
   IMPORT_STAR: (_vm, f) => importAll(f),
   SHOW: (vm, f) => show(vm, f.pop()),
 });
-
-/** A frame for the code of a file. */
-export function moduleFrame(code: Code, module: PyModule): Frame {
-  return new Frame(code, module.names, module.names);
-}

@@ -302,7 +302,6 @@ function linearize(own: PyClass, bases: readonly PyClass[]): readonly PyClass[] 
 }
 
 export const float = (value: number): PyFloat => new PyFloat(value);
-export const list = (items: Value[]): PyList => new PyList(items);
 export const tuple = (...items: Value[]): PyTuple => new PyTuple(items);
 
 /** An int of any size in its smallest form. */

@@ -23,10 +23,6 @@ export function plainText(source: string, problems: Problems): string {
   return text;
 }
 
-/** Converts a word processor's curly quotes to straight quotes. */
-export const straightQuotes = (text: string): string =>
-  text.replace(/[\u201c-\u201f\u00ab\u00bb]/g, '"').replace(/[\u2018-\u201b]/g, "'");
-
 /**
  * A shell treats curly quotes and long dashes as ordinary characters, which is rarely intended in a pasted
  * command.

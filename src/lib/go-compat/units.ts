@@ -55,11 +55,6 @@ export function readRamSize(text: string): number | { readonly message: string }
   return Math.trunc(size * 1024 ** power);
 }
 
-/** Parses a size with decimal units (`docker run --storage-opt`, build cache sizes). */
-export function parseHumanSize(text: string): number | undefined {
-  return sizeOf(text, 1000);
-}
-
 /** "About a minute", "3 weeks": go-units' HumanDuration of a number of seconds. */
 export function humanDuration(seconds: number): string {
   const whole = Math.trunc(seconds);

@@ -5,7 +5,6 @@ import {
   TAG,
   ascii,
   bits,
-  bytesOf,
   der,
   elements,
   integer,
@@ -321,8 +320,4 @@ export function extendedUsages(certificate: Certificate): readonly string[] | un
     const id = oidText(content);
     return names.get(id) ?? id;
   });
-}
-
-export function serialBytes(serial: bigint): Uint8Array {
-  return bytesOf(serial);
 }

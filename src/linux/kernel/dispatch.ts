@@ -66,7 +66,6 @@ const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
   openpty: terminals.openpty,
   resizepty: terminals.resizepty,
   setctty: terminals.setctty,
-  tcgetpgrp: terminals.tcgetpgrp,
   tcsetpgrp: terminals.tcsetpgrp,
   memory: processes.memory,
   getpid: processes.getpid,

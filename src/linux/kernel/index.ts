@@ -5,7 +5,7 @@ export { sized } from './costs';
 export * from './syscalls';
 export { CAPABILITIES, type Capability } from './capabilities';
 export { computeOutside, type Computed } from './computation';
-export { Cgroup, type CgroupLimits, CPU_PERIOD_US } from './cgroup';
+export { Cgroup, CPU_PERIOD_US } from './cgroup';
 export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement';
 export { rehearseReplays } from './continuation';
 export { ELF_HEADER_BYTES, elfHeader, elfKind, programNames } from './elf';
@@ -15,50 +15,33 @@ export { atDepth, deeper, onDeepStack } from './deep-stack';
 export { DEVICE_LINKS, DEVICE_NODES, deviceNumber } from './files/devices';
 export { DevPts } from './files/devpts';
 export { Disk } from './files/disk';
-export type { Attributes, FileSystem, Inode, MagicTarget, NewInode } from './files/filesystem';
-export { MemoryFileSystem, MemoryInode, type MemoryFileSystemOptions } from './files/memory';
-export {
-  Mount,
-  MountNamespace,
-  type MountOptions,
-  type VfsPath,
-  sameVfsPath,
-} from './files/mounts';
-export { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
+export type { Attributes, FileSystem, Inode, NewInode } from './files/filesystem';
+export { MemoryFileSystem } from './files/memory';
+export { Mount, MountNamespace, type VfsPath } from './files/mounts';
+export { InputPipe, type OutputListener } from './files/outside-pipe';
 export { askRemote } from './files/remote-calls';
 export { removeTree } from './files/trees';
 export { Watches } from './files/watches';
-export { find, pathOf, walk, type Walked, type Walker } from './files/walk';
+export { find, pathOf, walk, type Walker } from './files/walk';
 export { closeUnix, listenUnix, mountCgroups } from './host-files';
 export { Kernel } from './kernel';
-export type { KernelOptions, KernelOutside, ProcessInfo, StartOptions } from './kernel-options';
-export {
-  CgroupNamespace,
-  IpcNamespace,
-  type Namespaces,
-  PidNamespace,
-  PidNumbers,
-  UserNamespace,
-  UtsNamespace,
-} from './namespaces';
+export type { KernelOutside, ProcessInfo, StartOptions } from './kernel-options';
+export { IpcNamespace, type Namespaces, PidNamespace } from './namespaces';
 export * from './net';
 export type * from './network-calls';
-export type { AcceptedFile, OpenFile, Readiness } from './open-file';
+export type { OpenFile, Readiness } from './open-file';
 export { GeneratedTree, type TreeNode, type TreeSource } from './proc/generated-tree';
 export { presetSysctl } from './proc/sysctl';
-export { type ExitStatus, Process, ProcessGroup, type ProcessListener, Session } from './process';
+export { type ExitStatus, type ProcessListener } from './process';
 export { SIGNALS, signalByName, signalNumber, signalOfNumber } from './signals';
-export { LineDiscipline } from './terminal/line-discipline';
 export {
   Terminal,
-  TerminalFile,
   type TerminalListener,
   type TerminalOptions,
   TerminalRegistry,
 } from './terminal/terminal';
 export type { TraceEvent } from './tracing';
-export { UnixListener, UnixSocket } from './unix-socket';
+export { UnixListener } from './unix-socket';
 export { UNAME } from './uname';
-export { unknownProgram } from './unknown-program';
 export { type Waiter, WaitQueue } from './wait-queue';
 export { WallClock } from './wall-clock';

@@ -211,7 +211,6 @@ export const resizepty = (master: number, cols: number, rows: number) =>
   call<void>({ call: 'resizepty', fd: master, cols, rows });
 /** Makes a terminal the session's controlling terminal. */
 export const setctty = (fd: number) => call<void>({ call: 'setctty', fd });
-export const tcgetpgrp = (fd: number) => call<number>({ call: 'tcgetpgrp', fd });
 export const tcsetpgrp = (fd: number, pgid: number) => call<void>({ call: 'tcsetpgrp', fd, pgid });
 
 // --- processes
@@ -326,12 +325,10 @@ export const api = (request: ApiRequest, stream = false, over?: number) =>
   call<T.ApiOpened>({ call: 'api', request, stream, ...(over === undefined ? {} : { over }) });
 /**
  * Opens an exchange without waiting: `status` is 0 if the response head has not arrived. The descriptor
- * becomes readable once it has, and `apiHead` returns it.
+ * becomes readable once it has, and the `apihead` call returns it.
  */
 export const apiSoon = (request: ApiRequest, stream = false) =>
   call<T.ApiOpened>({ call: 'api', request, stream, soon: true });
-/** Waits for and returns the response head of an `apiSoon` call. */
-export const apiHead = (fd: number) => call<T.ApiOpened>({ call: 'apihead', fd });
 /**
  * Opens several exchanges concurrently, as a multithreaded client would. Returns when all have a response
  * head.

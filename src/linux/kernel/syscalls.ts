@@ -314,7 +314,6 @@ export type Syscall =
   | { call: 'openpty'; cols: number; rows: number }
   | { call: 'resizepty'; fd: number; cols: number; rows: number }
   | { call: 'setctty'; fd: number }
-  | { call: 'tcgetpgrp'; fd: number }
   | { call: 'tcsetpgrp'; fd: number; pgid: number }
   // processes
   | { call: 'getpid' }

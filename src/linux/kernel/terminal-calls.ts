@@ -58,12 +58,6 @@ export function setctty(_kernel: Kernel, process: Process, call: Call<'setctty'>
   terminalOf(process, call.fd).adopt(process.session, process.group);
 }
 
-export function tcgetpgrp(_kernel: Kernel, process: Process, call: Call<'tcgetpgrp'>): number {
-  const terminal = terminalOf(process, call.fd);
-  if (terminal.session !== process.session) throw new SysError('ENOTTY');
-  return terminal.foreground?.id.in(process.pid.namespace) ?? 0;
-}
-
 export function tcsetpgrp(kernel: Kernel, process: Process, call: Call<'tcsetpgrp'>): unknown {
   const terminal = terminalOf(process, call.fd);
   if (terminal.session !== process.session) throw new SysError('ENOTTY');

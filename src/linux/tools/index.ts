@@ -19,5 +19,5 @@ export {
   type Account,
 } from './net/ssh/admission';
 export { APT_OF_IMAGES } from './system/docker-packages';
-export { commandsOfScript, type ScriptCommand } from './script-commands';
+export { commandsOfScript } from './script-commands';
 export { ABSENT as ABSENT_TOOLS } from './host-programs';

@@ -17,7 +17,7 @@ export {
   timeSpreads,
   type TimeoutRange,
 } from './elections';
-export type { BusyRun, FalseDeath, Rumor } from './crowds';
+export type { BusyRun, Rumor } from './crowds';
 export { predictSpread } from '../../cluster/gossip';
 export * from './control-loops';
 export * from './runtimes';

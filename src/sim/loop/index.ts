@@ -1,14 +1,14 @@
-export { Deliveries, describeAction, type Delivery } from './agenda';
+export { Deliveries, describeAction } from './agenda';
 export { Chaos, type ChaosEffect, type ChaosMemory, type ChaosNode, type Fault } from './chaos';
 export { SimulationLoop, type ChaosAnswer, type NodeEntry, type Plan } from './simulation-loop';
 export { DEMONSTRATIONS, DEMO_GROUPS } from './demos/catalogue';
 export type { Demonstration } from './demos/demonstration';
-export type { Entry, Exported, NodeOutput, NodeResult, NodeWork } from './entry';
+export type { Exported, NodeResult, NodeWork } from './entry';
 export { DEFAULT_DISK_DELAY_US } from './disk';
 export { DEFAULT_LINK, type LinkSettings } from './link';
 export { LocalCluster, type Computer, type MachineFactory } from './local-cluster';
 export { Network } from './network';
-export { NodeRunner, type Computation } from './node-runner';
+export { NodeRunner } from './node-runner';
 export { isSavedRun, judgeRun, parseRun, serialiseRun } from './saved-run';
 export * from './scenario';
-export type { ChannelCounts, Flight } from './traffic';
+export type { Flight } from './traffic';

@@ -1,5 +1,4 @@
 /** The single entry point of a simulated node, which hosts use to create machines. */
 export { createMachine } from './machine';
-export { programs } from './programs';
 export { loadPart, type PartName } from '../../guests';
 export { hashHere, hashLargeWith } from '../../docker/engine';

@@ -4,4 +4,4 @@ export type { ClusterEvent } from './cluster-events';
 export { SwarmDisk, type NodeIdentity } from './identity';
 export type { SwarmHost } from './node-life';
 export type { StatusReceiver } from './status';
-export { SwarmNode, type SwarmNodeDeps } from './swarm-node';
+export { SwarmNode } from './swarm-node';

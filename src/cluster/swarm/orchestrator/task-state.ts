@@ -36,10 +36,7 @@ export function isTaskState(text: string): text is TaskState {
 /** Named bounds, so that comparisons read as in swarmkit. */
 export const PENDING = RANK.pending;
 export const ASSIGNED = RANK.assigned;
-export const ACCEPTED = RANK.accepted;
-export const READY = RANK.ready;
 export const STARTING = RANK.starting;
 export const RUNNING = RANK.running;
 export const COMPLETE = RANK.complete;
 export const SHUTDOWN = RANK.shutdown;
-export const REMOVE = RANK.remove;

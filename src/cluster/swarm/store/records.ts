@@ -10,9 +10,6 @@ export interface Annotations {
   readonly Labels: Api.Labels;
 }
 
-/** A manager's address, from the node's `--advertise-addr` ("192.168.0.11:2377"). */
-export type ManagerAddress = string;
-
 /** A node's address on a network (the load balancer's endpoint there). */
 export interface NodeAttachment {
   readonly NetworkID: string;

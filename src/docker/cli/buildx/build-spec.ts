@@ -2,12 +2,12 @@
  * The build spec, whether it comes from flags, a bake file or a Compose file, and its translation to a
  * BuildKit request (docker/buildx `build/opt.go`).
  */
-import { isReferenceError, parseReference, type SourceLocation } from '../../../api';
+import { isReferenceError, parseReference } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { cleanPath, goQuote, joinPath, splitCsv } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { isArchive } from '../archive';
-import { readSecrets, checkSsh, type SessionOffer } from '../buildkit';
+import { readSecrets, checkSsh } from '../buildkit';
 import { CliError, notSimulated } from '../errors';
 import { errnoText } from '../files';
 import { openOutput, type Output } from './outputs';
@@ -321,11 +321,3 @@ function* addContexts(
     attributes.set(`context:${name}`, `local:${local}`);
   }
 }
-
-/** A source location with the file name that the user knows. */
-export const renamed = (place: SourceLocation, filename: string): SourceLocation => ({
-  ...place,
-  filename,
-});
-
-export type { SessionOffer };

@@ -1,11 +1,10 @@
 /** Builds through BuildKit's gRPC services, as the buildx plugin runs them. */
 export * from './answer';
 export { NO_SPEC, isRemoteContext, type BuildSpec } from './build-spec';
-export { CONTROL, askControl } from './control';
-export { BuildxDisplay, displayOptions, isDisplayMode, type DisplayOptions } from './display';
+export { BuildxDisplay, displayOptions, isDisplayMode } from './display';
 export { rememberContext } from './local-state';
 export { metadataOf, metadataRecord } from './metadata';
-export { parseOutput, withShorthands, type Output } from './outputs';
+export { parseOutput, withShorthands } from './outputs';
 export { build, inWords, tryToBuild, type Built } from './run';
 export { newRef } from './solve';
 export { Instances, builderName, chooseBuilder } from './instances';

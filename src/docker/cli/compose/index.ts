@@ -3,28 +3,9 @@ export { yamlText } from './encoding';
 export { PROJECT_FILES, composeVariables, projectName } from './project-files';
 export type * from './project';
 export { CONFIG_LISTS, configText } from './config-text';
-export {
-  loadModel,
-  loadProject,
-  readProject,
-  sortedServices,
-  type LoadSteps,
-} from './load-project';
+export { loadProject, readProject, sortedServices } from './load-project';
 export { checkContainerNames, scaleOf } from './typed/consistency';
-export {
-  networkHash,
-  projectJson,
-  projectYaml,
-  serviceHash,
-  serviceSettings,
-  volumeHash,
-} from './typed/project-codec';
-export {
-  servicesInOrder,
-  withProfiles,
-  withSelectedServices,
-  withServicesEnabled,
-  withoutUnusedResources,
-} from './typed/select';
+export { networkHash, serviceHash, serviceSettings, volumeHash } from './typed/project-codec';
+export { withSelectedServices, withServicesEnabled } from './typed/select';
 export { withPlatforms } from './typed/platforms';
 export { portsOf, volumeOf } from './short-forms';

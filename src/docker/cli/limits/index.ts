@@ -1,3 +1,3 @@
 /** Pre-build check for the parts of a build that are not simulated. */
-export { askBuildLimits, type PlannedBuild } from './ask';
+export { askBuildLimits } from './ask';
 export { limitsText } from './words';

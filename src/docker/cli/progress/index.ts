@@ -1,5 +1,5 @@
 /** Compose progress output. */
-export { COLORS, MONOCHROME, type Palette } from './colors';
+export { COLORS, MONOCHROME } from './colors';
 export { done, failed, warning, working, type Event } from './event';
 export {
   JsonWriter,

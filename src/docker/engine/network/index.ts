@@ -1,3 +1,3 @@
 export type * from './contract';
-export { NetworkController, type NetworkOptions } from './controller';
+export { NetworkController } from './controller';
 export { NetworkDisk } from './network-disk';

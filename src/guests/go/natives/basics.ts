@@ -3,7 +3,7 @@ import { print, printf, Printer } from './format';
 import type { Native } from '../native';
 import { isComparable } from '../type-sets';
 import { isOf } from '../operations-values';
-import { Pointer, STRING, under, type Type } from '../type';
+import { Pointer, STRING, under } from '../type';
 import { copyInto } from '../layout';
 import { isAggregate } from '../type';
 import { GoPanic, Iface, itemsOf, NIL_SLICE, Ref, sliceOf, type GoSlice } from '../values';
@@ -90,4 +90,3 @@ export const BASICS: Readonly<Record<string, Native>> = {
     },
   },
 };
-export type TypeOf = Type;

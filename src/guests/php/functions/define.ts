@@ -1,11 +1,9 @@
 /** How functions of PHP are listed: `name`, `name&0` where it writes to its first argument, `name/2` for two at least. */
 import { Interpreter } from '../interpreter';
 import type { Native, NativeFunction } from '../native';
-import type { Ref, Value } from '../values';
 
 export type Table = Readonly<Record<string, Native>>;
 export type Php = Interpreter;
-export type Refs = readonly (Ref | undefined)[];
 
 export function define(table: Table): [string, NativeFunction][] {
   return Object.entries(table).flatMap(([names, run]) =>
@@ -20,5 +18,3 @@ export function define(table: Table): [string, NativeFunction][] {
     }),
   );
 }
-export const opt = (value: Value | undefined, preset: Value): Value =>
-  value === undefined ? preset : value;

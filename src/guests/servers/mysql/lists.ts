@@ -1,6 +1,5 @@
 /** Lists of SHOW that hardly change: what the server can do, and what it does just now. */
 import { wordTable } from '../../../lib/base';
-import type { ResultSet } from '../sql/scope';
 import type { SqlValue } from '../sql/statements';
 
 type Rows = readonly (readonly SqlValue[])[];
@@ -103,24 +102,4 @@ export function knownList(words: string, user: string, isMaria: boolean): List |
     };
   }
   return Object.hasOwn(LISTS, words) ? LISTS[words] : undefined;
-}
-
-/** CHECK, ANALYZE, OPTIMIZE and REPAIR find nothing wrong with a table that is there. */
-export function maintained(
-  does: string,
-  names: readonly string[],
-  database: string,
-  isThere: (name: string) => boolean,
-): ResultSet {
-  const word = does.toLowerCase();
-  const rows = names.flatMap((name): SqlValue[][] => {
-    const full = `${database}.${name}`;
-    if (isThere(name)) return [[full, word, 'status', 'OK']];
-    return [
-      [full, word, 'Error', `Table '${full}' doesn't exist`],
-      [full, word, 'status', 'Operation failed'],
-    ];
-  });
-  const columns = ['Table', 'Op', 'Msg_type', 'Msg_text'];
-  return { columns: columns.map((name) => ({ name, type: 'text', isRequired: true })), rows };
 }

@@ -209,7 +209,6 @@ const WRITERS: { readonly [K in Name]?: Writer<K> } = {
   tcgetattr: ({ fd }) => call('ioctl', fd, 'TCGETS', '{...}'),
   tcsetattr: ({ fd }) => call('ioctl', fd, 'TCSETS', '{...}'),
   winsize: ({ fd }) => call('ioctl', fd, 'TIOCGWINSZ', '{...}'),
-  tcgetpgrp: ({ fd }) => call('ioctl', fd, 'TIOCGPGRP', NOTHING),
   tcsetpgrp: ({ fd, pgid }) => call('ioctl', fd, 'TIOCSPGRP', `[${pgid}]`),
   getpid: (_, pid) => answering(pid, call('getpid')),
   getppid: (_, pid) => answering(pid, call('getppid')),

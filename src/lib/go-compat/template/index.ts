@@ -17,9 +17,7 @@ export {
   goTimeText,
   isGoObject,
   isMap,
-  printValue,
   sortedKeys,
-  toJsonText,
   type GoObject,
 } from './values';
 export { FunctionError } from './functions';

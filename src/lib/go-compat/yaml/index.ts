@@ -3,5 +3,5 @@ export { YamlError } from './cursor';
 export { NodeDecoder, aliasShare, newDict, type YamlData, type YamlDict } from './decode';
 export { YamlDocuments, type YamlNode } from './nodes';
 export { YAML_DEPTH_MAX, YAML_TOO_DEEP } from './scanner';
-export { GoDate, GoFloat, resolveScalar } from './resolve';
+export { GoDate, GoFloat } from './resolve';
 export { marshalYaml, sortedAsYaml } from './emitter';

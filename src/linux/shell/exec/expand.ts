@@ -13,7 +13,7 @@ import { glob } from './glob';
 import { countsBytes, unitsOf } from './locale';
 import { abandonLine, mournProcess } from './jobs';
 import { expandParameter, isListParameter } from './parameter';
-import { matches, unescapePattern } from './pattern';
+import { matches } from './pattern';
 import { passwdRows } from './read-files';
 import { oweFor } from './rounds';
 import type { Shell } from './shell';
@@ -407,5 +407,3 @@ function* processSubstitution(sh: Shell, part: Extract<WordPart, { t: 'proc' }>)
   sh.substitutedFds.push(ours);
   return `/dev/fd/${ours}`;
 }
-
-export { unescapePattern };

@@ -6,7 +6,7 @@ import { EndlessMatch } from '../../../lib/base';
 import { atDepth, sys, type Sys } from '../../kernel';
 import { MemoryExhausted } from '../memory';
 import { type ListItem, type ListNode, type Node, type PipelineNode } from '../syntax';
-import { FunctionReturn, LoopJump, ShellExit } from './control';
+import { ShellExit } from './control';
 import { runCompound } from './compound';
 import { ArithmeticFault, UnboundInArithmetic } from './arithmetic';
 import { ArithmeticAbort } from './expand';
@@ -368,5 +368,3 @@ function* afterCompound(sh: Shell, node: CompoundWithRedirects, status: number):
   sh.status = status;
   return status;
 }
-
-export { FunctionReturn, LoopJump };

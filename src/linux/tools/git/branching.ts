@@ -1,7 +1,6 @@
 /** git branch, checkout, switch and tag. Models the matching files in git 2.39 `builtin/*.c`. */
 import { encodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
-import { statOrNone } from '../files/paths';
 import { ToolExit, type Context, type OptionSpec } from '../tool';
 import { filesOf, placesOf, restorePaths } from './committing';
 import { ancestors } from './history';
@@ -354,6 +353,3 @@ export function* runTag(tool: Context, args: readonly string[]): Sys<number> {
   yield* writeRef(repo, path, id);
   return 0;
 }
-
-/** True if an argument names an existing file, as it may in `git log x`. */
-export const isFile = (word: string) => statOrNone(word);

@@ -20,13 +20,6 @@ export function* pathInside(repo: Repository, text: string): Sys<string> {
   return yield* fatal(repo.tool, `${text}: '${text}' is outside repository at '${repo.top}'`);
 }
 
-/** The current directory, with a trailing slash. Paths are shown relative to it. */
-export const prefixOf = function* (repo: Repository): Sys<string> {
-  const cwd = yield* sys.getcwd();
-  const inner = cwd === repo.top ? '' : cwd.slice(repo.top === '/' ? 1 : repo.top.length + 1);
-  return inner === '' ? '' : `${inner}/`;
-};
-
 const isBelow = (path: string, place: string) =>
   place === '' || path === place || path.startsWith(`${place}/`);
 

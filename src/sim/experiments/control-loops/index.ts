@@ -5,4 +5,4 @@ import { SWARM } from './swarm';
 
 export const ORCHESTRATORS = [SWARM, KUBERNETES, MESOS] as const;
 export { FROM_MS, UNTIL_MS, meetFailure, timeOf } from './outage';
-export type { Course, Failure, LoopEvent, Orchestrator } from './outage';
+export type { Course, Failure, Orchestrator } from './outage';

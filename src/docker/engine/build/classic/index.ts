@@ -1,3 +1,2 @@
 /** The builder's only entry point. */
 export { BUILD_ROUTES } from './routes';
-export { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile';
