@@ -241,7 +241,7 @@ export interface ClusterHost {
   saveRest(known: number, lastId: number): Promise<RunPart>;
   /**
    * Seeks to a time in a saved run (by default its end), using the simulator build that it was recorded with.
-   * Returns false if the text is not a run or if that build is unavailable (`TravelHandlers.noMachines`).
+   * Returns false if the text is not a run or if that build is unavailable (`SeekHandlers.noMachines`).
    */
   loadRun(run: string, at?: number): Promise<boolean>;
 }

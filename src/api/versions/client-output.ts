@@ -127,7 +127,7 @@ export const HELP_SHORTHAND_ADVICE: ByRelease<string> = {
   '28': 'use --help',
 };
 
-/** The field used for image sizes in `docker system df -v`, which are shown with one more digit. */
+/** The field used for image sizes in `docker system df -v`. */
 export const DISK_USAGE_IMAGE_SIZE: ByRelease<'VirtualSize' | 'Size'> = {
   '20.10': 'VirtualSize',
   '28': 'Size',

@@ -1,8 +1,8 @@
 /**
  * Connections between this process and networks on another host. Nothing there can connect to us, and a
  * docker client per connection would be slow, so one program in a container (ports/lines.mjs) multiplexes
- * them all over one stream. Write only bytes to them: when strings are written together, Node.js sends memory
- * that has already been freed.
+ * them all over one stream. Write only bytes to these connections, never strings: when several strings are
+ * written together, Node.js sends memory that has already been freed.
  */
 import { EventEmitter } from 'node:events';
 import { connect, createServer, type ClientHttp2Session } from 'node:http2';

@@ -164,7 +164,6 @@ export interface ConsensusReply {
   failed(error: { readonly code: string; readonly desc: string }): void;
 }
 
-/** The manager's interface to its log. */
 /** Snapshot settings: `docker swarm update --snapshot-interval`, plus those only the API can change. */
 export interface SnapshotSettings {
   /** Entries between two snapshots. */
@@ -173,6 +172,7 @@ export interface SnapshotSettings {
   readonly entriesKept: number;
 }
 
+/** The callbacks through which the Raft log reaches its manager. */
 export interface ConsensusOwner {
   applyEntry(changes: readonly StoreChange[]): void;
   committed(token: number): void;

@@ -62,7 +62,7 @@ export class LayerBuilder {
     return this.file(path, `#!drydock ${name}\n`, mode);
   }
 
-  /** A placeholder server that has only a name and ports (programs/unsimulated-server.ts). */
+  /** A placeholder server that has only a name and ports (guests/servers/unsimulated-server.ts). */
   server(path: string, name: string, ports: readonly string[]): this {
     return this.file(path, `#!drydock unsimulated-server\n${[name, ...ports].join(' ')}\n`, 0o755);
   }

@@ -1,4 +1,4 @@
-/** Starting and stopping of the engine's own processes (programs/background.ts). */
+/** Starting and stopping of the engine's own processes (background-program.ts). */
 import {
   attempt,
   SysError,

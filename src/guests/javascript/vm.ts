@@ -3,7 +3,7 @@
  * between two instructions can be cloned. What makes system calls, or has to run a program's function
  * in the middle of our own code, is a generator that the machine delegates to; while such a call is
  * under way nothing is checkpointed, so functions of the language that take callbacks are themselves
- * written in JavaScript (library/prelude.ts).
+ * written in JavaScript (library/prelude.js).
  */
 import { SysError, atDepth, sys, type Sys } from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';

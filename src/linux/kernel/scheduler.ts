@@ -85,7 +85,7 @@ export class Scheduler implements Wakeable {
     else this.turn(process);
   }
 
-  /** Gives a new process its first turn after `delayUs` of CPU time. */
+  /** Gives a new process its first turn after `costUs` of CPU time. */
   begin(process: Process, costUs: number): void {
     process.phase = 'starting';
     process.timer = this.kernel.runtime.setTimer(

@@ -58,7 +58,7 @@ export class Signalling {
           if (!process.heldSignals.includes(signal)) process.heldSignals.push(signal);
           return;
         }
-        // A process in a frozen cgroup dies when thawed; under cgroup v2, KILL works even while frozen.
+        // As under cgroup v2, a fatal signal kills the process even if its cgroup is frozen.
         this.kernel.lifecycle.exit(process, { termSignal: signal });
     }
   }

@@ -166,7 +166,6 @@ export function* readText(path: string): T.Sys<string> {
 export function* exists(path: string, follow = true): T.Sys<boolean> {
   return !((yield* attempt(follow ? stat(path) : lstat(path))) instanceof SysError);
 }
-/** Creates or overwrites a file. */
 /** `mkdir -p`: creates a directory and its missing parents. */
 export function* makeDirectories(path: string, mode = 0o777): T.Sys<void> {
   if (path === '') return;
@@ -191,6 +190,7 @@ export function* removeAll(path: string): T.Sys<void> {
       else yield* unlink(`${directory}/${name}`);
   for (const directory of directories.reverse()) yield* rmdir(directory);
 }
+/** Creates or overwrites a file. */
 export function* writeFile(path: string, data: string | Uint8Array, mode = 0o666): T.Sys<void> {
   const fd = yield* open(path, { write: true, create: true, truncate: true }, mode);
   yield* write(fd, data);

@@ -68,7 +68,7 @@ export interface TranscriptTest {
 }
 
 export class TranscriptError extends Error {
-  override readonly name = 'ConversationError';
+  override readonly name = 'TranscriptError';
   constructor(line: number, what: string) {
     super(`line ${line}: ${what}`);
   }
@@ -147,7 +147,7 @@ function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; e
   return { settings, end: end + 1 };
 }
 
-/** Parses a transcript; throws `ConversationError` at the first invalid line. */
+/** Parses a transcript; throws `TranscriptError` at the first invalid line. */
 export function readTranscript(text: string): TranscriptTest {
   const lines = text.replace(/\r\n/g, '\n').replace(/\n$/, '').split('\n');
   const { settings, end } = frontMatter(lines);

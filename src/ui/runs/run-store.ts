@@ -8,7 +8,7 @@ import { putBack, takeOut } from './contents';
 import type { KeptRun, RunPiece } from './kept-run';
 
 const NAME = 'drydock';
-/** Raised with an `upgrade` that brings older records along; `shelf.test.ts` holds one of each version. */
+/** Increment with an `upgrade` that migrates older records; `run-store.test.ts` has one of each version. */
 const VERSION = 1;
 
 interface Shape extends DBSchema {

@@ -28,7 +28,6 @@ export function parseJoinToken(token: string): string | undefined {
   if (parts.length !== 4 || !token.startsWith(TOKEN_PREFIX)) return undefined;
   const [, , hash, secret] = parts as [string, string, string, string];
   if (hash.length !== HASH_DIGITS || secret.length !== SECRET_DIGITS) return undefined;
-  // A digest has 256 bits: the largest is 6dp5qcb22im238nr3wvp0ic7q99w035jmy2iw7i6n43d37jtof.
   return /^[0-9a-z]+$/.test(hash) ? hash : undefined;
 }
 

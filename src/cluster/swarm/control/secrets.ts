@@ -11,10 +11,7 @@ import { find, hasPrefix, isFound, matchesLabels } from './find';
 
 type Kind = 'secret' | 'config';
 
-/**
- * Size limits: swarmkit `validation.MaxSecretSize` for secrets, and its counterpart for configs (1000 * 1024
- * since 20.10.?).
- */
+/** Size limits: swarmkit `validation.MaxSecretSize` for secrets, and `MaxConfigSize` for configs. */
 const MAX_BYTES = { secret: 500 * 1024, config: 1000 * 1024 } as const;
 const NAME = /^[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?$/;
 

@@ -25,7 +25,6 @@ export interface StoredNode extends Api.Node {
     Status: 'unknown' | 'pending' | 'issued' | 'renew' | 'rotate';
     Role: Api.NodeRole;
   };
-  /** Set while the node is a member of the raft cluster. The API's ManagerStatus is made at the answer. */
   Attachments?: NodeAttachment[];
   /** Port of the networking data path; 0 for the default. */
   VXLANUDPPort?: number;
@@ -51,7 +50,6 @@ export interface StoredTask extends Api.Task {
 }
 
 export interface StoredNetwork extends Api.Network {
-  /** Written by the allocator, as the driver options are (`com.docker.network.driver.overlay...`). */
   PendingDelete?: boolean;
 }
 

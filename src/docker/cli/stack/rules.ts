@@ -14,7 +14,7 @@ export interface Rule {
   /** For structs: unknown fields are ignored. */
   readonly open?: true;
   readonly required?: readonly string[];
-  /** "duration", "ports": strings that Go must be able to parse in that format. */
+  /** For strings: the value must parse as a Go duration. */
   readonly format?: 'duration';
   /** The only allowed strings. */
   readonly values?: readonly string[];

@@ -77,10 +77,7 @@ export function passwdOf(distribution: Distribution, { passwd }: ExtraUsers = NO
   return withExtra(lines(alpinePasswd(versionOf(distribution))), passwd);
 }
 
-/**
- * Generates /etc/shadow, in which no user has a password. `days`: when the image's author set it, if the
- * distribution records that.
- */
+/** Generates /etc/shadow, in which no user has a password. */
 export function shadowFile(passwd: string, distribution: Distribution): string {
   const isAlpine = distribution.startsWith('alpine:');
   const fields = isAlpine ? ':0:::::' : '19635:0:99999:7:::';

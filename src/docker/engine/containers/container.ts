@@ -21,8 +21,8 @@ import type { ContainerLog } from './log';
 /** A container's mount: the API's record and its backing source. */
 export interface ContainerMount {
   readonly point: MountPoint;
-  /** tmpfs options or the bind mount's host path. */
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
+  /** tmpfs options or the bind mount's host path. */
   readonly source: string;
   /** The mounted subpath of a volume or an image; '' for all of it. */
   readonly subpath?: string;

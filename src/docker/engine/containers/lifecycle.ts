@@ -282,8 +282,10 @@ export class Lifecycle implements Wakeable {
     core.containerEvent(container, 'kill', { signal: String(number) });
   }
 
-  /** Sends the stop signal, then SIGKILL after the grace period. Calls back once the container has stopped. */
-  /** Uses the container's own stop signal by default. */
+  /**
+   * Sends the signal `by` (by default, the container's stop signal), then SIGKILL after the grace period.
+   * Calls back once the container has stopped.
+   */
   stop(
     container: Container,
     seconds: number | undefined,

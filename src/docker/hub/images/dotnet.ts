@@ -39,7 +39,7 @@ const flavours = (recipe: string) => ({
   alpine: on('alpine:%', ['-alpine', '-alpine%'], recipe),
 });
 
-/** Each series got a patch release once a month. `%` is the size. */
+/** Formats one line per release series. `sizes` is two sizes: for Debian or Ubuntu, and for Alpine. */
 function releases(bands: readonly (readonly [string, string, string])[], sizes: string): string {
   const [debian, alpine] = sizes.split(' ');
   return bands

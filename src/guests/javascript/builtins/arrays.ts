@@ -1,4 +1,4 @@
-/** Array (ECMA-262, 23.1). Methods that take functions are in library/prelude.ts. */
+/** Array (ECMA-262, 23.1). Methods that take functions are in library/prelude.js. */
 import { checkItems } from '../../../lib/base';
 import type { Sys } from '../../../linux/kernel';
 import { relative, textOf, toObject } from '../conversions';

@@ -3,7 +3,7 @@
  * implements the system calls in linux/kernel/network-calls.ts, and engine/network builds on it.
  *
  * Differences from Linux: it simulates whole connections and messages, not packets; IPv6 works only on
- * bridges; there is nothing beyond the LAN's router.
+ * bridges; beyond the LAN's router there are only the few hosts in internet.ts.
  */
 import type { Runtime } from '../../../lib/base';
 import type { HopRecord, HopStep } from '../../../api';

@@ -289,7 +289,6 @@ export class Lexer {
       if (end < 0) end = this.src.length;
       let text = this.src.slice(this.pos, end);
       if (pending.stripTabs) text = text.replace(/^\t+/, '');
-      // A line continued by a backslash cannot be the delimiter's line in an unquoted document.
       this.pos = Math.min(end + 1, this.src.length);
       if (text === pending.delimiter) break;
       body += end < this.src.length ? `${text}\n` : text;

@@ -5,7 +5,7 @@ import type { CookieJar } from './curl-cookies';
 import type { Body } from './curl-body';
 import type { Context, Options } from '../tool';
 
-/** Linux gives up a connection attempt after about two minutes. */
+/** curl's default for `--connect-timeout`: 300 seconds. */
 const CONNECT_LIMIT_US = 300_000_000;
 
 /** A failed transfer: curl's exit code and error message. */

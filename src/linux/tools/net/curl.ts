@@ -1,5 +1,5 @@
 /**
- * curl 7.88.1 for plain HTTP. Models the messages and exit codes of `src/tool_operate.c`, `lib/http.c` and
+ * curl 7.88.1 for HTTP and HTTPS. Models the messages and exit codes of `src/tool_operate.c`, `lib/http.c` and
  * `lib/connect.c`.
  */
 import { concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';

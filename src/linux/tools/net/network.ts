@@ -197,7 +197,7 @@ function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
       yield* tool.say('ping: sendto: Network is unreachable\n');
       return;
     } else if (reply.errno === 'ENETUNREACH') {
-      // Nothing beyond the gateway replies.
+      // There is a route, but the address is unreachable beyond the gateway, so the ping times out.
       yield* sys.sleep(state.sent < plan.count ? 0 : plan.waitUs);
     }
     const left = at + plan.intervalUs - (yield* sys.clock()).monotonicUs;

@@ -176,7 +176,7 @@ function scaled(value: number, to: string): string {
   size = Math.ceil(size * places - 1e-9) / places;
   const letter = power === 0 ? '' : LETTERS[power - 1]! + (to === 'iec-i' ? 'i' : '');
   const text = places === 10 && size < 10 ? size.toFixed(1) : String(size);
-  return `${value < 0 ? '-' : ''}${text}${power === 1 && to === 'si' ? letter.toLowerCase().toUpperCase() : letter}`;
+  return `${value < 0 ? '-' : ''}${text}${letter}`;
 }
 
 function* runNumfmt(tool: Context): Sys<number> {

@@ -9,7 +9,7 @@ export interface StoredLog {
   readonly raftId: string;
   hardState: HardState;
   snapshot: Snapshot;
-  /** Entries after the snapshot's index, minus the number kept for slow followers. */
+  /** The entries after the snapshot's index. */
   entries: Entry[];
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// compare-api.mjs REAL.json SIM.json      (or two folders of recordings: files are paired by name)
+// exchanges.mjs REAL.json SIM.json      (or two folders of recordings: files are paired by name)
 // Compares the responses of two engines step by step: status, meaningful headers, body structure. Rules:
 // README.md. No dependencies.
 import fs from 'node:fs';

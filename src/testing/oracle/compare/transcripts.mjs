@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// compare.mjs REAL.json SIM.json      (or two folders of transcripts: files are paired by name)
+// transcripts.mjs REAL.json SIM.json      (or two folders of transcripts: files are paired by name)
 // Replaces volatile values with placeholders, compares stdout, stderr and the exit code of every command, and
 // checks that the placeholders on both sides map one to one throughout the file. The rules are described in
 // README.md. No dependencies.

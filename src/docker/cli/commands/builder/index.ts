@@ -1,4 +1,4 @@
-/** `docker builder`: an alias of `docker build`, and the BuildKit cache, which is empty here. */
+/** `docker builder`: an alias of `docker build`, and `prune` for the build cache. */
 import { humanSize } from '../../../../lib/go-compat';
 import { shortcut, type Command, type Group } from '../../command';
 import { noArgs } from '../../command';

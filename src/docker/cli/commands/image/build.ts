@@ -60,13 +60,13 @@ export const imageBuild: Command = {
   },
 };
 
-/** `--compress`, where the context is no archive that came as it is. */
 const STREAM_IS_GONE = `DEPRECATED: The experimental --stream flag has been removed and the build context
             will be sent non-streaming. Enable BuildKit instead with DOCKER_BUILDKIT=1
             to stream build context, see https://docs.docker.com/go/buildkit/
 
 `;
 
+/** Applies `--compress`, unless the user supplied the context as an archive. */
 function compressed(context: Context, wanted: boolean): Context {
   if (!wanted || context.asGiven === true) return context;
   return { ...context, archive: gzipSync(context.archive, { mtime: 0 }) };

@@ -138,7 +138,7 @@ function copyOne(target: Target, action: CopyAction, source: FileSystem, path: s
       throw new BuildFailure(
         `cannot copy to non-directory: ${target.rootName}${joinPath('/', dest)}`,
       );
-    const into = target.makeFolder(dest, undefined, true);
+    const into = target.makeFolder(dest);
     target.fillFolder(source, found.inode, into, owner, mode);
     return;
   }

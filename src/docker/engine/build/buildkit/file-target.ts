@@ -23,7 +23,7 @@ export class Target {
   ) {}
 
   /** `MkdirAll`: creates missing directories, owned by the target's owner. */
-  makeFolder(path: string, mode = 0o755, _contents = false): Inode {
+  makeFolder(path: string, mode = 0o755): Inode {
     const { known, rest } = resolveIn(this.fs, path);
     let at: Inode = known.inode;
     if (at.type !== 'dir') {
