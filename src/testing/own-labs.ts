@@ -1,5 +1,5 @@
 /** Drydock's own labs, read from their folders. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Lab } from '../labs';
@@ -10,10 +10,19 @@ export const LABS = fileURLToPath(new URL('../labs/content', import.meta.url));
 /** Dot files such as .DS_Store are skipped. */
 const namesIn = (folder: string) => readdirSync(folder).filter((name) => !name.startsWith('.'));
 
+/** The paths of all files in a folder and its subfolders, relative to the folder. */
+function filesIn(folder: string): string[] {
+  return namesIn(folder).flatMap((name) =>
+    statSync(join(folder, name)).isDirectory()
+      ? filesIn(join(folder, name)).map((path) => `${name}/${path}`)
+      : name,
+  );
+}
+
 export const ownLabIds = (): string[] => namesIn(LABS).sort();
 
 export function ownLab(id: string): Lab {
-  const names = namesIn(join(LABS, id));
+  const names = filesIn(join(LABS, id));
   const files = new Map(names.map((name) => [name, readFileSync(join(LABS, id, name), 'utf8')]));
   const { lab, problems } = readLab(id, files.get('lab.md') ?? '', files);
   if (!lab) throw new Error(`${id}: ${problems.map(({ text }) => text).join(', ')}`);

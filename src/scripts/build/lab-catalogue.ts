@@ -1,33 +1,34 @@
 /**
  * The catalog of the labs in `src/labs/content`, built from their settings. The page gets it before the lab
- * texts, so a new lab needs only its folder. The build configuration cannot load the page's modules, so the
- * settings are parsed again here in their plain form; a test compares the catalog with the labs
- * (labs/lab.test.ts).
+ * texts, so a new lab needs only its folder.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { require as requireSource } from 'tsx/cjs/api';
 import type { LabEntry } from '../../labs/catalogue.ts';
+import type * as LabReader from '../../labs/format/read-lab.ts';
 
+// Vite warns about imports without a file extension in its configuration, and the lab reader has them.
+const { readLab } = requireSource(
+  '../../labs/format/read-lab.ts',
+  import.meta.url,
+) as typeof LabReader;
+
+/** A lab without steps is left out. Errors in a lab don't stop the build; labs/lab.test.ts reports them. */
 export function labCatalogue(root: string): LabEntry[] {
   const folder = join(root, 'src/labs/content');
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
     .sort()
-    .map((id) => entryOf(id, readFileSync(join(folder, id, 'lab.md'), 'utf8')));
-}
-
-function entryOf(id: string, text: string): LabEntry {
-  const head = text.split(/^---\s*$/m)[1] ?? '';
-  const value = (name: string) =>
-    new RegExp(`^${name}:[ \\t]*(\\S.*?)\\s*$`, 'im').exec(head)?.[1]?.replace(/^"(.*)"$/, '$1');
-  const engine = value('engine');
-  const path = value('path');
-  return {
-    ...{ id, title: value('title') ?? id },
-    ...{ minutes: Number(value('minutes')), nodes: Number(value('machines') ?? value('nodes')) },
-    seed: Number(value('seed') ?? 1),
-    ...(engine === undefined ? {} : { engine }),
-    ...(path === undefined ? {} : { path }),
-  };
+    .flatMap((id) => {
+      const { lab } = readLab(id, readFileSync(join(folder, id, 'lab.md'), 'utf8'));
+      if (!lab) return [];
+      const { title, minutes, nodes, seed, engine, path } = lab;
+      return {
+        ...{ id, title, minutes, nodes, seed },
+        ...(engine === undefined ? {} : { engine }),
+        ...(path === undefined ? {} : { path }),
+      };
+    });
 }

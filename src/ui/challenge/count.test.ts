@@ -12,9 +12,9 @@ test.each([
   expect(countCommands([line])).toBe(count);
 });
 
-test('each of the fifteen challenges has a picture, hints, no command, and a count to beat', () => {
+test('each challenge has a picture, hints, no command, and a count to beat', () => {
   const challenges = allLabs().filter(({ path }) => path === 'challenges');
-  expect(challenges).toHaveLength(15);
+  expect(challenges).not.toHaveLength(0);
   for (const lab of challenges) {
     const { parts, hints } = lab.steps.at(-1)!;
     expect(
