@@ -127,6 +127,16 @@ function* mayWrite(tool: Context, path: string, flags: ReadonlySet<string>): Sys
   return /^[yA]/.test(answer);
 }
 
+/**
+ * An entry's path inside the target directory. As Info-ZIP does, drops leading slashes and `../`, and renames a
+ * file called `.` or `..` to `_` or `__`.
+ */
+function confinedPath(name: string): string {
+  const parts = name.split('/');
+  const file = parts.pop()!.replace(/^\.\.?$/, (dots) => '_'.repeat(dots.length));
+  return [...parts.filter((part) => part !== '' && part !== '..'), file].join('/');
+}
+
 function* runUnzip(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({ short: 'lnojpqtvux:d:CDK' });
   const [name, ...wanted] = operands;
@@ -147,12 +157,10 @@ function* runUnzip(tool: Context): Sys<number> {
   const folder = values.get('d');
   if (folder !== undefined) yield* sys.makeParents(`${folder}/`, 0o755);
   for (const entry of chosen) {
-    // Keep entries with absolute or parent paths inside the target directory.
-    const inner = entry.name.replace(/^\/+|(^|\/)\.\.(?=\/)/g, '');
-    const target =
-      folder === undefined
-        ? inner
-        : joinPath(folder, flags.has('j') ? inner.replace(/^.*\//, '') : inner);
+    const inner = confinedPath(entry.name);
+    if (inner === '') continue;
+    const kept = flags.has('j') ? inner.replace(/^.*\//, '') : inner;
+    const target = folder === undefined ? kept : joinPath(folder, kept);
     if (entry.name.endsWith('/')) {
       if (flags.has('j') || (yield* statOrNone(target))) continue;
       yield* sys.makeParents(target, 0o755);
