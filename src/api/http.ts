@@ -5,7 +5,7 @@
  * after its head.
  */
 import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
-import { API, releaseOf, retold, valueIn, type ByRelease } from './versions';
+import { API, releaseOf, withWording, valueIn, type ByRelease } from './versions';
 import { compareVersions } from './api-version';
 
 /** Errors are plain text up to and including this version (`firstAPIVersionWithJSONErrors`). */
@@ -165,7 +165,7 @@ export class ApiCall {
 
   /** Sends a handler's error response. */
   fail(failure: ApiError): void {
-    const error = retold(releaseOf(this.engineVersion), failure);
+    const error = withWording(releaseOf(this.engineVersion), failure);
     if (compareVersions(this.version, TEXT_ERRORS_UNTIL) > 0)
       return this.json(error.status, { message: error.message });
     const text = 'text/plain; charset=utf-8';
@@ -176,7 +176,7 @@ export class ApiCall {
 
   /** An error message as this engine release words it in a stream. */
   sentence(message: string): string {
-    return retold(releaseOf(this.engineVersion), { status: 500, message }).message;
+    return withWording(releaseOf(this.engineVersion), { status: 500, message }).message;
   }
 
   /** Sends a status without a body (204, 304, or an empty 200). */

@@ -58,7 +58,7 @@ export function parseReference(
   const { domain, rest } = splitDomain(text, rules.capitalsAreDomain);
   const remote = rest.includes(':') ? rest.slice(0, rest.indexOf(':')) : rest;
   if (remote.toLowerCase() !== remote) {
-    const named = rules.tellsName ? `repository name (${remote}) must` : 'repository name must';
+    const named = rules.includesName ? `repository name (${remote}) must` : 'repository name must';
     return { referenceError: LOWERCASE_ERROR.replace('repository name must', () => named) };
   }
   const whole = `${domain}/${rest}`;

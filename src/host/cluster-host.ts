@@ -137,7 +137,7 @@ export interface SeekHandlers {
   /** The cluster was rewound to `at`; anything known about later times has not happened yet. */
   readonly rewound: (at: number) => void;
   /** New input at `at` branched the run. `run` is the abandoned branch, for `loadRun`. */
-  readonly wayLeft: (run: string, at: number) => void;
+  readonly branched: (run: string, at: number) => void;
   /** A replay diverged from the saved run at some point before `at`. */
   readonly strayed?: (at: number) => void;
   /** `loadRun` was given a run whose simulator build is unavailable here; the cluster is unchanged. */

@@ -26,7 +26,7 @@ import type {
 import { Pacer } from './pacer';
 import { History } from './history';
 import { Questions, type Ask } from './questions';
-import { RunMarks } from './run-marks';
+import { RunChecksums } from './run-checksums';
 import { TaskTurn } from './task-turn';
 import { TerminalLog } from './terminal-log';
 import { FlowControl } from './flow-control';
@@ -53,12 +53,12 @@ export class ClusterDriver implements ClusterControl {
   private updates!: UpdateMaker;
   private history!: History;
   private terminals = new TerminalLog();
-  private marks = new RunMarks();
+  private marks = new RunChecksums();
   private readonly flowControl = new FlowControl();
   /** Set after seeking back, until the run catches up or branches. */
   private known: KnownRun | undefined;
   /** Set during a seek. Terminals are shown once the cluster reaches the target time. */
-  private travelling = false;
+  private isSeeking = false;
   /** Paused by a seek; resumes on new input. */
   private goesOn = false;
   /**
@@ -350,7 +350,7 @@ export class ClusterDriver implements ClusterControl {
     // The page identifies inputs by number, including those on abandoned branches.
     loop.log.numberBeyond(newest);
     this.terminals = mark?.terminals ?? new TerminalLog();
-    this.marks = new RunMarks(run.marks, loop.now, (strayed) =>
+    this.marks = new RunChecksums(run.marks, loop.now, (strayed) =>
       this.send([{ kind: 'strayed', at: strayed }]),
     );
     this.updates = new UpdateMaker(loop, this.fleet);
@@ -360,9 +360,9 @@ export class ClusterDriver implements ClusterControl {
     this.outgoing = [];
     this.flowControl.forget();
     this.send([{ kind: 'rewound', at: loop.now }]);
-    this.travelling = true;
+    this.isSeeking = true;
     await this.rush(at, () => false);
-    this.travelling = false;
+    this.isSeeking = false;
     this.marks.pass(loop.now, this.terminals);
     const sizes = sizesOf(run, at);
     const terminals = terminalsOf(run).map((terminal) =>
@@ -507,16 +507,16 @@ export class ClusterDriver implements ClusterControl {
       case 'terminal':
         this.marks.pass(at, this.terminals);
         this.terminals.print(at, output.terminal, output.data);
-        if (this.travelling) return;
+        if (this.isSeeking) return;
         this.flowControl.give(output.terminal, output.data.length);
         this.outgoing.push(output);
         return;
       case 'edit':
-        if (!this.travelling && output.cause > this.lastLoaded) this.outgoing.push(output);
+        if (!this.isSeeking && output.cause > this.lastLoaded) this.outgoing.push(output);
         return;
       case 'terminal-closed':
         this.terminals.close(output.terminal);
-        if (!this.travelling) this.outgoing.push(output);
+        if (!this.isSeeking) this.outgoing.push(output);
         return;
       default:
         this.outgoing.push(output);
@@ -532,7 +532,7 @@ export class ClusterDriver implements ClusterControl {
 
   private updateWait(): number {
     const waitMs = this.updates.waitMs(performance.now(), this.pacer.state(this.loop.now));
-    return this.travelling ? waitMs + SEEK_PAUSE_MS : waitMs;
+    return this.isSeeking ? waitMs + SEEK_PAUSE_MS : waitMs;
   }
 
   private async sendUpdate(): Promise<void> {

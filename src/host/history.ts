@@ -9,15 +9,15 @@ import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
 /** Wall time spent running between snapshots, which is roughly how long seeking back takes. */
-const MARK_AFTER_MS = 600;
+const SNAPSHOT_AFTER_MS = 600;
 /**
  * Large clusters are slow to copy, so they get fewer snapshots: running time must be this multiple of
  * snapshot time.
  */
-const RUN_PER_MARK = 10;
-const MAX_MARKS = 16;
+const RUN_PER_SNAPSHOT = 10;
+const MAX_SNAPSHOTS = 16;
 
-interface Mark {
+interface Snapshot {
   readonly id: number;
   readonly at: number;
   readonly loop: SimulationLoop;
@@ -25,10 +25,10 @@ interface Mark {
 }
 
 export class History {
-  private marks: Mark[] = [];
+  private snapshots: Snapshot[] = [];
   private spentMs = 0;
   /** Wall time that the last snapshot took. */
-  private markMs = 0;
+  private snapshotMs = 0;
   private lastId = 0;
 
   constructor(private readonly fleet: Fleet) {}
@@ -40,44 +40,44 @@ export class History {
 
   /** Takes a snapshot if it is worthwhile. Call only between windows. */
   consider(loop: SimulationLoop, terminals: TerminalLog): void {
-    if (this.spentMs < Math.max(MARK_AFTER_MS, RUN_PER_MARK * this.markMs)) return;
+    if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * this.snapshotMs)) return;
     this.spentMs = 0;
     const startedMs = performance.now();
     const id = ++this.lastId;
     this.fleet.keep(id);
-    const mark = {
+    const snapshot = {
       id,
       at: loop.now,
       loop: deepClone(loop),
       terminals: terminals.copy(),
     };
-    this.marks.push(mark);
-    this.marks.sort((a, b) => a.at - b.at);
-    if (this.marks.length > MAX_MARKS) this.thin();
-    this.markMs = performance.now() - startedMs;
+    this.snapshots.push(snapshot);
+    this.snapshots.sort((a, b) => a.at - b.at);
+    if (this.snapshots.length > MAX_SNAPSHOTS) this.thin();
+    this.snapshotMs = performance.now() - startedMs;
   }
 
   /**
    * Restores the nodes from the run's latest snapshot at or before `at`. Returns undefined if there is none;
    * all nodes are then removed and the run starts over.
    */
-  restore(run: SavedRun, at: number): Pick<Mark, 'loop' | 'terminals'> | undefined {
-    const mark = this.marks.findLast((each) => each.at <= at && belongs(each, run));
-    this.fleet.restore(mark?.id);
+  restore(run: SavedRun, at: number): Pick<Snapshot, 'loop' | 'terminals'> | undefined {
+    const snapshot = this.snapshots.findLast((each) => each.at <= at && belongs(each, run));
+    this.fleet.restore(snapshot?.id);
     this.spentMs = 0;
-    if (!mark) return undefined;
-    const loop = deepClone(mark.loop);
+    if (!snapshot) return undefined;
+    const loop = deepClone(snapshot.loop);
     loop.log.takeAhead(Infinity);
-    return { loop, terminals: mark.terminals.copy() };
+    return { loop, terminals: snapshot.terminals.copy() };
   }
 
   /** Drops the snapshot that is closest to its neighbors, always keeping the first and last. */
   private thin(): void {
     let least = 1;
-    const gap = (i: number) => this.marks[i + 1]!.at - this.marks[i - 1]!.at;
-    for (let i = 2; i < this.marks.length - 1; i++) if (gap(i) < gap(least)) least = i;
-    const [mark] = this.marks.splice(least, 1);
-    this.fleet.forget(mark!.id);
+    const gap = (i: number) => this.snapshots[i + 1]!.at - this.snapshots[i - 1]!.at;
+    for (let i = 2; i < this.snapshots.length - 1; i++) if (gap(i) < gap(least)) least = i;
+    const [snapshot] = this.snapshots.splice(least, 1);
+    this.fleet.forget(snapshot!.id);
   }
 }
 
@@ -85,7 +85,7 @@ export class History {
  * Whether the run passes through this snapshot, meaning the snapshot's inputs are exactly the run's inputs up
  * to that time.
  */
-function belongs({ at, loop }: Mark, { scenario, inputs }: SavedRun): boolean {
+function belongs({ at, loop }: Snapshot, { scenario, inputs }: SavedRun): boolean {
   const taken = loop.given();
   const next = inputs[taken.length];
   return (

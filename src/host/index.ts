@@ -16,7 +16,7 @@ export type { FromBackend } from './socket-connection';
 export {
   DEMO_GROUPS,
   isSavedRun,
-  judgeRun,
+  tryParseRun,
   parseRun,
   serialiseRun,
   type Demonstration,

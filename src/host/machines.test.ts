@@ -23,7 +23,7 @@ async function open(machines: string): Promise<MessageHost> {
   const host = new MessageHost(plan, local, undefined, connectTo);
   host.onSeek({
     rewound: () => undefined,
-    wayLeft: () => undefined,
+    branched: () => undefined,
     strayed: (at) => strayed.push(at),
   });
   started.push(host);
@@ -129,7 +129,7 @@ it("keeps the current cluster if a run's simulator build is unavailable", async 
   const asked: unknown[] = [];
   const nothing = () => undefined;
   const noMachines = (...words: unknown[]) => asked.push(words);
-  host.onSeek({ rewound: nothing, wayLeft: nothing, noMachines });
+  host.onSeek({ rewound: nothing, branched: nothing, noMachines });
   expect(await host.loadRun(run, 300_000)).toBe(false);
   expect(asked).toEqual([['gone', run, 300_000]]);
   expect(await host.traceHash()).toBe(hash);

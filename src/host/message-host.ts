@@ -53,7 +53,7 @@ export class MessageHost implements SimulatedHost {
   private readonly unopened = new Map<string, TerminalText>();
   private readonly calls = new Map<string, ApiHandlers>();
   private readonly listeners = new Set<(update: ClusterUpdate) => void>();
-  private readonly travellers = new Set<SeekHandlers>();
+  private readonly seekHandlers = new Set<SeekHandlers>();
   private readonly failureListeners = new Set<(message: string) => void>();
   private readonly noticeListeners = new Set<(text: string, offline: boolean) => void>();
   private screens = new ScreenStore();
@@ -86,14 +86,14 @@ export class MessageHost implements SimulatedHost {
     // A backend may send messages before the connection is established.
     const made: { connection?: Connection } = {};
     const isInUse = () => made.connection === this.connection;
-    let tellBroken: (error: Error) => void;
-    const broken = new Promise<never>((_resolve, reject) => (tellBroken = reject));
+    let rejectBroken: (error: Error) => void;
+    const broken = new Promise<never>((_resolve, reject) => (rejectBroken = reject));
     broken.catch(() => undefined);
     const connection = await connect(
       (batch) => isInUse() && this.receive(batch),
       (message) => {
         if (isInUse()) this.fail(message);
-        tellBroken(new Error(message));
+        rejectBroken(new Error(message));
       },
     );
     made.connection = connection;
@@ -265,7 +265,7 @@ export class MessageHost implements SimulatedHost {
         await this.changeMachines(machines, this.connectTo(machines));
     } catch (error) {
       if (!(error instanceof NoMachines)) throw error;
-      for (const { noMachines } of this.travellers) noMachines?.(error.machines, run, at);
+      for (const { noMachines } of this.seekHandlers) noMachines?.(error.machines, run, at);
       // Nodes that were waiting for the run start without it.
       return this.control.load('');
     }
@@ -278,8 +278,8 @@ export class MessageHost implements SimulatedHost {
   }
 
   onSeek(handlers: SeekHandlers): () => void {
-    this.travellers.add(handlers);
-    return () => this.travellers.delete(handlers);
+    this.seekHandlers.add(handlers);
+    return () => this.seekHandlers.delete(handlers);
   }
 
   private get control(): ClusterControl {
@@ -342,10 +342,10 @@ export class MessageHost implements SimulatedHost {
           this.showTerminals(message.terminals);
           break;
         case 'way-left':
-          for (const { wayLeft } of this.travellers) wayLeft(message.run, message.at);
+          for (const { branched } of this.seekHandlers) branched(message.run, message.at);
           break;
         case 'strayed':
-          for (const { strayed } of this.travellers) strayed?.(message.at);
+          for (const { strayed } of this.seekHandlers) strayed?.(message.at);
           break;
         case 'failure':
           this.fail(message.message);
@@ -358,7 +358,7 @@ export class MessageHost implements SimulatedHost {
     for (const call of this.calls.values()) call.end();
     this.calls.clear();
     this.inputs = [];
-    for (const { rewound } of this.travellers) rewound(at);
+    for (const { rewound } of this.seekHandlers) rewound(at);
   }
 
   private async print(terminal: string, data: string): Promise<void> {

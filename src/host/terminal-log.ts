@@ -14,7 +14,7 @@ export interface TerminalText {
 }
 
 /** The checksum appears in links, which should stay short. */
-const SUM_LETTERS = 8;
+const CHECKSUM_LENGTH = 8;
 const MAX_LENGTH = 400_000;
 const KEEP_LENGTH = 200_000;
 
@@ -47,7 +47,7 @@ export class TerminalLog {
 
   /** Checksum of all terminal output before a time, which must not precede the last print. */
   sumAt(at: number): string {
-    return (at > this.printedAt ? this.sum : this.sumBefore).slice(0, SUM_LETTERS);
+    return (at > this.printedAt ? this.sum : this.sumBefore).slice(0, CHECKSUM_LENGTH);
   }
 
   get(terminal: string): TerminalText {

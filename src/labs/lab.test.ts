@@ -24,10 +24,10 @@ test('every lab takes 5 to 15 minutes, both as declared and as estimated from it
     const parts = steps.flatMap((step) => step.parts);
     const prose = [intro, ...parts.map((part) => (part.kind === 'prose' ? part.markdown : ''))];
     const words = prose.join(' ').trim().split(/\s+/).length;
-    const deeds = parts.filter(({ kind }) => kind !== 'prose').length;
+    const actions = parts.filter(({ kind }) => kind !== 'prose').length;
     expect(minutes, id).toBeGreaterThanOrEqual(5);
     expect(minutes, id).toBeLessThanOrEqual(15);
-    expect(words / WORDS_A_MINUTE + deeds / ACTIONS_PER_MINUTE, id).toBeLessThanOrEqual(minutes);
+    expect(words / WORDS_A_MINUTE + actions / ACTIONS_PER_MINUTE, id).toBeLessThanOrEqual(minutes);
   }
 });
 

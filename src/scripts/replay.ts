@@ -49,7 +49,7 @@ async function replay(run: string, screens: boolean): Promise<void> {
   });
   host.onSeek({
     rewound: () => undefined,
-    wayLeft: () => undefined,
+    branched: () => undefined,
     strayed: (at) =>
       console.error(`The replay diverged from the saved run before ${at / 1_000_000} s.`),
   });

@@ -95,7 +95,7 @@ export const BUILD_DISPLAY: ByRelease<{
 export const BUILDX_BUILDS: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether cached steps are reported only after the build context has been transferred. */
-export const TELLS_CACHED_LATE: ByRelease<boolean> = { '20.10': false, '28': true };
+export const REPORTS_CACHED_LATE: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether base images also get build cache records. */
 export const RECORDS_BASES: ByRelease<boolean> = { '20.10': false, '28': true };

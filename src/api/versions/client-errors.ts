@@ -124,7 +124,7 @@ export const DECODED_TYPES: ByRelease<Readonly<Record<string, string>>> = {
 };
 
 /** Which side words the error for a missing object: the client or the daemon. */
-export const TELLS_OF_MISSING: ByRelease<'client' | 'daemon'> = {
+export const MISSING_OBJECT_WORDING: ByRelease<'client' | 'daemon'> = {
   '20.10': 'client',
   '28': 'daemon',
 };

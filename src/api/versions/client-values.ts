@@ -43,7 +43,7 @@ export const BAD_IP: ByRelease<(text: string) => string> = {
 };
 
 /** `docker run --memory 4x`: whether the error distinguishes an invalid suffix from an invalid number. */
-export const TELLS_WRONG_SUFFIX: ByRelease<boolean> = { '20.10': false, '28': true };
+export const REPORTS_WRONG_SUFFIX: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** The error for `docker run --gpus x`. `why` is Go's number parsing error. */
 export const BAD_GPU_COUNT: ByRelease<(count: string, why: string) => string> = {

@@ -112,7 +112,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
 };
 
 /** Rewords an error for that release. */
-export function retold<E extends { readonly status: number; readonly message: string }>(
+export function withWording<E extends { readonly status: number; readonly message: string }>(
   release: Release,
   error: E,
 ): E {

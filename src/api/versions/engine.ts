@@ -11,7 +11,7 @@ export const API: ByRelease<{ readonly version: string; readonly minimum: string
 export const BUILDER_VERSION: ByRelease<'' | '2'> = { '20.10': '', '28': '2' };
 
 /** Whether `/_ping` reports the node's swarm status. */
-export const PING_TELLS_SWARM: ByRelease<boolean> = { '20.10': false, '28': true };
+export const PING_REPORTS_SWARM: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Build information for the binaries. 20.10 is Debian's build, and 28 is Docker's own. */
 export const BUILDS: ByRelease<{
@@ -117,7 +117,7 @@ export const FORGETS_SANDBOX: ByRelease<boolean> = { '20.10': false, '28': true 
 export const VOLUME_CREATED_AGAIN: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /** Whether all errors in a container's network settings are reported together when it is created. */
-export const TELLS_ALL_FLAWS: ByRelease<boolean> = { '20.10': false, '28': true };
+export const REPORTS_ALL_NETWORK_ERRORS: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether a container that requests nonexistent namespaces is rejected when it is created. */
 export const CHECKS_NAMESPACES_EARLY: ByRelease<boolean> = { '20.10': false, '28': true };
@@ -142,12 +142,12 @@ export const NEW_NETWORK: ByRelease<{
  * without addresses, and whether an internal network gives its containers a gateway.
  */
 export const NETWORK_ADDRESSES: ByRelease<{
-  readonly tellsBridgeGateway: boolean;
+  readonly includesBridgeGateway: boolean;
   readonly none: null | readonly never[];
   readonly internalGateway: boolean;
 }> = {
-  '20.10': { tellsBridgeGateway: false, none: [], internalGateway: true },
-  '28': { tellsBridgeGateway: true, none: null, internalGateway: false },
+  '20.10': { includesBridgeGateway: false, none: [], internalGateway: true },
+  '28': { includesBridgeGateway: true, none: null, internalGateway: false },
 };
 
 /** Whether a container can have a separate MAC address on each network. Otherwise it has just one. */
@@ -246,7 +246,7 @@ export const SAVES_LAYOUT: ByRelease<boolean> = { '20.10': false, '28': true };
 export const IMAGE_CONFIG_IS_OCI: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether an image that wasn't committed from a container still has an empty Container field. */
-export const TELLS_EMPTY_CONTAINER: ByRelease<boolean> = { '20.10': true, '28': false };
+export const INCLUDES_EMPTY_CONTAINER: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /** The content type header for container logs. Older releases send none. */
 export const LOG_HEADERS: ByRelease<(type: string) => Readonly<Record<string, string>>> = {
@@ -255,7 +255,7 @@ export const LOG_HEADERS: ByRelease<(type: string) => Readonly<Record<string, st
 };
 
 /** Whether a container's die event includes how many seconds it ran. */
-export const DEATH_TELLS_AGE: ByRelease<boolean> = { '20.10': false, '28': true };
+export const DIE_EVENT_HAS_DURATION: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** The warnings field of a service create response when there are no warnings. */
 export const NO_SERVICE_WARNINGS: ByRelease<{ readonly Warnings?: null }> = {
@@ -264,7 +264,7 @@ export const NO_SERVICE_WARNINGS: ByRelease<{ readonly Warnings?: null }> = {
 };
 
 /** Whether a wait response includes the error field when there was no error. */
-export const WAIT_TELLS_NO_ERROR: ByRelease<boolean> = { '20.10': true, '28': false };
+export const WAIT_INCLUDES_EMPTY_ERROR: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /** Whether a kernel memory limit gets a deprecation warning. */
 export const WARNS_OF_KERNEL_MEMORY: ByRelease<boolean> = { '20.10': true, '28': false };

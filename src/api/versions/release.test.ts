@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { releaseOf, valueIn, versionNamed, type ByRelease } from './release';
-import { retold } from './engine-errors';
+import { withWording } from './engine-errors';
 
 test('a version behaves like the nearest older release', () => {
   const cases = { '19.03.15': '20.10', '20.10.24+dfsg1': '20.10', '27.5.1': '20.10', '28': '28' };
@@ -25,7 +25,7 @@ test('versions can be selected by name', () => {
 
 test('28 has its own error messages, sometimes with a different status', () => {
   const was = { status: 500, message: 'Invalid subnet x : invalid CIDR address: x' };
-  expect(retold('20.10', was)).toBe(was);
+  expect(withWording('20.10', was)).toBe(was);
   const message = 'invalid network config:\ninvalid subnet x: invalid CIDR block notation';
-  expect(retold('28', was)).toEqual({ status: 400, message });
+  expect(withWording('28', was)).toEqual({ status: 400, message });
 });

@@ -14,7 +14,7 @@ export const OLDEST = RELEASES[0];
 const VERSIONS: Readonly<Record<Release, string>> = { '20.10': '20.10.24', '28': '28.5.2' };
 
 /** The default engine version for nodes. */
-export const USUAL_VERSION = VERSIONS['28'];
+export const DEFAULT_VERSION = VERSIONS['28'];
 
 /**
  * Parses `?engine=28` or `--engine-version 28`: a release name or any version. Returns undefined for anything

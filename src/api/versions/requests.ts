@@ -77,12 +77,12 @@ export const SEARCH_LIMIT: ByRelease<{
 /** Rules for parsing image references. */
 export const REFERENCES: ByRelease<{
   /** The error for a name with uppercase characters includes the name. */
-  readonly tellsName: boolean;
+  readonly includesName: boolean;
   /** In `UPPER/app`, UPPER is treated as the registry host. */
   readonly capitalsAreDomain: boolean;
   /** The length limit applies to the name without its domain. */
   readonly limitsPath: boolean;
 }> = {
-  '20.10': { tellsName: false, capitalsAreDomain: false, limitsPath: false },
-  '28': { tellsName: true, capitalsAreDomain: true, limitsPath: true },
+  '20.10': { includesName: false, capitalsAreDomain: false, limitsPath: false },
+  '28': { includesName: true, capitalsAreDomain: true, limitsPath: true },
 };

@@ -80,7 +80,7 @@ export const RUNTIMES: ByRelease<readonly string[]> = {
 };
 
 /** Whether the engine reports its runtimes' features. */
-export const TELLS_RUNTIME_FEATURES: ByRelease<boolean> = { '20.10': false, '28': true };
+export const REPORTS_RUNTIME_FEATURES: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether fields that later API versions removed are still sent to clients of older versions. */
 export const FOLLOWS_CLIENT: ByRelease<boolean> = { '20.10': false, '28': true };

@@ -20,7 +20,7 @@ export interface TypedBlock {
 }
 
 /** Makes the node's shell report each exit status invisibly, as terminals with shell integration do. */
-const TELL_STATUS = String.raw`PROMPT_COMMAND='printf "\033]133;D;%s\007" $?'`;
+const REPORT_STATUS = String.raw`PROMPT_COMMAND='printf "\033]133;D;%s\007" $?'`;
 const STATUS = /\u001b\]133;D;(\d+)\u0007/g;
 /** Error text to look for, because shells in containers report no exit status. */
 const ERROR = /not simulated|not found|no such file|denied|\berror\b|can't |cannot |refused/i;
@@ -62,7 +62,7 @@ const isShown = ({ parts, hints }: LabStep, { text }: LabCommand) =>
  * Keys that quit a server, a pager or an editor. The last entry clears a command line that received these
  * keys.
  */
-const WAYS_OUT = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
+const QUIT_KEYS = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
 
 class Typist {
   /** Terminals by shell name. */
@@ -118,7 +118,7 @@ class Typist {
   private free(shell: LabShell): void {
     const terminal = this.terminalOf(shell);
     if (!this.busy.delete(terminal)) return;
-    for (const keys of WAYS_OUT) {
+    for (const keys of QUIT_KEYS) {
       const from = terminal.text.length;
       for (const key of keys) this.press(shell, [key]);
       // A background job may keep printing after the prompt.
@@ -148,7 +148,7 @@ class Typist {
       this.terminals.set(shellName(shell), terminal);
       this.cluster.runFor(SECOND_US);
       // Don't use `press`: on a powered-off node the terminal closes immediately.
-      this.cluster.type(terminal, `${TELL_STATUS}\r`);
+      this.cluster.type(terminal, `${REPORT_STATUS}\r`);
       this.cluster.runFor(SECOND_US);
     }
     return terminal;

@@ -39,7 +39,7 @@ async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   let isOlder = false;
   const stop = host.onSeek({
     rewound: () => undefined,
-    wayLeft: () => undefined,
+    branched: () => undefined,
     noMachines: () => (isOlder = true),
   });
   await host.loadRun(run);

@@ -76,13 +76,13 @@ export class Crowd implements Wakeable {
   readonly sent = new Map<string, number>();
   readonly arrived = new Map<string, number>();
   private readonly runtime: Runtime;
-  private readonly chance: RandomStream;
+  private readonly lossRandom: RandomStream;
 
   constructor(private readonly options: CrowdOptions) {
     const { members: count, seed, config = LAN_CONFIG, acquainted = true } = options;
     const { swarms = 1 } = options;
     this.runtime = new Runtime(seed, 'crowd');
-    this.chance = new RandomStream(seed, 'crowd/loss');
+    this.lossRandom = new RandomStream(seed, 'crowd/loss');
     const known: Member[] = [];
     for (let i = 0; i < count; i++) {
       this.members.push(new CrowdMember(this, i, this.runtime, config));
@@ -108,7 +108,7 @@ export class Crowd implements Wakeable {
     const sender = this.members[parcel.from]!;
     if (sender.held) return void sender.waiting.push(parcel);
     const { loss = 0, delayUs = 200 } = this.options;
-    if (loss > 0 && this.chance.uint32() / 4294967296 < loss) return;
+    if (loss > 0 && this.lossRandom.uint32() / 4294967296 < loss) return;
     this.runtime.setTimer(delayUs, this, label, parcel);
   }
 

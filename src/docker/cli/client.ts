@@ -2,7 +2,7 @@
  * The Engine API client (moby: client/), on top of the kernel's `api` call: paths, queries, filters, and the
  * real client's wording for daemon errors.
  */
-import { TELLS_OF_MISSING, API, BUILDS } from '../../api/versions';
+import { MISSING_OBJECT_WORDING, API, BUILDS } from '../../api/versions';
 import { joinPath } from '../../lib/go-compat';
 import { inRelease } from './release';
 import { readJson } from './json';
@@ -176,7 +176,7 @@ function refusal(
   missing: readonly [string, string] | undefined,
 ): CliError {
   const { status } = opened;
-  if (status === 404 && missing && inRelease(TELLS_OF_MISSING) === 'client')
+  if (status === 404 && missing && inRelease(MISSING_OBJECT_WORDING) === 'client')
     return new CliError(`Error: No such ${missing[0]}: ${missing[1]}`, 1, 404);
   let message = text.trim();
   if (/json/i.test(opened.headers['Content-Type'] ?? opened.headers['content-type'] ?? '')) {

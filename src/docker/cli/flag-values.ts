@@ -12,7 +12,7 @@ import {
   parseUnsigned,
   readRamSize,
 } from '../../lib/go-compat';
-import { TELLS_WRONG_SUFFIX } from '../../api/versions';
+import { REPORTS_WRONG_SUFFIX } from '../../api/versions';
 import { inRelease } from './release';
 import { parseGpus } from './values/gpu';
 import { parseMount, type MountFlag } from './values/mount';
@@ -39,7 +39,7 @@ function duration(text: string): number {
 
 function bytes(text: string): number {
   if (text === '-1') return -1;
-  if (inRelease(TELLS_WRONG_SUFFIX)) return checked(readRamSize(text));
+  if (inRelease(REPORTS_WRONG_SUFFIX)) return checked(readRamSize(text));
   const value = parseRamSize(text);
   if (value === undefined) throw new ValueError(`invalid size: '${text}'`);
   return value;

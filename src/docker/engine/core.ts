@@ -39,7 +39,7 @@ import { NetworkDisk } from './network';
 import { HubContents, type HubRecord } from './registry/hub-contents';
 import { insecureOf } from './registry/endpoints';
 import { readHostFile } from './registry/host-file';
-import type { RegistryHost } from './registry/conversation';
+import type { RegistryHost } from './registry/session';
 import type { Plugin } from './plugins/plugin';
 import type { Dialler } from './registry/http-exchange';
 import { VolumeStore, Volumes } from './volumes/volumes';

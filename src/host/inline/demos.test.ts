@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { RaftScreen } from '../../api';
 import { sample } from '../../testing/sample';
 import { DEMONSTRATIONS } from '../../sim/loop';
-import { forgetJudged, judge } from '../../ui/state/promises';
+import { resetSafetyChecks, checkSafety } from '../../ui/state/promises';
 import { InlineCluster } from '.';
 
 const LIMIT_US = 600_000_000;
@@ -50,7 +50,7 @@ function freshCluster(): InlineCluster {
 
 /** Plays one demo. Also returns the Raft violations that the page's indicators showed; there must be none. */
 function play(name: string, cluster = freshCluster()) {
-  forgetJudged();
+  resetSafetyChecks();
   const broken = new Map<string, string>();
   const limit = cluster.now + LIMIT_US;
   expect(cluster.chaos(`demo ${name}`).exitCode).toBe(0);
@@ -65,7 +65,7 @@ function play(name: string, cluster = freshCluster()) {
       ({ state } = record);
     }
     const screens = cluster.nodes.map((node) => cluster.screen(node));
-    const judged = judge(Object.fromEntries(screens.map((s) => [s.name, s])), cluster.now);
+    const judged = checkSafety(Object.fromEntries(screens.map((s) => [s.name, s])), cluster.now);
     for (const [promise, detail] of Object.entries(judged)) broken.set(promise, detail);
     if (witnessed) continue;
     const managers = screens.flatMap(({ name: node, raft }) => (raft ? [[node, raft]] : []));
@@ -76,7 +76,10 @@ function play(name: string, cluster = freshCluster()) {
   let last = {};
   for (let look = 0; look < 40; look++) {
     cluster.runFor(LOOK_US);
-    last = judge(Object.fromEntries(cluster.nodes.map((n) => [n, cluster.screen(n)])), cluster.now);
+    last = checkSafety(
+      Object.fromEntries(cluster.nodes.map((n) => [n, cluster.screen(n)])),
+      cluster.now,
+    );
   }
   return { text, state, witnessed, broken, last };
 }

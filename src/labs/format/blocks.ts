@@ -4,7 +4,7 @@ import type { Check, LabAct, LabCommand, LabFile } from '../lab';
 import { commandCheck } from '../script';
 import { absolute, fileNamed } from './paths';
 import type { Block } from './pieces';
-import { adviseOnLetters } from './plain-text';
+import { adviseOnCharacters } from './plain-text';
 import type { Problems } from './problems';
 import { shellOf } from './shell';
 
@@ -73,7 +73,7 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
 }
 
 function adviseOnScript({ line, lines }: Block, problems: Problems): void {
-  adviseOnLetters(lines, line + 1, problems);
+  adviseOnCharacters(lines, line + 1, problems);
   // Check only the first command: further down, such a line may be here-document text.
   const first = lines.findIndex((text) => text.trim() !== '' && !text.trimStart().startsWith('#'));
   const prompt = /^\s*((?:node\d+)?\$) /.exec(lines[first] ?? '')?.[1];

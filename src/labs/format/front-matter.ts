@@ -26,8 +26,8 @@ const KINDS: Partial<Record<Field, ValueKind>> = {
   start: 'name',
 };
 const MACHINES_MAX = 1000;
-const USUAL_MINUTES = 10;
-const USUAL_NODES = 3;
+const DEFAULT_MINUTES = 10;
+const DEFAULT_NODES = 3;
 
 interface Value {
   readonly text: string;
@@ -55,8 +55,8 @@ export function readSettings(lines: readonly string[], problems: Problems) {
   const optional = { engine, view: word('view'), path: word('path'), start: word('start') };
   const settings: Omit<LabSettings, 'title'> = {
     ending: word('ending') ?? '',
-    minutes: whole('minutes', 1, 10_000) ?? USUAL_MINUTES,
-    nodes: whole('machines', 1, MACHINES_MAX) ?? whole('nodes', 1, MACHINES_MAX) ?? USUAL_NODES,
+    minutes: whole('minutes', 1, 10_000) ?? DEFAULT_MINUTES,
+    nodes: whole('machines', 1, MACHINES_MAX) ?? whole('nodes', 1, MACHINES_MAX) ?? DEFAULT_NODES,
     seed: whole('seed', 0, 2 ** 31) ?? 1,
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),
   };

@@ -27,7 +27,11 @@ export function plainText(source: string, problems: Problems): string {
  * A shell treats curly quotes and long dashes as ordinary characters, which is rarely intended in a pasted
  * command.
  */
-export function adviseOnLetters(lines: readonly string[], first: number, problems: Problems): void {
+export function adviseOnCharacters(
+  lines: readonly string[],
+  first: number,
+  problems: Problems,
+): void {
   for (const [i, line] of lines.entries()) {
     if (/[\u2018-\u201f]/.test(line))
       problems.advise(first + i, 'the shell does not recognize curly quotes: use " or \'');

@@ -1,7 +1,7 @@
 /** The ways a scenario gives its reader a file: by sending it to the editor or by offering it to copy. */
 import { pathIn } from './folders';
 import type { LabText } from './lab-text';
-import { fileAskedFor, suits, usualName } from './shown-file';
+import { fileAskedFor, suits, conventionalName } from './shown-file';
 
 /** Handles `<pre class="file" ...>`. Returns false if the text is only for the clipboard. */
 export function takeForEditor(lab: LabText, tag: string, text: string, folder: string): boolean {
@@ -38,7 +38,7 @@ export function fileOfBlock(
 ): { readonly path: string; readonly text: string } | undefined {
   const named = fileAskedFor(asked, text);
   if (named !== undefined) return namedFile(lab, named, text, asked);
-  const usual = usualName(text);
+  const usual = conventionalName(text);
   const { begun } = lab;
   if (begun !== undefined && suits(begun, text) && (isToCopy || usual !== undefined))
     return { path: begun, text };
@@ -48,7 +48,7 @@ export function fileOfBlock(
   if (name !== undefined && (usual !== undefined || !lab.files.has(lab.pathOf(name))))
     return { path: sameFile(lab, name) ?? lab.pathOf(name), text };
   if (usual === undefined) return undefined;
-  const isLike = ([, own]: [string, string]) => usualName(own) === usual;
+  const isLike = ([, own]: [string, string]) => conventionalName(own) === usual;
   const here = [...lab.files].filter(([path]) => pathIn(path, '..') === lab.pathOf('.'));
   return { path: here.findLast(isLike)?.[0] ?? lab.pathOf(usual), text };
 }

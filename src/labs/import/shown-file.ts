@@ -38,5 +38,5 @@ export const suits = (name: string, text: string): boolean =>
   /Dockerfile/i.test(name) === DOCKERFILE.test(text);
 
 /** The conventional file name implied by the type of content. Such content is a whole file, not a fragment. */
-export const usualName = (text: string): string | undefined =>
+export const conventionalName = (text: string): string | undefined =>
   DOCKERFILE.test(text) ? 'Dockerfile' : COMPOSE.test(text) ? 'docker-compose.yml' : undefined;

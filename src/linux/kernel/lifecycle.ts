@@ -324,9 +324,9 @@ export class Lifecycle {
     const { parent, listener } = process;
     if (!parent || !parent.isAlive || listener || parent.actions.get('CHLD') === 'ignore') {
       this.reap(process);
-      if (parent?.isAlive) this.kernel.signalling.tellParent(process);
+      if (parent?.isAlive) this.kernel.signalling.notifyParent(process);
     } else {
-      this.kernel.signalling.tellParent(process);
+      this.kernel.signalling.notifyParent(process);
     }
     // Do this last, because the listener may start another process.
     try {
@@ -350,7 +350,7 @@ export class Lifecycle {
       child.parent = heir;
       if (heir) heir.children.add(child);
       if (child.phase !== 'zombie') continue;
-      if (heir) this.kernel.signalling.tellParent(child);
+      if (heir) this.kernel.signalling.notifyParent(child);
       else this.reap(child);
     }
     process.children.clear();

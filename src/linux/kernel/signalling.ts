@@ -68,7 +68,7 @@ export class Signalling {
     process.stopped = true;
     process.stopSignal = signal;
     process.report = { pid: 0, stopSignal: signal };
-    this.tellParent(process);
+    this.notifyParent(process);
   }
 
   private resume(process: Process): void {
@@ -76,7 +76,7 @@ export class Signalling {
     process.stopped = false;
     process.stopSignal = undefined;
     process.report = { pid: 0, continued: true };
-    this.tellParent(process);
+    this.notifyParent(process);
     const held = process.heldSignals;
     process.heldSignals = [];
     for (const signal of held) this.send(process, signal);
@@ -84,7 +84,7 @@ export class Signalling {
   }
 
   /** Notifies the parent of a child's state change: sends SIGCHLD and wakes waitpid. */
-  tellParent(process: Process): void {
+  notifyParent(process: Process): void {
     const { parent } = process;
     if (!parent || !parent.isAlive) return;
     this.send(parent, 'CHLD', process);

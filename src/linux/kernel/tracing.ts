@@ -14,7 +14,7 @@ import { waitOn } from './waiting';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
-type Happening =
+type TracedAction =
   | { readonly kind: 'waits'; readonly request: Syscall }
   | {
       readonly kind: 'done';
@@ -26,7 +26,7 @@ type Happening =
   | { readonly kind: 'ended'; readonly status: ExitStatus };
 
 /** `pid` is the PID as the tracer sees it; `cpuUs` is the process's CPU time so far. */
-export type TraceEvent = Happening & { readonly pid: number; readonly cpuUs: number };
+export type TraceEvent = TracedAction & { readonly pid: number; readonly cpuUs: number };
 
 /** The simulator's own bookkeeping calls, which have no Linux equivalent. */
 const UNSEEN: ReadonlySet<Syscall['call']> = new Set([
@@ -81,9 +81,9 @@ export class Tracing {
     process.tracedBy = undefined;
   }
 
-  private tell(process: Process, happening: Happening): void {
+  private tell(process: Process, action: TracedAction): void {
     const pid = process.pid.in(this.tracer.pid.namespace);
-    this.events.push({ ...happening, pid, cpuUs: process.cpuUs });
+    this.events.push({ ...action, pid, cpuUs: process.cpuUs });
     this.waitQueue.wakeAll();
   }
 

@@ -11,7 +11,7 @@ export { compilePattern, escapeRegExp } from './exec/pattern';
 export { compareText } from './exec/variables';
 export { SIGNAL_NAMES, describeSignal, signalByName, statusOf } from './exec/waiting';
 export { append, largest } from './lists';
-export { MemoryExhausted, room, roomForElements, withinMemoryLimit } from './memory';
+export { MemoryExhausted, checkedLength, checkedElementCount, withinMemoryLimit } from './memory';
 export { RegexFault } from './posix-regex-fault';
 export { behindBracket, compileRegex, linearRegex, translateRegex } from './posix-regex';
 export { UTC, type Zone, formatTime, isTime, timeFields } from './time-format';

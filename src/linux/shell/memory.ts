@@ -15,7 +15,7 @@ export class MemoryExhausted extends Error {
 const ELEMENTS_MAX = 1 << 21;
 
 /** Returns `count` if an array may have that many elements. */
-export function roomForElements(count: number): number {
+export function checkedElementCount(count: number): number {
   if (!(count <= ELEMENTS_MAX)) throw new MemoryExhausted(count * 8);
   return count;
 }
@@ -28,13 +28,13 @@ export function withinMemoryLimit<A extends unknown[]>(
   let { length } = text;
   return (found, ...rest) => {
     const made = replace(found, ...rest);
-    length = room(length + made.length - found.length);
+    length = checkedLength(length + made.length - found.length);
     return made;
   };
 }
 
 /** Returns `length` if a string may be that long. */
-export function room(length: number): number {
+export function checkedLength(length: number): number {
   if (!(length <= TEXT_MAX)) throw new MemoryExhausted(length);
   return length;
 }

@@ -1,6 +1,6 @@
 /** strftime(3) in the C locale, in UTC or at a fixed offset from it. */
 import { DAYS, MONTHS, wordTable } from '../../lib/base';
-import { room } from './memory';
+import { checkedLength } from './memory';
 
 /** A time zone at one instant: its name and its offset east of UTC. */
 export interface Zone {
@@ -133,7 +133,7 @@ export function formatTime(format: string, unixUs: number, zone = UTC): string {
         if (spec === 'N') text = text.slice(0, Number(width));
         else
           text = text.padStart(
-            room(Number(width)),
+            checkedLength(Number(width)),
             /^[0-9]/.test(text) && !flags.includes('_') ? '0' : ' ',
           );
       }

@@ -15,7 +15,7 @@ const OTHERS = [
 ];
 /** The cluster's workers; the others serve the page. */
 const WORKERS = ['cluster.ts', 'hash.ts'];
-const LETTERS = 12;
+const NAME_LENGTH = 12;
 /** Files outside those folders that still decide what the build contains. */
 const BUILD_INPUTS = ['package-lock.json', 'src/scripts/generate/guest-texts.ts'];
 /** Generated from other sources. Early commits contain these files, and their names include them. */
@@ -67,5 +67,5 @@ function blobHash(bytes: Uint8Array): string {
 
 function digest(parts: readonly (readonly [string, string])[]): string {
   const lines = parts.map(([path, hash]) => `${path} ${hash}\n`).sort();
-  return createHash('sha256').update(lines.join('')).digest('hex').slice(0, LETTERS);
+  return createHash('sha256').update(lines.join('')).digest('hex').slice(0, NAME_LENGTH);
 }

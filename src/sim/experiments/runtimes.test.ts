@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { stepsOf, type WayName } from './runtimes';
+import { stepsOf, type RuntimeName } from './runtimes';
 
 const WEB = { name: 'web', id: 'abc', image: 'nginx', command: ['nginx', '-g', 'daemon off;'] };
-const WAYS: readonly WayName[] = ['docker', 'containerd', 'crio'];
+const WAYS: readonly RuntimeName[] = ['docker', 'containerd', 'crio'];
 
 test.each(WAYS)(
   'with %s, no component acts before it is called, and every process has its parent',

@@ -16,7 +16,7 @@ export type Station =
   | 'conmon'
   | 'runc'
   | 'program';
-export type WayName = 'docker' | 'containerd' | 'crio';
+export type RuntimeName = 'docker' | 'containerd' | 'crio';
 
 /** The container to run. */
 export interface Wanted {
@@ -53,14 +53,14 @@ interface Move extends Omit<RuntimeStep, 'processes'> {
   readonly ends?: string;
 }
 
-const DAEMONS: Readonly<Record<WayName, readonly string[]>> = {
+const DAEMONS: Readonly<Record<RuntimeName, readonly string[]>> = {
   docker: ['dockerd', 'containerd'],
   containerd: ['kubelet', 'containerd'],
   crio: ['kubelet', 'crio'],
 };
 const SHIM: RuntimeProcess = { key: 'shim', command: 'containerd-shim-runc-v2' };
 
-export function stepsOf(way: WayName, wanted: Wanted): RuntimeStep[] {
+export function stepsOf(way: RuntimeName, wanted: Wanted): RuntimeStep[] {
   const moves = { docker: byDocker, containerd: byContainerd, crio: byCrio }[way](wanted);
   const running = new Map<string, RuntimeProcess>(
     DAEMONS[way].map((key) => [key, { key, command: key }]),

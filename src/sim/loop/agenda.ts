@@ -5,7 +5,7 @@
  */
 import { TimeQueue } from '../../lib/base';
 import type { Input } from '../../api';
-import type { Told } from './entry';
+import type { RecordedAnswer } from './entry';
 import type { OutsideAction, OutsideInput } from './scenario';
 
 export interface Delivery {
@@ -102,7 +102,7 @@ export class InputLog {
   }
 
   /** The answers that hosts gave their nodes at this instant in the run being replayed. */
-  toldAt(at: number): readonly (Told & { readonly node: string })[] {
+  answersAt(at: number): readonly (RecordedAnswer & { readonly node: string })[] {
     const inputs = this.answers.get(at) ?? [];
     return inputs.flatMap(({ action }) => (action.kind === 'answer' ? [{ at, ...action }] : []));
   }

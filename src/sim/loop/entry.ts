@@ -39,7 +39,7 @@ export interface TimedOutput {
 }
 
 /** The host's answer to a nondeterministic computation at that instant. */
-export interface Told {
+export interface RecordedAnswer {
   readonly at: number;
   readonly computation: number;
   readonly answer: KeptAnswer;
@@ -58,7 +58,7 @@ export interface NodeWork {
   /** Maximum number of steps when single-stepping; otherwise Infinity. */
   readonly maxSteps: number;
   /** During a replay, the recorded host answers for the start of the window. */
-  readonly told?: readonly Told[];
+  readonly told?: readonly RecordedAnswer[];
 }
 
 export interface NodeResult {
@@ -71,7 +71,7 @@ export interface NodeResult {
   /** Steps taken so far, over the whole run. */
   readonly steps: number;
   /** New host answers, which must be recorded in the run. */
-  readonly told?: readonly Told[];
+  readonly told?: readonly RecordedAnswer[];
 }
 
 /** An output for the outside world: terminals, API, programs, X-ray. */

@@ -9,6 +9,6 @@ export { DEFAULT_LINK, type LinkSettings } from './link';
 export { LocalCluster, type Computer, type MachineFactory } from './local-cluster';
 export { Network } from './network';
 export { NodeRunner } from './node-runner';
-export { isSavedRun, judgeRun, parseRun, serialiseRun } from './saved-run';
+export { isSavedRun, tryParseRun, parseRun, serialiseRun } from './saved-run';
 export * from './scenario';
 export type { Flight } from './traffic';

@@ -9,7 +9,15 @@
 import { Fingerprint, assert, deepClone, deepFreeze, noteFault } from '../../lib/base';
 import type { Input, KeptAnswer, Machine, Output } from '../../api';
 import { Disk } from './disk';
-import type { Control, Entry, NodeOutput, NodeResult, NodeWork, TimedOutput, Told } from './entry';
+import type {
+  Control,
+  Entry,
+  NodeOutput,
+  NodeResult,
+  NodeWork,
+  TimedOutput,
+  RecordedAnswer,
+} from './entry';
 
 /**
  * A node that takes more steps than this without time passing is hung. This many calls by programs take about
@@ -38,7 +46,7 @@ export class NodeRunner {
   private nextSeq = 0;
   private outputs: TimedOutput[] = [];
   private computations: Computation[] = [];
-  private told: Told[] = [];
+  private told: RecordedAnswer[] = [];
   private work: NodeWork | undefined;
   private stepsLeft = 0;
 

@@ -15,12 +15,12 @@ export function serialiseRun(run: SavedRun): string {
 
 /** Parses the output of `serialiseRun`; undefined if the text is not a valid run. */
 export function parseRun(text: string): SavedRun | undefined {
-  const run = judgeRun(text);
+  const run = tryParseRun(text);
   return typeof run === 'string' ? undefined : run;
 }
 
 /** Parses a run, or returns why it cannot: a newer format, or not a run at all. */
-export function judgeRun(text: string): SavedRun | 'newer' | 'none' {
+export function tryParseRun(text: string): SavedRun | 'newer' | 'none' {
   let run: Partial<SavedRun> | null;
   try {
     run = fromJson(text) as Partial<SavedRun> | null;

@@ -2,7 +2,7 @@
  * The scenario of a run: its seed and its cluster of nodes. Together with the input log it replays the run
  * deterministically, so runs are also saved in this form (saved-run.ts).
  */
-import { USUAL_VERSION } from '../../api/versions';
+import { DEFAULT_VERSION } from '../../api/versions';
 import type { Input, KeptAnswer, MachineConfig } from '../../api';
 
 export interface Scenario {
@@ -24,7 +24,7 @@ export const DEFAULT_SCENARIO: Scenario = Object.freeze({
   memoryBytes: 2 * 1024 * 1024 * 1024,
   /** 2026-01-15 09:00:00 UTC */
   epochUs: 1_768_467_600_000_000,
-  engineVersion: USUAL_VERSION,
+  engineVersion: DEFAULT_VERSION,
 });
 
 /** An external action on the cluster. */
@@ -60,11 +60,11 @@ export interface SavedRun {
   readonly inputs: readonly OutsideInput[];
   readonly until: number;
   /** Checksums of the terminal output, taken every few commands. */
-  readonly marks?: readonly RunMark[];
+  readonly marks?: readonly RunChecksum[];
 }
 
 /** An instant, and the checksum of all terminal output before it. */
-export type RunMark = readonly [at: number, sum: string];
+export type RunChecksum = readonly [at: number, sum: string];
 
 /** Hostname of the node with that number, starting at 1. */
 export function nodeName(number: number): string {

@@ -174,7 +174,7 @@ export class SimulationLoop {
       const entries = delivery ? [entryOf(delivery)] : [];
       const until = at + 1;
       const work = [{ node: node.index, immediate: [], entries, until, maxSteps: 1 }];
-      return { until, work: this.withTold(work, at), single: true };
+      return { until, work: this.withAnswers(work, at), single: true };
     }
   }
 
@@ -297,12 +297,12 @@ export class SimulationLoop {
       const maxSteps = Infinity;
       work.push({ node: index, immediate: [], entries: entries ?? [], until, maxSteps });
     }
-    return this.withTold(work, this.now);
+    return this.withAnswers(work, this.now);
   }
 
   /** Attaches the recorded host answers for this instant; no window extends past the next ones. */
-  private withTold(work: readonly NodeWork[], at: number): readonly NodeWork[] {
-    const told = this.log.toldAt(at);
+  private withAnswers(work: readonly NodeWork[], at: number): readonly NodeWork[] {
+    const told = this.log.answersAt(at);
     if (told.length === 0) return work;
     return work.map((share) => ({
       ...share,
@@ -425,7 +425,7 @@ export class SimulationLoop {
       own.immediate.push({ at: this.now, cause, ...entry });
     }
     const ordered = [...work.values()].sort((a, b) => a.node - b.node);
-    return { until: this.now, work: this.withTold(ordered, this.now), single: false };
+    return { until: this.now, work: this.withAnswers(ordered, this.now), single: false };
   }
 
   private takeOutput(node: NodeEntry, { at, seq, output }: TimedOutput): void {

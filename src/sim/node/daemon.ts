@@ -30,7 +30,7 @@ import { RaftConsensusFactory, type ConsensusPorts } from './consensus';
 import { TaskExecutor } from './executor';
 import { GossipAgent } from './gossip-agent';
 import { MachineForSwarm } from './swarm-host';
-import { tellBuildLimits } from './limits/route';
+import { answerBuildLimits } from './limits/route';
 import { openPortTunnel } from './port-tunnel';
 import { RequestGuard } from './request-guard';
 import { takeSharedFiles } from './shared-files';
@@ -162,7 +162,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   private route(call: ApiCall, guard: RequestGuard): void {
     const { kernel } = this.system;
     if (answerBeforeRoutes(call) || openPortTunnel(kernel, call)) return;
-    if (takeSharedFiles(kernel, call) || tellBuildLimits(this.engine, call)) return;
+    if (takeSharedFiles(kernel, call) || answerBuildLimits(this.engine, call)) return;
     if (call.method === 'GET' && call.path === '/info') {
       this.swarm.requestStatus(new InfoRequest(this, call));
       return;
@@ -198,7 +198,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   }
 
   fault(fault: MachineFault): void {
-    if (fault.kind === 'election-timeout') this.consensus.standNow();
+    if (fault.kind === 'election-timeout') this.consensus.campaignNow();
     else this.engine.fault(fault);
   }
 

@@ -26,7 +26,7 @@ const PLUGINS: readonly (readonly [string, readonly string[]])[] = [
 export class MachineForSwarm implements SwarmHost, Wakeable {
   /** The node's network attachments, as last reported to it. */
   private attachments: readonly NodeAttachment[] = [];
-  private ingressStands = false;
+  private isIngressReady = false;
   private ingressTimer: TimerHandle | undefined;
 
   constructor(
@@ -124,7 +124,7 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
   stop(): void {
     this.system.runtime.cancelTimer(this.ingressTimer);
     this.ingressTimer = undefined;
-    this.ingressStands = false;
+    this.isIngressReady = false;
   }
 
   nodeUpdated(node: StoredNode, networks: readonly Network[]): void {
@@ -135,14 +135,14 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
       return network && address !== undefined ? [{ network, address }] : [];
     });
     const hasIngress = this.attachments.some(({ network }) => network.Spec.Ingress === true);
-    if (this.ingressStands || !hasIngress)
+    if (this.isIngressReady || !hasIngress)
       return this.networks.setNodeAttachments(this.attachments);
     this.ingressTimer ??= this.system.runtime.setTimer(this.ingressUs, this, 'ingress');
   }
 
   wake(): void {
     this.ingressTimer = undefined;
-    this.ingressStands = true;
+    this.isIngressReady = true;
     this.networks.setNodeAttachments(this.attachments);
   }
 }

@@ -7,7 +7,7 @@ import { createHost } from '../../host/create';
 import type { SimulatedHost } from '../../host/sim-host';
 import { compare } from '../oracle/compare/transcripts.mjs';
 import type { OracleRunner } from '../oracle/runner';
-import { withoutChance } from './compose/random';
+import { withoutRandomness } from './compose/random';
 import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene';
 
 /** Time for the node's state to settle. */
@@ -80,9 +80,9 @@ export async function compareRound(
 ) {
   const ours = await typeAtOurs(scene, typed, place);
   const steps = typed.map((step) =>
-    withoutChance(isUnordered(step) ? { ...step, compare: 'loose' } : step),
+    withoutRandomness(isUnordered(step) ? { ...step, compare: 'loose' } : step),
   );
-  const own = { name: 'ours', steps: ours.map(withoutChance) };
+  const own = { name: 'ours', steps: ours.map(withoutRandomness) };
   return { ours, count: compare({ name, steps }, own, print) };
 }
 

@@ -86,7 +86,7 @@ async function stateOf(host: SimulatedHost, node: string): Promise<Lists> {
  * Details that the first release's simulator build had only in text, and that the page now gets as separate
  * fields.
  */
-const TOLD: Readonly<Record<string, readonly string[]>> = {
+const EXPECTED_DETAILS: Readonly<Record<string, readonly string[]>> = {
   '02-failures': [
     ...['message heartbeat', 'message vote-granted', 'message health-check'],
     ...['input keys', 'input return', 'input chaos', 'input room', 'input other', 'demo said'],
@@ -125,7 +125,7 @@ test.each(sample('golden runs of 752ef0b', runsOf('752ef0b'), { oneIn: 8 }))(
     const { host, told } = await open(read('752ef0b', name, 'link.txt'));
     const { state, traceHash } = JSON.parse(read('752ef0b', name, 'expected.json')) as Expected;
     expect(await host.traceHash()).toBe(traceHash);
-    expect([...told]).toEqual(expect.arrayContaining([...(TOLD[name] ?? [])]));
+    expect([...told]).toEqual(expect.arrayContaining([...(EXPECTED_DETAILS[name] ?? [])]));
     const files = readdirSync(join(GOLDEN, '752ef0b', name));
     for (const file of files.filter((each) => each.endsWith('.screen')).sort())
       expect(await printedIn(host, file.split('.')[0]!), file).toBe(read('752ef0b', name, file));

@@ -37,7 +37,7 @@ const KEPT_TEXT = 400;
 const LIFE = 40;
 
 /** Ways to quit the program that holds a terminal, tried in order until one works. */
-const WAYS_OUT = [
+const QUIT_KEYS = [
   '\u0003',
   '\u0003\u0003',
   '\u0011\u0003',
@@ -134,7 +134,7 @@ export class FuzzSession {
     const enter = given.kind === 'line' ? '\r' : '';
     cluster.type(terminal, given.text + enter);
     if (this.answers(terminal, PATIENCE_US, given)) return;
-    for (const way of WAYS_OUT) {
+    for (const way of QUIT_KEYS) {
       if (terminal.closed) return;
       cluster.type(terminal, way);
       if (this.answers(terminal, ANSWER_US, given)) return;

@@ -2,7 +2,7 @@
  * Runs a transcript on its own cluster, in virtual time: types in terminals, presses keys, injects faults,
  * and returns the screen contents for each step.
  */
-import { USUAL_VERSION } from '../../api/versions';
+import { DEFAULT_VERSION } from '../../api/versions';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { SECOND_US } from '../../lib/base';
@@ -17,7 +17,7 @@ export const DEFAULTS: Settings = {
   columns: 120,
   rows: 40,
   hub: 'real',
-  engineVersion: USUAL_VERSION,
+  engineVersion: DEFAULT_VERSION,
   limit: 180,
 };
 

@@ -9,7 +9,7 @@ const SCROLLBACK = 50_000;
 
 /** Makes bash report its prompts; every login shell reads it. */
 export const TELLING_PROFILE = `PROMPT_COMMAND='printf "\\e]133;D;%s\\a" $?'\n`;
-const TOLD = '\u001b]133;D;';
+const STATUS_SEQUENCE = '\u001b]133;D;';
 
 interface Spot {
   readonly row: number;
@@ -44,7 +44,7 @@ export class Screen {
   }
 
   static tellsPrompt(text: string, from: number): boolean {
-    return text.includes(TOLD, from);
+    return text.includes(STATUS_SEQUENCE, from);
   }
 
   write(text: string): Promise<void> {

@@ -12,11 +12,11 @@ import { formatAgo } from '../state/virtual-time';
 import { shortLine } from '../state/words';
 
 /** Older than this, an action explains nothing on the screen any more. */
-const TELL_US = 120_000_000;
+const EXPLAIN_US = 120_000_000;
 
 export function Because({ first }: { readonly first: ReactNode }) {
   const last = useCommands((s) => lastChange(s.commands));
-  const problem = usePage((s) => s.complaint);
+  const problem = usePage((s) => s.errorMessage);
   const underway = useSeek((s) => s.underway);
   const now = useCluster((s) => Math.floor(s.clock.now / 100_000) * 100_000);
   if (problem !== '') {
@@ -28,7 +28,7 @@ export function Because({ first }: { readonly first: ReactNode }) {
   }
   // What a run that is being repeated did is not known yet.
   if (!last) return underway ? null : first;
-  if (now - last.at > TELL_US) return null;
+  if (now - last.at > EXPLAIN_US) return null;
   return <Sentence last={last} now={now} />;
 }
 

@@ -63,7 +63,7 @@ function First() {
 
 function Foot({ caption }: { readonly caption: string }) {
   const isStopped = usePace((s) => s.isStopped);
-  const problem = usePage((s) => s.complaint);
+  const problem = usePage((s) => s.errorMessage);
   const end = useRef<HTMLAnchorElement>(null);
   useWayOut(end);
   const pace = isStopped ? 'Let time run' : 'Pause time';

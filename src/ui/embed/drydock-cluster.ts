@@ -5,7 +5,7 @@
  */
 import type * as limits from '../share/size-limits';
 import { followTheme, themeAround } from './host-theme';
-import type { Call, ClusterCalls, Kept, Told } from './protocol';
+import type { Call, ClusterCalls, Kept, FrameMessage } from './protocol';
 import type { ClusterState, CommandAnswer, DrydockCluster } from './embed-api';
 
 interface Waiting {
@@ -263,13 +263,13 @@ class Cluster extends HTMLElement implements DrydockCluster {
     const { port1, port2 } = new MessageChannel();
     this.fail('the cluster began anew');
     this.port = port1;
-    port1.onmessage = ({ data: told }) => this.take(told as Told);
+    port1.onmessage = ({ data: told }) => this.take(told as FrameMessage);
     for (const { call } of this.waiting.values()) port1.postMessage(call);
     frame.contentWindow!.postMessage('drydock: port', protocol === 'file:' ? '*' : own, [port2]);
     this.arrive?.(port1);
   }
 
-  private take(told: Told): void {
+  private take(told: FrameMessage): void {
     if ('event' in told) {
       this.dispatchEvent(new CustomEvent(told.event, { detail: told.detail }));
       return;

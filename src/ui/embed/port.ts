@@ -8,7 +8,7 @@ import { leaderName } from '../state/session';
 import { CALLS } from './calls';
 import { clusterState } from './cluster-state';
 import { whileItRuns } from './pace';
-import type { Call, Told } from './protocol';
+import type { Call, FrameMessage } from './protocol';
 import type { ClusterEvents, ClusterState } from './embed-api';
 
 /** Changes are told at most so often. */
@@ -24,7 +24,7 @@ export function listenToPage(started: Promise<void>): void {
 }
 
 function serve(port: MessagePort, started: Promise<void>): void {
-  const tell = (told: Told) => port.postMessage(told);
+  const tell = (told: FrameMessage) => port.postMessage(told);
   const event = <Name extends keyof ClusterEvents>(name: Name, detail: ClusterEvents[Name]) =>
     tell({ event: name, detail });
   port.onmessage = async ({ data }) => {

@@ -32,6 +32,6 @@ export interface Call {
   readonly words: readonly unknown[];
 }
 /** And back. */
-export type Told =
+export type FrameMessage =
   | { readonly id: number; readonly value?: unknown; readonly error?: string }
   | { readonly event: keyof ClusterEvents; readonly detail: unknown };

@@ -2,7 +2,7 @@
 import { knowLines, useCommands } from '../state/command-store';
 import { host, hostStarted } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { complain } from '../state/page-store';
+import { showError } from '../state/page-store';
 import { fillTokens } from '../state/session';
 import { repeating } from '../state/seek';
 import { typeLine } from './hands';
@@ -19,7 +19,7 @@ export function begin(options: EmbedOptions): Promise<void> {
     const { run, commands, node, begun } = options;
     ({ speed } = options);
     await hostStarted();
-    if (typeof run === 'string') complain(run);
+    if (typeof run === 'string') showError(run);
     if (typeof run === 'object') {
       knowLines(run.lines);
       await repeating(host().loadRun(run.run));
@@ -31,7 +31,7 @@ export function begin(options: EmbedOptions): Promise<void> {
       try {
         await play(commands, node);
       } catch (error) {
-        complain(error instanceof Error ? error.message : String(error));
+        showError(error instanceof Error ? error.message : String(error));
       }
     }
     // The reader has done nothing yet.

@@ -5,7 +5,7 @@ import { chaos } from '../state/session';
 
 export async function startDemo({ name, view }: Demonstration): Promise<void> {
   await chaos(`demo ${name}`);
-  if (usePage.getState().complaint !== '') return;
+  if (usePage.getState().errorMessage !== '') return;
   setGuide('failures');
   setView(view);
 }

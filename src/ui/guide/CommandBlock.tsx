@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { LabCommand } from '../../labs';
 import { copyText } from '../share/clipboard';
 import { useCluster } from '../state/cluster-store';
-import { complain } from '../state/page-store';
+import { showError } from '../state/page-store';
 import { fillTokens, lacksToken, leaderName, showTokens } from '../state/session';
 import { nameOf } from '../state/shells';
 import './command.css';
@@ -75,7 +75,7 @@ function CopyButton({ command }: { readonly command: LabCommand }) {
   }, [isCopied]);
   const copy = async () => {
     const text = await fillTokens(command.text, command.of);
-    if (lacksToken(text)) complain(NO_TOKEN);
+    if (lacksToken(text)) showError(NO_TOKEN);
     else setCopied(await copyText(text));
   };
   const label = isCopied ? 'Copied' : 'Copy';

@@ -3,7 +3,7 @@ import { FilePen } from 'lucide-react';
 import { useState } from 'react';
 import type { LabFile } from '../../labs';
 import { openFile } from '../editor/editor-store';
-import { complain, showCard, showTerminal } from '../state/page-store';
+import { showError, showCard, showTerminal } from '../state/page-store';
 import { writeLabFile } from './run-command';
 
 export function FileBlock({ file }: { readonly file: LabFile }) {
@@ -17,7 +17,7 @@ export function FileBlock({ file }: { readonly file: LabFile }) {
   const write = () =>
     void writeLabFile(file).then(
       () => setWritten(true),
-      (error: Error) => complain(error.message),
+      (error: Error) => showError(error.message),
     );
   return (
     <figure className="lab-file">

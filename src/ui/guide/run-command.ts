@@ -4,7 +4,7 @@ import type { LabCommand, LabFile, LabShell } from '../../labs';
 import { host } from '../state/cluster';
 import { useCommands } from '../state/command-store';
 import { fillTokens, lacksToken } from '../state/session';
-import { complain, setShells, showCard, usePage } from '../state/page-store';
+import { showError, setShells, showCard, usePage } from '../state/page-store';
 import { frontShell, openShell } from '../state/shells';
 import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
 import { hasOpenQuote } from '../terminal/typed-line';
@@ -19,7 +19,7 @@ export const NO_TOKEN =
 
 export async function runCommand(command: LabCommand): Promise<void> {
   const text = await fillTokens(command.text, command.of);
-  if (lacksToken(text)) return complain(NO_TOKEN);
+  if (lacksToken(text)) return showError(NO_TOKEN);
   showCard('terminal');
   const session = bringShell(command);
   const isNew = command.slot !== undefined && !session.isUsed;

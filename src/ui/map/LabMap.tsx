@@ -7,7 +7,7 @@ import { useLab } from '../guide/lab-store';
 import { EvictionWarning } from '../runs/EvictionWarning';
 import { setMap } from '../state/page-store';
 import './map.css';
-import { formatMinutes, leftLab, nextLab, standingOf } from './next-lab';
+import { formatMinutes, leftLab, nextLab, statusOf } from './next-lab';
 import { openLab } from './open-lab';
 import { ProgressButtons } from './ProgressButtons';
 import { Station } from './Station';
@@ -57,7 +57,7 @@ export function LabMap() {
                   key={lab.id}
                   lab={lab}
                   record={records[lab.id]}
-                  standing={standingOf(lab.id, records)}
+                  standing={statusOf(lab.id, records)}
                   isHere={lab.id === here}
                   isNext={lab === next}
                 />

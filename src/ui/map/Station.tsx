@@ -2,17 +2,17 @@
 import type { LabEntry } from '../../labs';
 import type { LabRecord } from '../guide/lab-records';
 import { openLab } from './open-lab';
-import type { Standing } from './next-lab';
+import type { LabStatus } from './next-lab';
 
 interface Props {
   readonly lab: LabEntry;
   readonly record: LabRecord | undefined;
-  readonly standing: Standing;
+  readonly standing: LabStatus;
   readonly isHere: boolean;
   readonly isNext: boolean;
 }
 
-const WORDS: Readonly<Record<Standing, string>> = { open: '', begun: 'begun', done: 'done' };
+const WORDS: Readonly<Record<LabStatus, string>> = { open: '', begun: 'begun', done: 'done' };
 
 export function Station({ lab, record, standing, isHere, isNext }: Props) {
   const share = standing === 'begun' && record ? record.step / Math.max(record.steps, 2) : 0;
@@ -37,7 +37,7 @@ export function Station({ lab, record, standing, isHere, isNext }: Props) {
 const R = 7;
 const ROUND = 2 * Math.PI * R;
 
-function Disc({ standing, share }: { readonly standing: Standing; readonly share: number }) {
+function Disc({ standing, share }: { readonly standing: LabStatus; readonly share: number }) {
   return (
     <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden>
       <circle cx="10" cy="10" r={R} />

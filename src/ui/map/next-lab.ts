@@ -2,9 +2,9 @@
 import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
 import type { LabRecords } from '../guide/lab-records';
 
-export type Standing = 'open' | 'begun' | 'done';
+export type LabStatus = 'open' | 'begun' | 'done';
 
-export function standingOf(id: string, records: LabRecords): Standing {
+export function statusOf(id: string, records: LabRecords): LabStatus {
   const record = records[id];
   if (record?.isDone) return 'done';
   return record && record.step > 0 ? 'begun' : 'open';
@@ -21,12 +21,12 @@ export function nextLab(records: LabRecords, passed?: string): LabEntry | undefi
   const last = order.find(({ id }) => id === passed) ?? newest(records, 'done');
   const at = last === undefined ? 0 : order.indexOf(last) + 1;
   const rest = [...order.slice(at), ...order.slice(0, at)];
-  return rest.find(({ id }) => standingOf(id, records) === 'open');
+  return rest.find(({ id }) => statusOf(id, records) === 'open');
 }
 
-function newest(records: LabRecords, standing: Standing): LabEntry | undefined {
+function newest(records: LabRecords, standing: LabStatus): LabEntry | undefined {
   const touched = ({ id }: LabEntry) => records[id]!.touched;
-  return LAB_CATALOGUE.filter(({ id }) => standingOf(id, records) === standing).toSorted(
+  return LAB_CATALOGUE.filter(({ id }) => statusOf(id, records) === standing).toSorted(
     (a, b) => touched(b) - touched(a),
   )[0];
 }

@@ -10,7 +10,7 @@ import { chaos, leaderName } from '../state/session';
 import { useIsStill } from '../theme/use-is-still';
 import { makeSwarm } from './living-swarm';
 import './opening.css';
-import { tell, type Crash } from './telling';
+import { narrate, type Crash } from './telling';
 
 const Topology = lazyPart(VIEWS.topology.load);
 /** An election takes longer than a first look. */
@@ -31,7 +31,7 @@ export function Opening({ play }: Props) {
   }, [play]);
   const screens = useCluster((s) => s.screens);
   const seconds = useCluster((s) => Math.floor(s.clock.now / 1_000_000));
-  const { text, isCalm } = tell(screens, crash, seconds * 1_000_000, useIsStill());
+  const { text, isCalm } = narrate(screens, crash, seconds * 1_000_000, useIsStill());
   const isWhole = !crash || screens[crash.node]?.power === 'on';
   const breakIt = () => {
     const node = leaderName();

@@ -12,7 +12,7 @@ export interface Crash {
   readonly at: number;
 }
 
-interface Told {
+interface Narration {
   readonly text: string;
   /** Nothing is on its way any more. */
   readonly isCalm: boolean;
@@ -21,12 +21,12 @@ interface Told {
 const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 
 /** `isStill`: the visitor wants no motion, so no messages are drawn. */
-export function tell(
+export function narrate(
   screens: Screens,
   crash: Crash | undefined,
   now: number,
   isStill: boolean,
-): Told {
+): Narration {
   const leader = leaderOf(screens)?.name;
   const others = Object.keys(screens).filter((name) => name !== crash?.node);
   if (!crash) {

@@ -9,7 +9,7 @@ import { useCluster } from '../state/cluster-store';
 import {
   followLines,
   linesTyped,
-  linesUnderWay,
+  pendingLines,
   newestInput,
   typedLines,
   useCommands,
@@ -94,7 +94,7 @@ export class Autosave {
     host().onSeek({
       // The machines may be other ones now.
       rewound: () => this.gather(),
-      wayLeft: (_run, at) => {
+      branched: (_run, at) => {
         this.kept = this.kept.filter((input) => input.at <= at);
         this.unwritten = undefined;
       },
@@ -316,7 +316,7 @@ function untoldLines(inputs: readonly Input[]): TypedLine[] {
     if (action.input.kind !== 'terminal-data' || !action.input.data.includes('\r')) return [];
     const place = taken.get(action.node) ?? 0;
     taken.set(action.node, place + 1);
-    return [[id, (linesUnderWay(action.node)[place] ?? '').trim()]];
+    return [[id, (pendingLines(action.node)[place] ?? '').trim()]];
   });
 }
 

@@ -2,7 +2,7 @@
 import { changeRun } from '../runs/go-on';
 import { host } from '../state/cluster';
 import { knowLines } from '../state/command-store';
-import { complain } from '../state/page-store';
+import { showError } from '../state/page-store';
 import { repeating } from '../state/seek';
 import { readRun } from './read-run';
 import type { SharedRun } from './run-link';
@@ -11,7 +11,7 @@ export const openLink = (hash: string): Promise<void> => openRun(readRun(hash));
 
 /** `shared`: the run, or the reason why it cannot be read. */
 export async function openRun(shared: SharedRun | string): Promise<void> {
-  if (typeof shared === 'string') return complain(shared);
+  if (typeof shared === 'string') return showError(shared);
   const { moment } = shared;
   let isLoaded = false;
   await changeRun(async () => {

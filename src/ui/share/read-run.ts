@@ -2,7 +2,7 @@
  * Reads a run out of whatever text somebody has of it: a link, a message or a file with the link in it, or the
  * run itself as `ClusterHost.saveRun` gives it.
  */
-import { judgeRun } from '../../host';
+import { tryParseRun } from '../../host';
 import { unpack, type SharedRun } from './run-link';
 import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
 import { readTextFile } from './text-file';
@@ -42,7 +42,7 @@ export function readRun(text: string): SharedRun | string {
   if (shared === 'cut') return CUT;
   if (shared === 'changed') return CHANGED;
   if (shared === 'too large') return RUN_TOO_LARGE;
-  const run = judgeRun(shared.run);
+  const run = tryParseRun(shared.run);
   if (run === 'newer') return NEWER;
   if (run === 'none') return link ? CHANGED : NONE;
   // Numbers of inputs on a way that was left are given again.

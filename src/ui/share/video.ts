@@ -24,7 +24,7 @@ export interface Video {
 }
 
 /** Takes pictures, as many as the computer can, until `action` has ended. */
-export async function film(
+export async function captureFrames(
   camera: () => Promise<HTMLImageElement>,
   action: () => Promise<void>,
 ): Promise<Video> {

@@ -8,7 +8,7 @@ import { beforeLastLine } from '../runs/last-line';
 import { useRuns } from '../runs/runs-state';
 import { host } from '../state/cluster';
 import { linesTyped, newestInput } from '../state/command-store';
-import { complain } from '../state/page-store';
+import { showError } from '../state/page-store';
 import { wholeRun } from '../state/seek';
 import { parseRun, serialiseRun } from '../../host';
 import { linkTo, type SharedRun } from './run-link';
@@ -62,7 +62,7 @@ export async function reopen(): Promise<void> {
     try {
       location.replace(linkTo(location.href, await wholeRun()));
     } catch (error) {
-      return complain(`Restarting would lose your work. ${(error as Error).message}`);
+      return showError(`Restarting would lose your work. ${(error as Error).message}`);
     }
   }
   location.reload();

@@ -17,17 +17,17 @@ export function Caption() {
   const show = useStage((s) => s.show);
   const lines = useStage((s) => s.show?.moments[s.moment]?.lines) ?? [];
   const count = useCluster((s) => lines.filter(({ at = 0 }) => at <= s.clock.now).length);
-  const problem = usePage((s) => s.complaint);
+  const problem = usePage((s) => s.errorMessage);
   const asks = useLab((s) => s.preparation !== undefined && s.preparation !== 'runs');
   const shown = lines.slice(0, count);
   const isWords = ({ kind }: CaptionLine) => kind === 'said' || kind === 'markdown';
   const words = shown.findLast(isWords);
-  const deeds = shown.filter(
+  const actions = shown.filter(
     (line) => !isWords(line) && (line.kind !== 'until' || line === shown.at(-1)),
   );
   const room = words ? ACTIONS - 1 : ACTIONS;
   // The command stays above the end of its answer.
-  const kept = deeds.length > room ? [deeds[0]!, ...deeds.slice(1 - room)] : deeds;
+  const kept = actions.length > room ? [actions[0]!, ...actions.slice(1 - room)] : actions;
   const letters = words && 'text' in words ? words.text.length : 0;
   return (
     <div

@@ -6,7 +6,7 @@ import { Boundary } from '../faults/Boundary';
 import { LazyInspector } from '../inspector/LazyInspector';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { complain } from '../state/page-store';
+import { showError } from '../state/page-store';
 import { useSeek } from '../state/seek';
 import { frontTerminal, sizeTerminals } from '../terminal/terminal-session';
 import { TerminalPanel } from '../terminal/TerminalPanel';
@@ -95,7 +95,7 @@ function useAddress(): void {
     if (name === '') return;
     const demo = DEMO_GROUPS.flatMap(([, demos]) => demos).find((each) => each.name === name);
     if (demo && currentMode() === 'simulated') void showFailure(demo);
-    else complain(`There is no ready-made failure “${name}” here.`);
+    else showError(`There is no ready-made failure “${name}” here.`);
   }, [isReady, isUnderway]);
   useEffect(() => () => writeAddress(false), []);
 }

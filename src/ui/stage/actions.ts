@@ -3,7 +3,7 @@ import { viewList } from '../views/table';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import {
-  complain,
+  showError,
   select,
   setShare,
   setStage,
@@ -125,7 +125,7 @@ function changePace(): void {
 
 function toLeader(verb: string): void {
   const leader = leaderName();
-  if (leader === undefined) complain('No manager leads now.');
+  if (leader === undefined) showError('No manager leads now.');
   else void chaos(`${verb} ${leader}`);
 }
 
@@ -133,7 +133,7 @@ function fillScreen(): void {
   const asked = document.fullscreenElement
     ? document.exitFullscreen()
     : document.documentElement.requestFullscreen?.();
-  void asked?.catch(() => complain('The browser keeps its frame: its own key is F11.'));
+  void asked?.catch(() => showError('The browser keeps its frame: its own key is F11.'));
 }
 
 function resize(key: string): void {

@@ -36,11 +36,11 @@ export function failureMoments({ script }: Demonstration, play: Play): FailureMo
       .lines.push(waits ? { kind: 'until', text: line.until, at } : { ...line, at: at - 1 });
   }
   const end = all.at(-1)!.at + AFTERMATH_US;
-  const deeds = groups.map(({ at, lines }, i) => ({
+  const actions = groups.map(({ at, lines }, i) => ({
     lines,
     from: at - 1,
     to: (groups[i + 1]?.at ?? end) - 1,
   }));
-  const { from } = deeds[0]!;
-  return [{ lines: [{ kind: 'said', text: WHOLE }], from, to: from }, ...deeds];
+  const { from } = actions[0]!;
+  return [{ lines: [{ kind: 'said', text: WHOLE }], from, to: from }, ...actions];
 }

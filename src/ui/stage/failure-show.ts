@@ -8,18 +8,18 @@ import { changeRun } from '../runs/go-on';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { knowLines } from '../state/command-store';
-import { complain, select, setView } from '../state/page-store';
+import { showError, select, setView } from '../state/page-store';
 import type { Play } from '../state/play';
 import { repeating, useSeek } from '../state/seek';
 import { failureMoments } from './failure-moments';
-import { playPassage, shortly, standAt } from './passage';
+import { playPassage, shortly, pauseAt } from './passage';
 import type { Show } from './show';
 import { putOn, useStage } from './stage-store';
 
 export async function showFailure(demo: Demonstration): Promise<void> {
   const curtain = { title: demo.title, about: demo.watch };
   await putOn(undefined);
-  complain('');
+  showError('');
   select(undefined);
   setView(demo.view);
   useStage.setState({ curtain, parts: 'picture' });
@@ -32,7 +32,7 @@ export async function showFailure(demo: Demonstration): Promise<void> {
     if (isWanted()) await putOn(show);
   } catch (error) {
     await putOn(undefined);
-    complain(`This failure could not be made ready: ${(error as Error).message}.`);
+    showError(`This failure could not be made ready: ${(error as Error).message}.`);
   }
 }
 
@@ -70,7 +70,7 @@ function showOf(demo: Demonstration, play: Play, run: string): Show {
   let { ways } = useSeek.getState();
   /** Who has done something of their own in between has left the run that was rehearsed. */
   const returnTo = async (at: number) => {
-    if (useSeek.getState().ways === ways) return standAt(at);
+    if (useSeek.getState().ways === ways) return pauseAt(at);
     ({ ways } = useSeek.getState());
     await repeating(host().loadRun(run, at), at);
   };

@@ -41,10 +41,10 @@ export async function showLab(): Promise<void> {
       host().resume();
     },
     spanOf(moment) {
-      const deed = moments.findLastIndex(({ does }, i) => i <= moment && does.length > 0);
-      const from = marks[deed]?.at;
+      const action = moments.findLastIndex(({ does }, i) => i <= moment && does.length > 0);
+      const from = marks[action]?.at;
       if (from === undefined) return undefined;
-      return { from, to: Math.max(from, Math.min(ends[deed]!, useCluster.getState().clock.now)) };
+      return { from, to: Math.max(from, Math.min(ends[action]!, useCluster.getState().clock.now)) };
     },
   };
   useStage.setState({ parts: 'both' });

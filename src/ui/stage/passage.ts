@@ -9,10 +9,10 @@ const BRAKE_MS = 200;
 
 export const shortly = () => new Promise((resolve) => setTimeout(resolve, LOOK_MS));
 
-export const standAt = (at: number): Promise<void> => repeating(host().seek(at), at);
+export const pauseAt = (at: number): Promise<void> => repeating(host().seek(at), at);
 
 export async function playPassage({ from, to }: Span, cue: Cue): Promise<void> {
-  await standAt(from);
+  await pauseAt(from);
   for (let isFirst = true; !cue.isHurried(); isFirst = false) {
     const { now, speed } = await simulated().clock();
     if (cue.isDropped()) return;
@@ -20,5 +20,5 @@ export async function playPassage({ from, to }: Span, cue: Cue): Promise<void> {
     if (isFirst) host().resume();
     await shortly();
   }
-  await standAt(to);
+  await pauseAt(to);
 }

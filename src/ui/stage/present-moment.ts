@@ -26,8 +26,8 @@ export function presentMoment(): SharedMoment {
 
 function sinceLastAction(): Span {
   const to = Math.floor(virtualNow(useCluster.getState()));
-  const deed = lastChange()?.at ?? -Infinity;
-  const from = to - deed < RECENT_US ? deed - SECOND_US : to - LAST_US;
+  const action = lastChange()?.at ?? -Infinity;
+  const from = to - action < RECENT_US ? action - SECOND_US : to - LAST_US;
   return { from: Math.max(0, from), to };
 }
 

@@ -1,12 +1,12 @@
 /** Saves a moment as a film: the stage plays it once more before a camera, and all is then as it was. */
-import { film, type Video } from '../share/video';
+import { captureFrames, type Video } from '../share/video';
 import type { SharedMoment } from '../share/moment';
 import { makeCamera } from '../share/picture';
 import { host, simulated } from '../state/cluster';
-import { complain, setShare, setStage, usePage } from '../state/page-store';
+import { showError, setShare, setStage, usePage } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
 import { frontTerminal } from '../terminal/terminal-session';
-import { shortly, standAt } from './passage';
+import { shortly, pauseAt } from './passage';
 import { setScene, showOf } from './shared-show';
 import { putOn, useStage } from './stage-store';
 
@@ -27,8 +27,8 @@ export async function saveVideo(moment: SharedMoment): Promise<void> {
     await putOn(show, 0);
     useStage.setState({ isRecordingVideo: true });
     setScene(moment);
-    await standAt(moment.from);
-    const made = await film(await makeCamera(await stageDrawn(), dress), async () => {
+    await pauseAt(moment.from);
+    const made = await captureFrames(await makeCamera(await stageDrawn(), dress), async () => {
       await show.play(0, { isDropped, isHurried: () => false });
       if (!isDropped()) await new Promise((resolve) => setTimeout(resolve, END_MS));
     });
@@ -36,13 +36,13 @@ export async function saveVideo(moment: SharedMoment): Promise<void> {
   } catch (error) {
     trouble = `The film could not be made: ${(error as Error).message}.`;
   }
-  await standAt(now);
+  await pauseAt(now);
   host().setSpeed(speed);
   if (!paused) host().resume();
   await putOn(before.show, before.moment);
   useStage.setState({ parts: before.parts, panel: before.panel, isRecordingVideo: false });
   setStage(stageOpen);
-  complain(trouble);
+  showError(trouble);
 }
 
 async function stageDrawn(): Promise<HTMLElement> {

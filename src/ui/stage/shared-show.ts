@@ -4,7 +4,7 @@ import { speedOf, type SharedMoment } from '../share/moment';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setStage, setView, showTerminal } from '../state/page-store';
-import { playPassage, standAt } from './passage';
+import { playPassage, pauseAt } from './passage';
 import type { Show } from './show';
 import { goTo, putOn, useStage } from './stage-store';
 
@@ -24,7 +24,7 @@ export function showOf(moment: SharedMoment, title = ''): Show {
   return {
     ...{ title, about: '', moments: [{ lines: [{ kind: 'said', text: moment.caption }] }] },
     spanOf: () => moment,
-    undo: () => standAt(moment.from),
+    undo: () => pauseAt(moment.from),
     async play(_first, cue) {
       host().setSpeed(speedOf(moment));
       await playPassage(moment, cue);

@@ -1,7 +1,7 @@
 /** The stage: which show is on, at which moment, and how it looks. Presses are done in their order, however fast they come. */
 import { create } from 'zustand';
 import { host } from '../state/cluster';
-import { complain } from '../state/page-store';
+import { showError } from '../state/page-store';
 import type { Show } from './show';
 
 /** Before the first moment. */
@@ -59,9 +59,9 @@ export function turn(by: 1 | -1): void {
 export function goTo(moment: number): void {
   const { show, moment: present } = useStage.getState();
   if (!show) return;
-  complain('');
+  showError('');
   if (moment < present && !host().can.rewind)
-    return complain('Real machines cannot be taken back in time.');
+    return showError('Real machines cannot be taken back in time.');
   wanted = Math.max(TITLE, Math.min(moment, show.moments.length - 1));
   if (wanted < present) drops++;
   follow();
@@ -80,7 +80,7 @@ function follow(): void {
   following ??= reachWanted()
     .catch((error: Error) => {
       wanted = useStage.getState().moment;
-      complain(`This moment could not be shown: ${error.message}.`);
+      showError(`This moment could not be shown: ${error.message}.`);
     })
     .finally(() => {
       following = undefined;

@@ -15,7 +15,7 @@ import type { MessageKind, NodeScreen, RaftScreen } from '../../api';
 import { contained, noteFaults } from '../faults/fault-store';
 import { noteInputs } from './command-store';
 import { playOf, playUntil, type Play } from './play';
-import { forgetJudged, judge, type Broken } from './promises';
+import { resetSafetyChecks, checkSafety, type Broken } from './promises';
 import { storyOf, type StoryEvent } from './story';
 
 /** How many past events the page keeps. */
@@ -122,7 +122,7 @@ export function rewindCluster(
   past: Pick<ClusterState, 'xray' | 'hops' | 'story'>,
 ): void {
   const until = (events: readonly XrayEvent[]) => events.filter((event) => event.at <= at);
-  forgetJudged();
+  resetSafetyChecks();
   useCluster.setState(({ copyUps, builds, heartbeats, play, votes }) => ({
     play: playUntil(play, at),
     xray: past.xray,
@@ -166,7 +166,9 @@ function mergeScreens(state: ClusterState, update: ClusterUpdate) {
   const rafts = { ...state.rafts };
   for (const { name, raft } of Object.values(update.screens)) if (raft) rafts[name] = raft;
   const screens = Object.fromEntries(Object.entries(merged).filter(([name]) => names.has(name)));
-  const now = contained('The look at Raft', state.broken, () => judge(screens, update.clock.now));
+  const now = contained('The look at Raft', state.broken, () =>
+    checkSafety(screens, update.clock.now),
+  );
   const broken = JSON.stringify(now) === JSON.stringify(state.broken) ? state.broken : now;
   // What is undone by a return to the past, nobody did: the leader to come has not stepped down.
   if (update.clock.now < state.clock.now) return { screens, rafts, broken };

@@ -71,7 +71,7 @@ export function followLines(listener: () => void): () => void {
 }
 
 /** Of that machine, in their order: those that the cluster has not told of yet. */
-export const linesUnderWay = (node: string): readonly string[] => pending.get(node) ?? [];
+export const pendingLines = (node: string): readonly string[] => pending.get(node) ?? [];
 
 /** How many lines have been typed on this page. */
 export const linesTyped = () => typed;

@@ -2,7 +2,7 @@
 import { jsonRequest } from '../../api';
 import { host } from './cluster';
 import { useCluster } from './cluster-store';
-import { complain } from './page-store';
+import { showError } from './page-store';
 import { leaderName } from './session';
 
 /** Tolerates the loss of one; more only make each write wait for more. */
@@ -30,11 +30,11 @@ async function post(node: string, path: string, body: unknown): Promise<void> {
 }
 
 export async function joinAll(): Promise<void> {
-  complain('');
+  showError('');
   try {
     await join();
   } catch (error) {
-    complain(error instanceof Error ? error.message : String(error));
+    showError(error instanceof Error ? error.message : String(error));
   }
 }
 

@@ -44,7 +44,7 @@ interface PageState {
   /** Whether a drag on the canvas cuts links instead of moving it. */
   readonly cutting: boolean;
   /** What went wrong with the last thing the mouse did; '' if nothing did. */
-  readonly complaint: string;
+  readonly errorMessage: string;
   /** Terminals for screen readers: xterm keeps its text in the page's own elements. */
   readonly screenReader: boolean;
   readonly helpOpen: boolean;
@@ -75,7 +75,7 @@ export const usePage = create<PageState>(() => ({
   paletteOpen: false,
   card: 'guide',
   cutting: false,
-  complaint: '',
+  errorMessage: '',
   screenReader: readFlag('drydock.screen-reader'),
   helpOpen: false,
   shareOpen: false,
@@ -124,7 +124,7 @@ export const toggleGuide = (): void => usePage.setState((s) => ({ guideOpen: !s.
 export const setPalette = (paletteOpen: boolean): void => usePage.setState({ paletteOpen });
 export const showCard = (card: Card): void => usePage.setState({ card });
 export const setCutting = (cutting: boolean): void => usePage.setState({ cutting });
-export const complain = (problem: string): void => usePage.setState({ complaint: problem });
+export const showError = (problem: string): void => usePage.setState({ errorMessage: problem });
 export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOpen });
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
 export const setWorkshop = (workshopOpen: boolean): void => usePage.setState({ workshopOpen });

@@ -120,12 +120,12 @@ function swarmOf({ raftId, members }: RaftScreen): string {
 }
 
 /** Time has gone back: what was seen has not happened yet. */
-export function forgetJudged(): void {
+export function resetSafetyChecks(): void {
   benches.clear();
 }
 
 /** Looks at all managers; answers what is broken now, swarm by swarm put together. */
-export function judge(screens: Readonly<Record<string, NodeScreen>>, at: number): Broken {
+export function checkSafety(screens: Readonly<Record<string, NodeScreen>>, at: number): Broken {
   const bySwarm = new Map<string, (readonly [string, RaftScreen])[]>();
   for (const { name, power, raft } of Object.values(screens)) {
     if (!raft || power === 'off') continue;

@@ -19,7 +19,7 @@ export interface Later {
 }
 
 /** A run as it had gone on. */
-export interface Way {
+export interface Branch {
   readonly run: string;
   /** Where it was left, and how far it had come. */
   readonly leftAt: number;
@@ -28,11 +28,11 @@ export interface Way {
 }
 
 const NOTHING: Later = { commands: [], xray: [], hops: [], story: [] };
-const MAX_WAYS = 8;
+const MAX_BRANCHES = 8;
 
 interface SeekState {
   readonly later: Later;
-  readonly ways: readonly Way[];
+  readonly ways: readonly Branch[];
   /** The run is being repeated up to somewhere; until it is there, nothing is heard of it. */
   readonly underway: boolean;
   /** Where to, if that is not the end of the run. */
@@ -87,12 +87,12 @@ export function followSeeks(): void {
     },
     strayed: (strayedAt) => useSeek.setState({ strayedAt }),
     noMachines: (machines, run, at) => useSeek.setState({ homeless: { machines, run, at } }),
-    wayLeft: (run, leftAt) => {
+    branched: (run, leftAt) => {
       const { later } = useSeek.getState();
       const until = useCluster.getState().knownUntil ?? leftAt;
       useSeek.setState(({ ways }) => ({
         later: NOTHING,
-        ways: [...ways, { run, leftAt, until, later }].slice(-MAX_WAYS),
+        ways: [...ways, { run, leftAt, until, later }].slice(-MAX_BRANCHES),
       }));
     },
   });
@@ -123,14 +123,14 @@ function split(at: number): { readonly now: Later; readonly later: Later } {
 }
 
 let wanted: number | undefined;
-let travelling = false;
+let isSeeking = false;
 
 /** Goes to an instant and stops time there; of several wishes the last one counts. */
 export async function seekTo(at: number): Promise<void> {
   if (!host().can.rewind) return;
   wanted = at;
-  if (travelling) return;
-  travelling = true;
+  if (isSeeking) return;
+  isSeeking = true;
   try {
     while (wanted !== undefined) {
       const next: number = wanted;
@@ -138,7 +138,7 @@ export async function seekTo(at: number): Promise<void> {
       await repeating(host().seek(next), next);
     }
   } finally {
-    travelling = false;
+    isSeeking = false;
   }
 }
 
@@ -158,19 +158,19 @@ export async function seekToPresent(): Promise<void> {
 }
 
 /** Goes to the end of a way that was left; the present one is left in its stead. */
-export async function returnTo(way: Way): Promise<void> {
-  const { leftAt } = way;
+export async function returnTo(branch: Branch): Promise<void> {
+  const { leftAt } = branch;
   const { clock, knownUntil } = useCluster.getState();
   const run = await host().saveRun();
   const { now, later } = split(leftAt);
-  const present: Way = { run, leftAt, until: Math.max(clock.now, knownUntil ?? 0), later };
+  const present: Branch = { run, leftAt, until: Math.max(clock.now, knownUntil ?? 0), later };
   rewindCluster(leftAt, now);
   rewindCommands(leftAt);
   useSeek.setState(({ ways }) => ({
-    later: way.later,
-    ways: [...ways.filter((other) => other !== way), present],
+    later: branch.later,
+    ways: [...ways.filter((other) => other !== branch), present],
   }));
-  await repeating(host().loadRun(way.run, way.until), way.until);
+  await repeating(host().loadRun(branch.run, branch.until), branch.until);
 }
 
 /** Has today's machines repeat the run that is on the page, or the one that found no machines. */

@@ -7,7 +7,7 @@ import type { Flight } from '../../host';
 import { clusterOf, leaderOf, type LabView } from '../../labs';
 import { host } from './cluster';
 import { useCluster } from './cluster-store';
-import { complain, select, showTerminal, usePage } from './page-store';
+import { showError, select, showTerminal, usePage } from './page-store';
 
 /** Name of the node that leads, as the managers see it; undefined while there is none. */
 export function leaderName(): string | undefined {
@@ -62,19 +62,19 @@ function withTokens(text: string, { status, body }: Pick<LookAnswer, 'status' | 
 
 /** Breaks or mends something, with the words that a terminal would take too. */
 export async function chaos(line: string): Promise<void> {
-  complain('');
+  showError('');
   try {
     const { text, exitCode } = await host().chaos(line);
-    if (exitCode !== 0) complain(text.trim());
+    if (exitCode !== 0) showError(text.trim());
   } catch (error) {
-    complain(error instanceof Error ? error.message : String(error));
+    showError(error instanceof Error ? error.message : String(error));
   }
 }
 
 /** Takes a message off the wire, and shows it as lost. */
 export async function dropFlight({ id }: Flight): Promise<void> {
   await chaos(`drop message ${id}`);
-  if (usePage.getState().complaint !== '') return;
+  if (usePage.getState().errorMessage !== '') return;
   useCluster.setState(({ flights }) => ({
     flights: flights.map((f) => (f.id === id ? { ...f, arrivesAt: undefined } : f)),
   }));

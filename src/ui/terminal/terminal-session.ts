@@ -7,7 +7,7 @@ import type { SearchAddon } from '@xterm/addon-search';
 import { Terminal } from '@xterm/xterm';
 import type { HostTerminal, TerminalSize, TerminalState } from '../../host';
 import { currentMode, host } from '../state/cluster';
-import { complain, usePage, type Theme } from '../state/page-store';
+import { showError, usePage, type Theme } from '../state/page-store';
 import { noteLine } from '../state/command-store';
 import { frontShell, type Shell, type Shells } from '../state/shells';
 import { openFile } from '../editor/editor-store';
@@ -209,7 +209,7 @@ export class TerminalSession {
     else {
       const text = await readClipboard();
       if (text !== undefined) this.terminal.paste(text);
-      else complain('The browser does not let the page read the clipboard: Ctrl V pastes it.');
+      else showError('The browser does not let the page read the clipboard: Ctrl V pastes it.');
     }
     this.terminal.focus();
   }
@@ -217,7 +217,8 @@ export class TerminalSession {
   /** What is selected, if anything is. It stays selected only where the next ^C is no question. */
   private async copy(stays = false): Promise<void> {
     const text = this.terminal.getSelection();
-    if (text !== '' && !(await copyText(text))) complain('The browser does not let the page copy.');
+    if (text !== '' && !(await copyText(text)))
+      showError('The browser does not let the page copy.');
     if (!stays) this.terminal.clearSelection();
   }
 

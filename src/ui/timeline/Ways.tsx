@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { GitBranch, SkipForward } from 'lucide-react';
 import { useCluster } from '../state/cluster-store';
-import { returnTo, seekToPresent, useSeek, type Way } from '../state/seek';
+import { returnTo, seekToPresent, useSeek, type Branch } from '../state/seek';
 import { formatClock, formatSpan } from '../state/virtual-time';
 
 export function Ways() {
@@ -10,9 +10,9 @@ export function Ways() {
   const ways = useSeek((s) => s.ways);
   const [busy, setBusy] = useState(false);
   if (behind <= 0 && ways.length === 0) return null;
-  const go = (way: Way) => {
+  const go = (branch: Branch) => {
     setBusy(true);
-    void returnTo(way).finally(() => setBusy(false));
+    void returnTo(branch).finally(() => setBusy(false));
   };
   return (
     <div className="timeline-ways">
@@ -25,13 +25,13 @@ export function Ways() {
           <SkipForward size={13} aria-hidden /> Back to the present
         </button>
       )}
-      {ways.map((way, i) => (
+      {ways.map((branch, i) => (
         <button
-          key={way.run.length + way.leftAt}
+          key={branch.run.length + branch.leftAt}
           type="button"
           disabled={busy}
-          title={`The run as it went on from ${formatClock(way.leftAt).slice(3, 8)}, before you did something else`}
-          onClick={() => go(way)}
+          title={`The run as it went on from ${formatClock(branch.leftAt).slice(3, 8)}, before you did something else`}
+          onClick={() => go(branch)}
         >
           <GitBranch size={13} aria-hidden /> Way {i + 1}
         </button>

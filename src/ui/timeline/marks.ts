@@ -12,7 +12,7 @@ const SPAN_US = 180_000_000;
 /** The now marker rests here once the run is longer than that, and the rest is room for labels. */
 const NOW_AT = 0.88;
 /** About the width of a letter, and what a label has around it, in pixels. */
-const LETTER_PX = 6.6;
+const CHARACTER_PX = 6.6;
 const AROUND_PX = 16;
 /** From here on they stand to the left of their marks. */
 const LEFT_FROM = 0.76;
@@ -46,7 +46,7 @@ export function labelsOf(
   for (const command of shown.toReversed()) {
     const at = (command.at - range.from) / (range.to - range.from);
     const text = shortLabel(command.text);
-    const long = (text.length * LETTER_PX + AROUND_PX) / width;
+    const long = (text.length * CHARACTER_PX + AROUND_PX) / width;
     const left = at > LEFT_FROM || at + long > 1;
     const span = left ? ([at - long, at] as const) : ([at, at + long] as const);
     const room = command.changes && taken.every(([from, to]) => span[1] <= from || span[0] >= to);

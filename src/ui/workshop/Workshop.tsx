@@ -99,7 +99,7 @@ function withLink(text: string, use: (hash: string) => unknown, tell: (why: stri
 }
 
 function RecordButtons({ write }: { readonly write: (text: string) => void }) {
-  const { isOn, deeds } = useRecorder();
+  const { isOn, actions } = useRecorder();
   const start = () => record(write, () => useDraft.getState().lab?.steps.length ?? 0);
   if (!isOn) {
     return (
@@ -113,7 +113,7 @@ function RecordButtons({ write }: { readonly write: (text: string) => void }) {
       <button type="button" className="workshop-on" onClick={() => stopRecording(write)}>
         <Square size={14} aria-hidden /> Stop recording
       </button>
-      <button type="button" disabled={deeds === 0} onClick={() => endStep(write)}>
+      <button type="button" disabled={actions === 0} onClick={() => endStep(write)}>
         Step done
       </button>
     </>

@@ -15,7 +15,7 @@ import { isPacked } from './unpack';
 import { linkOf } from './lab-files';
 
 const NAMES = [LAB_FILE, CATALOGUE_FILE];
-const TOLD = 5;
+const LISTED_MAX = 5;
 
 /** Whether what was dropped is a lab, and no project. */
 export const isLab = (names: readonly string[]): boolean =>
@@ -32,9 +32,9 @@ export function openPacked(name: string, bytes: Uint8Array): boolean {
     openDropped(labs[0]![1]);
     return true;
   }
-  const some = labs.slice(0, TOLD).map(([folder]) => folder.replace(/\/$/, ''));
+  const some = labs.slice(0, LISTED_MAX).map(([folder]) => folder.replace(/\/$/, ''));
   throw new Error(
-    `it holds ${labs.length} labs (${some.join(', ')}${labs.length > TOLD ? ', ...' : ''}): drop the folder of one`,
+    `it holds ${labs.length} labs (${some.join(', ')}${labs.length > LISTED_MAX ? ', ...' : ''}): drop the folder of one`,
   );
 }
 

@@ -55,7 +55,7 @@ function hasItsMachines({ nodes, engine, seed }: Lab): boolean {
   query.set('nodes', String(nodes));
   if (engine !== undefined && !query.has('engine')) query.set('engine', engine);
   if (seed !== 1 && !query.has('seed')) query.set('seed', String(seed));
-  if (nodes === USUAL_NODES && engine === undefined && seed === 1) {
+  if (nodes === DEFAULT_NODES && engine === undefined && seed === 1) {
     history.replaceState(history.state, '', address);
     return true;
   }
@@ -63,7 +63,7 @@ function hasItsMachines({ nodes, engine, seed }: Lab): boolean {
   location.reload();
   return false;
 }
-const USUAL_NODES = 3;
+const DEFAULT_NODES = 3;
 
 /** Files are asked for as the lab names them. Undefined where a list of labs was there. */
 async function fetchLab(asked: URL): Promise<LabFiles | undefined> {

@@ -15,9 +15,9 @@ import { followLines, newestInput, useCommands, type CommandRecord } from '../st
 interface Recorder {
   readonly isOn: boolean;
   /** What the step under way holds so far. */
-  readonly deeds: number;
+  readonly actions: number;
 }
-export const useRecorder = create<Recorder>(() => ({ isOn: false, deeds: 0 }));
+export const useRecorder = create<Recorder>(() => ({ isOn: false, actions: 0 }));
 
 const FENCE = '```';
 /** Typed for oneself, not for the lab. */
@@ -37,9 +37,9 @@ export function record(write: (text: string) => void, countSteps: () => number):
   before = view();
   lastId = newestInput();
   const add = (block: string) => {
-    const { deeds } = useRecorder.getState();
-    write(deeds === 0 ? `\n## Step ${countSteps() + 1}\n\n${block}` : `\n${block}`);
-    useRecorder.setState({ deeds: deeds + 1 });
+    const { actions } = useRecorder.getState();
+    write(actions === 0 ? `\n## Step ${countSteps() + 1}\n\n${block}` : `\n${block}`);
+    useRecorder.setState({ actions: actions + 1 });
   };
   /** Of each machine, the shell that was last typed in. */
   const slots = new Map<string, number>();
@@ -70,7 +70,7 @@ export function record(write: (text: string) => void, countSteps: () => number):
     commands();
     files();
   };
-  useRecorder.setState({ isOn: true, deeds: 0 });
+  useRecorder.setState({ isOn: true, actions: 0 });
 }
 
 function textOf({ did, text }: CommandRecord): string | undefined {
@@ -93,17 +93,17 @@ function blockOf(head: string, text: string): string {
 
 /** The step is done: what has changed since its beginning becomes its checks. */
 export function endStep(write: (text: string) => void): void {
-  if (useRecorder.getState().deeds === 0) return;
+  if (useRecorder.getState().actions === 0) return;
   const now = view();
   const checks = proposeChecks(before, now);
   if (checks.length > 0) write(`\n${blockOf('check', checks.join('\n'))}`);
   before = now;
-  useRecorder.setState({ deeds: 0 });
+  useRecorder.setState({ actions: 0 });
 }
 
 export function stopRecording(write: (text: string) => void): void {
   endStep(write);
   stop?.();
   stop = undefined;
-  useRecorder.setState({ isOn: false, deeds: 0 });
+  useRecorder.setState({ isOn: false, actions: 0 });
 }

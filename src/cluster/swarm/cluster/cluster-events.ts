@@ -11,12 +11,12 @@ export interface ClusterEvent {
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-const TOLD = ['node', 'service', 'network', 'secret', 'config'];
+const REPORTED_TYPES = ['node', 'service', 'network', 'secret', 'config'];
 
 /** Returns undefined for tasks and the cluster object, which have no events. */
 export function clusterEventOf(event: StoreEvent): ClusterEvent | undefined {
   const { table: type, op: action, object } = event;
-  if (!TOLD.includes(type)) return undefined;
+  if (!REPORTED_TYPES.includes(type)) return undefined;
   let changes: Readonly<Record<string, string>> = {};
   if (event.op === 'update' && event.table === 'node') changes = ofNode(event.old, event.object);
   if (event.op === 'update' && event.table === 'service')

@@ -34,7 +34,7 @@ import type { NewClusterSettings } from './become-leader';
 import type { NodeIdentity, SwarmDisk } from './identity';
 import { JoinAttempt, type JoinOwner } from './join-attempt';
 import { REQUEST_TIMEOUT_US } from './leader-calls';
-import { CertificateKeeper, certificateFiles, type KeeperOwner } from './certificate-keeper';
+import { CertificateRenewer, certificateFiles, type RenewerOwner } from './certificate-renewer';
 import type { ClusterEvent } from './cluster-events';
 import { Manager, hostOf, type JoinedRaft, type ManagerHost } from './manager';
 import { RoleChanges, type RoleOwner } from './role-changes';
@@ -105,7 +105,7 @@ export class NodeLife
     AgentOwner,
     RoleOwner,
     JoinOwner,
-    KeeperOwner,
+    RenewerOwner,
     Wakeable
 {
   status: LifeStatus = 'pending';
@@ -118,7 +118,7 @@ export class NodeLife
   private attempt: JoinAttempt | undefined;
   private joining: JoinSettings | undefined;
   private readonly roles: RoleChanges;
-  private readonly keeper: CertificateKeeper;
+  private readonly keeper: CertificateRenewer;
   private waiter: ReadyWaiter | undefined;
   private waiterTimer: TimerHandle | undefined;
   private stopped = false;
@@ -132,7 +132,7 @@ export class NodeLife
     const { runtime, address } = parts;
     this.hub = new RpcHub(runtime, this, this, address);
     this.roles = new RoleChanges(this);
-    this.keeper = new CertificateKeeper(this);
+    this.keeper = new CertificateRenewer(this);
   }
 
   // --- beginnings

@@ -60,7 +60,7 @@ export function toApiError(failure: Failure): ApiError {
   return { status: STATUS[failure.code] ?? 500, message: rpcText(failure) };
 }
 
-const USUAL_PORT = '2377';
+const DEFAULT_PORT = '2377';
 
 /** The "connection refused" message: nothing listens on this port. */
 export const PORT_CLOSED: WireMessage = Object.freeze({ rpc: 'closed' });
@@ -123,7 +123,7 @@ export class RpcHub {
       this.handler.serve(service, this.ownAddress, body, new LocalResponder(this, id));
       return id;
     }
-    const other = port === USUAL_PORT ? {} : { port };
+    const other = port === DEFAULT_PORT ? {} : { port };
     const message: WireMessage = { rpc: 'request', id, ...other, service, body };
     this.sender.sendRpc(address, service, message);
     return id;
@@ -139,7 +139,7 @@ export class RpcHub {
     const wire = message as WireMessage;
     if (wire.rpc === 'request') {
       if (!this.handler.listening) return this.send(fromAddress, 'refused', PORT_CLOSED);
-      const { port = USUAL_PORT, id } = wire;
+      const { port = DEFAULT_PORT, id } = wire;
       if (port !== this.handler.port) {
         const error = refusedConnection(`${this.ownAddress}:${port}`);
         return this.send(fromAddress, 'refused', { rpc: 'failure', id, error });

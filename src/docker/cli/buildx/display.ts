@@ -43,7 +43,7 @@ export class BuildxDisplay implements BuildDisplay {
   private lines = '';
 
   private constructor(
-    private readonly wishes: DisplayOptions,
+    private readonly options: DisplayOptions,
     terminal: boolean,
     builder: string,
   ) {
@@ -53,19 +53,19 @@ export class BuildxDisplay implements BuildDisplay {
   }
 
   /** `builder` is '' when nothing is being built. */
-  static *open(wishes: DisplayOptions, builder: string): Sys<BuildxDisplay> {
+  static *open(options: DisplayOptions, builder: string): Sys<BuildxDisplay> {
     const terminal = yield* sys.isatty(2);
-    if (wishes.mode === 'tty' && !terminal)
+    if (options.mode === 'tty' && !terminal)
       throw new CliError('failed to get console: provided file is not a console');
-    const draws = terminal && ['auto', 'tty'].includes(wishes.mode);
-    return new BuildxDisplay(wishes, draws, builder);
+    const draws = terminal && ['auto', 'tty'].includes(options.mode);
+    return new BuildxDisplay(options, draws, builder);
   }
 
   update(own: BuildStatus, nowUs: number): void {
     const vertexes = own.vertexes.map((vertex) => ({ ...vertex, name: this.named(vertex.name) }));
     const status = { ...own, vertexes };
     this.progress.update(status, nowUs);
-    if (this.wishes.mode === 'rawjson') this.lines += `${JSON.stringify(jsonOf(status))}\n`;
+    if (this.options.mode === 'rawjson') this.lines += `${JSON.stringify(jsonOf(status))}\n`;
   }
 
   private named(name: string): string {
@@ -74,7 +74,7 @@ export class BuildxDisplay implements BuildDisplay {
   }
 
   *show(done: boolean): Sys<void> {
-    const { mode } = this.wishes;
+    const { mode } = this.options;
     if (mode === 'rawjson') {
       yield* err(this.lines);
       this.lines = '';
@@ -89,7 +89,7 @@ export class BuildxDisplay implements BuildDisplay {
   private summary(): string {
     const { warnings } = this.progress;
     if (warnings.length === 0) return '';
-    const { isDebug } = this.wishes;
+    const { isDebug } = this.options;
     const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
     const more = isDebug ? '' : ' (use docker --debug to expand)';
     const head = `\n \u001b[33m${count} found${more}:\n\u001b[0m`;

@@ -6,7 +6,7 @@ import { UnionFs } from '../files/union-fs';
 import { findIn } from './dockerfile/source';
 
 const HEAD_BYTES = 256;
-const USUAL_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const DEFAULT_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** Devices are numbered from 1; this filesystem is never mounted. */
 const NO_DEVICE = 0;
 
@@ -22,7 +22,8 @@ export class ImagePrograms {
 
   /** Candidate names for a command's simulated program, best first; none for scripts and unknown files. */
   namesOf(command: string): readonly string[] {
-    const path = (this.config.Env ?? []).findLast((line) => line.startsWith('PATH=')) ?? USUAL_PATH;
+    const path =
+      (this.config.Env ?? []).findLast((line) => line.startsWith('PATH=')) ?? DEFAULT_PATH;
     const folders = command.includes('/') ? [''] : path.slice('PATH='.length).split(':');
     for (const folder of folders) {
       const found = findIn(this.fs, folder === '' ? command : `${folder}/${command}`);

@@ -2,7 +2,7 @@
  * `docker exec`: an additional process in a running container's namespaces (moby `daemon/exec.go`,
  * `daemon/exec`). Health checks use it too.
  */
-import { EXEC_NOT_FOUND_CODE, FOLDER_COMMAND, releaseOf, retold } from '../../../api/versions';
+import { EXEC_NOT_FOUND_CODE, FOLDER_COMMAND, releaseOf, withWording } from '../../../api/versions';
 import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
 import { isApiError, type ApiError } from '../../../api';
 import { attempt, SysError, type Kernel, type MountNamespace } from '../../../linux/kernel';
@@ -12,7 +12,7 @@ import { newId } from '../ids';
 import type { Attachment } from './attach';
 import { environmentOf, execFailure, findCommand, type CommandFailure } from './command';
 import type { Container, ContainerExec } from './container';
-import { containerEnvironment, leaveRoomForThreads } from './launch';
+import { containerEnvironment, skipRuncThreadPids } from './launch';
 import { linkEnvironment } from './links';
 import { privilegesOf } from './privileges';
 import { Stdio, type StdioOwner } from './stdio';
@@ -168,7 +168,7 @@ export class Execs implements Wakeable {
   wake(_tag: string, data: unknown): void {
     const exec = data as Exec;
     const refusal = this.startNow(exec);
-    const failure = refusal && retold(releaseOf(this.core.engineVersion), refusal);
+    const failure = refusal && withWording(releaseOf(this.core.engineVersion), refusal);
     if (failure) {
       exec.exitCode ??= 126;
       exec.container.execs.delete(exec.id);
@@ -229,7 +229,7 @@ export class Execs implements Wakeable {
       return refused({ reason: `${reason}: ${errnoWords(pid.errno)}`, exitCode: 126 });
     }
     exec.pid = pid;
-    leaveRoomForThreads(kernel, pid);
+    skipRuncThreadPids(kernel, pid);
     for (const bytes of exec.heldInput.splice(0)) stdio.type(bytes);
     if (exec.inputEnded) stdio.endInput();
     return undefined;

@@ -222,7 +222,7 @@ function startProcess(
     cgroup,
     listener: stdio,
   });
-  leaveRoomForThreads(kernel, pid);
+  skipRuncThreadPids(kernel, pid);
   const { terminal, input } = stdio;
   const startedAt = core.runtime.now;
   const running = { pid, shimPid, namespaces, terminals, cgroup, terminal, input, startedAt };
@@ -232,7 +232,7 @@ function startProcess(
 /** Number of PIDs that runc's threads use up in the container's namespace before runc execs the command. */
 const RUNC_THREADS = 5;
 
-export function leaveRoomForThreads(kernel: Kernel, pid: number): void {
+export function skipRuncThreadPids(kernel: Kernel, pid: number): void {
   const process = kernel.process(pid);
   const inner = process?.pid.namespace;
   if (process && inner?.parent) inner.skipTo(process.pid.in(inner) + RUNC_THREADS);

@@ -7,8 +7,8 @@ import {
   DISCONNECTS_BEFORE_DEATH,
   RUNNING_CONTAINER_STAYS,
   releaseOf,
-  retold,
-  DEATH_TELLS_AGE,
+  withWording,
+  DIE_EVENT_HAS_DURATION,
   KILL_NAMES_CONTAINER,
 } from '../../../api/versions';
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
@@ -140,7 +140,7 @@ export class Lifecycle implements Wakeable {
       ? { error: networkFailure(this.core, refusal), exitCode: 128 }
       : launch(this.core, container, owner);
     if (isLaunchFailure(result)) {
-      container.error = retold(releaseOf(this.core.engineVersion), result.error).message;
+      container.error = withWording(releaseOf(this.core.engineVersion), result.error).message;
       container.exitCode = result.exitCode;
       container.restarting = false;
       this.core.networks.stopContainer(container.id);
@@ -213,7 +213,7 @@ export class Lifecycle implements Wakeable {
   private sayDied(container: Container, ranUs: number): void {
     const { core } = this;
     core.containerEvent(container, 'die', {
-      ...(core.inRelease(DEATH_TELLS_AGE)
+      ...(core.inRelease(DIE_EVENT_HAS_DURATION)
         ? { execDuration: String(Math.trunc(ranUs / SECOND_US)) }
         : {}),
       exitCode: String(container.exitCode),

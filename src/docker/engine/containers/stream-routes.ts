@@ -197,7 +197,7 @@ function createExec(engine: EngineParts, call: ApiCall, { name = '' }: RoutePara
   };
   const exec = engine.execs.create(container, config, name);
   if (isApiError(exec)) return call.fail(exec);
-  Object.assign(exec, toldSize(call, body.ConsoleSize));
+  Object.assign(exec, requestedSize(call, body.ConsoleSize));
   call.json(201, { Id: exec.id });
 }
 
@@ -209,7 +209,7 @@ function refuseUser(call: ApiCall, container: Container, text: string): ApiError
 }
 
 /** The client's terminal height and width, sent in the body since API 1.42. */
-export function toldSize(
+export function requestedSize(
   call: ApiCall,
   size: readonly number[] | null | undefined,
 ): { readonly rows: number; readonly cols: number } | undefined {
@@ -269,7 +269,7 @@ function startExec(engine: EngineParts, call: ApiCall, { id = '' }: RouteParams)
   if (isApiError(exec)) return call.fail(exec);
   const again = `Error: Exec command ${exec.id} has already run`;
   const execCall = new ExecCall(exec, call);
-  Object.assign(exec, toldSize(call, body.ConsoleSize) ?? consoleSize(call));
+  Object.assign(exec, requestedSize(call, body.ConsoleSize) ?? consoleSize(call));
   if (body.Detach === true) {
     if (exec.begun) return call.fail({ status: 409, message: again });
     exec.listener = execCall;

@@ -1,5 +1,5 @@
 /** `POST /containers/X/wait` (moby `container.State.Wait`). */
-import { FOLLOWS_CLIENT, WAIT_TELLS_NO_ERROR } from '../../../api/versions';
+import { FOLLOWS_CLIENT, WAIT_INCLUDES_EMPTY_ERROR } from '../../../api/versions';
 import { isApiError, type ApiCall, type ApiReceiver } from '../../../api';
 import { goQuote } from '../../../lib/go-compat';
 import type { EngineCore } from '../core';
@@ -29,7 +29,7 @@ class WaitCall implements ExitWaiter, ApiReceiver {
 }
 
 function writeResult(call: ApiCall, code: number): void {
-  const none = call.inRelease(WAIT_TELLS_NO_ERROR) ? { Error: null } : {};
+  const none = call.inRelease(WAIT_INCLUDES_EMPTY_ERROR) ? { Error: null } : {};
   call.write(`${JSON.stringify({ ...none, StatusCode: code })}\n`);
   call.end();
 }

@@ -314,7 +314,7 @@ export class UnionFs implements FileSystem {
 
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = this.copyUp(inode as UnionInode);
-    this.takeRoom(node, node.content!.roomToWrite(offset, data.length));
+    this.chargeDisk(node, node.content!.spaceToWrite(offset, data.length));
     node.content!.write(offset, data);
     this.touch(node);
     this.watches.written(node, inode);
@@ -322,14 +322,14 @@ export class UnionFs implements FileSystem {
 
   truncate(inode: Inode, size: number): void {
     const node = this.copyUp(inode as UnionInode);
-    this.takeRoom(node, node.content!.roomToTruncate(size));
+    this.chargeDisk(node, node.content!.spaceToTruncate(size));
     node.content!.truncate(size);
     this.touch(node);
     this.watches.written(node, inode);
   }
 
   /** Charges disk space, except for an unlinked file, whose space was already released. */
-  private takeRoom(node: UpperNode, bytes: number): void {
+  private chargeDisk(node: UpperNode, bytes: number): void {
     if (node.nlink > 0) this.disk.store(bytes);
   }
 

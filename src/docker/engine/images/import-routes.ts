@@ -33,14 +33,14 @@ export function importFromRequest(core: EngineCore, call: ApiCall): void {
     return call.fail({ status: 400, message: 'operating system is not supported' });
   const config = changedConfig(emptyConfig(), queryList(call, 'changes'), call);
   if (isApiError(config)) return call.fail(config);
-  const wish: ImportRequest = {
+  const request: ImportRequest = {
     source,
     message: call.query.get('message') ?? '',
     reference,
     config,
   };
-  if (source !== '-') return new WebImport(core, call, wish).begin();
-  const id = importArchive(core, call.body, wish);
+  if (source !== '-') return new WebImport(core, call, request).begin();
+  const id = importArchive(core, call.body, request);
   if (isApiError(id)) return call.fail(id);
   call.begin(200, { 'Content-Type': 'application/json' });
   call.write(`${JSON.stringify({ status: id })}\r\n`);
@@ -51,9 +51,9 @@ export function importFromRequest(core: EngineCore, call: ApiCall): void {
 function importArchive(
   core: EngineCore,
   archive: Uint8Array,
-  wish: ImportRequest,
+  request: ImportRequest,
 ): string | ApiError {
-  const { source, message, reference, config } = wish;
+  const { source, message, reference, config } = request;
   const created = formatTime(core.unixUs);
   const { engineVersion } = core;
   try {
@@ -73,12 +73,12 @@ class WebImport implements DownloadEnd {
   constructor(
     private readonly core: EngineCore,
     private readonly call: ApiCall,
-    private readonly wish: ImportRequest,
+    private readonly request: ImportRequest,
   ) {}
 
   begin(): void {
-    const { core, call, wish } = this;
-    const url = wish.source.includes('://') ? wish.source : `http://${wish.source}`;
+    const { core, call, request } = this;
+    const url = request.source.includes('://') ? request.source : `http://${request.source}`;
     if (/^https?:\/\/[^/]/.test(url)) return new Download(core, url, this).begin();
     const [scheme = ''] = url.split(':');
     const reason = /^https?$/.test(scheme)
@@ -89,15 +89,15 @@ class WebImport implements DownloadEnd {
   }
 
   downloaded(answer: HttpAnswer | ApiError): void {
-    const { core, call, wish } = this;
+    const { core, call, request } = this;
     if ('message' in answer) return call.fail(answer);
     call.begin(200, { 'Content-Type': 'application/json' });
     const say = (line: unknown) => call.write(`${JSON.stringify(line)}\r\n`);
     const total = answer.body.length;
-    say({ status: `Downloading from ${wish.source}` });
+    say({ status: `Downloading from ${request.source}` });
     const progressDetail = { current: total, total };
     say({ status: 'Importing', progressDetail, progress: progressBar(total, total) });
-    const id = importArchive(core, answer.body, wish);
+    const id = importArchive(core, answer.body, request);
     if (isApiError(id)) say({ errorDetail: { message: id.message }, error: id.message });
     else say({ status: id });
     call.end();

@@ -19,7 +19,7 @@ import {
   type Manifest,
 } from '../../content';
 import type { Events } from '../events';
-import type { BasicAuth, RegistryHost } from '../registry/conversation';
+import type { BasicAuth, RegistryHost } from '../registry/session';
 import { RegistryReader, type ManifestReader, type ReadManifest } from '../registry/reader';
 import type { HubContents } from '../registry/hub-contents';
 import { TagReader, type TagListener } from '../registry/tag-reader';

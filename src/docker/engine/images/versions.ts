@@ -4,7 +4,7 @@
  */
 import type { ApiCall, ImageSummary } from '../../../api';
 import type { ContainerConfig } from '../../content';
-import { IMAGE_CONFIG_IS_OCI, TELLS_EMPTY_CONTAINER } from '../../../api/versions';
+import { IMAGE_CONFIG_IS_OCI, INCLUDES_EMPTY_CONTAINER } from '../../../api/versions';
 import { sortedConfig } from '../go-order';
 
 /** An item of `GET /images/json` or of `/system/df`. */
@@ -50,7 +50,7 @@ export function inspectedFor(
   if (call.speaks('1.44')) delete image['VirtualSize'];
   if (!call.speaks('1.48')) delete image['Descriptor'];
   if (call.speaks('1.45')) delete image['ContainerConfig'];
-  const isEmpty = image['Container'] === '' && !call.inRelease(TELLS_EMPTY_CONTAINER);
+  const isEmpty = image['Container'] === '' && !call.inRelease(INCLUDES_EMPTY_CONTAINER);
   if (call.speaks('1.45') || isEmpty) delete image['Container'];
   if (!call.inRelease(IMAGE_CONFIG_IS_OCI)) return image;
   const legacy = {

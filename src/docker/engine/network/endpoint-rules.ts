@@ -3,7 +3,7 @@
  * `daemon/container_operations.go` and `runconfig/errors.go`.
  */
 import type { ApiError, EndpointSettings } from '../../../api';
-import { TELLS_ALL_FLAWS, valueIn, type Release } from '../../../api/versions';
+import { REPORTS_ALL_NETWORK_ERRORS, valueIn, type Release } from '../../../api/versions';
 import type { ContainerNetworking } from './contract';
 import { isIPv6 } from './ipam6';
 import { inUserSubnet } from './bridges';
@@ -75,7 +75,7 @@ export function checkEndpoint(
   isTask: boolean,
   release: Release,
 ): ApiError | undefined {
-  if (valueIn(release, TELLS_ALL_FLAWS)) {
+  if (valueIn(release, REPORTS_ALL_NETWORK_ERRORS)) {
     if (isTask || network.overlay) return undefined;
     const { ipamConfig: IPAMConfig, wantedMac: MacAddress } = attachment;
     const isPlain = isPredefined(network.name);

@@ -3,7 +3,7 @@
  * validateEndpointSettings`, `api/types/network/endpoint.go`).
  */
 import type { ApiError, EndpointSettings } from '../../../api';
-import { TELLS_ALL_FLAWS, valueIn, type Release } from '../../../api/versions';
+import { REPORTS_ALL_NETWORK_ERRORS, valueIn, type Release } from '../../../api/versions';
 import { parseAddress, parseAddress6, parseCidr } from '../../../linux/kernel';
 import { inUserSubnet } from './bridges';
 import type { ContainerNetworking } from './contract';
@@ -55,7 +55,7 @@ export function refuseEndpoints(
 ): ApiError | undefined {
   const refuse = (message: string) => ({ status: 400, message });
   const entries = Object.entries(endpoints);
-  if (!valueIn(release, TELLS_ALL_FLAWS)) {
+  if (!valueIn(release, REPORTS_ALL_NETWORK_ERRORS)) {
     const names = entries.map(([name]) => name).sort();
     if (names.length > 1 && !service)
       return refuse(`Container cannot be connected to network endpoints: ${names.join(', ')}`);

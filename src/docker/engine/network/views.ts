@@ -60,9 +60,9 @@ function shownAddresses(
   { name, gateway, ipamConfig }: NetworkRecord,
   release: Release,
 ): NetworkResource['IPAM']['Config'] {
-  const { tellsBridgeGateway, none } = valueIn(release, NETWORK_ADDRESSES);
+  const { includesBridgeGateway, none } = valueIn(release, NETWORK_ADDRESSES);
   if (ipamConfig.length === 0) return none as never[];
-  const own = name === 'bridge' && tellsBridgeGateway ? { Gateway: gateway } : {};
+  const own = name === 'bridge' && includesBridgeGateway ? { Gateway: gateway } : {};
   return ipamConfig.map((config) => ({ ...config, ...own }));
 }
 

@@ -10,7 +10,7 @@ import {
   recordOf,
 } from '../../../lib/base';
 import type { ApiCall } from '../../../api';
-import type { BasicAuth } from './conversation';
+import type { BasicAuth } from './session';
 
 export interface Credentials {
   readonly username: string;

@@ -4,7 +4,7 @@
  */
 import { decodeUtf8, type Wakeable } from '../../../lib/base';
 import type { ApiError } from '../../../api';
-import { REASONS, type RegistryHost } from './conversation';
+import { REASONS, type RegistryHost } from './session';
 import { HttpExchange, type HttpAnswer, type HttpListener } from './http-exchange';
 
 /** The redirect limit of Go's HTTP client. */

@@ -23,7 +23,7 @@ import { manifestText } from '../../hub';
 import { digestOf, LIST_TYPE, type Manifest } from '../../content';
 import type { EngineCore } from '../core';
 import { isHubName } from '../images/store';
-import { Conversation, errorText } from './conversation';
+import { RegistrySession, errorText } from './session';
 import { basicAuth, credentialsOf } from './credentials';
 import { refusalOf } from './hub-target';
 import type { HttpAnswer } from './http-exchange';
@@ -52,7 +52,7 @@ function shown(reference: ImageReference): string {
 const noSuch = (reference: ImageReference) => `no such manifest: ${shown(reference)}`;
 
 /** One API call's session with a registry on the network. It ends at the first failed ping. */
-abstract class ClientTalk extends Conversation {
+abstract class ClientSession extends RegistrySession {
   constructor(
     core: EngineCore,
     protected readonly call: ApiCall,
@@ -89,7 +89,7 @@ abstract class ClientTalk extends Conversation {
 
 const PING = 'failed to configure transport: error pinging v2 registry: ';
 
-class ManifestFetch extends ClientTalk {
+class ManifestFetch extends ClientSession {
   private readonly found: Found[] = [];
   private entries: { readonly digest: string; readonly platform: unknown }[] | undefined;
   private text = '';
@@ -154,7 +154,7 @@ function entriesOf(text: string): { digest: string; platform: unknown }[] | unde
   });
 }
 
-class ManifestStore extends ClientTalk {
+class ManifestStore extends ClientSession {
   private blobs: Order['blobs'] = [];
   private text = '';
 

@@ -4,7 +4,7 @@
 import { encodeUtf8 } from '../../../lib/base';
 import type { ApiError } from '../../../api';
 import { MANIFEST_TYPE } from '../../content';
-import { Conversation, errorText, type BasicAuth, type RegistryHost } from './conversation';
+import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session';
 import type { HttpAnswer } from './http-exchange';
 import type { Offered, PushSink, PushTarget } from './pusher';
 
@@ -18,7 +18,7 @@ interface Offer {
 /** Maximum attempts to mount a blob (moby: maxMountAttempts for small layers). */
 const MOUNTS_MAX = 4;
 
-export class NetworkTarget extends Conversation implements PushTarget {
+export class NetworkTarget extends RegistrySession implements PushTarget {
   private sink: PushSink | undefined;
   private readonly offers = new Map<string, Offer>();
 

@@ -13,7 +13,7 @@ import {
   type ReadConfig,
   ArchiveError,
 } from '../../content';
-import { Conversation, errorText, type BasicAuth, type RegistryHost } from './conversation';
+import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session';
 import type { HttpAnswer } from './http-exchange';
 
 export interface Descriptor {
@@ -48,7 +48,7 @@ const ACCEPT = [
 /** Media types of manifest lists, which reference one manifest per platform. */
 const LIST = /manifest\.list|image\.index/;
 
-export class RegistryReader extends Conversation {
+export class RegistryReader extends RegistrySession {
   private manifest: Omit<ReadManifest, 'configText' | 'image'> | undefined;
   /** The manifest list that led to the manifest. Its digest is the image's digest. */
   private list: Pick<ReadManifest, 'digest' | 'size' | 'mediaType'> | undefined;

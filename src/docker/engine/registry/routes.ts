@@ -26,7 +26,7 @@ import { PUSH_NEEDS_AUTH, SEARCH_LIMIT } from '../../../api/versions';
 import type { EngineCore } from '../core';
 import { HUB_UNREACHABLE } from '../images/pull';
 import { isHubName } from '../images/store';
-import { Conversation } from './conversation';
+import { RegistrySession } from './session';
 import { basicAuth, credentialsOf, type Credentials } from './credentials';
 import { isDockerId, secretOf } from './hub-contents';
 import { searchHub } from './hub-search';
@@ -214,7 +214,7 @@ const AUTH_SHAPE: Shape = {
 };
 
 /** Credentials are valid if the registry accepts a ping that carries them. */
-class Login extends Conversation {
+class Login extends RegistrySession {
   constructor(
     core: EngineCore,
     domain: string,

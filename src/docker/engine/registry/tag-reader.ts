@@ -1,14 +1,14 @@
 /** Reader for a repository's tag list, used when pulling all tags. */
 import { decodeUtf8, decodeGoJson, recordOf } from '../../../lib/base';
 import { familiarName, type ApiError, type ImageReference } from '../../../api';
-import { Conversation, errorText, type BasicAuth, type RegistryHost } from './conversation';
+import { RegistrySession, errorText, type BasicAuth, type RegistryHost } from './session';
 import type { HttpAnswer } from './http-exchange';
 
 export interface TagListener {
   tagsRead(tags: readonly string[] | ApiError): void;
 }
 
-export class TagReader extends Conversation {
+export class TagReader extends RegistrySession {
   constructor(
     host: RegistryHost,
     private readonly repository: ImageReference,

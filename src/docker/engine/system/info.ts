@@ -6,7 +6,7 @@ import {
   INFO_FIELDS,
   LOG_DRIVERS,
   RUNTIMES,
-  TELLS_RUNTIME_FEATURES,
+  REPORTS_RUNTIME_FEATURES,
 } from '../../../api/versions';
 import { cacheUsage, type CacheUsage } from '../build/buildkit';
 import { withUsage } from '../images/usage';
@@ -44,7 +44,7 @@ function isRunningTask({ isRunning, config }: Container): boolean {
 }
 
 function runtimesOf(core: EngineCore): Record<string, unknown> {
-  const status = core.inRelease(TELLS_RUNTIME_FEATURES)
+  const status = core.inRelease(REPORTS_RUNTIME_FEATURES)
     ? { status: { 'org.opencontainers.runtime-spec.features': runtimeFeatures(core) } }
     : {};
   const names = core.inRelease(RUNTIMES);

@@ -1,5 +1,5 @@
 /** The system API routes (moby `api/server/router/system`, `session`). */
-import { PING_TELLS_SWARM } from '../../../api/versions';
+import { PING_REPORTS_SWARM } from '../../../api/versions';
 import { route, type ApiCall, type Router } from '../../../api';
 import type { EngineCore } from '../core';
 import { diskUsage, systemInfo, systemVersion } from './info';
@@ -12,7 +12,7 @@ function ping(core: EngineCore, call: ApiCall): void {
   const { builderVersion } = core;
   answerPing(call, {
     ...(builderVersion === '' ? {} : { 'Builder-Version': builderVersion }),
-    ...(core.inRelease(PING_TELLS_SWARM) ? { Swarm: swarmState(core) } : {}),
+    ...(core.inRelease(PING_REPORTS_SWARM) ? { Swarm: swarmState(core) } : {}),
   });
 }
 

@@ -5,18 +5,18 @@
  * `exec`. When little backtracking is possible, it delegates to the faster native matcher.
  */
 import { power } from '../elementary';
-import { compileProgram, varies, waysOf, type Program, type Ways } from './program';
+import { compileProgram, varies, countPaths, type Program, type PathCount } from './program';
 import { Matcher, Search } from './search';
 import { SyntaxReader, portable, type Node } from './syntax';
 
 /** Maximum number of backtracking paths allowed for the native matcher. */
-const WAYS_MAX = 10_000;
+const PATHS_MAX = 10_000;
 
 /** Analysis of a pattern, shared by its copies. */
 interface Plan {
   readonly tree: Node;
   readonly names: readonly string[];
-  readonly ways: Ways;
+  readonly ways: PathCount;
   /** Whether the first match found is also the longest. */
   readonly oneLength: boolean;
   program?: Program;
@@ -38,7 +38,7 @@ export class LinearRegExp extends RegExp {
     const reader = new SyntaxReader(this.source, this.unicode);
     const tree = reader.whole();
     this.longest = longest;
-    this.plan = { tree, names: reader.names, ways: waysOf(tree), oneLength: varies(tree) <= 1 };
+    this.plan = { tree, names: reader.names, ways: countPaths(tree), oneLength: varies(tree) <= 1 };
   }
 
   get groupCount(): number {
@@ -70,7 +70,7 @@ export class LinearRegExp extends RegExp {
 
   private isQuick(text: string): boolean {
     const { choices, loops } = this.plan.ways;
-    return loops === 0 ? choices <= 8 : choices * power(text.length + 1, loops + 1) <= WAYS_MAX;
+    return loops === 0 ? choices <= 8 : choices * power(text.length + 1, loops + 1) <= PATHS_MAX;
   }
 
   private find(text: string, from: number, only: boolean): readonly number[] | undefined {

@@ -35,7 +35,7 @@ export interface Step {
   other: number;
   readonly slot: number;
   readonly flag: boolean;
-  readonly letters: Letters | undefined;
+  readonly letters: CharacterClass | undefined;
   readonly inner: Program | undefined;
 }
 
@@ -54,7 +54,7 @@ export interface Program {
 const STEPS_MAX = 50_000;
 
 /** A character class. The native matcher decides membership, and each result is cached. */
-export class Letters {
+export class CharacterClass {
   private readonly one: RegExp;
   /** By character code: 0 not tested yet, 1 in the set, 2 not in the set. */
   private readonly low = new Uint8Array(256);
@@ -82,14 +82,14 @@ export class Letters {
 class Writer {
   readonly steps: Step[] = [];
   forks = 0;
-  private readonly sets: Map<string, Letters>;
+  private readonly sets: Map<string, CharacterClass>;
   private readonly letterFlags: string;
 
   constructor(
     private readonly flags: string,
     private slots: number,
     private readonly remembers: boolean,
-    sets = new Map<string, Letters>(),
+    sets = new Map<string, CharacterClass>(),
   ) {
     this.sets = sets;
     this.letterFlags = flags.replace(/[^isu]/g, '');
@@ -146,9 +146,9 @@ class Writer {
     }
   }
 
-  private letters(source: string): Letters {
+  private letters(source: string): CharacterClass {
     let set = this.sets.get(source);
-    if (!set) this.sets.set(source, (set = new Letters(source, this.letterFlags)));
+    if (!set) this.sets.set(source, (set = new CharacterClass(source, this.letterFlags)));
     return set;
   }
 
@@ -218,17 +218,17 @@ function refersBack(node: Node): boolean {
 }
 
 /** Number of backtracking paths: `choices` times the text's length to the power of `loops`. */
-export interface Ways {
+export interface PathCount {
   readonly choices: number;
   readonly loops: number;
 }
 
-const MANY: Ways = { choices: 1, loops: Infinity };
+const MANY: PathCount = { choices: 1, loops: Infinity };
 
 /** Upper bound on the paths that a backtracking matcher tries from one position. */
-export function waysOf(node: Node): Ways {
+export function countPaths(node: Node): PathCount {
   if (node.kind === 'again' || node.kind === 'look') return MANY;
-  const inner = parts(node).map(waysOf);
+  const inner = parts(node).map(countPaths);
   const loops = inner.reduce((sum, w) => sum + w.loops, 0);
   if (node.kind === 'either')
     return { choices: inner.reduce((sum, w) => sum + w.choices, 0), loops };

@@ -35,8 +35,8 @@ describe('file content', () => {
     content.write(5e9, encodeUtf8('middle'));
     expect([content.size, content.stored()]).toEqual([10e9, 11]);
     expect(decodeUtf8(content.read(5e9 - 1, 8))).toBe('\0middle\0');
-    expect(content.roomToWrite(5e9 + 3, 10)).toBe(7);
-    expect(() => content.roomToTruncate(2 ** 60)).toThrow('EFBIG');
+    expect(content.spaceToWrite(5e9 + 3, 10)).toBe(7);
+    expect(() => content.spaceToTruncate(2 ** 60)).toThrow('EFBIG');
   });
 
   it('can be overwritten in the middle', () => {

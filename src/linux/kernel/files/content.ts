@@ -50,14 +50,14 @@ export class FileContent {
   }
 
   /** Disk space that a write will take; throws EFBIG. */
-  roomToWrite(offset: number, bytes: number): number {
+  spaceToWrite(offset: number, bytes: number): number {
     const end = offset + bytes;
     if (end > FILE_BYTES_MAX) throw new SysError('EFBIG');
     return bytes - this.stored(offset, Math.min(this.length, end));
   }
 
   /** Change in disk space from resizing: zero when growing, or negative when space is freed. */
-  roomToTruncate(size: number): number {
+  spaceToTruncate(size: number): number {
     if (size > FILE_BYTES_MAX) throw new SysError('EFBIG');
     return 0 - this.stored(size);
   }

@@ -276,7 +276,7 @@ export class MemoryFileSystem implements FileSystem {
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = inode as MemoryInode;
     const content = node.content!;
-    this.grow(node, content.roomToWrite(offset, data.length));
+    this.grow(node, content.spaceToWrite(offset, data.length));
     content.write(offset, data);
     this.touch(node);
   }
@@ -284,7 +284,7 @@ export class MemoryFileSystem implements FileSystem {
   truncate(inode: Inode, size: number): void {
     const node = inode as MemoryInode;
     const content = node.content!;
-    this.grow(node, content.roomToTruncate(size));
+    this.grow(node, content.spaceToTruncate(size));
     content.truncate(size);
     this.touch(node);
   }

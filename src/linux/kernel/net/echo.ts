@@ -21,14 +21,14 @@ const TTL_FIRST = 64;
 /** Header size of an echo packet on Ethernet. */
 const ECHO_HEADER_BYTES = 42;
 
-interface EchoUnderWay {
+interface PendingEcho {
   readonly pending: PendingAnswer<EchoAnswer>;
   readonly address: string;
   readonly costUs: number;
 }
 
 export class Echoes {
-  private readonly underWay = new Map<string, EchoUnderWay>();
+  private readonly underWay = new Map<string, PendingEcho>();
 
   constructor(
     private readonly on: ConnectionHost,

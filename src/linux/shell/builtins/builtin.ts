@@ -27,7 +27,7 @@ export function* invalidOption(sh: Shell, option: string, usage: string): Sys<nu
 }
 
 /** Parses leading single-letter options; undefined if one is not in `letters`. */
-export function parseLetters(
+export function parseShortOptions(
   argv: readonly string[],
   letters: string,
 ): { flags: ReadonlySet<string>; rest: readonly string[]; bad?: string } {

@@ -1,7 +1,7 @@
 /** Control flow builtins: eval, source, exec, exit, break, return, shift, true, ... */
 import { sys, SysError, type Sys } from '../../kernel';
 import { isInFunction } from '../exec/call-stack';
-import { complainExec } from '../exec/complaints';
+import { reportExecError } from '../exec/complaints';
 import { FunctionReturn, LoopJump, ShellExit } from '../exec/control';
 import { readScript } from '../exec/read-files';
 import type { Shell } from '../exec/shell';
@@ -135,7 +135,7 @@ function* execCommand(sh: Shell, argv: readonly string[]): Sys<number> {
   const found = yield* locate(sh, name);
   if (found.kind !== 'file') {
     const status = sh.isBash
-      ? yield* complainExecBash(sh, name, found.kind)
+      ? yield* reportBashExecError(sh, name, found.kind)
       : yield* execMissing(sh, name, found.kind);
     if (sh.isBash && (sh.interactive || sh.shopt.has('execfail'))) return status;
     throw sh.interactive ? sh.fatal(status) : new ShellExit(status);
@@ -155,7 +155,7 @@ function* execCommand(sh: Shell, argv: readonly string[]): Sys<number> {
     const shell = sh.isBash ? '/bin/bash' : '/bin/sh';
     return yield* sys.exec(shell, [shell.slice(5), found.path, ...args.slice(1)], env);
   });
-  throw new ShellExit(yield* complainExec(sh, name, error));
+  throw new ShellExit(yield* reportExecError(sh, name, error));
 }
 
 /** Resets the signals the shell catches to their defaults for the program that replaces it. */
@@ -166,7 +166,7 @@ function* resetSignals(sh: Shell): Sys<void> {
   }
 }
 
-function* complainExecBash(sh: Shell, name: string, kind: string): Sys<number> {
+function* reportBashExecError(sh: Shell, name: string, kind: string): Sys<number> {
   const path = name.startsWith('/') ? name : `${sh.cwd}/${name.replace(/^\.\//, '')}`;
   if (kind === 'missing' && name.includes('/')) {
     yield* sh.complain(`${path}: No such file or directory`, undefined);

@@ -4,7 +4,7 @@
  * 2.005. Models glibc's `vfprintf` for %e, %f and %g.
  */
 import { writeFloat64 } from '../../../lib/base';
-import { room } from '../memory';
+import { checkedLength } from '../memory';
 
 /** A non-negative number as a fraction. */
 export interface Fraction {
@@ -60,7 +60,7 @@ export function longDouble(text: string): Fraction | undefined {
 /** `%.Nf` */
 export function fixedDigits(value: Fraction, precision: number): string {
   if (precision > DIGITS_MAX)
-    return fixedDigits(value, DIGITS_MAX).padEnd(room(precision) - DIGITS_MAX, '0');
+    return fixedDigits(value, DIGITS_MAX).padEnd(checkedLength(precision) - DIGITS_MAX, '0');
   const { num, den } = value;
   const text = roundedQuotient(num * ten(precision), den)
     .toString()
@@ -73,7 +73,7 @@ export function fixedDigits(value: Fraction, precision: number): string {
 export function exponentDigits(value: Fraction, precision: number): string {
   if (precision > DIGITS_MAX) {
     const [digits, power] = exponentDigits(value, DIGITS_MAX).split('e');
-    return `${digits!.padEnd(room(precision) + 2, '0')}e${power!}`;
+    return `${digits!.padEnd(checkedLength(precision) + 2, '0')}e${power!}`;
   }
   const { num, den } = value;
   if (num === 0n) return `${precision === 0 ? '0' : `0.${'0'.repeat(precision)}`}e+0`;

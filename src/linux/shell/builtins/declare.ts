@@ -10,7 +10,7 @@ import { exportFunction, removeFunction } from '../exec/exported-functions';
 import type { Shell } from '../exec/shell';
 import { trace, traceAssign } from '../exec/tracing';
 import type { Variable } from '../exec/variables';
-import { invalidOption, NAME, parseLetters, type Builtin } from './builtin';
+import { invalidOption, NAME, parseShortOptions, type Builtin } from './builtin';
 import { listAll } from './options';
 
 function flagsOf(variable: Variable): string {
@@ -114,7 +114,7 @@ function* markVariables(
     attribute === 'exported'
       ? 'export [-fn] [name[=value] ...] or export -p'
       : 'readonly [-aAf] [name[=value] ...] or readonly -p';
-  const { flags, rest, bad } = parseLetters(
+  const { flags, rest, bad } = parseShortOptions(
     argv,
     sh.isBash ? 'aAfnp' : 'p' + (sh.dialect === 'ash' ? 'n' : ''),
   );
@@ -312,7 +312,7 @@ function* declareOne(
 }
 
 function* unset(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, sh.isBash ? 'fnv' : 'fv');
+  const { flags, rest, bad } = parseShortOptions(argv, sh.isBash ? 'fnv' : 'fv');
   if (bad) {
     const status = yield* invalidOption(sh, bad, 'unset [-f] [-v] [-n] [name ...]');
     if (!sh.isBash) throw sh.fatal(2);

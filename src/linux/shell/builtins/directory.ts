@@ -2,7 +2,7 @@
 import { sys, SysError, type Sys } from '../../kernel';
 import { isDirectory } from '../exec/glob';
 import type { Shell } from '../exec/shell';
-import { invalidOption, parseLetters, type Builtin } from './builtin';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin';
 
 /** Joins and normalizes a path lexically. */
 export function normalizePath(base: string, path: string): string {
@@ -49,7 +49,7 @@ function* searchPath(sh: Shell, target: string): Sys<{ path: string; print: bool
 }
 
 function* cd(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, sh.isBash ? 'LPe@' : 'LP');
+  const { flags, rest, bad } = parseShortOptions(argv, sh.isBash ? 'LPe@' : 'LP');
   if (bad) {
     const status = yield* invalidOption(sh, bad, 'cd [-L|[-P [-e]] [-@]] [dir]');
     return status;
@@ -90,7 +90,7 @@ function* cd(sh: Shell, argv: readonly string[]): Sys<number> {
 }
 
 function* pwd(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, bad } = parseLetters(argv, 'LP');
+  const { flags, bad } = parseShortOptions(argv, 'LP');
   if (bad) return yield* invalidOption(sh, bad, 'pwd [-LP]');
   yield* sys.write(1, `${flags.has('P') ? yield* sys.getcwd() : sh.cwd}\n`);
   return 0;
@@ -193,7 +193,7 @@ function applySymbolic(mask: number, text: string): number | undefined {
 }
 
 function* umask(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, 'Sp');
+  const { flags, rest, bad } = parseShortOptions(argv, 'Sp');
   if (bad) return yield* invalidOption(sh, bad, 'umask [-p] [-S] [mode]');
   const current = yield* sys.umask(0);
   yield* sys.umask(current);

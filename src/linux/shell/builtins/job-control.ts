@@ -27,19 +27,19 @@ import {
   SIGNAL_NAMES,
   takeSignals,
 } from '../exec/waiting';
-import { invalidOption, parseLetters, type Builtin } from './builtin';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin';
 
-function* complainJob(sh: Shell, spec: string): Sys<void> {
+function* reportJobError(sh: Shell, spec: string): Sys<void> {
   yield* sh.complain(sh.dialect === 'dash' ? `No such job: ${spec}` : `${spec}: no such job`);
 }
 
 function* noSuchJob(sh: Shell, spec: string): Sys<number> {
-  yield* complainJob(sh, spec);
+  yield* reportJobError(sh, spec);
   return sh.isBash ? 1 : 2;
 }
 
 function* jobs(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, sh.isBash ? 'lnprs' : 'lp');
+  const { flags, rest, bad } = parseShortOptions(argv, sh.isBash ? 'lnprs' : 'lp');
   if (bad)
     return yield* invalidOption(sh, bad, 'jobs [-lnprs] [jobspec ...] or jobs -x command [args]');
   yield* reap(sh);
@@ -82,7 +82,7 @@ function* pickJob(sh: Shell, spec: string | undefined): Sys<Job | undefined> {
     const shown = spec ?? (sh.isBash ? 'current' : '');
     if (sh.isBash) yield* sh.complain(`${shown}: no such job`);
     else if (spec === undefined) yield* sh.complain('No current job');
-    else yield* complainJob(sh, spec);
+    else yield* reportJobError(sh, spec);
     return undefined;
   }
   if (!job.controlled) {
@@ -136,7 +136,7 @@ function* bg(sh: Shell, argv: readonly string[]): Sys<number> {
 }
 
 function* disown(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest } = parseLetters(argv, 'ahr');
+  const { flags, rest } = parseShortOptions(argv, 'ahr');
   if (flags.has('a')) {
     sh.jobs = [];
     return 0;
@@ -194,7 +194,10 @@ function* interruptible(
 }
 
 function* waitBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, { bash: 'nf', dash: '', ash: 'n' }[sh.dialect]);
+  const { flags, rest, bad } = parseShortOptions(
+    argv,
+    { bash: 'nf', dash: '', ash: 'n' }[sh.dialect],
+  );
   if (bad) return yield* invalidOption(sh, bad, 'wait [-fn] [-p var] [id ...]');
   if (flags.has('n')) return yield* waitNext(sh);
   if (rest.length === 0) return yield* waitAll(sh);
@@ -228,7 +231,7 @@ function* waitOne(sh: Shell, arg: string): Sys<number> {
   if (arg.startsWith('%')) {
     job = jobBySpec(sh, arg);
     if (!job) {
-      yield* complainJob(sh, arg);
+      yield* reportJobError(sh, arg);
       return sh.isBash ? 127 : 2;
     }
   } else if (!/^[0-9]+$/.test(arg)) {
@@ -386,7 +389,7 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
   const job = arg.startsWith('%') ? jobBySpec(sh, arg) : undefined;
   if (arg.startsWith('%')) {
     if (!job) {
-      yield* complainJob(sh, arg);
+      yield* reportJobError(sh, arg);
       return sh.isBash ? 1 : 2;
     }
     // dash always signals the process group, which a job lacks without job control.

@@ -6,7 +6,7 @@ import { callStack } from '../exec/call-stack';
 import { remember, rememberedPath } from '../exec/remembered';
 import type { Shell } from '../exec/shell';
 import { locate } from '../exec/spawning';
-import { invalidOption, parseLetters, type Builtin } from './builtin';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin';
 
 const KEYWORDS_BASH = [
   ...['if', 'then', 'else', 'elif', 'fi', 'case', 'esac', 'for', 'select', 'while', 'until', 'do'],
@@ -84,7 +84,7 @@ function describe(sh: Shell, name: string, meaning: Meaning): string {
 
 function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   const { flags, rest, bad } = sh.isBash
-    ? parseLetters(argv, 'afptP')
+    ? parseShortOptions(argv, 'afptP')
     : { flags: new Set<string>(), rest: argv.slice(argv[1] === '--' ? 2 : 1), bad: undefined };
   if (bad) return yield* invalidOption(sh, bad, 'type [-afptP] name [name ...]');
   let status = 0;
@@ -135,7 +135,7 @@ function terse(sh: Shell, name: string, meaning: Meaning): string {
 }
 
 function* commandBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, 'pvV');
+  const { flags, rest, bad } = parseShortOptions(argv, 'pvV');
   if (bad) return yield* invalidOption(sh, bad, 'command [-pVv] command [arg ...]');
   if (flags.has('v') || flags.has('V')) {
     let status = rest.length === 0 ? 0 : sh.isBash ? 1 : 127;
@@ -181,7 +181,7 @@ function* runAgain(sh: Shell, own: string, words: readonly string[]): Sys<number
 }
 
 function* enable(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest } = parseLetters(argv, 'anps');
+  const { flags, rest } = parseShortOptions(argv, 'anps');
   for (const name of rest) {
     if (flags.has('n')) sh.disabled.add(name);
     else if (!sh.disabled.delete(name) && !findBuiltin(sh, name)) {

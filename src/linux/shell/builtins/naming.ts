@@ -10,7 +10,7 @@ import {
 } from '../exec/remembered';
 import type { Shell } from '../exec/shell';
 import { locate } from '../exec/spawning';
-import { invalidOption, parseLetters, type Builtin } from './builtin';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin';
 
 function* listRemembered(sh: Shell, reusable: boolean): Sys<number> {
   rememberedPath(sh, '');
@@ -30,7 +30,7 @@ function* listRemembered(sh: Shell, reusable: boolean): Sys<number> {
 }
 
 function* hash(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, sh.isBash ? 'rdlpt' : 'r');
+  const { flags, rest, bad } = parseShortOptions(argv, sh.isBash ? 'rdlpt' : 'r');
   if (bad) return yield* invalidOption(sh, bad, 'hash [-lr] [-p pathname] [-dt] [name ...]');
   if (flags.has('r')) sh.remembered.clear();
   if (rest.length === 0 && !flags.has('r')) return yield* listRemembered(sh, flags.has('l'));
@@ -76,7 +76,7 @@ function* listAliases(sh: Shell): Sys<number> {
 function* alias(sh: Shell, argv: readonly string[]): Sys<number> {
   // Only bash accepts options here.
   const { flags, rest, bad } = sh.isBash
-    ? parseLetters(argv, 'p')
+    ? parseShortOptions(argv, 'p')
     : { flags: new Set<string>(), rest: argv.slice(1), bad: undefined };
   if (bad) return yield* invalidOption(sh, bad, 'alias [-p] [name[=value] ... ]');
   if (rest.length === 0 || flags.has('p')) yield* listAliases(sh);
@@ -104,7 +104,7 @@ function* alias(sh: Shell, argv: readonly string[]): Sys<number> {
 
 function* unalias(sh: Shell, argv: readonly string[]): Sys<number> {
   const usage = 'unalias [-a] name [name ...]';
-  const { flags, rest, bad } = parseLetters(argv, 'a');
+  const { flags, rest, bad } = parseShortOptions(argv, 'a');
   if (bad) return yield* invalidOption(sh, bad, usage);
   if (flags.has('a')) {
     sh.aliases.clear();

@@ -6,7 +6,7 @@ import { quoteAsh, quoteIfNeeded } from '../exec/quoting';
 import type { OptionName, Shell } from '../exec/shell';
 import { compareText } from '../exec/variables';
 import { printFunction } from '../syntax';
-import { invalidOption, NAME, parseLetters, type Builtin } from './builtin';
+import { invalidOption, NAME, parseShortOptions, type Builtin } from './builtin';
 
 const LETTERS: Readonly<Record<string, OptionName>> = wordTable({
   a: 'allexport',
@@ -228,7 +228,7 @@ export const SHOPT_DEFAULTS = [
 ];
 
 function* shopt(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, 'opqsu');
+  const { flags, rest, bad } = parseShortOptions(argv, 'opqsu');
   if (bad) return yield* invalidOption(sh, bad, 'shopt [-pqsu] [-o] [optname ...]');
   if (flags.has('o')) {
     let status = 0;
@@ -322,7 +322,7 @@ function* getopts(sh: Shell, argv: readonly string[]): Sys<number> {
     if (colon) sh.vars.set('OPTARG', letter);
     else {
       sh.vars.unset('OPTARG');
-      if (!silent) yield* complainOption(sh, letter, 'illegal');
+      if (!silent) yield* reportOptionError(sh, letter, 'illegal');
     }
     return finish('?', 0);
   }
@@ -340,7 +340,7 @@ function* getopts(sh: Shell, argv: readonly string[]): Sys<number> {
       return finish(':', 0);
     }
     sh.vars.unset('OPTARG');
-    if (!silent) yield* complainOption(sh, letter, 'missing');
+    if (!silent) yield* reportOptionError(sh, letter, 'missing');
     return finish('?', 0);
   } else {
     sh.vars.set('OPTARG', args[index - 1]!);
@@ -354,7 +354,7 @@ function* getopts(sh: Shell, argv: readonly string[]): Sys<number> {
   }
 }
 
-function* complainOption(sh: Shell, letter: string, what: 'illegal' | 'missing'): Sys<void> {
+function* reportOptionError(sh: Shell, letter: string, what: 'illegal' | 'missing'): Sys<void> {
   if (sh.isBash) {
     const text = what === 'illegal' ? 'illegal option' : 'option requires an argument';
     yield* sh.stderr(`${sh.name}: ${text} -- ${letter}\n`);
@@ -400,7 +400,7 @@ function* history(sh: Shell, argv: readonly string[]): Sys<number> {
 
 /** `fc -l`: lists the last sixteen commands, or a range. Its editor mode is not simulated. */
 function* fc(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, 'e:lnrs0123456789');
+  const { flags, rest, bad } = parseShortOptions(argv, 'e:lnrs0123456789');
   if (bad) return yield* invalidOption(sh, bad, 'fc [-e ename] [-lnr] [first] [last]');
   if (!flags.has('l')) {
     yield* sh.stderr(`not simulated: fc without -l\n`);

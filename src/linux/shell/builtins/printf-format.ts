@@ -4,7 +4,7 @@ import { exponentDigits, fixedDigits, fractionOf, longDouble, type Fraction } fr
 import { backslashQuote } from '../exec/quoting';
 import { formatTime } from '../time-format';
 import { echoEscapes } from './echo';
-import { room } from '../memory';
+import { checkedLength } from '../memory';
 import { bytesOf, inBytes, rawByte, unicodeEscape } from '../raw-bytes';
 
 export type PrintfStyle = 'bash' | 'dash' | 'ash' | 'gnu';
@@ -369,7 +369,7 @@ function beforeModifier(match: RegExpExecArray): string {
 }
 
 function pad(text: string, flags: string, width: number | undefined): string {
-  if (width === undefined || text.length >= room(width)) return text;
+  if (width === undefined || text.length >= checkedLength(width)) return text;
   if (flags.includes('-')) return text.padEnd(width);
   if (flags.includes('0') && /^[-+ ]?(0[xX])?[0-9a-fA-F.]+(e[-+]\d+)?$/.test(text)) {
     const sign = /^[-+ ]?(?:0[xX])?/.exec(text)![0];
@@ -379,7 +379,7 @@ function pad(text: string, flags: string, width: number | undefined): string {
 }
 
 function digits(text: string, precision: number | undefined): string {
-  return precision === undefined ? text : text.padStart(room(precision), '0');
+  return precision === undefined ? text : text.padStart(checkedLength(precision), '0');
 }
 
 function signed(value: bigint, flags: string, precision: number | undefined): string {

@@ -4,7 +4,7 @@ import { quoteAsh, singleQuote } from '../exec/quoting';
 import type { Shell } from '../exec/shell';
 import { FATAL_SIGNALS } from '../exec/traps';
 import { signalByName, signalListText, SIGNAL_NAMES } from '../exec/waiting';
-import { invalidOption, parseLetters, type Builtin } from './builtin';
+import { invalidOption, parseShortOptions, type Builtin } from './builtin';
 
 const PSEUDO = ['EXIT', 'ERR', 'DEBUG', 'RETURN'];
 
@@ -34,7 +34,7 @@ function* listTraps(sh: Shell, only: readonly string[]): Sys<number> {
 }
 
 function* trapBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
-  const { flags, rest, bad } = parseLetters(argv, sh.isBash ? 'lp' : '');
+  const { flags, rest, bad } = parseShortOptions(argv, sh.isBash ? 'lp' : '');
   if (bad) {
     const status = yield* invalidOption(sh, bad, 'trap [-lp] [[arg] signal_spec ...]');
     if (!sh.isBash) throw sh.fatal(2);

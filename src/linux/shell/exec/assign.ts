@@ -1,7 +1,7 @@
 /**
  * Assignments: plain, appending, to array elements and to whole arrays. Models bash `subst.c: do_assignment`.
  */
-import { room, roomForElements } from '../memory';
+import { checkedLength, checkedElementCount } from '../memory';
 import { sys, type Sys } from '../../kernel';
 import type { Assign, Word } from '../syntax';
 import { evaluate } from './arithmetic';
@@ -37,7 +37,7 @@ export function* assign(sh: Shell, item: Assign): Sys<string> {
   if (target === 'RANDOM' && sh.dialect !== 'dash') sh.randomState = Number(value) >>> 0;
   if (target === 'SECONDS' && sh.isBash)
     yield* restartSeconds(sh, /^\s*[-+]?\d+\s*$/.test(value) ? Number(value) : 0);
-  room(value.length);
+  checkedLength(value.length);
   sh.vars.set(target, value);
   if (sh.has('allexport')) sh.vars.patch(target, { exported: true });
   if (value.length >= BIG_VALUE) yield* sys.memory(sh.vars.bytes);
@@ -54,7 +54,7 @@ function* assignElement(sh: Shell, name: string, item: Assign, value: string): S
   if (variable?.assoc) {
     const key = yield* expandText(sh, item.index!);
     const before = item.append ? (variable.assoc.get(key) ?? '') : '';
-    room(before.length + value.length);
+    checkedLength(before.length + value.length);
     sh.vars.setElement(name, key, before + value);
     return;
   }
@@ -65,7 +65,7 @@ function* assignElement(sh: Shell, name: string, item: Assign, value: string): S
     throw sh.fatal(1);
   }
   const before = variable?.array?.get(at) ?? (at === 0 ? variable?.value : undefined) ?? '';
-  room(before.length + value.length);
+  checkedLength(before.length + value.length);
   if (variable?.integer) {
     const number = evaluate(sh, value) + (item.append ? BigInt(before || '0') : 0n);
     sh.vars.setElement(name, at, number.toString());
@@ -125,7 +125,7 @@ export function* assignArray(
     }
     for (const text of yield* expandWords(sh, [word])) {
       array.set(next++, attributes.integer ? evaluate(sh, text).toString() : text);
-      roomForElements(array.size);
+      checkedElementCount(array.size);
     }
   }
   sh.vars.replace(name, { ...attributes, array: sortKeys(array) });

@@ -4,7 +4,7 @@ import type { Shell } from './shell';
 import type { Located } from './spawning';
 
 /** Prints the error for a missing or non-executable command and returns its status. */
-export function* complainMissing(sh: Shell, name: string, found: Located): Sys<number> {
+export function* reportMissing(sh: Shell, name: string, found: Located): Sys<number> {
   sh.builtin = undefined;
   if (sh.isBash) {
     if (found.kind === 'directory') yield* sh.complain(`${name}: Is a directory`);
@@ -24,7 +24,7 @@ export function* complainMissing(sh: Shell, name: string, found: Located): Sys<n
   return found.kind === 'directory' || found.kind === 'denied' ? 126 : 127;
 }
 
-export function* complainExec(sh: Shell, name: string, error: SysError): Sys<number> {
+export function* reportExecError(sh: Shell, name: string, error: SysError): Sys<number> {
   if (sh.isBash && error.errno === 'ENOENT') {
     yield* sh.complain(`${name}: cannot execute: required file not found`);
   } else if (!sh.isBash && error.errno === 'ENOENT') yield* sh.complain(`${name}: not found`);

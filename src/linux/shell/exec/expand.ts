@@ -2,7 +2,7 @@
  * Word expansion: tilde, parameters, commands, arithmetic, field splitting, pathnames, quote removal.
  * Models POSIX.1 2.6, bash `subst.c` and ash `expand.c`.
  */
-import { room, roomForElements } from '../memory';
+import { checkedLength, checkedElementCount } from '../memory';
 import { sys, SysError, type Sys } from '../../kernel';
 import { isAssign, type Assign, type ParamPart, type Word, type WordPart } from '../syntax';
 import { readBytes } from '../raw-bytes';
@@ -52,7 +52,7 @@ export function* expandWords(sh: Shell, words: readonly (Word | Assign)[]): Sys<
     }
     const list = sh.isBash && sh.has('braceexpand') ? expandBraces(word) : [word];
     for (const one of list)
-      for (const text of yield* expandFields(sh, one)) roomForElements(out.push(text));
+      for (const text of yield* expandFields(sh, one)) checkedElementCount(out.push(text));
   }
   return out;
 }
@@ -369,7 +369,7 @@ function* readInterruptibly(sh: Shell, fd: number): Sys<Uint8Array> {
     if (!(part instanceof SysError)) {
       if (part.length === 0) break;
       parts.push(part);
-      length = room(length + part.length);
+      length = checkedLength(length + part.length);
       continue;
     }
     yield* takeSignals(sh);

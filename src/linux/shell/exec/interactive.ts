@@ -10,7 +10,7 @@ import { LineAbort, LoopJump, FunctionReturn, ShellExit } from './control';
 import { completerFor } from './completion';
 import { expandHistory } from './history-expansion';
 import { loadHistory, rememberLine } from './history';
-import { complainSyntax } from './interpreter';
+import { reportSyntaxError } from './interpreter';
 import { giveTerminal, notifyJobs } from './jobs';
 import { expandPrompt } from './prompt';
 import { run } from './run';
@@ -115,7 +115,7 @@ function* readCommand(sh: Shell): Sys<ListNode[] | 'eof'> {
       if (!(error instanceof SyntaxFault)) throw error;
       within = error.unfinished?.within;
       if (error.unfinished) continue;
-      yield* complainSyntax(sh, error);
+      yield* reportSyntaxError(sh, error);
       sh.status = 2;
       return [];
     }
@@ -133,7 +133,7 @@ function* endWithin(sh: Shell, text: string): Sys<ListNode[] | 'eof'> {
   } catch (error) {
     if (!(error instanceof SyntaxFault)) throw error;
     if (sh.dialect === 'dash') yield* sh.stderr('\n');
-    yield* complainSyntax(sh, error);
+    yield* reportSyntaxError(sh, error);
     // bash treats the EOF as ending only the quote, so its next prompt is still the secondary one.
     sh.promptsAgain = sh.isBash && error.unfinished?.kind === 'quote';
     sh.leavesNext = sh.promptsAgain;

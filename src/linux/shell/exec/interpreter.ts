@@ -32,7 +32,7 @@ export function makeLexer(sh: Shell, text: string, line: number, final: boolean)
 }
 
 /** Writes a syntax error as the dialect does. */
-export function* complainSyntax(sh: Shell, fault: SyntaxFault, context?: string): Sys<void> {
+export function* reportSyntaxError(sh: Shell, fault: SyntaxFault, context?: string): Sys<void> {
   const { line } = sh;
   sh.line = fault.lineNumber;
   const builtin = context ?? undefined;
@@ -72,7 +72,7 @@ function* runText(sh: Shell, text: string, line?: number): Sys<number> {
       lexer.aliases = aliasTable(sh);
     } catch (error) {
       if (!(error instanceof SyntaxFault)) throw error;
-      yield* complainSyntax(sh, error, context);
+      yield* reportSyntaxError(sh, error, context);
       sh.status = 2;
       if (!sh.isBash) throw sh.fatal(2);
       return sh.status;
@@ -123,7 +123,7 @@ export function* runScript(sh: Shell, text: string): Sys<number> {
       lexer.aliases = aliasTable(sh);
     } catch (error) {
       if (error instanceof SyntaxFault) {
-        yield* complainSyntax(sh, error);
+        yield* reportSyntaxError(sh, error);
         if (error.soft) return sh.status;
         return error.lines[0]?.includes("matching `)'") && /^\w+=\(/.test(text) ? 1 : 2;
       }

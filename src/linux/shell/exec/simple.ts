@@ -6,7 +6,7 @@ import { sys, SysError, type Sys } from '../../kernel';
 import { isAssign, type Assign, type Node, type SimpleNode, type Word } from '../syntax';
 import { builtinFor, type Builtin } from '../builtins';
 import { assign } from './assign';
-import { complainExec, complainMissing } from './complaints';
+import { reportExecError, reportMissing } from './complaints';
 import { FunctionReturn, ShellExit } from './control';
 import { expandText, expandWords } from './expand';
 import { addJob, giveTerminal, jobText, waitForeground } from './jobs';
@@ -314,7 +314,7 @@ function* runExternal(
   if (found.kind !== 'file') {
     const saved = plan.changes.length > 0 ? yield* applyPlan(sh, plan) : undefined;
     const known = sh.isBash && path === sh.vars.get('PATH') && rememberedPath(sh, name);
-    const status = yield* complainMissing(sh, known ? known.path : name, found);
+    const status = yield* reportMissing(sh, known ? known.path : name, found);
     if (saved) yield* restoreSaved(sh, saved);
     return name === '' ? 127 : status;
   }
@@ -326,7 +326,7 @@ function* runExternal(
     }
     return yield* startFile(sh, found.path, argv, env, plan, jobText(sh, node));
   });
-  return status instanceof SysError ? yield* complainExec(sh, name, status) : status;
+  return status instanceof SysError ? yield* reportExecError(sh, name, status) : status;
 }
 
 /** Looks up a command by name, first in the hash table and then in PATH. */

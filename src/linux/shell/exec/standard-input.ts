@@ -6,7 +6,7 @@ import { decodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { Parser, SyntaxFault, type ListNode } from '../syntax';
 import { LineAbort } from './control';
-import { complainSyntax, makeLexer } from './interpreter';
+import { reportSyntaxError, makeLexer } from './interpreter';
 import { run } from './run';
 import type { Shell } from './shell';
 
@@ -62,7 +62,7 @@ export function* runStandardInput(sh: Shell): Sys<number> {
       }
       if (!(error instanceof SyntaxFault)) throw error;
       if (error.unfinished && !final) continue;
-      yield* complainSyntax(sh, error);
+      yield* reportSyntaxError(sh, error);
       if (!error.soft) sh.status = 2;
       return sh.status;
     }

@@ -1,7 +1,13 @@
 /** Parses a find expression into a predicate. Models findutils `parser.c` and BusyBox `find.c`. */
 import { wordTable } from '../../../lib/base';
 import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { RegexFault, compilePattern, linearRegex, room, translateRegex } from '../../shell';
+import {
+  RegexFault,
+  compilePattern,
+  linearRegex,
+  checkedLength,
+  translateRegex,
+} from '../../shell';
 import { statOrNone } from './paths';
 import { longLine } from './find-list';
 import { applyMode } from './mode';
@@ -409,8 +415,8 @@ function printed(format: string, item: Item): string {
     .replace(/%(-?\d*)([a-zA-Z%])/g, (whole, width: string, c: string) => {
       const value = known[c] ?? whole;
       return width.startsWith('-')
-        ? value.padEnd(room(Number(width.slice(1))))
-        : value.padStart(room(Number(width)));
+        ? value.padEnd(checkedLength(Number(width.slice(1))))
+        : value.padStart(checkedLength(Number(width)));
     })
     .replace(
       /\\([ntr0\\])/g,

@@ -1,7 +1,7 @@
 /** stat, for files and filesystems. Models coreutils and BusyBox `stat.c`. */
 import { wordTable } from '../../../lib/base';
 import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
-import { formatTime, room } from '../../shell';
+import { formatTime, checkedLength } from '../../shell';
 import { modeText } from './mode';
 import { type Names, groupName, readNames, userName } from './owners';
 import type { Context, Tool } from '../tool';
@@ -87,8 +87,8 @@ function* showStat(
     const text = format.replace(/%(-?\d*)([A-Za-z%])/g, (_, width: string, c: string) => {
       const value = c === '%' ? '%' : (known[c] ?? (tool.busybox ? c : '?'));
       return width.startsWith('-')
-        ? value.padEnd(room(Number(width.slice(1))))
-        : value.padStart(room(Number(width)));
+        ? value.padEnd(checkedLength(Number(width.slice(1))))
+        : value.padStart(checkedLength(Number(width)));
     });
     yield* tool.print(
       values.has('printf') ? text.replace(/\\n/g, '\n').replace(/\\t/g, '\t') : `${text}\n`,

@@ -212,7 +212,7 @@ export function* runCommit(tool: Context, args: readonly string[]): Sys<number> 
   yield* moveHead(repo, id, `commit${kind}: ${message.split('\n')[0]!}`);
   for (const name of ['MERGE_HEAD', 'MERGE_MSG'])
     yield* sys.attempt(sys.unlink(`${repo.gitDir}/${name}`), 'ENOENT');
-  if (!flags.has('q')) yield* tellCommit(repo, id);
+  if (!flags.has('q')) yield* printCommitSummary(repo, id);
   return 0;
 }
 
@@ -245,7 +245,7 @@ function* writtenMessage(repo: Repository, start: string): Sys<string> {
 }
 
 /** Prints the summary of a new commit. */
-export function* tellCommit(repo: Repository, id: string): Sys<void> {
+export function* printCommitSummary(repo: Repository, id: string): Sys<void> {
   const commit = yield* readCommit(repo, id);
   const [parent] = commit.parents;
   const before = parent === undefined ? new Map() : yield* filesOf(repo, parent);

@@ -3,7 +3,7 @@ import { sys, type Sys } from '../../kernel';
 import type { Context } from '../tool';
 import { refuseLoss } from './branching';
 import { countLines, modeLines, statText, withRenames } from './changes';
-import { filesOf, tellCommit } from './committing';
+import { filesOf, printCommitSummary } from './committing';
 import { mergeBase } from './history';
 import { readIndex, stagedAs, writeIndex, type Index } from './index-file';
 import { subjectOf } from './log-format';
@@ -184,7 +184,7 @@ export function* runPick(tool: Context, args: readonly string[]): Sys<number> {
       message,
     });
     yield* moveHead(repo, made, `${isRevert ? 'revert' : 'cherry-pick'}: ${subjectOf(message)}`);
-    yield* tellCommit(repo, made);
+    yield* printCommitSummary(repo, made);
   }
   return 0;
 }

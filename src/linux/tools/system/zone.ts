@@ -13,7 +13,7 @@ const FORM = /^([A-Za-z]{3,}|<[^>]+>)([-+]?\d{1,2})(?::(\d\d))?(?::\d\d)?([A-Za-
  */
 const CHANGE = /,M(\d+)\.(\d)\.(\d)(?:\/(-?\d+))?/g;
 /** glibc's default DST rules if TZ has none: those of the United States. */
-const USUAL_CHANGES = ',M3.2.0,M11.1.0';
+const DEFAULT_DST_RULES = ',M3.2.0,M11.1.0';
 const HOUR_US = 3_600_000_000;
 
 /** The active zone in POSIX form: the last line of its zone file, or TZ itself. */
@@ -34,7 +34,7 @@ function changeUs(year: number, [, month, week, weekday, hour = '2']: RegExpMatc
 
 function isSummer(tz: string, unixUs: number, standardSeconds: number): boolean {
   const own = [...tz.matchAll(CHANGE)];
-  const [first, second] = own.length === 2 ? own : USUAL_CHANGES.matchAll(CHANGE);
+  const [first, second] = own.length === 2 ? own : DEFAULT_DST_RULES.matchAll(CHANGE);
   const local = unixUs + standardSeconds * 1e6;
   const { year } = timeFields(local);
   const [begin, end] = [changeUs(year, first!), changeUs(year, second!) - HOUR_US];

@@ -57,12 +57,12 @@ function* runCrc32(tool: Context): Sys<number> {
   return tool.status;
 }
 
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
 function encode32(bytes: Uint8Array): string {
   const bits = Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join('');
   const text = (bits.match(/.{1,5}/g) ?? [])
-    .map((five) => LETTERS[parseInt(five.padEnd(5, '0'), 2)])
+    .map((five) => ALPHABET[parseInt(five.padEnd(5, '0'), 2)])
     .join('');
   return text.padEnd(Math.ceil(text.length / 8) * 8, '=');
 }
@@ -85,7 +85,7 @@ function* runBase32(tool: Context): Sys<number> {
   let text = toByteText(bytes).replace(/\n/g, '');
   if (flags.has('i') || tool.busybox) text = text.replace(/[^A-Z2-7=]/g, '');
   const good = /^[A-Z2-7]*/.exec(text)![0];
-  const bits = Array.from(good, (ch) => LETTERS.indexOf(ch).toString(2).padStart(5, '0')).join('');
+  const bits = Array.from(good, (ch) => ALPHABET.indexOf(ch).toString(2).padStart(5, '0')).join('');
   const isWhole = text.length % 8 === 0 && /^[A-Z2-7]*=*$/.test(text);
   // Only complete groups of eight characters are decoded.
   const whole = isWhole ? bits : bits.slice(0, Math.floor(good.length / 8) * 40);

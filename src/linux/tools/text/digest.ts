@@ -92,7 +92,7 @@ function* runHash(tool: Context): Sys<number> {
   return tool.status;
 }
 
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** Decodes the valid prefix of the input. */
 function decodeBase64(text: string): { bytes: Uint8Array; bad: boolean; short: boolean } {
@@ -107,7 +107,7 @@ function decodeBase64(text: string): { bytes: Uint8Array; bad: boolean; short: b
       digits++;
       continue;
     }
-    const value = LETTERS.indexOf(ch);
+    const value = ALPHABET.indexOf(ch);
     if (value < 0) {
       bad = true;
       break;

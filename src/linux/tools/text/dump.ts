@@ -4,7 +4,7 @@ import { concatBytes, toRadix } from '../../../lib/base';
 import { FormatFault, HexdumpFormat } from './hexdump-format';
 import { wholeNumber } from '../numbers';
 import { type Context, type Options, type Tool } from '../tool';
-import { append, largest, room } from '../../shell';
+import { append, largest, checkedLength } from '../../shell';
 
 const hex = (value: number, width: number) => value.toString(16).padStart(width, '0');
 const printable = (bytes: Uint8Array) =>
@@ -182,7 +182,7 @@ function* runOd(tool: Context): Sys<number> {
           : n.toString(8).padStart(7, '0');
   const unit = largest(formats.map((f) => f.size));
   const given = values.get('w') || '32';
-  let wide = flags.has('w') ? room(yield* wholeNumber(tool, given, '-w argument')) : 16;
+  let wide = flags.has('w') ? checkedLength(yield* wholeNumber(tool, given, '-w argument')) : 16;
   if (wide === 0 || wide % unit !== 0) {
     yield* tool.say(`${tool.name}: warning: invalid width ${wide}; using ${unit} instead\n`);
     wide = unit;

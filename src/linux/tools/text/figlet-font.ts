@@ -1,7 +1,7 @@
 /** The glyphs of figlet's `standard` font, by Glenn Chappell and Ian Chai, from space to `~`. */
 import source from 'figlet/importable-fonts/Standard.js';
 
-const LETTERS = 95;
+const CHARACTER_COUNT = 95;
 
 /**
  * A font's first line gives its height and the number of comment lines that follow. Each row ends with an end
@@ -12,7 +12,7 @@ function lettersOf(font: string): readonly (readonly string[])[] {
   const settings = lines[0]!.split(' ');
   const [rows, comments] = [Number(settings[1]), Number(settings[5])];
   const shapes = lines.slice(1 + comments).map((line) => line.replace(/(.)\1?$/, ''));
-  return Array.from({ length: LETTERS }, (_, n) => shapes.slice(n * rows, (n + 1) * rows));
+  return Array.from({ length: CHARACTER_COUNT }, (_, n) => shapes.slice(n * rows, (n + 1) * rows));
 }
 
 export const STANDARD = lettersOf(source);

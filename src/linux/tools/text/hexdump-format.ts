@@ -3,7 +3,7 @@
  * implementations derive.
  */
 import { wordTable } from '../../../lib/base';
-import { formatPrintf, room } from '../../shell';
+import { formatPrintf, checkedLength } from '../../shell';
 
 /** A piece that prints some bytes, an address, or only text. */
 interface Piece {
@@ -93,7 +93,7 @@ function unitsOf(source: string, isBusybox: boolean): Unit[] {
     const pieces = piecesOf(text, size === undefined ? undefined : Number(size), isBusybox);
     units.push({
       pieces,
-      repeats: repeats === '' ? 1 : room(Number(repeats)),
+      repeats: repeats === '' ? 1 : checkedLength(Number(repeats)),
       isCounted: repeats !== '',
       bytes: pieces.reduce((sum, piece) => sum + piece.bytes, 0),
     });

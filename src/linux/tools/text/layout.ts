@@ -2,7 +2,7 @@
 import { sys, type Sys } from '../../kernel';
 import { wholeNumber } from '../numbers';
 import { linesOf, type Context, type Tool } from '../tool';
-import { largest, room, roomForElements } from '../../shell';
+import { largest, checkedLength, checkedElementCount } from '../../shell';
 
 function* textOf(tool: Context, operands: readonly string[]): Sys<string> {
   let text = '';
@@ -59,14 +59,14 @@ function* runFold(tool: Context): Sys<number> {
 
 function* tabStop(tool: Context, text = '8'): Sys<number> {
   if (!tool.busybox && /^0+$/.test(text)) return yield* tool.fail('tab size cannot be 0');
-  return room(yield* wholeNumber(tool, text, 'tab size', 1));
+  return checkedLength(yield* wholeNumber(tool, text, 'tab size', 1));
 }
 
 function expandLine(line: string, stop: number, initial: boolean): string {
   let out = '';
   let blank = true;
   for (const ch of line) {
-    if (ch === '\t') room(out.length + stop);
+    if (ch === '\t') checkedLength(out.length + stop);
     if (ch === '\t' && (blank || !initial)) out += ' '.repeat(stop - (out.length % stop));
     else out += ch;
     if (ch !== ' ' && ch !== '\t') blank = false;
@@ -211,7 +211,7 @@ function* runShuf(tool: Context): Sys<number> {
         tool.busybox ? `bad range '${range}'` : `invalid input range: '${range}'`,
       );
     const [from, to] = [Number(match[1]), Number(match[2])];
-    items = Array.from({ length: roomForElements(Math.max(0, to - from + 1)) }, (_, i) =>
+    items = Array.from({ length: checkedElementCount(Math.max(0, to - from + 1)) }, (_, i) =>
       String(from + i),
     );
   } else items = flags.has('e') ? [...operands] : linesOf(yield* textOf(tool, operands));

@@ -1,7 +1,7 @@
 /** wc, tee, seq, rev, tac, nl, paste. Models coreutils and BusyBox. */
 import { countLines, decodeUtf8 } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { formatFloat, formatPrintf, inBytes, largest, room, textOf } from '../../shell';
+import { formatFloat, formatPrintf, inBytes, largest, checkedLength, textOf } from '../../shell';
 import { statOrNone } from '../files/paths';
 import { CUT_TOOLS } from './cut';
 import { eachLine } from './lines';
@@ -228,7 +228,7 @@ function* runNl(tool: Context): Sys<number> {
   const sign = start.startsWith('-') ? -1 : 1;
   let n = sign * (yield* wholeNumber(tool, start.replace(/^-/, ''), 'starting line number'));
   const step = yield* wholeNumber(tool, values.get('i') ?? '1', 'line number increment');
-  const width = room(
+  const width = checkedLength(
     yield* wholeNumber(tool, values.get('w') ?? '6', 'line number field width', 1),
   );
   const separator = values.get('s') ?? '\t';

@@ -49,8 +49,8 @@ export class RaftConsensusFactory implements ConsensusFactory {
   }
 
   /** Forces an election timeout; does nothing if no manager is running. */
-  standNow(): void {
-    this.current?.standNow();
+  campaignNow(): void {
+    this.current?.campaignNow();
   }
 
   /** Prepares the on-disk state that the log starts from. */

@@ -184,7 +184,7 @@ export class RaftConsensus implements Consensus, Wakeable {
   }
 
   /** Forces an election timeout (an injected fault; nothing in swarmkit does this). */
-  standNow(): void {
+  campaignNow(): void {
     if (this.stopped) return;
     this.node.campaign();
     this.pump();

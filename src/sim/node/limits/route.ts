@@ -25,7 +25,7 @@ function questionOf(text: string): BuildLimitsQuestion | undefined {
 }
 
 /** Returns false for any other request. */
-export function tellBuildLimits(engine: Engine, call: ApiCall): boolean {
+export function answerBuildLimits(engine: Engine, call: ApiCall): boolean {
   if (call.path !== BUILD_LIMITS || call.method !== 'POST') return false;
   const question = questionOf(decodeUtf8(call.body));
   if (question) call.json(200, buildLimits(engine, question));

@@ -56,7 +56,7 @@ const OWN: readonly (readonly [command: RegExp, ...rules: readonly Rule[]])[] = 
 const PROGRESS = /^ .*\n/gm;
 
 /** The step with its nondeterministic output normalized for comparison. */
-export function withoutChance<T extends Step>(step: T): T {
+export function withoutRandomness<T extends Step>(step: T): T {
   const { cmd, exit } = step;
   if (!cmd.startsWith('docker-compose') && !cmd.startsWith('sh ')) return step;
   const own = OWN.flatMap(([command, ...rules]) => (command.test(cmd) ? rules : []));

@@ -36,7 +36,7 @@ const FAULTS: Readonly<Record<string, Line>> = {
 };
 /** Relative frequency of each fault. */
 const WEIGHTS: Readonly<Record<string, number>> = { powerCut: 1, registry: 1, bandwidth: 1 };
-const USUAL_WEIGHT = 4;
+const DEFAULT_WEIGHT = 4;
 
 /** Commands that each fix one thing. */
 const REPAIRS: readonly Line[] = [
@@ -51,7 +51,7 @@ const REPAIRS: readonly Line[] = [
 
 export function randomFault(random: RandomStream, nodes: readonly string[]): string {
   const names = Object.keys(FAULTS).flatMap((name) =>
-    Array.from({ length: WEIGHTS[name] ?? USUAL_WEIGHT }, () => name),
+    Array.from({ length: WEIGHTS[name] ?? DEFAULT_WEIGHT }, () => name),
   );
   return FAULTS[random.pick(names)]!(random, nodes);
 }

@@ -258,11 +258,11 @@ const TEXTS: Readonly<Record<Kind, readonly string[]>> = {
 
 const DEPTHS = [300, 1_000, 20_000];
 /** The longest argument that a shell passes to a program. */
-const LETTERS_MAX = 100_000;
+const ARGUMENT_LENGTH_MAX = 100_000;
 
 function repeated(text: string, depth: number): string {
   const longest = Math.max(1, ...[...text.matchAll(/«([^»]*)»/g)].map(([, part]) => part!.length));
-  const count = Math.min(depth, Math.floor(LETTERS_MAX / longest));
+  const count = Math.min(depth, Math.floor(ARGUMENT_LENGTH_MAX / longest));
   const all = (part: string) =>
     Array.from({ length: count }, (_, i) =>
       part.replaceAll('§', `${i}`).replaceAll('¶', `${i + 1}`),

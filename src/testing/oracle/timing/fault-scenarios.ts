@@ -5,9 +5,9 @@ import { FIVE_MANAGERS, named, ONE_MANAGER, THREE_MANAGERS } from './scenario';
 import type { Base, Scenario } from './scenario';
 import { World, type Figures } from './world';
 
-export type Way = 'kill' | 'link' | 'leave' | 'term' | 'stop';
+export type FailureMode = 'kill' | 'link' | 'leave' | 'term' | 'stop';
 
-export function lose(world: World, node: string, way: Way): ExecRun | undefined {
+export function lose(world: World, node: string, way: FailureMode): ExecRun | undefined {
   if (way === 'kill') world.cluster.power(node, 'off');
   else if (way === 'term') world.cluster.power(node, 'stop');
   else if (way === 'link') world.cluster.chaos(`partition ${node}`);
@@ -16,7 +16,7 @@ export function lose(world: World, node: string, way: Way): ExecRun | undefined 
   return undefined;
 }
 
-function workerLost(way: Way): Scenario {
+function workerLost(way: FailureMode): Scenario {
   return {
     gives: [`3.${way}.`],
     base: ONE_MANAGER,
@@ -125,7 +125,7 @@ class RaftWatch {
   }
 }
 
-function leaderLost(base: Base, way: Way): Scenario {
+function leaderLost(base: Base, way: FailureMode): Scenario {
   const name = `6.${base.managers}m.${way}`;
   return {
     gives: [`${name}.`, '6.dead_leader_down_after_election'],

@@ -5,7 +5,7 @@
  */
 import type { Task } from '../../../api';
 import type { Flight } from '../../../sim/loop';
-import { lose, type Way } from './fault-scenarios';
+import { lose, type FailureMode } from './fault-scenarios';
 import { named, type Base, type Scenario } from './scenario';
 import type { Figures, World } from './world';
 
@@ -142,7 +142,7 @@ const gated: Scenario = {
   },
 };
 
-function nodeLost(way: Way): Scenario {
+function nodeLost(way: FailureMode): Scenario {
   return {
     gives: [`10.dns.node_${way}.`, `10.gossip.node_${way}.`],
     base: FOUR,

@@ -1,14 +1,19 @@
 /** The way of a container down to runc, step by step: who asks whom, in which words, and what runs then. */
 import { useState } from 'react';
 import type { ContainerSummary } from '../../../api';
-import { stepsOf, type RuntimeProcess, type Wanted, type WayName } from '../../../sim/experiments';
+import {
+  stepsOf,
+  type RuntimeProcess,
+  type Wanted,
+  type RuntimeName,
+} from '../../../sim/experiments';
 import { useCluster } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import { containerName, imageOf } from '../../state/words';
 import { Choice, Stepper } from './Controls';
 import { RuntimeMap } from './RuntimeMap';
 
-const WAYS: readonly (readonly [WayName, string])[] = [
+const WAYS: readonly (readonly [RuntimeName, string])[] = [
   ['docker', 'Docker'],
   ['containerd', 'kubelet, containerd'],
   ['crio', 'kubelet, CRI-O'],
@@ -16,7 +21,7 @@ const WAYS: readonly (readonly [WayName, string])[] = [
 const EXAMPLE: Wanted = { name: 'web', id: '5f1c07e2a9b4', image: 'nginx', command: ['nginx'] };
 
 export function Runtimes() {
-  const [way, setWay] = useState<WayName>('docker');
+  const [way, setWay] = useState<RuntimeName>('docker');
   const [at, setAt] = useState(0);
   const node = usePage((s) => s.terminal);
   const running = useCluster((s) => s.screens[node]?.containers.find((c) => c.State === 'running'));

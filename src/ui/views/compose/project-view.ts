@@ -10,11 +10,11 @@ import type {
 import { containerName } from '../../state/words';
 import {
   gateOf,
-  standingOf,
+  statusOf,
   type Gate,
   type Member,
   type ServiceFacts,
-  type Standing,
+  type ServiceStatus,
 } from './standing';
 
 export interface Need extends ServiceNeed {
@@ -24,7 +24,7 @@ export interface Need extends ServiceNeed {
 export interface ServiceView extends ServiceFacts {
   readonly image: string;
   readonly needs: readonly Need[];
-  readonly standing: Standing;
+  readonly standing: ServiceStatus;
   readonly preview: ServicePreview | undefined;
 }
 
@@ -119,7 +119,7 @@ export function viewOf(
     const needs = service.needs.filter((need) => all.has(need.service));
     return {
       ...service,
-      standing: standingOf(service, all, isWorking),
+      standing: statusOf(service, all, isWorking),
       needs: needs.map((need) => ({
         ...need,
         gate: isIdle ? IDLE : gateOf(need, all.get(need.service)),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ServiceNeed } from '../../../api';
-import { standingOf, type Health, type Member, type ServiceFacts } from './standing';
+import { statusOf, type Health, type Member, type ServiceFacts } from './standing';
 
 const member = (state: string, exitCode = 0, health?: Health): Member => ({
   ...{ id: state, name: state, state, exitCode, health, ports: [] },
@@ -15,7 +15,7 @@ function said(condition: ServiceNeed['condition'], other: Member, isWorking = tr
   const db: ServiceFacts = { name: 'db', needs: [], members: [other] };
   const web = { name: 'web', needs: [on('db', condition)], members: [member('created')] };
   const all = new Map([db, web].map((service) => [service.name, service]));
-  const { disc, text } = standingOf(web, all, isWorking);
+  const { disc, text } = statusOf(web, all, isWorking);
   return `${disc}: ${text}`;
 }
 

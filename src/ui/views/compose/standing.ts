@@ -32,7 +32,7 @@ export interface ServiceFacts {
 
 export type Disc = 'running' | 'pending' | 'failed' | 'stopped';
 
-export interface Standing {
+export interface ServiceStatus {
   readonly disc: Disc;
   readonly text: string;
   /** It ended, as it should. */
@@ -87,11 +87,11 @@ export function gateOf(need: ServiceNeed, target: ServiceFacts | undefined): Gat
 const STOPPED = [0, 137, 143];
 
 /** `isWorking`: a command is there that goes on as soon as it can. */
-export function standingOf(
+export function statusOf(
   service: ServiceFacts,
   all: ReadonlyMap<string, ServiceFacts>,
   isWorking: boolean,
-): Standing {
+): ServiceStatus {
   const { name, members, fetches } = service;
   const count = members.length;
   const inState = (state: string) => members.filter((member) => member.state === state);
@@ -122,7 +122,7 @@ export function standingOf(
   return running(members);
 }
 
-function running(members: readonly Member[]): Standing {
+function running(members: readonly Member[]): ServiceStatus {
   const many = members.length > 1 ? `${plural(members.length, 'container')}, ` : '';
   const sick = members.find(({ health }) => health?.status === 'unhealthy');
   if (sick) return { disc: 'failed', text: `${many}unhealthy: ${failedChecks(sick.health!)}` };
@@ -135,7 +135,7 @@ function notStarted(
   { name, needs }: ServiceFacts,
   all: ReadonlyMap<string, ServiceFacts>,
   isWorking: boolean,
-): Standing {
+): ServiceStatus {
   const gates = needs.map((need) => gateOf(need, all.get(need.service)));
   const closed = gates.find(({ state }) => state === 'shut');
   if (closed) return { disc: 'failed', text: `${closed.text}, so ${name} does not start` };

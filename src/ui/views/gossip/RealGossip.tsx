@@ -3,7 +3,7 @@ import type { NodeScreen } from '../../../api';
 import type { NodeState } from '../../../host';
 import { OnlySimulated } from '../../canvas/OnlySimulated';
 import { useCluster } from '../../state/cluster-store';
-import type { Standing } from './belief';
+import type { MemberStatus } from './belief';
 import { CutOff } from './CutOff';
 import { Glyph } from './Glyph';
 import { Messages } from './Messages';
@@ -75,15 +75,19 @@ function Views({ nodes, screens }: ViewsProps) {
   );
 }
 
-function standingOf(screen: NodeScreen | undefined, address: string, isSelf: boolean): Standing {
+function standingOf(
+  screen: NodeScreen | undefined,
+  address: string,
+  isSelf: boolean,
+): MemberStatus {
   if (screen?.gossip && isSelf) return 'self';
   const known = screen?.gossip?.members.find((member) => member.address === address);
   return known?.state ?? 'unknown';
 }
 
-const WORDS: Partial<Record<Standing, string>> = { self: 'itself', unknown: 'not known' };
+const WORDS: Partial<Record<MemberStatus, string>> = { self: 'itself', unknown: 'not known' };
 
-function View({ standing }: { readonly standing: Standing }) {
+function View({ standing }: { readonly standing: MemberStatus }) {
   return (
     <span className="belief" data-standing={standing}>
       <Glyph opinion={{ standing, belief: undefined }} now={0} />

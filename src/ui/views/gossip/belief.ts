@@ -2,10 +2,10 @@
 import type { GossipXray, XrayBelief } from '../../../api';
 import { formatAgo } from '../../state/virtual-time';
 
-export type Standing = 'self' | 'alive' | 'suspect' | 'dead' | 'left' | 'unknown';
+export type MemberStatus = 'self' | 'alive' | 'suspect' | 'dead' | 'left' | 'unknown';
 
 export interface Opinion {
-  readonly standing: Standing;
+  readonly standing: MemberStatus;
   readonly belief: XrayBelief | undefined;
 }
 

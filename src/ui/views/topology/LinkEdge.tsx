@@ -32,10 +32,10 @@ export const LinkEdge = memo(function LinkEdge({ source, target, selected }: Edg
   );
 });
 
-type Way = ReturnType<typeof useCluster.getState>['links'][number] | undefined;
+type Direction = ReturnType<typeof useCluster.getState>['links'][number] | undefined;
 
 /** What is not as usual: "cut", "node1 to node2 cut", "+200 ms", "20% lost". */
-function wordsOf(a: string, b: string, there: Way, back: Way): string {
+function wordsOf(a: string, b: string, there: Direction, back: Direction): string {
   const words: string[] = [];
   if (there?.cut && back?.cut) words.push('cut');
   else if (there?.cut) words.push(`${a} to ${b} cut`);

@@ -10,7 +10,7 @@ import { err, out } from '../../invocation';
 import { PlainWriter, type Writer } from '../../progress';
 import { join, type Thread, type Threads } from '../../threads';
 import { byName, projectContainers, shortName } from './containers';
-import { Follower, type Happening } from './follower';
+import { Follower, type ContainerEvent } from './follower';
 import { LogPrinter } from './log-printer';
 import { Menu } from './menu';
 import { interrupted, type Session } from './session';
@@ -198,8 +198,8 @@ function* heed(
   board: Board,
   ready: readonly PollEntry[],
 ): Sys<void> {
-  for (const happening of yield* board.follower.take(ready))
-    yield* settle(session, options, board, happening);
+  for (const event of yield* board.follower.take(ready))
+    yield* settle(session, options, board, event);
   if (board.menu && ready.some(({ fd }) => fd === 0)) yield* takeKey(project, board);
 }
 
@@ -207,7 +207,7 @@ function* settle(
   session: Session,
   { cascade, exitCodeFrom }: AttachOptions,
   board: Board,
-  { kind, service, exitCode }: Happening,
+  { kind, service, exitCode }: ContainerEvent,
 ): Sys<void> {
   if (kind !== 'exited') return;
   const isEnd = cascade === 'stop' || (cascade === 'fail' && exitCode !== 0);

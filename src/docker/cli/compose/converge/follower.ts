@@ -37,7 +37,7 @@ interface LogStream {
 export type LogQuery = Readonly<Record<string, string | number | undefined>>;
 
 /** A container event. */
-export interface Happening {
+export interface ContainerEvent {
   readonly kind: 'started' | 'exited';
   readonly id: string;
   readonly service: string;
@@ -131,7 +131,7 @@ export class Follower {
   }
 
   /** Shows pending output. A container's logs are handled before its exit event. */
-  *take(ready: readonly PollEntry[]): Sys<Happening[]> {
+  *take(ready: readonly PollEntry[]): Sys<ContainerEvent[]> {
     const isReady = (fd: number) => ready.some((entry) => entry.fd === fd);
     for (const stream of this.streams.filter(({ fd }) => isReady(fd))) yield* this.show(stream);
     if (!this.events || !isReady(this.events.fd)) return [];
@@ -140,10 +140,10 @@ export class Follower {
       this.alive = [];
       return [];
     }
-    const happenings: Happening[] = [];
+    const events: ContainerEvent[] = [];
     for (const text of this.events.lines.feed(piece))
-      if (text.trim() !== '') happenings.push(...(yield* this.heed(readJson<EngineEvent>(text))));
-    return happenings;
+      if (text.trim() !== '') events.push(...(yield* this.heed(readJson<EngineEvent>(text))));
+    return events;
   }
 
   private *show(stream: LogStream): Sys<void> {
@@ -164,7 +164,7 @@ export class Follower {
     }
   }
 
-  private *heed({ Action, Actor }: EngineEvent): Sys<Happening[]> {
+  private *heed({ Action, Actor }: EngineEvent): Sys<ContainerEvent[]> {
     const { ID: id, Attributes: labels } = Actor;
     const service = labels[LABEL.service] ?? '';
     if (!this.isWatched(service)) return [];
@@ -174,7 +174,7 @@ export class Follower {
       this.separator,
     );
     const exitCode = Number(labels['exitCode'] ?? 0);
-    const happening = { id, service, exitCode };
+    const event = { id, service, exitCode };
     if (Action === 'create') {
       this.keep(id);
       const replaced = labels[LABEL.replace];
@@ -185,7 +185,7 @@ export class Follower {
       this.keep(id);
       const isAgain = this.restarting.includes(id);
       if (!this.attached.includes(id) || isAgain) yield* this.readLog(id, source, this.query);
-      return [{ ...happening, kind: 'started' }];
+      return [{ ...event, kind: 'started' }];
     }
     if (Action !== 'die') return [];
     const found = yield* ifPossible(get<Inspected>(`/containers/${id}/json`));
@@ -195,7 +195,7 @@ export class Follower {
     yield* this.printer.status(source, `exited with code ${exitCode}${more}`);
     if (isRestarting) this.restarting.push(id);
     else this.alive = this.alive.filter((other) => other !== id);
-    return [{ ...happening, kind: 'exited' }];
+    return [{ ...event, kind: 'exited' }];
   }
 
   /** Reads a container's final output, which may arrive after its exit event. */

@@ -109,7 +109,7 @@ class DotEnv {
   }
 }
 
-const LETTERS: Readonly<Record<string, string>> = wordTable({
+const ESCAPES: Readonly<Record<string, string>> = wordTable({
   a: '\x07',
   b: '\b',
   f: '\f',
@@ -126,7 +126,7 @@ function withEscapes(text: string): string {
   return text.replace(
     /\\(?:([abcfnrtv$"\\])|0(\d{0,3}))/g,
     (whole, letter?: string, octal = '') => {
-      if (letter !== undefined) return LETTERS[letter] ?? whole;
+      if (letter !== undefined) return ESCAPES[letter] ?? whole;
       return /^[0-3][0-7]{2}$/.test(octal)
         ? String.fromCharCode(Number.parseInt(octal, 8))
         : `\\${octal}`;

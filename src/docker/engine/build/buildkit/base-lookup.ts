@@ -81,7 +81,7 @@ export class BaseLookup implements Wakeable {
     const words = this.job.core.inRelease(IMAGE_NOT_RESOLVED)(baseName, name, why.message);
     const { linter, stageNames } = this.advice;
     const near = linter ? suggestion(baseName, [...stageNames, ...COMMON_IMAGES], true) : '';
-    return why.retold(`${words}${near}`).at(stage.lines);
+    return why.withWording(`${words}${near}`).at(stage.lines);
   }
 
   private checkPlatform({ platform, baseName, stage }: StagePlan, { image }: FoundImage): void {

@@ -330,7 +330,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
       const before = `${words}${this.frontend ? this.gatewayWords : definitionWords}`;
       const marshal = error.message.startsWith(MARSHAL);
       this.tellWarnings();
-      this.failWith(error.retold(`${marshal ? words : before}${this.reworded(error)}`));
+      this.failWith(error.withWording(`${marshal ? words : before}${this.reworded(error)}`));
     }
   }
 

@@ -3,7 +3,7 @@
  * `solver/llbsolver/solver.go`): the frontend's definition, the solver's work, and the exporter.
  */
 import type { SourceLocation, VertexWarning } from '../../../../api';
-import { TELLS_CACHED_LATE } from '../../../../api/versions';
+import { REPORTS_CACHED_LATE } from '../../../../api/versions';
 import {
   toBase64Trace,
   type ApiCall,
@@ -100,7 +100,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
   private isHeldBack(vertex: Vertex): boolean {
     if (!vertex.cached || vertex.phase !== 'done' || !vertex.node.op.kind.match(/^(exec|file)$/))
       return false;
-    if (!this.core.inRelease(TELLS_CACHED_LATE)) return false;
+    if (!this.core.inRelease(REPORTS_CACHED_LATE)) return false;
     return this.contexts.size > 0;
   }
 
@@ -195,7 +195,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
   stepFailed(vertex: Vertex, failure: BuildFailure): void {
     this.running.delete(vertex);
     const words = this.frontend?.wordsOf(vertex);
-    this.fail(failure.at(vertex.node.lines).retold(`${words ?? ''}${failure.message}`));
+    this.fail(failure.at(vertex.node.lines).withWording(`${words ?? ''}${failure.message}`));
   }
 
   fail(failure: BuildFailure): void {

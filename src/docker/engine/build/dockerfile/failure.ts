@@ -17,7 +17,7 @@ export class BuildFailure extends Error {
   }
 
   /** The same failure with a different message. */
-  retold(message: string): BuildFailure {
+  withWording(message: string): BuildFailure {
     return new BuildFailure(message, this.code, this.status, this.lines);
   }
 
@@ -47,6 +47,6 @@ export function wrapFailure<T>(words: string, work: () => T): T {
     return work();
   } catch (error) {
     if (!(error instanceof BuildFailure)) throw error;
-    throw error.retold(`${words}: ${error.message}`);
+    throw error.withWording(`${words}: ${error.message}`);
   }
 }

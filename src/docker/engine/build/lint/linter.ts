@@ -21,15 +21,15 @@ interface CheckDirective {
 
 export class Linter {
   readonly warnings: Warning[] = [];
-  private readonly wishes: CheckDirective;
+  private readonly directive: CheckDirective;
 
   /** Takes options in the format of a `# check=` line or `BUILDKIT_DOCKERFILE_CHECK`. */
   constructor(options: string) {
-    this.wishes = readCheckDirective(options);
+    this.directive = readCheckDirective(options);
   }
 
   warn(rule: RuleName, lines: LineRange | undefined, ...names: string[]): void {
-    const { skipped } = this.wishes;
+    const { skipped } = this.directive;
     if (skipped === 'all' || skipped.includes(rule)) return;
     const { why, tell } = RULES[rule] as { why: string; tell: (...given: string[]) => string };
     this.warnings.push({ rule, why, url: pageOf(rule), text: tell(...names), lines });
@@ -37,7 +37,7 @@ export class Linter {
 
   /** Fails the build if there are warnings and they are configured as errors. */
   refuse(): void {
-    if (!this.wishes.fails || this.warnings.length === 0) return;
+    if (!this.directive.fails || this.warnings.length === 0) return;
     const rules = [...new Set(this.warnings.map(({ rule }) => rule))];
     throw new BuildFailure(`lint violation found for rules: ${rules.join(', ')}`);
   }

@@ -44,14 +44,19 @@ function* refuse(line: Line, text: string): Sys<void> {
   yield* sys.write(line.output, `\x01scp: ${text}\n`);
 }
 
-interface Way {
+interface CopyOptions {
   readonly isDeep: boolean;
   /** Called for each transferred file. */
   readonly tell: (name: string, size: number) => Sys<void>;
 }
 
 /** Sends files, and directories recursively. */
-function* sendAll(tool: Context, line: Line, paths: readonly string[], way: Way): Sys<void> {
+function* sendAll(
+  tool: Context,
+  line: Line,
+  paths: readonly string[],
+  way: CopyOptions,
+): Sys<void> {
   if (!(yield* isAccepted(tool, line))) return;
   const open: (string | undefined)[] = [...paths].reverse();
   while (open.length > 0) {
@@ -82,7 +87,7 @@ function* sendAll(tool: Context, line: Line, paths: readonly string[], way: Way)
 }
 
 /** Receives files into a target: a directory or a single filename. */
-function* takeAll(tool: Context, line: Line, place: string, way: Way): Sys<void> {
+function* takeAll(tool: Context, line: Line, place: string, way: CopyOptions): Sys<void> {
   yield* accept(line);
   const folders = [place];
   for (let text = yield* readLine(line); text !== ''; text = yield* readLine(line)) {

@@ -6,7 +6,7 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { concatBytes, encodeUtf8 } from '../../../../lib/base';
 import { sys, type Sys } from '../../../kernel';
 
-const LETTERS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+const ALPHABET = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 const ROUNDS = 5000;
 const SIZE = 64;
 
@@ -24,7 +24,7 @@ function repeated(bytes: Uint8Array, times: number): Uint8Array {
 /** Encodes three bytes as four characters, lowest bits first. */
 function letters(value: number, count: number): string {
   let text = '';
-  for (let i = 0; i < count; i++) text += LETTERS[(value >> (6 * i)) & 63]!;
+  for (let i = 0; i < count; i++) text += ALPHABET[(value >> (6 * i)) & 63]!;
   return text;
 }
 
@@ -53,6 +53,6 @@ export function sha512Crypt(password: string, salt: string): string {
 }
 
 export function* cryptPassword(password: string): Sys<string> {
-  const salt = Array.from(yield* sys.random(16), (byte) => LETTERS[byte & 63]!).join('');
+  const salt = Array.from(yield* sys.random(16), (byte) => ALPHABET[byte & 63]!).join('');
   return sha512Crypt(password, salt);
 }

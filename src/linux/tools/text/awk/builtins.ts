@@ -1,6 +1,6 @@
 /** awk's built-in functions. */
 import { sys, type Sys } from '../../../kernel';
-import { formatTime, roomForElements, withinMemoryLimit } from '../../../shell';
+import { formatTime, checkedElementCount, withinMemoryLimit } from '../../../shell';
 import {
   arcTangent,
   checkItems,
@@ -207,7 +207,7 @@ function* split(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
         : splitByRegex(text, awkRegex(by.source, m.wide, 'g'))
       : splitText(text, m.text(by ? yield* m.evaluate(by) : m.global('FS').value), m.wide);
   const elements = m.cell(array.kind === 'var' ? array.name : '').elements();
-  roomForElements(parts.length);
+  checkedElementCount(parts.length);
   elements.clear();
   for (const [i, part] of parts.entries()) elements.set(String(i + 1), fromInput(part, m.wide));
   return parts.length;

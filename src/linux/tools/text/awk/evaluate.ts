@@ -5,7 +5,7 @@
 import { deeper, sys, SysError, type Sys } from '../../../kernel';
 import { typedBytes } from '../byte-text';
 import { checkEntries, power } from '../../../../lib/base';
-import { MemoryExhausted, room } from '../../../shell';
+import { MemoryExhausted, checkedLength } from '../../../shell';
 import { Effort } from '../../effort';
 import type { Context } from '../../tool';
 import { callBuiltin } from './builtins';
@@ -44,7 +44,7 @@ function leftOf(node: Hanging): Expr | undefined {
 }
 
 function joined(left: string, right: string): string {
-  room(left.length + right.length);
+  checkedLength(left.length + right.length);
   return left + right;
 }
 

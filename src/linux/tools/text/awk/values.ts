@@ -1,6 +1,6 @@
 /** Awk's values: numbers, strings, and input that is a number only if it looks like one. */
 import { toRadix } from '../../../../lib/base';
-import { formatFloat, room } from '../../../shell';
+import { formatFloat, checkedLength } from '../../../shell';
 
 /** Text from the input that looks like a number (POSIX: a numeric string). */
 export class LooksNumeric {
@@ -161,7 +161,10 @@ function convert(
       const number = toNumber(value);
       const whole = Number.isFinite(number) ? BigInt(Math.trunc(number)) : 0n;
       const radix = letter === 'o' ? 8 : letter === 'u' ? 10 : 16;
-      let text = toRadix(BigInt.asUintN(64, whole), radix).padStart(room(precision ?? 0), '0');
+      let text = toRadix(BigInt.asUintN(64, whole), radix).padStart(
+        checkedLength(precision ?? 0),
+        '0',
+      );
       if (flags.includes('#') && whole !== 0n) text = (radix === 8 ? '0' : '0x') + text;
       return letter === 'X' ? text.toUpperCase() : text;
     }
@@ -182,7 +185,9 @@ function integer(value: number, flags: string, precision: number | undefined): s
     return Number.isNaN(value) ? 'nan' : value > 0 ? '9223372036854775807' : '-9223372036854775808';
   }
   const whole = BigInt(Math.trunc(value));
-  const body = (whole < 0n ? -whole : whole).toString().padStart(room(precision ?? 0), '0');
+  const body = (whole < 0n ? -whole : whole)
+    .toString()
+    .padStart(checkedLength(precision ?? 0), '0');
   return (whole < 0n ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '') + body;
 }
 
@@ -193,7 +198,7 @@ function padded(
   letter: string,
   precision: number | undefined,
 ): string {
-  if (text.length >= room(width)) return text;
+  if (text.length >= checkedLength(width)) return text;
   if (flags.includes('-')) return text.padEnd(width);
   const zeros = flags.includes('0') && !'sc'.includes(letter);
   if (!zeros || (precision !== undefined && 'diuoxX'.includes(letter))) return text.padStart(width);

@@ -1,6 +1,6 @@
 /** Numbers for bc and dc: arbitrary precision, truncated and never rounded. Models Howard's `bc` in BusyBox. */
 import { boundedInteger, integerPower } from '../../../../lib/base';
-import { room } from '../../../shell';
+import { checkedLength } from '../../../shell';
 
 /** `units / 10^scale` */
 export interface Decimal {
@@ -12,7 +12,7 @@ export class CalculatorFault extends Error {}
 
 export const ZERO: Decimal = { units: 0n, scale: 0 };
 export const ofInteger = (value: number | bigint): Decimal => ({ units: BigInt(value), scale: 0 });
-const power10 = (digits: number) => integerPower(10n, BigInt(room(digits)));
+const power10 = (digits: number) => integerPower(10n, BigInt(checkedLength(digits)));
 
 /** Changes the number of decimal places, truncating if there are fewer. */
 export function withScale(a: Decimal, scale: number): Decimal {

@@ -1,5 +1,5 @@
 /** jq's operations on values: arithmetic, indexing, paths, formats. */
-import { MemoryExhausted, room } from '../../../shell';
+import { MemoryExhausted, checkedLength } from '../../../shell';
 import { checkBuffer, decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
 import {
   compareJson,
@@ -61,7 +61,7 @@ function add(a: Json, b: Json): Json {
   if (b === null) return a;
   if (typeof a === 'number' && typeof b === 'number') return a + b;
   if (typeof a === 'string' && typeof b === 'string') {
-    room(a.length + b.length);
+    checkedLength(a.length + b.length);
     return a + b;
   }
   if (isArray(a) && isArray(b)) {
@@ -75,7 +75,7 @@ function add(a: Json, b: Json): Json {
 }
 
 function timesFor(text: string, times: number): number {
-  room(text.length * times);
+  checkedLength(text.length * times);
   return text === '' ? 1 : times;
 }
 

@@ -1,7 +1,7 @@
 /** Runs a sed script. Models GNU sed 4.9 `execute.c` and BusyBox `sed.c`. */
 import { LinearRegExp, wordTable } from '../../../../lib/base';
 import { sys, SysError, type Sys } from '../../../kernel';
-import { bytesOf, room, textOf } from '../../../shell';
+import { bytesOf, checkedLength, textOf } from '../../../shell';
 import { Effort } from '../../effort';
 import { linesOf, type Context } from '../../tool';
 import type { SedInput } from './input';
@@ -245,7 +245,7 @@ export class SedMachine {
         this.holdEnded = this.ended;
         return;
       case 'H':
-        room(this.hold.length + this.space.length);
+        checkedLength(this.hold.length + this.space.length);
         this.hold += `\n${this.space}`;
         this.holdEnded = this.ended;
         return;
@@ -254,7 +254,7 @@ export class SedMachine {
         this.ended = this.holdEnded;
         return;
       case 'G':
-        room(this.space.length + this.hold.length);
+        checkedLength(this.space.length + this.hold.length);
         this.space += `\n${this.hold}`;
         this.ended = this.holdEnded;
         return;
@@ -324,7 +324,7 @@ export class SedMachine {
     if (this.effort.step(this.space.length / CHARACTERS_A_STEP)) yield* this.effort.pay();
     const result = replaceIn(this.space, this.regexOf(how.regex), how, this.tool.busybox);
     if (result === undefined) return;
-    room(result.length);
+    checkedLength(result.length);
     this.space = result;
     this.replaced = true;
     if (how.print) yield* this.putSpace();
@@ -332,7 +332,7 @@ export class SedMachine {
   }
 }
 
-const LETTERS: Readonly<Record<string, string>> = wordTable({
+const ESCAPES: Readonly<Record<string, string>> = wordTable({
   '\\': '\\\\',
   '\x07': '\\a',
   '\b': '\\b',
@@ -350,7 +350,7 @@ function visible(text: string, width: number): string {
   for (const byte of bytesOf(text)) {
     const ch = String.fromCharCode(byte);
     const octal = `\\${byte.toString(8).padStart(3, '0')}`;
-    const shown = LETTERS[ch] ?? (byte < 32 || byte > 126 ? octal : ch);
+    const shown = ESCAPES[ch] ?? (byte < 32 || byte > 126 ? octal : ch);
     if (width > 1 && column + shown.length > width - 1) {
       out += '\\\n';
       column = 0;

@@ -1,5 +1,5 @@
 /** `s`: replaces a match with text that may contain `&`, `\1` and GNU's case conversions. */
-import { room } from '../../../shell';
+import { checkedLength } from '../../../shell';
 import type { LinearRegExp } from '../../../../lib/base';
 import type { Substitution } from './script';
 
@@ -23,7 +23,7 @@ export function replaceIn(
       count++;
       if (count >= how.nth) {
         out += text.slice(from, found.index) + fill(how.replacement, found, busybox);
-        room(out.length);
+        checkedLength(out.length);
         from = end;
         done = true;
         if (!how.all) break;

@@ -3,22 +3,22 @@
  * diverging run is not mistaken for the saved one. A checksum covers the output before its timestamp, which
  * doesn't depend on how time was split into windows.
  */
-import type { RunMark } from '../sim/loop';
+import type { RunChecksum } from '../sim/loop';
 import type { TerminalLog } from './terminal-log';
 
 /** Lines typed between two checksums. */
-const LINES_PER_MARK = 4;
+const LINES_PER_CHECKSUM = 4;
 
-export class RunMarks {
+export class RunChecksums {
   /** Number of checksums that the run has passed; the rest are still to be compared. */
   private passed: number;
-  private all: RunMark[];
+  private all: RunChecksum[];
   private lines = 0;
   /** Time of the next checksum, which is taken once no earlier output is pending. */
   private due: number | undefined;
 
   constructor(
-    known: readonly RunMark[] = [],
+    known: readonly RunChecksum[] = [],
     now = -1,
     /** Called once, for the first checksum that doesn't match. */
     private strayed?: (at: number) => void,
@@ -31,7 +31,7 @@ export class RunMarks {
   /** Records input typed at this time. */
   typed(data: string, at: number): void {
     if (!data.includes('\r')) return;
-    if (++this.lines % LINES_PER_MARK === 0) this.due ??= at;
+    if (++this.lines % LINES_PER_CHECKSUM === 0) this.due ??= at;
   }
 
   /** Called when time reaches `now` and no more output can precede it. */
@@ -55,7 +55,7 @@ export class RunMarks {
   }
 
   /** Returns all checksums, plus one for the end of the run if there is no recorded future. */
-  at(now: number, terminals: TerminalLog): readonly RunMark[] {
+  at(now: number, terminals: TerminalLog): readonly RunChecksum[] {
     this.pass(now, terminals);
     const isEnd = this.passed === this.all.length && (this.all.at(-1)?.[0] ?? -1) < now;
     return isEnd ? [...this.all, [now, terminals.sumAt(now)]] : [...this.all];

@@ -26,7 +26,7 @@ export interface RegistryHost {
 /** Base64 of `user:password`; '' for anonymous access. */
 export type BasicAuth = string;
 
-export abstract class Conversation implements HttpListener {
+export abstract class RegistrySession implements HttpListener {
   private readonly endpoints: readonly HttpTarget[];
   private at = 0;
   private readonly asked = new Map<string, HttpAsk>();

@@ -25,7 +25,7 @@ import type { NodeIdentity } from './identity';
 
 const MINUTE_US = 60 * SECOND_US;
 
-export interface KeeperOwner {
+export interface RenewerOwner {
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
   readonly identity: NodeIdentity;
@@ -36,13 +36,13 @@ export interface KeeperOwner {
   certificateExpired(): void;
 }
 
-export class CertificateKeeper implements Wakeable {
+export class CertificateRenewer implements Wakeable {
   private key: PrivateKey | undefined;
   private renewal: TimerHandle | undefined;
   private expiry: TimerHandle | undefined;
   private read: { readonly pem: string; readonly endsAtUs: number } | undefined;
 
-  constructor(private readonly owner: KeeperOwner) {}
+  constructor(private readonly owner: RenewerOwner) {}
 
   /** The public key for the next certificate, in the form that a request carries. */
   request(): string {
