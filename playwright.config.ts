@@ -59,7 +59,8 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     // Continuous animations cost as much CPU as a cluster. The first-visit test (page.spec.ts) covers them.
     contextOptions: { reducedMotion: 'reduce' },
-    // Tests inject faults into the page's requests. offline.spec.ts covers the service worker.
+    // Block the service worker, because tests inject faults into the page's requests. offline.spec.ts covers
+    // the service worker.
     serviceWorkers: 'block',
     launchOptions: {
       args: [

@@ -12,7 +12,7 @@ import { generateSources } from './src/scripts/generate/sources.ts';
 import { nameOfFiles } from './src/scripts/machines/name.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 
-/** Loaded on every visit, but not as part of the first script, which has to start the cluster. */
+/** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
 const SOON = ['src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
@@ -51,7 +51,8 @@ const fetchEarly: Plugin = {
 };
 
 /**
- * Chunks of the initial load. Later chunks need not list them as dependencies, which saves their long names.
+ * Chunks of the initial load. Later chunks need not list them as dependencies, which keeps their long file
+ * names out of the bundle.
  */
 const FIRST =
   /(?:^|\/)(?:_md|comlink|createLucideIcon|draw|fetch-first|go-on|hash|http|json|jsx-runtime|page-store|quote|rolldown-runtime|saved-run|sha2|terminal-session|tokens|travel|watch-page)-[\w-]{8}\.(?:js|css)$/;

@@ -1,6 +1,6 @@
 /**
- * Browser tests for the three parts of the Beyond view, and for a challenge with its goal diagram and best
- * score.
+ * Browser tests for the three tabs of the Beyond view (container runtimes, control loops and LinuxKit), and
+ * for a challenge with its goal diagram and best score.
  */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';

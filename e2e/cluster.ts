@@ -10,7 +10,7 @@ export type Cluster = Pick<DrydockCluster, Call>;
 
 interface Embedded {
   readonly cluster: Cluster;
-  /** The frame that the reader sees. */
+  /** The iframe in which the embedded cluster is shown. */
   readonly view: FrameLocator;
 }
 
@@ -18,7 +18,10 @@ const ADDRESS = '/lesson.html';
 const PAGE = `<!doctype html><html lang="en"><title>A lesson</title><script src="embed.js"></script>
   <main><h1>A lesson</h1></main>`;
 
-/** Opens a page with one element that has these attributes. Resolves once its initial state is ready. */
+/**
+ * Opens a page with one `<drydock-cluster>` element that has these attributes. Resolves once the cluster's
+ * initial state is ready.
+ */
 export async function embed(page: Page, attributes: Record<string, string>): Promise<Embedded> {
   await page.route(ADDRESS, (route) => route.fulfill({ contentType: 'text/html', body: PAGE }));
   await page.goto(ADDRESS);

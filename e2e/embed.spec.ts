@@ -23,7 +23,7 @@ test('a course page embeds three clusters', inThird(1), async ({ page }) => {
   await page.goto(site.put('course.html', COURSE));
   const [first, managers, service] = [0, 1, 2].map((at) => cluster(page, at));
 
-  // The page doesn't steal focus, and starts no cluster further down until the reader reaches it.
+  // The page doesn't steal focus, and a cluster further down doesn't start until the reader scrolls to it.
   await expect(frame(page, 0).locator('.xterm-rows')).toContainText('[node1] ~ #');
   expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
   await expect(service!.locator('iframe')).toHaveCount(0);
@@ -51,7 +51,8 @@ test('a course page embeds three clusters', inThird(1), async ({ page }) => {
   await expect.poll(async () => (await state()).isPaused).toBe(true);
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect(frame(page, 2).locator('html')).toHaveAttribute('data-theme', 'dark');
-  // This page has the same origin, so it would see anything that was stored.
+  // The course page has the same origin as the embedded clusters, so it would see anything that they stored
+  // in the browser.
   const kept = await page.evaluate(async () => [
     localStorage.length,
     (await indexedDB.databases()).length,

@@ -35,7 +35,7 @@ for (const [lab, hands] of plays) {
     await learner.open(lab);
     for (const step of lab.steps) await test.step(step.title, () => learner.doStep(step));
     await expect(page.getByRole('heading', { name: 'That was the lab' })).toBeVisible();
-    // A sequel is also played on its own, on nodes that its setup has prepared.
+    // A lab's sequel is also played in a separate test, where the sequel's own setup prepares the nodes.
     const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
     if (sequel) {
       await page.locator('.guide-on').click();
@@ -53,7 +53,7 @@ test(
   async ({ page }) => {
     await openPage(page, './?lab=02-images');
     await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
-    // Storage as written by a release in which the lab had ten steps.
+    // Simulate progress that was saved by an earlier release, in which this lab had ten steps.
     await page.addInitScript(() => {
       const left = sessionStorage.getItem('drydock.left') ?? '';
       const old = '"progress":{"step":6,"results":[{"done":false}]';
@@ -65,7 +65,7 @@ test(
     await page.reload();
     await expect(page.getByRole('heading', { name: 'What an image remembers' })).toBeVisible();
     await expect(page.locator('.guide-lab')).toHaveText('Each layer only once');
-    // The sequel uses the saved nodes and doesn't run its setup again.
+    // The follow-up lab continues on the saved nodes and doesn't run its setup again.
     await type(page, 'node1', 'ls', /# ls\nkept\n/);
   },
 );

@@ -14,7 +14,7 @@ const SIZES = [
   ['phone', 390, 844],
 ] as const;
 
-/** The clipboard, as another program would paste it. */
+/** Returns the clipboard's text, as another program would receive it on paste. */
 async function pasted(page: Page): Promise<string> {
   await page.context().grantPermissions(['clipboard-read']);
   return page.evaluate(() => navigator.clipboard.readText());
@@ -79,7 +79,7 @@ test('takes screenshots of internal errors', inThird(0), async ({ page }) => {
     for (const theme of ['light', 'dark']) {
       await page.getByRole('button', { name: new RegExp(theme, 'i') }).click();
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-      // Another test runs axe; here it would take most of the time.
+      // Skip the axe accessibility check, which would take most of this test's time. Another test runs it.
       await page.screenshot({ path: `test-results/fault-${size}-${theme}.png` });
     }
     if (size === 'phone') await page.getByRole('button', { name: 'Terminal', exact: true }).click();

@@ -52,7 +52,7 @@ export async function plantFaults(
   );
 }
 
-/** Overrides the node's screen state until the node sends its next update. */
+/** Overrides the state that the page shows for a node, until the node sends its next update. */
 export async function plantScreen(page: Page, node: string, shown: object): Promise<void> {
   await page.evaluate(
     ([name, fields]) => {

@@ -1,6 +1,6 @@
 /**
- * Compatibility tests: data that users stored with 332bc3f9 opens in the current page.
- * `golden/332bc3f9/README.md` describes the files.
+ * Compatibility tests: data that users stored with the page as of commit 332bc3f9 still opens in the current
+ * page. `golden/332bc3f9/README.md` describes the files.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ interface Stored {
   };
 }
 
-/** Runs in the browser. */
+/** Restores the saved localStorage and IndexedDB contents. Runs in the browser. */
 async function restore(json: string): Promise<void> {
   const stored = JSON.parse(json, (_key, value: { $bytes?: string } | null) =>
     value?.$bytes === undefined

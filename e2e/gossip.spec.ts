@@ -38,7 +38,8 @@ test('gossip: a node is cut off, suspected and declared dead, then refutes it', 
   await speed(page, '10×');
   const lanes = page.locator('.detectors li');
   await expect(lanes.nth(0)).toContainText(/dead after \d\.\d s/);
-  // Three heartbeats of 5 s, plus or minus half a second each, after the last one that arrived.
+  // The node is marked Down three heartbeat periods (5 s each, plus or minus half a second) after the last
+  // heartbeat that arrived.
   await expect(lanes.nth(1)).toContainText(/Down after (?:9|1\d)\.\d s/);
   await expect(lanes.nth(2)).toContainText('a worker has no vote');
 

@@ -9,7 +9,7 @@ test(
   inThird(1),
   async ({ page }) => {
     await page.goto('/');
-    // Dots are drawn only when the user doesn't prefer reduced motion.
+    // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
     await expect(page.getByRole('status')).toContainText('Each small box');
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await expect(page.getByRole('status')).toContainText('Green dots');

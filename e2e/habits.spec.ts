@@ -15,7 +15,7 @@ declare global {
   }
 }
 
-/** Window width and height. At 200% zoom the page gets half of each. */
+/** The window widths and heights to test. At 200% zoom the page gets half of each. */
 const WINDOWS = [
   [1440, 900],
   [1366, 768],
@@ -24,8 +24,8 @@ const WINDOWS = [
 ] as const;
 
 /**
- * How far the last row and a full line overflow the terminal's container, and how far the container overflows
- * the window.
+ * Measures how far the last row and a full line overflow the terminal's container, and how far the container
+ * overflows the window.
  */
 const overhang = (page: Page) =>
   page.evaluate(() => {
@@ -131,7 +131,7 @@ test('the command palette gets the first keystroke, wherever the focus is', asyn
   });
   await openPage(page);
   await prompt(page);
-  // The palette's code hasn't loaded yet, but the typed characters aren't lost.
+  // The command palette's code hasn't loaded yet, but the typed characters aren't lost.
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.type('chan');
   await expect(page.getByRole('textbox', { name: 'Commands' })).toHaveValue('chan');

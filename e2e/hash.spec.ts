@@ -29,7 +29,7 @@ test.beforeAll(async () => {
       outDir,
       emptyOutDir: true,
       target: 'es2022',
-      // Node has no document to preload modules with.
+      // Disable module preloading: the script also runs in Node.js, which has no `document`.
       modulePreload: false,
       rolldownOptions: { output: { entryFileNames: SCRIPT } },
     },

@@ -54,7 +54,7 @@ class Target {
       this.children.get(sessionId)?.receive(String(params['message']));
     } else if (method === 'Target.attachedToTarget') {
       const { url } = params['targetInfo'] as { url: string };
-      // Vite's hash follows the first hyphen and may itself contain hyphens.
+      // In a script's file name, Vite's content hash follows the first hyphen and may itself contain hyphens.
       const name = url.replace(/.*\//, '').replace(/-.*$/, '');
       const post = (message: string) =>
         void this.send('Target.sendMessageToTarget', { sessionId, message });

@@ -1,11 +1,17 @@
-/** The picture of one Docker host: every command changes it, and it fits at every size. */
+/**
+ * Browser tests for the diagram of a single Docker host: every command updates it, and it fits at every
+ * window size.
+ */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, prompt, speed, type } from './terminal';
 
 const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
 
-/** Objects that overlap each other or leave the host's box, and text below 12 px. Runs in the page. */
+/**
+ * Lists layout problems: objects that overlap each other or stick out of the host's box, and text smaller
+ * than 12 px. Runs in the page.
+ */
 function layoutFaults(): string[] {
   const host = document.querySelector('.host-box')!;
   const outer = host.getBoundingClientRect();

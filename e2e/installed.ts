@@ -16,7 +16,10 @@ export class Installed {
   private readonly place = join(this.folder, 'place');
   private readonly programs: Program[] = [];
 
-  /** A fresh clone of the last commit, with nothing installed or built, as the macOS Finder leaves it. */
+  /**
+   * Creates a fresh clone of the last commit, with nothing installed or built, plus the files that the macOS
+   * Finder leaves in folders.
+   */
   clone(): string {
     const clone = join(this.folder, 'clone');
     execFileSync('git', ['clone', '--quiet', ROOT, clone]);
@@ -31,7 +34,7 @@ export class Installed {
     return clone;
   }
 
-  /** Returns the path of the tarball. */
+  /** Runs `npm pack` in a checkout and returns the path of the tarball. */
   pack(checkout: string, flags = ''): string {
     const output = this.npm(
       checkout,

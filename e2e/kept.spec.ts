@@ -8,7 +8,7 @@ interface TabState {
   readonly drydock?: { readonly id: string };
 }
 
-/** This tab's run, once the browser has saved it. */
+/** Returns this tab's run (its simulation session), once the browser has saved it. */
 async function keptRun(page: Page): Promise<string> {
   const id = () => page.evaluate(() => (history.state as TabState | null)?.drydock?.id ?? '');
   await expect.poll(id).not.toBe('');
@@ -180,7 +180,8 @@ test("closed or failing storage loses nothing and isn't reported as full", async
       faults.persistCalls = (faults.persistCalls ?? 0) + 1;
       return Promise.resolve(false);
     };
-    // Leave only the database to restore the run from, as when the operating system kills a tab.
+    // Remove the copy in localStorage, so that the run can be restored only from IndexedDB, as when the
+    // operating system kills a tab.
     localStorage.removeItem('drydock.unwritten');
   });
   await openPage(page, '/?nodes=1');
@@ -228,7 +229,8 @@ test("a reload right after a command's output keeps that command, even the first
     ['echo one >> work; wc -w work', '1 work'],
     ['echo two >> work; wc -w work', '2 work'],
   ] as const) {
-    // Simulates a database that is too slow for this page, however long the test's own steps take.
+    // Hold a transaction open, so that the page's database writes are too slow to finish, however long the
+    // test's own steps take.
     await page.evaluate(async () => {
       const opening = indexedDB.open('drydock');
       await new Promise((resolve) => opening.addEventListener('success', resolve));

@@ -27,8 +27,8 @@ export class Learner {
     private readonly page: Page,
     private readonly hands: Hands,
   ) {
-    // Not located by role: computing roles for the whole page on every poll would take most of a lab's run
-    // time.
+    // The element isn't located by ARIA role, because computing roles for the whole page on every poll would
+    // take most of a lab's run time.
     this.guide = page.locator('.guide-body');
   }
 
@@ -37,7 +37,7 @@ export class Learner {
     await prompt(this.page);
   }
 
-  /** Does a step, through to clicking "Next step", which appears only when everything is done. */
+  /** Completes one lab step and clicks "Next step", which appears only when everything is done. */
   async doStep(step: LabStep): Promise<void> {
     const { guide, page } = this;
     await expect(guide.getByRole('heading', { level: 1 })).toHaveText(step.title.trim());
@@ -130,7 +130,7 @@ export class Learner {
     await expect(block).toContainText('Written');
   }
 
-  /** Waits for a check to pass. If the guide doesn't have that check, lets a fixed time pass instead. */
+  /** Waits for a check to pass. If the step doesn't have that check, waits for a fixed time instead. */
   private async waitFor({ checks }: LabStep, sentence: string): Promise<void> {
     const at = checks.findIndex((check) => check.sentence === sentence);
     if (at < 0) return this.letPass(PATIENCE / 2);
@@ -169,7 +169,10 @@ export class Learner {
     return told;
   }
 
-  /** Waits for a prompt on a screen that has changed. A screen full of identical lines never changes. */
+  /**
+   * Waits until the terminal's text has changed and ends in a prompt. A terminal full of identical lines
+   * never changes, so after a timeout the prompt alone is enough.
+   */
   private async settled(before: string): Promise<string> {
     let end: number | undefined;
     let now = '';
@@ -192,7 +195,10 @@ export class Learner {
     await this.hurryUntil(async () => (await this.seconds()) > end, true, '10×');
   }
 
-  /** Runs at max speed only while waiting. Doing so while reading and clicking would just waste CPU. */
+  /**
+   * Runs the simulation at max speed only while waiting. Max speed during reading and clicking would just
+   * waste CPU.
+   */
   private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
     if (isDeepStrictEqual(await look(), wanted)) return;
     const pace = (label: string) =>

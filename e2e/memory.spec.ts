@@ -28,7 +28,8 @@ test("the lab's memory usage stays low", async ({ page }) => {
   await prompt(page);
 
   const measured = await heaps.measure();
-  // The simulation loop and the three nodes run the same script.
+  // The workers for the simulation loop and the three nodes all run the same script, so they have the same
+  // name.
   const names = measured.map(({ name }) => name);
   expect(names.sort()).toEqual(['cluster', 'cluster', 'cluster', 'cluster', 'page']);
   const total = measured.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -57,7 +57,8 @@ function shell(message: ToCluster, heard: string[]): FromCluster[] {
   if (message.kind === 'terminal-open') return [{ kind: 'terminal', terminal, data: prompt }];
   const line = message.data.trim();
   if (line !== 'stty -echo') heard.push(`${node}$ ${line}`);
-  // The guide's own shell marks where a script starts and ends.
+  // The lab guide runs scripts in its own shell, and expects markers in the output where each script starts
+  // and ends.
   const mark = /^echo (drydock-\d+)/.exec(line)?.[1];
   const shown = mark === undefined ? line : `${mark}-begins\r\n${mark}-ended 0`;
   return [{ kind: 'terminal', terminal, data: `${shown}\r\n${prompt}` }];

@@ -38,7 +38,7 @@ test('once opened, the page works without its server', async ({ page }) => {
   await site.close();
   const failed: string[] = [];
   page.on('requestfailed', (request) => failed.push(request.url()));
-  // Dedicated workers, as on a computer with many CPUs.
+  // Run the nodes in dedicated Web Workers, as on a computer with many CPUs.
   await page.goto(`${site.address}?nodes=3&host=worker`);
   await prompt(page);
   await pressEverything(page);

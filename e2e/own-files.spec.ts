@@ -106,7 +106,7 @@ test('lab progress is imported, continued and exported', async ({ page }) => {
   const exported = await downloadBy(map.getByRole('button', { name: 'Export progress' }));
   expect(JSON.parse(String(exported))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
 
-  // That lab is open behind the map, on its first step.
+  // The lab is already open behind the lab map, on its first step.
   await map.getByRole('button', { name: 'Go on where you were' }).click();
   await page.getByRole('button', { name: 'Go there without' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();

@@ -83,7 +83,7 @@ async function solve(page: Page): Promise<void> {
   await expect(step).not.toContainText('Two');
   await page.getByRole('button', { name: 'Another hint 2 of 2' }).click();
   await expect(step).toContainText('Two');
-  // The script ran in a copy of the cluster.
+  // The lab's script ran in a copy of the cluster, so it didn't change this one.
   await type(page, 'node1', 'docker volume ls -q | wc -l', /\n1\n/);
   await page.getByRole('button', { name: 'Next step' }).click();
   await page.getByRole('button', { name: 'Solution' }).click();
@@ -193,7 +193,7 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await prompt(page);
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.type('Write a lab');
-  // The command list may still be loading.
+  // Press Enter right away, even though the command palette's list may still be loading.
   await page.keyboard.press('Enter');
   const workshop = page.getByRole('region', { name: 'Write a lab' });
   const text = workshop.locator('.cm-content');
@@ -214,11 +214,11 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await enter(page, 'docker rm -f web');
   await shows(page, /\nweb\n/);
   await expect(text).toContainText('run node1:2');
-  // Checks are suggested based on what the page shows.
+  // The lab editor suggests checks based on what the page shows, so wait for the page to update.
   await expect(page.locator('.machine')).toContainText('0 containers');
   await workshop.getByRole('button', { name: 'Stop recording' }).click();
   await expect(text).toContainText('container web is gone from node1');
-  // The guide follows the cursor.
+  // The guide shows the step that the editor's cursor is in.
   await expect(page.getByRole('heading', { name: 'Step 2' })).toBeVisible();
   await text.press('Control+Home');
   await expect(page.getByRole('heading', { name: 'Step 1' })).toBeVisible();

@@ -20,7 +20,7 @@ test('escape sequences in the output trigger no requests', async ({ page, contex
       `printf '\\033]${sequence}\\007'; echo said $((${i} + 1))`,
       `said ${i + 1}`,
     );
-  // A reply from the terminal would show up after the prompt.
+  // If the terminal had replied to an escape sequence, the reply would show up after the prompt.
   expect(await rows(page)).toMatch(/said 4\n\[node1\] ~ [#$]$/);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine');
   await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
@@ -51,7 +51,8 @@ test('a URL in a terminal opens inside the cluster', async ({ page, context }) =
   await page.keyboard.type('raft');
   await expect(commands).toHaveValue('raft');
   await page.keyboard.press('Escape');
-  // The same applies to a link whose URL isn't in its text, and to the real internet.
+  // A hyperlink whose URL isn't in its text also opens inside the cluster, even if it points to the real
+  // internet.
   const link = "printf '\\033]8;;https://shop.example/\\033\\\\sale-today\\033]8;;\\033\\\\\\n'";
   await type(page, 'node2', link, /\nsale-today\n/);
   await follow(/^sale-today/);
@@ -62,7 +63,8 @@ test('a URL in a terminal opens inside the cluster', async ({ page, context }) =
 
 test('a selection is copied even without a secure context', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read']);
-  // Mimics a page served over plain HTTP. The test keeps its own way to read the clipboard.
+  // Remove `navigator.clipboard`, as on a page served over plain HTTP. The test keeps a reference so that it
+  // can still read the clipboard.
   await page.addInitScript(() => {
     const { clipboard } = navigator;
     Object.assign(window, { look: () => clipboard.readText() });
@@ -81,7 +83,7 @@ test('a selection is copied even without a secure context', async ({ page, conte
   await expect(page.getByText('Copied.')).toBeVisible();
   expect(await look()).toMatch(/^http.*#run=/);
   await page.getByRole('button', { name: 'Close', exact: true }).click();
-  // The word is still selected, so a right click copies it. The next one would paste.
+  // The word is still selected, so a right click copies it. A second right click tries to paste.
   await page.locator('.terminal-screen').click({ button: 'right' });
   await expect.poll(look).toBe('one-word');
   await page.locator('.terminal-screen').click({ button: 'right' });

@@ -1,6 +1,6 @@
 /**
- * Browser tests for what the guide and the stage run on real nodes, and what they don't run without the
- * user's consent.
+ * Browser tests for which commands the lab guide and presentation mode run on real nodes, and which they
+ * don't run without the user's consent.
  */
 import { expect, test, type WebSocketRoute } from '@playwright/test';
 import { mockBackend } from './mock-backend';
@@ -33,7 +33,8 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
     /which are real.*from-a-file.*from-the-setup/s,
   );
   await expect(guide.getByRole('note')).toContainText(/your real machines.*from-a-check/s);
-  // On the stage, the remote would type commands that nobody has reviewed.
+  // Presentation mode doesn't offer this lab, because the presenter's remote would then run commands that
+  // nobody has reviewed.
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   await expect(page.getByRole('button', { name: 'The cluster as it is' })).toBeVisible();
   await expect(page.locator('.stage-lab')).toHaveCount(0);
@@ -72,7 +73,7 @@ test("the stage prepares real nodes and types into them, and can't go back", asy
   await expect
     .poll(() => heard.join())
     .toMatch(/writeFile.*docker image build.*node1\$ docker login/s);
-  // Key presses can be undone as long as their moments haven't started.
+  // The presenter can go back only over presentation steps that haven't started yet.
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
   await expect(page.getByRole('alert')).toHaveText('Real machines cannot be taken back in time.');
   await page.keyboard.press('?');

@@ -45,10 +45,12 @@ test('an endless computation offers a way back', inThird(0), async ({ page }) =>
     await page.clock.runFor(500);
     expect(await page.evaluate(() => history.state as unknown)).toHaveProperty('drydock.id');
   }).toPass();
-  // Browsers have a fast path for patterns without a backreference.
+  // The pattern has a backreference so that matching hangs. Browsers have a fast path for patterns without
+  // one.
   await page.keyboard.type(`echo ${'a'.repeat(60)}b | grep -E "^(a+)+(.)\\2$"\n`);
   const back = page.getByRole('button', { name: 'Go back to before the last line' });
-  // The slower the nodes started, the longer they must be unresponsive to count as stuck.
+  // Keep advancing the clock: the longer the nodes took to start, the longer they must be unresponsive to
+  // count as stuck.
   await expect(async () => {
     await page.clock.runFor(15_000);
     await expect(back).toBeVisible({ timeout: 100 });

@@ -1,6 +1,6 @@
 /**
- * Browser tests for a talk with a live cluster, and for the main page's stage: a presenter's remote steps
- * forward and back through moments.
+ * Browser tests for a slide deck with a live cluster, and for the main page's presentation mode: a
+ * presenter's remote moves forward and back through the steps.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
@@ -36,7 +36,7 @@ test('a talk steps through its moments and back', inThird(0), async ({ page }) =
     return (await cluster.evaluate(run, command)).stdout.trim().split('\n');
   };
   await expect.poll(names).toEqual(['web']);
-  // The remote also works while the terminal has focus.
+  // The presenter's remote also works while the terminal has focus.
   await cluster.locator('iframe').contentFrame().locator('.terminal-screen').click();
   await page.keyboard.press('PageDown');
   await expect(page.getByText('Another one')).toBeVisible();
@@ -46,7 +46,8 @@ test('a talk steps through its moments and back', inThird(0), async ({ page }) =
   await page.keyboard.press('PageUp');
   await expect(page.getByText('Another one')).toBeHidden();
   await expect.poll(names).toEqual(['web']);
-  // A link opens that moment, which is played on the way there.
+  // A link can point to a step of the presentation. Opening it plays everything up to and including that
+  // step.
   await page.goto('about:blank');
   await page.goto('/stage.html?talk=talk.md#2.1');
   await expect(page.getByText('Another one')).toBeVisible();
@@ -88,7 +89,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await press(page, ...Array<string>(5).fill('PageUp'));
   await expect(caption(page)).toContainText('Not found');
   await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
-  // Keys go to the terminal while the user types there, and back to the stage afterward.
+  // Keys go to the terminal while the user types there, and back to the presentation afterward.
   await press(page, 'Enter');
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   await page.keyboard.type('docker ps -aq | wc -l\n');

@@ -9,7 +9,10 @@ const EMPTY = /^\[node\d+\] ~ [#$] ?$/;
  */
 const LOOK_MS = 50;
 
-/** The URL that a class starts with. The bare URL shows newcomers something else. */
+/**
+ * The URL that a class starts with, which opens three nodes. Without the query, first-time visitors get a
+ * different start page.
+ */
 const CLASSROOM = '/?nodes=3';
 
 /** Opens the page with the DOM terminal renderer instead of WebGL, so that the text can be read. */
@@ -42,7 +45,7 @@ export async function rows(page: Page): Promise<string> {
 async function until(page: Page, { source, flags }: RegExp, timeout: number): Promise<void> {
   const options = { timeout, polling: LOOK_MS };
   await page.waitForFunction(readRows, { source, flags }, options).catch(async (error: unknown) => {
-    // Fails with the actual screen contents.
+    // On timeout, fail with an assertion that shows the terminal's actual contents.
     expect(await rows(page), String(error)).toMatch(new RegExp(source, flags));
   });
 }
@@ -57,8 +60,8 @@ export async function type(
   await front(page, node);
   await prompt(page);
   await page.keyboard.insertText('clear');
-  // Otherwise a screen that was already empty would look cleared, and the line would land between two
-  // prompts.
+  // Wait for "clear" to be echoed. Otherwise a terminal that was already empty would look cleared too early,
+  // and the line would be typed before the next prompt.
   await until(page, /clear$/, 30_000);
   await page.keyboard.press('Enter');
   await until(page, EMPTY, 30_000);

@@ -1,4 +1,4 @@
-/** The terminal on a tablet. */
+/** Browser tests for the terminal on a tablet. */
 import { expect, test } from '@playwright/test';
 import { openPage, prompt, rows, shows, type } from './terminal';
 
@@ -32,7 +32,7 @@ test('a swipe scrolls the terminal', async ({ page }) => {
   const touch = (kind: 'touchStart' | 'touchMove', rowsDown: number) =>
     device.send('Input.dispatchTouchEvent', {
       type: kind,
-      // Touch the digits, whose elements are replaced as the terminal scrolls.
+      // Touch the printed digits, because their DOM elements are replaced as the terminal scrolls.
       touchPoints: [{ x: row.x + 5, y: row.y + 5 + rowsDown * row.height }],
     });
   await touch('touchStart', 0);

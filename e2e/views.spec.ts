@@ -43,8 +43,8 @@ test('layers: copy-up, whiteouts, sharing, a build', async ({ page }) => {
   await expect(view.locator('.because')).toContainText('/etc/issue copied up');
   await expect(view.locator('.file-row[data-mark="changed"]')).toContainText('issue');
   await expect(view.locator('.file-row[data-mark="deleted"]')).toContainText('host.conf');
-  // The file is in its own layer and, shadowed, in the original one. The view also shows this next to the
-  // stack.
+  // The file is in the container's writable layer and, shadowed, in its original image layer. The view also
+  // shows this next to the layer stack.
   await expect(view.locator('.file-row[data-mark="changed"] .lanes')).toHaveText('up');
   await view.locator('.file-row[data-mark="changed"]').click();
   await expect(view.locator('.trace[data-place="hidden"]')).toHaveCount(1);

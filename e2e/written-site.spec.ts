@@ -12,7 +12,7 @@ import { pressEverything } from './everything';
 import { Site } from './site';
 import { openPage, shows, type } from './terminal';
 
-/** Dedicated workers, as on a computer with many CPUs. */
+/** Run the nodes in dedicated Web Workers, as on a computer with many CPUs. */
 const QUERY = '?host=worker';
 
 let folder: string;
@@ -46,7 +46,8 @@ function filesOf(place: string): ReadonlyMap<string, string> {
 
 test('the folder works under any path of a web server', async ({ page }) => {
   expect(write(folder)).toMatch(/\d+ files, [\d.]+ MB/);
-  // The folder equals the built page. Another test (offline.spec.ts) opens all of its parts from such a path.
+  // The folder has the same files as the built page. Another test (offline.spec.ts) opens all of the page's
+  // lazy-loaded parts from a subfolder.
   const built = filesOf('dist');
   const written = filesOf(folder);
   const other = [...built].filter(([path, text]) => written.get(path) !== text);

@@ -22,7 +22,10 @@ import { PURE_GROUPS, moduleOf } from './scripts/layers';
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
 const MAX_FILE = 600;
 const MAX_LINE = 100;
-/** Comments, which the formatter does not wrap, may run a little over. */
+/**
+ * Maximum length of a comment line. The formatter does not wrap comments, so they may be a little longer than
+ * code.
+ */
 const MAX_COMMENT = 115;
 
 /** Files that may be longer, and why. */
@@ -106,7 +109,7 @@ test('the pure layers use nothing that is banned', () => {
 const isLiteral = (node: ESTree.Node | undefined, ...values: number[]) =>
   node?.type === 'Literal' && values.includes(node.value as number);
 
-/** Powers of a BigInt or of a power of two are exact in every engine. */
+/** Powers of a BigInt or of a power of two are exact in every JavaScript engine. */
 const isExactBase = (node: ESTree.Node) =>
   node.type === 'Literal' && ('bigint' in node || Number.isInteger(Math.log2(Number(node.value))));
 
@@ -116,9 +119,12 @@ const isExactRadix = (node: ESTree.Node | undefined): boolean =>
     ? isExactRadix(node.consequent) && isExactRadix(node.alternate)
     : node === undefined || isLiteral(node, 2, 8, 10, 16);
 
-/** Finds the sources that are worth parsing. */
+/** A quick filter for the source files that are worth parsing. */
 const SUSPECT = /\s\*\*|toString\((?!\)|16\))|parseInt|\? -?1 : -?1/;
-/** A comparator that is inconsistent for equal keys, which engines then order differently. */
+/**
+ * Matches a sort comparator that is inconsistent for equal keys, which JavaScript engines then order
+ * differently.
+ */
 const NO_TIES = /=>\s*\(?[^?;]* [<>] [^?;]*\? -?1 : -?1\)?$/;
 
 /** The engine-dependent operations that oxlint has no rule for; .oxlintrc.json bans the others. */
@@ -154,7 +160,10 @@ function engineDependent(name: string, text: string): string[] {
   return found;
 }
 
-/** The files that implement the replacements. */
+/**
+ * The files that implement deterministic replacements for the banned operations, and are exempt from the
+ * check.
+ */
 const REPLACEMENTS = ['lib/base/radix.ts', 'lib/base/big-integers.ts'];
 
 test('the pure layers give the same results in every JavaScript engine', () => {

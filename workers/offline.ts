@@ -8,7 +8,7 @@
 export {};
 
 interface Plan {
-  /** Changes with the content of any file. */
+  /** A hash that changes whenever the content of any file changes. */
   readonly version: string;
   /** A script that only this version's index page references. */
   readonly entry: string;
@@ -25,7 +25,7 @@ const place = scope.registration.scope;
 const family = `drydock ${place} `;
 const name = family + plan.version;
 let opened: Promise<Cache> | undefined;
-/** Opened once each time that the browser wakes this script. */
+/** This version's cache, opened once each time the browser wakes the service worker. */
 const ownCache = () => (opened ??= caches.open(name));
 /**
  * The cache for files stored on first request: older simulator builds, installed packages, and rarely needed
@@ -35,7 +35,7 @@ const asked = `${family}asked`;
 /** Stores the cache name of the version that the user accepted, until its worker takes control. */
 const wanted = `${place}wanted-version`;
 const ON_DEMAND = /^(machines|assets|packs)\//;
-/** Omits `ignoreSearch`, which makes Chromium read every entry. */
+/** Options for cache lookups. `ignoreSearch` is omitted because it makes Chromium read every entry. */
 const ANY = { ignoreVary: true };
 /** A network that does not respond within this time counts as offline. */
 const PATIENCE_MS = 3000;
@@ -52,14 +52,17 @@ scope.addEventListener('fetch', (event) => {
   const [path = '', query = ''] = request.url.slice(place.length).split('#')[0]!.split('?');
   if (request.method !== 'GET' || !request.url.startsWith(place)) return;
   if (path === '' || path === 'index.html') {
-    // Someone is arriving through a class link.
+    // A URL with `join` is a link for joining a class, so it must reach the backend.
     if (request.mode !== 'navigate' || new URLSearchParams(query).has('join')) return;
     event.respondWith(firstPage(request));
   } else if (plan.files.includes(path)) event.respondWith(kept(request, path));
   else if (ON_DEMAND.test(path)) event.respondWith(keptOnceAsked(request));
 });
 
-/** Caches all files or none; if the site is in the middle of an update, it is retried later. */
+/**
+ * Caches all files or none. If the site is in the middle of an update, the installation fails and is retried
+ * later.
+ */
 async function keepAll(): Promise<void> {
   const cache = await caches.open(name);
   try {

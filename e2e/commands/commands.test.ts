@@ -35,10 +35,11 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npm run gen:sources', /preload/],
-  // These commands compare against real clients, which are rarely installed.
+  // These commands test Drydock with real Docker clients, which are rarely installed.
   ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],
   ['npm run test:compose -- --program no-such-compose', /To install it: /, 2],
-  // A full run takes minutes; installed.spec.ts covers it.
+  // Actually running this command takes minutes, so only its help is tested here. installed.spec.ts covers
+  // the rest.
   ['npm run gen:release -- --help', /^Usage: /m],
   ['npm run test:fuzz -- --no-such-flag', /^Usage: /m, 2],
   ['npm run real -- --help', /--sessions/],
@@ -59,7 +60,10 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
     [`${DRYDOCK} serve --nodes 1 --port 0`, /tcp:\/\/(\S+)\s/, '/_ping', 'OK'],
   ];
 
-/** Scripts that the test driver runs itself, or that need real engines. */
+/**
+ * The npm scripts that aren't tested here, because the test driver runs them itself or they need real
+ * engines.
+ */
 const ELSEWHERE = /^(test|package|prepare|real:.*)$/;
 
 const programs: Program[] = [];
@@ -80,7 +84,7 @@ const scriptsIn = (text: string) =>
 
 test('every npm script is documented, and every documented one exists and is run', () => {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
-  // A legacy alias comes after the new name and has the same command.
+  // In package.json, a script's legacy alias comes after its new name and runs the same command.
   const commands = Object.values(about.scripts);
   const scripts = Object.entries(about.scripts)
     .filter(([name, command], at) => name !== 'prepare' && commands.indexOf(command) === at)
@@ -95,7 +99,7 @@ test('every npm script is documented, and every documented one exists and is run
   expect(scripts.filter((name) => !ELSEWHERE.test(name) && !run.includes(name))).toEqual([]);
 });
 
-// One at a time: `npm start` rebuilds the page that other commands read.
+// Run the commands one at a time, because `npm start` rebuilds the page that other commands read.
 test.each(SERVERS)('%s', async (line, prints, path, answers) => {
   const server = start(line);
   const [, address] = await server.prints(prints);

@@ -1,4 +1,4 @@
-/** A page that executes the `npm run trace` run in a browser and returns its hash. */
+/** A test page that runs the same simulation as `npm run trace` in a browser and returns its trace hash. */
 import { createHost, runTrace, type HostKind } from '../../src/host/create';
 
 export interface TraceRequest {

@@ -1,6 +1,6 @@
 /**
  * Integration tests that play all labs on real engines: every check of every step must pass. Also covers
- * other member actions.
+ * other things that a user can do with a real cluster.
  */
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';

@@ -45,7 +45,10 @@ async function stepDone(page: Page, last: LabCommand | undefined): Promise<void>
   await expect(open).toHaveCount(0, { timeout: STEP_MS });
 }
 
-/** Waits until the check passes, observed through a second connection as the same member. */
+/**
+ * Waits until the check passes. The cluster is observed through a second backend connection, with the same
+ * user's cookie.
+ */
 async function wait(page: Page, check: Check): Promise<void> {
   const [cookie] = await page.context().cookies();
   const member = `${cookie!.name}=${cookie!.value}`;
@@ -64,7 +67,7 @@ export async function goOn(page: Page): Promise<void> {
   await page.locator('.guide-on').click();
 }
 
-/** Returns the number of steps. */
+/** Plays the lab and returns its number of steps. */
 export async function play(page: Page, id: string): Promise<number> {
   const beside = new Map([['solution.txt', textOf(id, 'solution.txt')]]);
   const lab = parseLab(id, textOf(id, 'lab.md'), beside);

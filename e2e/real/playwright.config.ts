@@ -11,13 +11,14 @@ export default defineConfig({
   ...base,
   testDir: '.',
   testIgnore: [],
-  // All tests share one backend, whose teacher sees every cluster and ends the first one.
+  // Run one test at a time: all tests share one backend, and the classroom test sees every cluster and ends
+  // the first one.
   workers: 1,
   timeout: 1_800_000,
   expect: { timeout: 60_000 },
   use: { ...base.use, baseURL: ADDRESS },
   webServer: {
-    // Each test leaves its clusters running.
+    // Allow many sessions, because each test leaves its clusters running.
     command: `node --import tsx src/backend/main.ts --port ${PORT} --state ${STATE} --sessions 30 --on-interrupt delete ${FLAGS}`,
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
     url: `${ADDRESS}/healthz`,

@@ -1,6 +1,6 @@
 /** Engine API version strings, such as "1.41". */
 
-/** moby `api/types/versions.compare`. */
+/** Compares two API versions (moby `api/types/versions.compare`). */
 export function compareVersions(a: string, b: string): number {
   const left = a.split('.');
   const right = b.split('.');

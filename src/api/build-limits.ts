@@ -10,7 +10,7 @@ export interface BuildLimitsQuestion {
   /** Contents of the build context files that affect the result (package lists, scripts), keyed by path. */
   readonly files: Readonly<Record<string, string>>;
   readonly args: Readonly<Record<string, string>>;
-  /** '' for the last stage. */
+  /** The stage to build; '' means the last stage. */
   readonly target: string;
 }
 

@@ -54,7 +54,7 @@ export interface BuildRecord {
   readonly builder: 'classic' | 'buildkit';
   readonly tags: readonly string[];
   readonly dockerfile: string;
-  /** In Dockerfile order. */
+  /** The build's stages, in Dockerfile order. */
   readonly stages: readonly BuildStage[];
 }
 
@@ -65,12 +65,12 @@ export type BuildStepState =
 export interface BuildStepRecord {
   readonly kind: 'build-step';
   readonly build: string;
-  /** `BuildStepPlan.id` */
+  /** The step's ID (`BuildStepPlan.id`). */
   readonly step: string;
   readonly state: BuildStepState;
-  /** In the node's virtual time. */
+  /** When the step started, in the node's virtual time. */
   readonly startedAt: number;
-  /** Set once the step has finished. */
+  /** When the step finished; absent until then. */
   readonly endedAt?: number;
   /** The cache lookup result. Absent if there is no lookup (FROM) or no result yet. */
   readonly cache?: CacheExplanation;
@@ -103,7 +103,7 @@ export type CacheMissCause =
   | {
       readonly kind: 'argument';
       readonly name: string;
-      /** '' if it had no value. */
+      /** The value in the previous build; '' if the variable had no value then. */
       readonly before: string;
       readonly now: string;
     }
@@ -114,20 +114,20 @@ export type CacheMissCause =
 export interface ChangedFile {
   readonly path: string;
   readonly change: 'added' | 'removed' | 'changed';
-  /** '' if the file didn't exist. */
+  /** The file's digest in the previous build; '' if the file didn't exist then. */
   readonly before: string;
   readonly now: string;
 }
 
 /** The savings that reordering the Dockerfile would have brought. */
 export interface ReorderHint {
-  /** The step that missed the cache because of a file or argument... */
+  /** The step that missed the cache because a file or build argument changed. */
   readonly step: string;
-  /** ...and could be moved after this step, which doesn't depend on it. */
+  /** A later step that doesn't depend on `step`, so `step` could be moved after it. */
   readonly behind: string;
-  /** Steps that would then have been cache hits. */
+  /** The steps that would have been cache hits after the reordering. */
   readonly saved: readonly string[];
-  /** Virtual time that those steps took. */
+  /** The virtual time that reordering would have saved. */
   readonly savedUs: number;
   readonly text: string;
 }

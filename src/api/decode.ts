@@ -17,12 +17,16 @@ import { MISFIT, NOT_JSON, READS_BODIES_ALIKE } from './versions';
 import type { ApiCall, ApiError } from './http';
 
 /**
- * How an endpoint reads its body: container config, other old endpoints, endpoints that always used
- * `httputils.ReadJSON`, or the one that still does its own decoding.
+ * The way an endpoint reads its body. `container`: a container config. `bare`: the other old endpoints.
+ * `read-json`: endpoints that always used `httputils.ReadJSON`. `auth`: the one endpoint that still does its
+ * own decoding.
  */
 export type BodyFamily = 'container' | 'bare' | 'read-json' | 'auth';
 
-/** Validates `Content-Type` as `httputils.CheckForJSON` does. Returns undefined if it is valid. */
+/**
+ * Validates `Content-Type` as `httputils.CheckForJSON` does. Returns the error, or undefined if the header is
+ * valid.
+ */
 export function checkJsonType(call: ApiCall): ApiError | undefined {
   const type = call.headers['content-type'] ?? '';
   if (type === '' && call.body.length === 0) return undefined;

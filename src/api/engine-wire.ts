@@ -58,7 +58,7 @@ export interface ContainerSummary {
   HostConfig: { NetworkMode: string };
   NetworkSettings: { Networks: Record<string, EndpointSettings> };
   Mounts: MountPoint[];
-  /** Set for an image in the containerd image store. */
+  /** Set if the container's image is in the containerd image store. */
   ImageManifestDescriptor?: { readonly platform?: object };
 }
 /** An item of `GET /images/json`. */

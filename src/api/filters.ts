@@ -12,8 +12,8 @@ import type { ReferenceReader } from './reference';
 export type Filters = ReadonlyMap<string, readonly string[]>;
 
 /**
- * Parses a call's filters, or returns the bare error message: callers differ in their prefix, and the older
- * ones in their status code.
+ * Parses a call's filters. On failure, returns only the error message, because endpoints add different
+ * prefixes to it and the older ones use different status codes.
  */
 export function queryFilters(call: ApiCall): Filters | { readonly message: string } {
   const filters = parseFilters(call.query.get('filters'));

@@ -1,6 +1,6 @@
 /**
- * Git repositories as build contexts. The simulation has none that can be fetched. Git's error is the same
- * for the client, which clones for the classic builder, and for BuildKit.
+ * Git repositories as build contexts. The simulation has no repository that can be fetched, so this produces
+ * git's error. The error is the same whether the client clones (classic builder) or BuildKit does.
  */
 export interface GitRefusal {
   /** The URL as passed to git, without the branch. */

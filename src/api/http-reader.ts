@@ -45,10 +45,13 @@ export class HttpReader {
   /** Bytes left in the current chunk; -1 if a chunk size line comes next. */
   private chunkLeft = -1;
 
-  /** `request`: there is no body unless a length is given. `no body`: the response to a HEAD request. */
+  /**
+   * `kind` determines whether to expect a body. A `request` has one only if a length is given. `no body` is
+   * for the response to a HEAD request.
+   */
   constructor(private readonly kind: 'answer' | 'no body' | 'request') {}
 
-  /** Returns the body bytes contained in this input. */
+  /** Parses the next received bytes and returns those that belong to the body. */
   feed(bytes: Uint8Array): Uint8Array {
     this.pending = this.pending.length === 0 ? bytes : concatBytes([this.pending, bytes]);
     if (!this.head && !this.readHead()) return NO_BYTES;

@@ -1,8 +1,8 @@
 /**
- * The API boundary: one Engine API exchange (v1.41) as data. Clients (the CLI, views, checks, a real docker
- * client through `serve`) make an `ApiRequest`, and the node responds through an `ApiCall`. Models dockerd's
- * Unix socket: a head, then any number of body chunks, then the end. A hijacked call also receives bytes
- * after its head.
+ * The API boundary: one Engine API exchange (v1.41) as data. Clients (the CLI, views, lab checks, a real
+ * docker client through `serve`) make an `ApiRequest`, and the node responds through an `ApiCall`. Models
+ * dockerd's Unix socket: a response head, then any number of body chunks, then the end. On a hijacked
+ * connection, the client can also keep sending bytes after the head.
  */
 import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
 import { API, releaseOf, withWording, valueIn, type ByRelease } from './versions';
@@ -19,7 +19,8 @@ export interface ApiRequest {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
   /**
-   * Set only by clients on the same node. It is never sent over the wire, and only the page's X-ray shows it.
+   * Extra information about the container being created, which only the page's explanatory views show. Only
+   * clients on the same node set it, and it is never sent over the wire.
    */
   readonly origin?: ContainerOrigin;
 }
@@ -28,13 +29,13 @@ export interface ApiRequest {
 export interface ContainerOrigin {
   /** The settings that the container was created from, in the client's own format. */
   readonly settings: string;
-  /** ID of the container that it replaces. */
+  /** The ID of the container that the new one replaces. */
   readonly replaces?: string;
 }
 
 export interface ApiHead {
   readonly status: number;
-  /** Names as dockerd writes them (`Content-Type`, `Api-Version`, ...). */
+  /** Header names are capitalized as dockerd writes them (`Content-Type`, `Api-Version`, ...). */
   readonly headers: Readonly<Record<string, string>>;
   /** True when the connection became a raw stream (attach, exec start). */
   readonly hijacked: boolean;
@@ -57,7 +58,7 @@ export interface ApiReceiver {
   hangUp(): void;
 }
 
-/** Runs the work that a call triggers, and handles internal errors in it. */
+/** Runs the work that an API call triggers, and handles any internal simulator error that the work throws. */
 export interface CallGuard {
   run(work: () => void): void;
 }
@@ -93,13 +94,16 @@ export function isApiError(value: unknown): value is ApiError {
  */
 export class ApiCall {
   readonly method: string;
-  /** The request's version prefix (the engine's own version if none was given). */
+  /** The API version in the request's path, or the engine's own version if the path has none. */
   readonly version: string;
   /** Path and query as sent. */
   readonly target: string;
   /** Length of the version prefix (`/v1.41`) in `target`; 0 without one. */
   readonly prefixLength: number;
-  /** Path without version prefix and query, percent-decoded by segment only where handlers do so. */
+  /**
+   * The path without the version prefix and query. It isn't percent-decoded: handlers decode individual
+   * segments where needed.
+   */
   readonly path: string;
   readonly query: ReadonlyMap<string, string>;
   /** Go's parse error, if part of the query is malformed. */
@@ -137,7 +141,7 @@ export class ApiCall {
     this.queryFlaw = flawOfQuery(query);
   }
 
-  /** Picks the value for the release of the engine that handles the call. */
+  /** Picks, from values that differ by Docker release, the one for the engine that handles the call. */
   inRelease<T>(difference: ByRelease<T>): T {
     return valueIn(releaseOf(this.engineVersion), difference);
   }
@@ -174,7 +178,7 @@ export class ApiCall {
     this.end();
   }
 
-  /** An error message as this engine release words it in a stream. */
+  /** Returns an error message as this Docker release would phrase it in a streamed response. */
   sentence(message: string): string {
     return withWording(releaseOf(this.engineVersion), { status: 500, message }).message;
   }
@@ -242,7 +246,7 @@ export class ApiCall {
     this.sink.end();
   }
 
-  /** Bytes that the client sent after the head. */
+  /** Delivers bytes that the client sent after the head to `receiver`. */
   receive(bytes: Uint8Array): void {
     this.tell((receiver) => receiver.receive(bytes));
   }

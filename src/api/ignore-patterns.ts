@@ -13,7 +13,7 @@ export function isPatternFailure(value: object): value is PatternFailure {
   return 'patternError' in value;
 }
 
-/** No path is this long, so a longer pattern matches nothing. */
+/** The maximum pattern length. No path is this long, so a longer pattern matches nothing. */
 const PATTERN_MAX = 4096;
 const NEVER = /(?!)/;
 
@@ -119,8 +119,8 @@ export class IgnoreRules {
   }
 
   /**
-   * Whether an exception may match below this directory, in which case it is walked even though it is
-   * excluded.
+   * Whether an exception rule (`!pattern`) may match below this directory, in which case the directory is
+   * walked even though it is excluded.
    */
   mayHaveExceptionBelow(dir: string): boolean {
     return this.rules.some((rule) => rule.exception && `${rule.text}/`.startsWith(`${dir}/`));
@@ -145,7 +145,7 @@ export function ignoreRules(patterns: readonly string[]): IgnoreRules | PatternF
   return new IgnoreRules(rules);
 }
 
-/** `Pattern.compile` */
+/** Converts a pattern to a regular expression, as Docker's `Pattern.compile` does. */
 function expressionOf(pattern: string): RegExp | undefined {
   if (pattern.length > PATTERN_MAX) return NEVER;
   const chars = [...pattern];
@@ -160,7 +160,7 @@ function expressionOf(pattern: string): RegExp | undefined {
     else if (ch === '?') source += '[^/]';
     else if (ch === '\\') {
       const next = chars[++i];
-      // In Go's regular expressions, an escaped a is the bell character.
+      // In Go's regular expressions, `\a` is the bell character.
       if (next === 'a') source += '\\x07';
       else source += next === undefined ? '\\\\' : `\\${next}`;
     } else if (ch === '.' || ch === '$') source += `\\${ch}`;
@@ -189,7 +189,7 @@ export function readIgnoreFile(text: string): string[] {
   return out;
 }
 
-/** `filepath.Clean` */
+/** Normalizes a path, as Go's `filepath.Clean` does. */
 function cleanRelative(path: string): string {
   const rooted = path.startsWith('/');
   const out: string[] = [];

@@ -1,7 +1,8 @@
 /**
- * Read-only queries that the page sends to a node, in addition to its screen state. Most are Engine API GETs.
- * The paths under `/xray/` return kernel state that the engine doesn't expose. A simulated node answers them
- * from its state, a real backend from /proc, /sys/fs/cgroup and the node's root filesystem.
+ * Read-only queries that the page sends to a node, for data that isn't in the node's regular state updates.
+ * Most are Engine API GETs. The paths under `/xray/` return kernel state that the engine doesn't expose. A
+ * simulated node answers them from its state, and a real backend from /proc, /sys/fs/cgroup and the node's
+ * root filesystem.
  */
 
 /**
@@ -62,16 +63,16 @@ export interface XrayInterface {
 /** `GET /xray/containers/ID`. */
 export interface ContainerXray {
   readonly host: NamespaceIds;
-  /** Empty if the container isn't running. */
+  /** The container's processes; empty if it isn't running. */
   readonly processes: readonly XrayProcess[];
   readonly cgroup:
     | {
         readonly path: string;
         readonly memoryBytes: number;
-        /** 0 means no limit, here and below. */
+        /** For this and the following limits, 0 means unlimited. */
         readonly memoryLimit: number;
         readonly cpuUs: number;
-        /** CPU microseconds per period. */
+        /** The CPU quota, in microseconds per period. */
         readonly cpuQuotaUs: number;
         readonly cpuPeriodUs: number;
         readonly pids: number;
@@ -86,7 +87,10 @@ export interface ContainerXray {
   readonly interfaces: readonly XrayInterface[];
   /** Virtual time at which this was read. */
   readonly at: number;
-  /** The external input that caused the container to be created. Not available on a real node. */
+  /**
+   * The ID of the external input (such as a typed command) that led to the container's creation. Not
+   * available on a real node.
+   */
   readonly cause?: number;
 }
 
@@ -125,7 +129,7 @@ export interface PlacementXray {
 
 /** One engine's view of a gossip peer. Times are virtual, in microseconds. */
 export interface XrayBelief {
-  /** Gossip name, regenerated each time the engine starts. */
+  /** The peer's name in the gossip protocol, regenerated each time its engine starts. */
   readonly name: string;
   /** LAN address. */
   readonly address: string;
@@ -133,7 +137,10 @@ export interface XrayBelief {
   readonly incarnation: number;
   /** Time of the last state change. */
   readonly changedAt: number;
-  /** When the state was received, and from which address ('' if the engine detected it itself). */
+  /**
+   * When the engine learned of the peer's state, and from which address ('' if the engine detected the state
+   * itself).
+   */
   readonly heardAt: number;
   readonly heardFrom: string;
   /** When the peer was last suspected, even if it no longer is. */

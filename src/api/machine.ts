@@ -10,12 +10,15 @@ import type { XrayRecord } from './xray';
 /** Traffic classes on the LAN. The page colors them; the network model treats them all the same. */
 export type Channel = 'raft' | 'gossip' | 'dispatcher' | 'control' | 'request';
 
-/** The purpose of a message, where the page shows it differently from others on its channel. */
+/**
+ * The purpose of a message, for those that the page draws differently from other messages on the same
+ * channel.
+ */
 export type MessageKind =
   | 'vote'
   | 'vote-granted'
   | 'vote-refused'
-  /** A rejection of any other Raft request. */
+  /** A rejection of any Raft request other than a vote request. */
   | 'refusal'
   | 'heartbeat'
   | 'heartbeat-answer'
@@ -31,7 +34,7 @@ export interface Envelope {
   readonly kind?: MessageKind | undefined;
   /** Size on the wire, for bandwidth and counters. */
   readonly bytes: number;
-  /** Plain data. */
+  /** The message's content, as plain data. */
   readonly payload: unknown;
 }
 
@@ -45,7 +48,8 @@ export interface MachineConfig {
   readonly cpus: number;
   readonly memoryBytes: number;
   /**
-   * The set of images on its Hub: those of the page and `serve`, or the placeholders used in the recordings.
+   * The set of images on the simulated Docker Hub: the regular ones that the page and `serve` use, or the
+   * placeholders that the conformance recordings were made with.
    */
   readonly hub: 'real' | 'stand-in';
   /** The Unix time in microseconds that corresponds to virtual time 0. */
@@ -89,7 +93,10 @@ export type Input =
   | { readonly kind: 'api-data'; readonly call: string; readonly data: Uint8Array }
   | { readonly kind: 'api-close-input'; readonly call: string }
   | { readonly kind: 'api-hang-up'; readonly call: string }
-  /** Runs a command line with `sh -c` and no terminal, as the conformance suite's recorder did. */
+  /**
+   * Runs a command line with `sh -c` and no terminal, the same way that the conformance tests' commands were
+   * recorded on real Docker.
+   */
   | {
       readonly kind: 'exec';
       readonly exec: string;
@@ -116,7 +123,10 @@ export type Input =
       /** True if more output follows, so `chaos` polls again. */
       readonly more?: boolean;
     }
-  /** A record published to the world outside the cluster. Every node receives it, whether powered on or off. */
+  /**
+   * A record that was published outside the cluster, such as a change to the Hub's contents. Every node
+   * receives it, whether powered on or off.
+   */
   | { readonly kind: 'published'; readonly record: unknown }
   | { readonly kind: 'add-interface'; readonly name: string; readonly address: string }
   /** A fault inside the node: a slow or full disk, clock skew, or a killed container. */
@@ -133,8 +143,8 @@ export type MachineFault =
   | { readonly kind: 'registry-limit'; readonly on: boolean };
 
 /**
- * Asks the host to compute the SHA-256 of some contents, each given in chunks. CPUs have SHA instructions
- * that only the host can use. The result is `readonly Uint8Array[]`.
+ * Asks the host (the browser or Node.js) to compute the SHA-256 of some contents, each given in chunks. Only
+ * the host can use the CPU's SHA instructions. The result is `readonly Uint8Array[]`.
  */
 export interface HashJob {
   readonly contents: readonly (readonly Uint8Array[])[];
@@ -148,36 +158,42 @@ export interface PacksJob {
   readonly packs: readonly string[];
 }
 
-/** Requests a lazy chunk of the simulator. The result is a `LoadAnswer`. */
+/** Asks the host to load a lazy-loaded part of the simulator's code. The result is a `LoadAnswer`. */
 export interface LoadJob {
   readonly load: string;
 }
 export type LoadAnswer = true | Missing;
 
-/** A nondeterministic result. The run records it and uses it on replay. */
+/**
+ * A nondeterministic result from the host. It is recorded with the run, so that a replay gets the same
+ * result.
+ */
 export interface KeptAnswer {
   readonly isKept: true;
 }
 
-/** A result saying what the host doesn't have, and why. */
+/** A result that reports what the host couldn't provide, and why. */
 export interface Missing extends KeptAnswer {
   readonly missing: string;
   readonly why: string;
 }
 
-/** Sends requests to external package registries that the user named. Whoever runs the cluster may refuse. */
+/** Asks the host to send requests to external package registries that the user named. The host may refuse. */
 export interface FetchJob {
   /** Addresses. */
   readonly fetch: readonly string[];
   /** Accepted media types, as in the HTTP header. */
   readonly accept: string;
-  /** Older simulator builds leave this to the content type. */
+  /**
+   * Whether to read the response as text or bytes. Older simulator builds omit this, in which case the
+   * content type decides.
+   */
   readonly as?: 'text' | 'bytes';
 }
 export type FetchAnswer = Fetched | Missing;
 
 export interface Fetched extends KeptAnswer {
-  /** In the same order as the requested URLs. */
+  /** The responses, in the same order as the requested URLs. */
   readonly fetched: readonly FetchedFile[];
 }
 
@@ -269,8 +285,8 @@ export type Output =
    */
   | { readonly kind: 'publish'; readonly record: unknown; readonly cause: number }
   /**
-   * The daemon is down after a graceful shutdown, or is up (again). Peers get connection resets while it is
-   * down.
+   * Reports that this node's Docker daemon is down after a graceful shutdown, or is up (again). Peers get
+   * connection resets while it is down.
    */
   | { readonly kind: 'power'; readonly on: boolean; readonly cause: number }
   | { readonly kind: 'xray'; readonly record: XrayRecord; readonly cause: number };
@@ -296,7 +312,7 @@ export interface Machine {
    * nothing.
    */
   observe(): NodeScreen;
-  /** Answers one query synchronously. Also read-only. */
+  /** Answers one query from the page synchronously, without changing the node's state. */
   look?(request: ApiRequest, now: number): LookAnswer;
   /** Returns an independent copy that behaves identically. */
   clone(): Machine;

@@ -4,7 +4,10 @@
  */
 const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]*/g;
 
-/** Carries the notes of a quiet classic build, URL-encoded. Real clients would print a message in the body as the ID. */
+/**
+ * The header that carries the placeholder notes of a quiet classic build, URL-encoded. They can't go in the
+ * body, because real clients would print them as the image ID.
+ */
 export const NOTES_HEADER = 'Drydock-Notes';
 
 /** Returns `known` plus any new notes in `output`. */

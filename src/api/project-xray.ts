@@ -16,7 +16,10 @@ export interface ProjectsXray {
 export interface ProjectLocation {
   readonly name: string;
   readonly folder: string;
-  /** Absolute paths. Empty for a plain folder, where Compose finds the files itself. */
+  /**
+   * Absolute paths of the project's Compose files. Empty for a plain folder, where Compose finds the files
+   * itself.
+   */
   readonly files: readonly string[];
   readonly envFiles: readonly string[];
   readonly containers: number;
@@ -30,13 +33,13 @@ export interface FileLocation {
 
 /** A service setting that has changed. */
 export interface SettingChange {
-  /** "image", "environment.TAG", "ports" */
+  /** The setting's path, such as "image", "environment.TAG" or "ports". */
   readonly key: string;
-  /** Undefined if it wasn't set before. */
+  /** The previous value; undefined if the setting wasn't set. */
   readonly before?: string;
   readonly after?: string;
   readonly place?: FileLocation;
-  /** The variables used in that line, each with the file location that defines its value. */
+  /** The variables used in the setting's line, each with the file location that defines its value. */
   readonly variables?: readonly { readonly name: string; readonly place: FileLocation }[];
 }
 
@@ -45,18 +48,18 @@ export type Divergence = 'settings' | 'image' | 'network' | 'volume' | 'shared';
 
 export interface ContainerPreview {
   readonly id: string;
-  /** The action that `up` would take on it now. */
+  /** The action that `docker compose up` would take on the container now. */
   readonly step: 'keep' | 'start' | 'restart' | 'recreate' | 'remove';
-  /** Set when the step is 'recreate'. */
+  /** The reason for recreating the container. Set only when `step` is 'recreate'. */
   readonly why?: Divergence;
   /** The changes when the reason is 'settings'. Empty if the container's original settings are unknown. */
   readonly changes: readonly SettingChange[];
-  /** The differences from the container that it replaced. */
+  /** How this container differs from the one that it replaced. */
   readonly made?: {
     readonly changes: readonly SettingChange[];
     /** The settings are the same, but the image changed. */
     readonly newImage: boolean;
-    /** The external input that caused it. */
+    /** The ID of the external input (such as a typed command) that led to the replacement. */
     readonly cause: number;
   };
 }
@@ -71,14 +74,17 @@ export interface ServicePreview {
   readonly name: string;
   readonly image: string;
   readonly place?: FileLocation;
-  /** The Compose files no longer define it. */
+  /** True if the Compose files no longer define the service. */
   readonly isGone?: true;
   readonly needs: readonly ServiceNeed[];
-  /** Its image is missing, so `up` pulls or builds it first. */
+  /** Set if the service's image is missing, so that `up` pulls or builds it first. */
   readonly fetches?: 'pull' | 'build';
-  /** Files that have changed since its image was built. `up` ignores these changes; `up --build` doesn't. */
+  /**
+   * Files that have changed since the service's image was built. `up` ignores these changes; `up --build`
+   * doesn't.
+   */
   readonly newer: readonly string[];
-  /** Containers that `up` would create. */
+  /** The number of containers that `up` would create. */
   readonly missing: number;
   readonly containers: readonly ContainerPreview[];
 }
@@ -111,7 +117,7 @@ export interface ProjectXray {
   }[];
   /** True while a Compose command is working on the project. */
   readonly isWorking: boolean;
-  /** The containers at the same instant, in Engine API format. */
+  /** The project's containers in Engine API format, read at the same instant as the other fields. */
   readonly containers: readonly ContainerSummary[];
   readonly records: readonly ContainerStateRecord[];
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeScreen } from './screen';
 
-/** The TCP ports published on a node, derived from the screen state of all nodes. */
+/** The TCP ports published on a node, derived from the state that all nodes report to the page. */
 export function publishedPorts(screens: readonly NodeScreen[], node: string): readonly number[] {
   const own = screens.find(({ name }) => name === node);
   const bound = (own?.containers ?? [])

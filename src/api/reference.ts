@@ -5,9 +5,9 @@
 import { OLDEST, REFERENCES, type ByRelease } from './versions';
 
 export interface ImageReference {
-  /** `docker.io`, `localhost:5000`, ... */
+  /** The registry host, such as `docker.io` or `localhost:5000`. */
   readonly domain: string;
-  /** `library/nginx` */
+  /** The repository path, such as `library/nginx`. */
   readonly path: string;
   readonly tag: string | undefined;
   /** `sha256:...` */
@@ -97,7 +97,7 @@ function splitDomain(text: string, capitalsAreDomain: boolean): { domain: string
   return { domain, rest };
 }
 
-/** `docker.io/library/nginx` */
+/** The name including its domain, such as `docker.io/library/nginx`. */
 export function fullName(reference: ImageReference): string {
   return `${reference.domain}/${reference.path}`;
 }
@@ -109,7 +109,7 @@ export function familiarName(reference: ImageReference): string {
   return library ? library[1]! : reference.path;
 }
 
-/** `nginx:1.12`, `nginx@sha256:...` */
+/** The short name with its tag or digest, such as `nginx:1.12` or `nginx@sha256:...`. */
 export function familiarString(reference: ImageReference): string {
   let text = familiarName(reference);
   if (reference.tag !== undefined) text += `:${reference.tag}`;

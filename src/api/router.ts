@@ -16,7 +16,10 @@ export interface Route<Owner> {
   readonly line: string;
   /** The name of the missing feature, if the route only reports that it isn't simulated. */
   readonly missing?: string;
-  /** Real engines reject this route unless they run in experimental mode. Ours always rejects it. */
+  /**
+   * Real engines reject this route unless they run in experimental mode. The simulated engine always rejects
+   * it.
+   */
   readonly isExperimental?: boolean;
   /** The API version that introduced the route. Older engines don't know the path. */
   readonly since?: string;
@@ -84,7 +87,10 @@ export function dispatch<Owner>(router: Router<Owner>, owner: Owner, call: ApiCa
 const WITHOUT_QUERY =
   /^\/(_ping|version|info|auth|system\/df|swarm.*|volumes\/.+|\w+\/.+\/(json|changes|export|history))$/;
 
-/** `httputils.ParseForm` */
+/**
+ * Rejects a call whose query is malformed, as `httputils.ParseForm` does. Returns true if it rejected the
+ * call.
+ */
 function refuseQuery(call: ApiCall, path: string): boolean {
   const { queryFlaw } = call;
   if (queryFlaw === undefined || WITHOUT_QUERY.test(path)) return false;

@@ -11,9 +11,9 @@ export interface RaftLogEntry {
   readonly index: number;
   readonly term: number;
   readonly kind: 'empty' | 'command' | 'membership';
-  /** "service nginx1 created", ... */
+  /** A summary of the log entry, such as "service nginx1 created". */
   readonly summary: string;
-  /** The input that caused it, or 0 if none did. */
+  /** The ID of the external input (such as a typed command) that led to this entry; 0 if none did. */
   readonly cause: number;
   /** A short description of the change: "2 running, 1 shutdown", "node2 ready". */
   readonly about?: string;
@@ -25,18 +25,18 @@ export interface RaftMember {
   readonly nodeId: string;
   readonly name: string;
   readonly address: string;
-  /** As seen by this node's transport. */
+  /** Whether this node's Raft transport can reach the member. */
   readonly reachable: boolean;
 }
 export interface RaftScreen {
   readonly raftId: string;
   readonly role: RaftRole;
   readonly term: number;
-  /** The Raft ID that it voted for in this term; '' if it hasn't voted. */
+  /** The Raft ID of the member that this node voted for in this term; '' if it hasn't voted. */
   readonly votedFor: string;
-  /** The Raft ID of its known leader; '' if none. */
+  /** The Raft ID of the leader that this node knows; '' if it knows none. */
   readonly leader: string;
-  /** The virtual time at which it learned of that leader. */
+  /** The virtual time at which this node learned of the current leader. */
   readonly leaderSince: number;
   readonly commit: number;
   readonly applied: number;
@@ -64,7 +64,7 @@ export interface GossipScreen {
     readonly name: string;
     readonly address: string;
     readonly state: 'alive' | 'suspect' | 'dead' | 'left';
-    /** Not exposed by a real engine. */
+    /** The member's gossip incarnation number. Absent for a real engine, which doesn't expose it. */
     readonly incarnation?: number;
   }[];
 }
@@ -80,7 +80,7 @@ export interface NodeScreen {
   readonly containers: readonly ContainerSummary[];
   readonly images: readonly ImageSummary[];
   readonly networks: readonly NetworkResource[];
-  /** Only on managers: the store as this manager holds it. */
+  /** This manager's copy of the swarm's state. Set only on managers. */
   readonly cluster:
     | {
         readonly nodes: readonly Node[];

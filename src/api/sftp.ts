@@ -5,7 +5,7 @@
 
 export type SftpRequest =
   | { readonly op: 'lstat' | 'list' | 'remove' | 'rmdir'; readonly path: string }
-  /** Returns the whole file, unless it is being truncated. */
+  /** Opens a file. The response contains the whole file, unless it is being truncated. */
   | {
       readonly op: 'open';
       readonly path: string;

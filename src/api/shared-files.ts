@@ -21,7 +21,7 @@ interface SharedFile {
 }
 
 export interface TreeEntry extends SharedFile {
-  /** Changes each time the file changes. */
+  /** A version marker that changes each time the file changes. */
   readonly stamp: string;
 }
 

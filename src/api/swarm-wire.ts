@@ -86,7 +86,7 @@ export interface Mount {
 }
 export interface HealthConfig {
   Test?: string[];
-  /** In nanoseconds, like all durations in the API. */
+  /** The interval in nanoseconds, like all durations in the API. */
   Interval?: number;
   Timeout?: number;
   StartPeriod?: number;

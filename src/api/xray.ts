@@ -1,13 +1,14 @@
 /**
- * X-ray records: events that a node reports in addition to its current state, for the explanatory views. They
- * are stamped with virtual time, and the page keeps only the most recent ones.
+ * Events that a node reports in addition to its current state, such as elections and copy-ups, for the views
+ * that explain Docker's internals. The code calls them X-ray records. They are stamped with virtual time, and
+ * the page keeps only the most recent ones.
  */
 import type { FaultRecord } from '../lib/base';
 import type { BuildXrayRecord } from './build-xray';
 
 /**
- * One event in a connection's path through a node. `in` is the network namespace that saw it, as named by its
- * network stack ("node1", "web.2"); '' if a real kernel doesn't expose it.
+ * One event in a connection's path through a node. `in` names the network namespace where it happened
+ * ("node1", "web.2"), or is '' if a real kernel doesn't expose the namespace.
  */
 export type HopStep =
   | {
@@ -15,13 +16,16 @@ export type HopStep =
       readonly in: string;
       readonly server: string;
       readonly name: string;
-      /** Empty if the name has no record of that type; undefined if the name doesn't exist. */
+      /**
+       * The resolved addresses. Empty if the name has no record of the requested type; undefined if the name
+       * doesn't exist.
+       */
       readonly addresses: readonly string[] | undefined;
     }
   | {
       readonly step: 'connect';
       readonly in: string;
-      /** '' if unknown. */
+      /** The name of the program that connects; '' if unknown. */
       readonly program: string;
       readonly to: string;
       readonly port: number;
@@ -31,7 +35,7 @@ export type HopStep =
       readonly step: 'published-port';
       readonly by: 'DOCKER-INGRESS' | 'DOCKER' | 'docker-proxy' | 'iptables';
       readonly port: number;
-      /** '' if a real proxy doesn't expose it. */
+      /** The address that the port is forwarded to; '' if a real docker-proxy doesn't expose it. */
       readonly to: string;
       readonly toPort: number;
     }
@@ -48,7 +52,7 @@ export type HopStep =
       readonly step: 'ipvs';
       readonly service: string;
       readonly to: string;
-      /** The number of candidates to choose from. */
+      /** The number of backends that IPVS could choose from. */
       readonly of: number;
     }
   | {
@@ -114,13 +118,13 @@ export interface TaskRecord {
  */
 export interface CopyUpRecord {
   readonly kind: 'copy-up';
-  /** The container, or '' if there is none. */
+  /** The container's ID, or '' if the filesystem doesn't belong to a container. */
   readonly container: string;
   /** Path inside the container. */
   readonly path: string;
   readonly type: 'file' | 'dir' | 'other';
   readonly bytes: number;
-  /** Virtual time that it took. */
+  /** The virtual time that the copy took. */
   readonly us: number;
 }
 /** Any other event worth a line in the cluster's timeline. */
@@ -133,13 +137,13 @@ export type DemoLine =
   | { readonly kind: 'said' | 'answer'; readonly text: string }
   | {
       readonly kind: 'typed';
-      /** '' for an action on the whole cluster. */
+      /** The node that the command was typed on; '' for an action on the whole cluster. */
       readonly node: string;
       readonly text: string;
       /** The condition to wait for, if the command is polled; '' otherwise. */
       readonly until: string;
     };
-/** Progress of a demo: the commands and output since the last record. */
+/** Progress of a failure demo: the commands and output since the last record. */
 export interface DemoRecord {
   readonly kind: 'demo';
   readonly name: string;

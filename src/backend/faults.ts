@@ -1,6 +1,6 @@
 /**
- * Handling of the backend's otherwise unhandled internal errors. All clusters would end with its process, so
- * it logs the error and keeps running.
+ * Handling of the backend's otherwise unhandled internal errors. A crash would end all clusters, so the
+ * backend logs the error and keeps running.
  */
 import { noteFault } from '../lib/base';
 

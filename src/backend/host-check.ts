@@ -8,7 +8,7 @@ import { foldersIn } from './cluster/handover';
 import { hasNetem } from './cluster/links';
 
 export interface HostCheck {
-  /** Missing requirements that prevent it from running. */
+  /** Missing requirements that prevent real mode from running. */
   readonly missing: readonly string[];
   /** Features that won't work, or will work differently. */
   readonly notes: readonly string[];
@@ -18,8 +18,8 @@ export interface HostCheck {
 const FOLDERS = ['/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
 /**
- * Kernel modules that engines load, which they aren't allowed to do inside a node. Without IPVS,
- * cluster/mesh.ts does its job.
+ * Kernel modules that engines normally load themselves, which they aren't allowed to do inside a node. If
+ * IPVS is unavailable, cluster/mesh.ts does the load balancing instead.
  */
 const MODULES = ['br_netfilter', 'nf_conntrack', 'ip_vs', 'ip_vs_rr', 'xt_ipvs'];
 
@@ -41,7 +41,7 @@ const PROGRAMS: Needs = [
   ['openssl', 'openssl'],
 ];
 
-/** The labs' images and commands are built from these. Real mode starts without them. */
+/** The host packages that the labs' images and commands are built from. Real mode can start without them. */
 const FOR_LABS: Needs = [
   ['/usr/lib/python3/dist-packages/flask', 'python3-flask'],
   ['/usr/share/python-wheels/pip-', 'python3-pip-whl'],
@@ -96,7 +96,7 @@ function thisHost(): Distribution {
   };
 }
 
-/** Includes the packages that the labs need. */
+/** Lists the packages that the host lacks, including those that only the labs need. */
 export function missingPackages(): string[] {
   return packagesFor([...PROGRAMS, ...FOR_LABS], thisHost());
 }

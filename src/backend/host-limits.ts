@@ -8,14 +8,14 @@ import { totalmem } from 'node:os';
 export interface HostLimits {
   /** Kernel keys per user; each container uses one. Every cluster has its own user. */
   readonly keys: number;
-  /** The inotify limit for root and everything that it starts. */
+  /** The inotify limit, which applies to root and everything that root starts. */
   readonly watchers: number;
   /**
    * The conntrack limit. Each node may have this many connections, and all nodes share one table of that
    * size.
    */
   readonly connections: number;
-  /** Each node's disk uses one. */
+  /** The maximum number of loop devices. Each node's disk uses one. */
   readonly loopDevices: number;
   readonly processes: number;
   readonly threads: number;
@@ -38,7 +38,7 @@ const THREADS_EACH = 150;
 /** Enough for gossip, Raft, and two minutes of a loop that calls a service. */
 const CONNECTIONS_EACH = 500;
 const MEMORY_EACH = 100 * 2 ** 20;
-/** The allowance for the host itself. */
+/** The allowance for the host's own processes, on top of what the nodes need. */
 const WATCHERS_OWN = 64;
 const THREADS_OWN = 2000;
 
@@ -60,14 +60,17 @@ export function hostLimits(): HostLimits {
   };
 }
 
-/** The module parameter is a limit only if it was set explicitly. Its default of 8 is not a limit. */
+/**
+ * Returns the maximum number of loop devices. The `max_loop` module parameter is a limit only if it was set
+ * explicitly; its default of 8 is not.
+ */
 function loopDevices(): number {
   const setting = '/sys/module/loop/parameters/max_loop';
   const most = existsSync(setting) ? Number(readFileSync(setting, 'utf8')) : 0;
   return most === 0 || most === LOOP_DEFAULT ? Infinity : most;
 }
 
-/** The kernel settings that are too low for such a class. */
+/** The kernel settings that are too low for a class of the given size. */
 export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPlan) {
   const all = clusters * machines;
   // Threads use PIDs too.
@@ -94,7 +97,7 @@ export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPla
   );
 }
 
-/** One sentence for each limit that such a class would hit. */
+/** One sentence for each limit that a class of the given size would hit. */
 export function adviceOn(limits: HostLimits, plan: ClassPlan): string[] {
   const { clusters, machines } = plan;
   const short = (what: string, is: number, least: number, remedy: string) =>

@@ -26,7 +26,7 @@ export function packageCommands(packages: readonly string[]): string[][] {
   ];
 }
 
-/** Throws an Error with a message for the user. */
+/** Installs the backend as a service. On failure, throws an Error with a message for the user. */
 export async function install(unit: string, clusters: number): Promise<void> {
   if (!['/usr/bin/apt-get', '/run/systemd/system'].every((path) => existsSync(path)))
     throw new Error(
@@ -53,9 +53,10 @@ export async function install(unit: string, clusters: number): Promise<void> {
 function raiseLimits(clusters: number): void {
   const settings = settingsFor(hostLimits(), { clusters, machines: LAB_MACHINES });
   for (const { setting, least } of settings) {
-    // One file per setting, because a later call for more students finds only some of them too low.
+    // Write one file per setting. A later `--install` for more students may raise only some settings, and
+    // must not drop the others.
     write(`/etc/sysctl.d/60-drydock-${setting}.conf`, `${setting} = ${least}\n`);
-    // The setting exists only once its module is loaded.
+    // The conntrack setting exists only once the nf_conntrack module is loaded.
     if (setting.includes('conntrack')) write('/etc/modules-load.d/drydock.conf', 'nf_conntrack\n');
     must(['sysctl', '-w', `${setting}=${least}`]);
   }

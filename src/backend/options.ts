@@ -157,8 +157,8 @@ const SWITCH = { type: 'boolean' } as const;
 export class Help extends Error {}
 
 /**
- * Checks the files early, so that a start that is bound to fail does so before it takes over the waiting
- * clusters.
+ * Checks the files named in the options early, so that a backend that can't start fails before it takes over
+ * the previous backend's clusters.
  */
 function checkFiles(options: Options): Options {
   const { cert, key } = options;
@@ -178,7 +178,10 @@ function checkFiles(options: Options): Options {
 
 type Settings = Record<string, unknown>;
 
-/** From a file, these would take effect at every start of the service, or not at all. */
+/**
+ * Options that aren't allowed in a config file, where they would take effect at every start of the service,
+ * or not at all.
+ */
 const ONLY_FLAGS = ['install', 'delete-clusters', 'config'];
 
 function readSettings(file: string): Settings {
@@ -202,7 +205,7 @@ function withoutAlias({ host = '', ...rest }: Settings): Settings {
   return host === '' ? rest : { ...rest, listen: host };
 }
 
-/** Throws an Error with a message for the user. */
+/** Parses the options. If they are invalid, throws an Error with a message for the user. */
 export function readOptions(args: readonly string[]): Options {
   if (args.includes('--help') || args.includes('-h')) throw new Help();
   const known = Object.fromEntries(FLAGS.map(([name]) => [name, { type: 'string' as const }]));
@@ -233,7 +236,7 @@ export function readOptions(args: readonly string[]): Options {
   const { success, data, error } = OPTIONS.safeParse(Object.assign({}, ...layers));
   if (success) return checkFiles(data);
   const { path, message } = error.issues[0]!;
-  // Unknown flags were rejected above, so an issue without a path comes from the file.
+  // Unknown flags were rejected above, so a validation issue without a path must come from the config file.
   if (path.length === 0) throw new Error(`--config ${file}: ${message}`);
   const name = String(path[0]);
   const isFlag = name in withoutAlias(flags);

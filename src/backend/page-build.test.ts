@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildPage } from './page-build';
 
-/** Like the real build, it generates sources and empties `dist`. */
+/** A fake Vite script. Like the real build, it generates sources and empties `dist`. */
 const VITE = `const fs = require('fs');
 if (fs.existsSync('src/broken.ts')) process.exit(1);
 fs.writeFileSync('src/guests/php/texts.json', '{}');

@@ -11,10 +11,10 @@ const SOURCES = [
 /** Files that the page doesn't use, or that the build itself generates. */
 const SKIPPED =
   /^src\/backend$|\.test\.tsx?$|^public\/(packs|machines)$|^src\/guests\/.*texts\.json$/;
-/** Vite empties `dist`, so any other build removes the stamp. */
+/** The file that records which sources were built. Vite empties `dist`, so any other build removes it. */
 const STAMP = 'dist/.vite/sources';
 
-/** Throws if the build fails. */
+/** Builds the page if its sources have changed. Throws if the build fails. */
 export function buildPage(root: string, log: (text: string) => void = console.log): void {
   const stamp = join(root, STAMP);
   const listing = SOURCES.flatMap((path) => describe(root, path)).join('\n');
@@ -29,7 +29,7 @@ export function buildPage(root: string, log: (text: string) => void = console.lo
   writeFileSync(stamp, digest);
 }
 
-/** One line for each file at or below `path`. */
+/** Returns one line (path, size and modification time) for each file at or below `path`. */
 function describe(root: string, path: string): string[] {
   const stats = statSync(join(root, path), { throwIfNoEntry: false });
   if (!stats || SKIPPED.test(path)) return [];

@@ -38,8 +38,8 @@ function secretIn(folder: string): Uint8Array {
 }
 
 /**
- * The owner ID, needed because others may use the same Docker host. It survives replacing the secret, because
- * clusters are found by it.
+ * The ID that marks this backend's containers, needed because other backends may use the same Docker host. It
+ * stays the same when the secret is replaced, because existing clusters are found by this ID.
  */
 function ownerOf(state: string): string {
   const path = join(state, 'owner');
@@ -62,12 +62,12 @@ function optionsOrUsage(args: readonly string[], calledAs: string): Options {
   }
 }
 
-/** The clusters offered to members, and the functions that end them. */
+/** The clusters offered to users, and the functions that count and end them. */
 interface Offer {
   readonly clusters: Clusters;
   /** The effective options on this host. */
   readonly options: Options;
-  /** Running and powered-off clusters that "delete" would remove. */
+  /** The number of running and powered-off clusters that choosing "delete" at shutdown would remove. */
   count(): number;
   end(ending: Ending): Promise<void>;
 }
@@ -185,7 +185,7 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     await Promise.all([offer.end(ending), ending === 'delete' && server.close()]);
     process.exit(0);
   } catch (error) {
-    // The watcher finishes the cleanup.
+    // The watcher process, which outlives the backend, finishes the cleanup.
     logFault('end', error);
     process.exit(1);
   }

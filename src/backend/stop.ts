@@ -17,11 +17,11 @@ export interface Terminal {
 
 export interface StopPlan {
   readonly options: Pick<Options, 'on-interrupt' | 'resume' | 'keep' | 'state'>;
-  /** Emits the signals. */
+  /** The emitter of process signals such as SIGINT. */
   readonly signals: EventEmitter;
   /** Counts running and powered-off clusters. */
   readonly clusters: () => number;
-  /** Undefined if nobody can answer. */
+  /** Returns the terminal on which to ask whether to delete the clusters; undefined if nobody can answer. */
   readonly terminal: () => Terminal | undefined;
   readonly log: (text: string) => void;
 }
@@ -57,7 +57,8 @@ export function waitForStop(plan: StopPlan): Promise<Ending> {
       else stop(choice);
     };
     signals.on('SIGINT', () => {
-      // npm and sudo forward the signal, so one Ctrl-C can arrive twice. A second Ctrl-C reaches the question as a key.
+      // Ignore repeats: npm and sudo forward the signal, so one Ctrl-C can arrive twice. While the prompt is
+      // open, a real second Ctrl-C arrives as a key press instead.
       if (question || isStopping) return;
       const wanted = options['on-interrupt'];
       if (wanted === 'delete') return stop('delete');

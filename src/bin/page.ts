@@ -71,7 +71,7 @@ async function listenFrom(host: string, port: number, tries: number): Promise<nu
   }
 }
 
-/** If this fails, the URL is still printed in the terminal. */
+/** If opening the browser fails, the URL is still printed in the terminal. */
 function openBrowser(address: string): void {
   const { platform, env } = process;
   if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;

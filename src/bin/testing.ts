@@ -41,7 +41,7 @@ export interface SwarmNode {
 }
 
 export interface CommandAnswer {
-  /** Null if the command didn't finish. */
+  /** The exit code; null if the command didn't finish. */
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -84,7 +84,7 @@ export class Swarm {
       dockerHost: `tcp://127.0.0.1:${port}`,
       url: `http://127.0.0.1:${port}`,
     }));
-    // A finished test doesn't wait for its cluster.
+    // Let the test process exit without waiting for the cluster's process.
     server.unref();
     server.channel?.unref();
     for (const stream of [server.stdout, server.stderr])
@@ -118,7 +118,7 @@ export class Swarm {
     await this.ask('clock', { speed });
   }
 
-  /** Saves the run so far to a file, which the page opens under My runs, Import. */
+  /** Saves the run so far to a file. To open it in the page, choose "My runs", then "Import". */
   async saveRun(file: string): Promise<void> {
     writeFileSync(file, await this.fetch('run'));
   }

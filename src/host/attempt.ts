@@ -1,6 +1,7 @@
 /**
  * Dry runs: runs a command line at full speed in a copy of the whole cluster, then restores everything.
- * Nothing is logged, printed or shown. Only valid between two simulation windows.
+ * Nothing is logged, printed or shown. Only valid between two simulation windows (the spans of virtual time
+ * in which nodes run).
  */
 import { deepClone } from '../lib/base';
 import type { SimulationLoop } from '../sim/loop';
@@ -9,7 +10,7 @@ import type { ExecAnswer, ExecRequest } from './messages';
 
 /** A snapshot number that the history never uses. */
 const ASIDE = -1;
-/** Logged execs are numbered from 1. */
+/** The dry run's exec ID. It can't collide with logged execs, which are numbered from 1. */
 const EXEC = 'x0';
 /** Wall-clock limit; the page waits during the dry run. */
 const WALL_MS = 4_000;

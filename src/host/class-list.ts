@@ -9,7 +9,7 @@ export interface ClassCluster {
   readonly name: string;
   /** Whether this is the teacher's own cluster. */
   readonly own: boolean;
-  /** Where the cluster's pages are connected from; '' while nobody is viewing it. */
+  /** Where the browsers viewing this cluster are connected from; '' while there are none. */
   readonly from: string;
   readonly ageMs: number;
   readonly idleMs: number;
@@ -39,7 +39,7 @@ export interface StudentTerms {
 export interface ListedStudent {
   readonly id: string;
   readonly name: string;
-  /** Name of the list: "7b". */
+  /** Name of the class list that the student is on, such as "7b". */
   readonly list: string;
   readonly terms: StudentTerms;
   readonly usedMs: number;

@@ -31,8 +31,8 @@ export interface Capabilities {
 export type Refusals = Readonly<Record<string, string>>;
 
 /**
- * The kind of backend: nodes created for a member, or an existing swarm that this member can either only view
- * or also change.
+ * The kind of real backend. `rooms`: nodes are created for each user. `visited`: an existing swarm that this
+ * user can only view. `shared`: one that this user can also change.
  */
 export type RealBackend = 'rooms' | 'visited' | 'shared';
 
@@ -72,7 +72,7 @@ export interface LinkState {
   readonly to: string;
   readonly cut: boolean;
   readonly delayUs: number;
-  /** Loss in 1/1000. */
+  /** Packet loss, in thousandths. */
   readonly lossPermille: number;
 }
 
@@ -81,7 +81,7 @@ export interface NodeState {
   readonly address: string;
   readonly power: 'on' | 'off';
   readonly frozen: boolean;
-  /** The link's other faults, each with the chaos command that fixes it. */
+  /** The node's other faults (disk, clock, registry, engine), each with the chaos command that fixes it. */
   readonly faults: readonly Fault[];
 }
 
@@ -96,20 +96,24 @@ export interface XrayEvent {
 export interface LoggedInput {
   readonly id: number;
   readonly at: number;
-  /** `return`: keystrokes that end a line; `room`: a node added or removed. */
+  /**
+   * The kind of input. `return` means keystrokes that end a line; `room` means that a node was added or
+   * removed.
+   */
   readonly kind: 'keys' | 'return' | 'chaos' | 'room' | 'other';
   /** The target node, or '' for the network. */
   readonly node: string;
-  /** "docker service create ...", "chaos cut node1 node3" */
+  /** A description for display, such as "docker service create ..." or "chaos cut node1 node3". */
   readonly label: string;
   /** If this input is a step of a demo, the input that requested the demo. */
   readonly by?: number;
 }
 
 /**
- * One page update, sent about every 100 ms of wall time while there is activity. `screens` holds the nodes
- * that changed; unchanged records keep their identity. Flights, X-ray events, inputs and traffic cover the
- * time since the previous update. The first update after `subscribe` holds every screen.
+ * One update from the cluster to the page, sent about every 100 ms of wall time while there is activity.
+ * `screens` holds the displayed state of each node that changed; unchanged records keep their identity.
+ * `flights` (LAN messages), `xray` (internal events for the views), `inputs` and `traffic` cover the time
+ * since the previous update. The first update after `subscribe` holds the state of every node.
  */
 export interface ClusterUpdate {
   readonly clock: ClockState;
@@ -119,7 +123,7 @@ export interface ClusterUpdate {
   readonly flights: readonly Flight[];
   readonly xray: readonly XrayEvent[];
   readonly inputs: readonly LoggedInput[];
-  /** Messages by channel since the last update. */
+  /** Number of LAN messages on each channel since the last update. */
   readonly traffic: Readonly<Record<Channel, number>>;
   /** After seeking back: how far the recorded run extends, in virtual microseconds. */
   readonly knownUntil: number | undefined;
@@ -134,7 +138,10 @@ export interface RunPart {
 
 /** Listeners for time travel. */
 export interface SeekHandlers {
-  /** The cluster was rewound to `at`; anything known about later times has not happened yet. */
+  /**
+   * The cluster was rewound to `at`, so listeners should treat everything after that time as not having
+   * happened yet.
+   */
   readonly rewound: (at: number) => void;
   /** New input at `at` branched the run. `run` is the abandoned branch, for `loadRun`. */
   readonly branched: (run: string, at: number) => void;
@@ -145,7 +152,10 @@ export interface SeekHandlers {
 }
 
 export interface TerminalHandlers {
-  /** For flow control, a slow terminal can signal when it has finished drawing; the cluster waits for it. */
+  /**
+   * Receives terminal output. A slow terminal can return a promise that resolves when it has finished
+   * drawing; the cluster waits for it.
+   */
   data(text: string): void | Promise<void>;
   closed(): void;
   /**
@@ -157,7 +167,10 @@ export interface TerminalHandlers {
   rewound?(text: string, state: TerminalState, size?: TerminalSize): void;
 }
 
-/** A terminal's state after a seek: `to come` will be opened later, and `never` belongs to another run. */
+/**
+ * A terminal's state after a seek. `to come` means that it will be opened later in this run, and `never` that
+ * it belongs to another run.
+ */
 export type TerminalState = 'open' | 'ended' | 'to come' | 'never';
 
 export interface TerminalSize {

@@ -24,7 +24,10 @@ export interface Ports {
   readonly lock?: string;
 }
 
-/** A driver that transfers the results of reads instead of copying them, since no node holds their bytes. */
+/**
+ * A driver that transfers the result buffer of a state query to the page instead of copying it. This is safe
+ * because no node keeps that buffer.
+ */
 class ServedDriver extends ClusterDriver {
   override async look(node: string, request: ApiRequest): Promise<LookAnswer> {
     const answer = await super.look(node, request);
@@ -40,10 +43,10 @@ class OwnFleet extends LocalFleet {
   }
 }
 
-/** Creates the fleet, which determines where a cluster's nodes run. */
+/** Creates the fleet: the object that hosts a cluster's nodes, on this thread or in workers. */
 type MakeFleet = (plan: ClusterPlan, ask: Ask) => Eventually<Fleet>;
 
-/** Serves a cluster. */
+/** Makes this worker run a cluster for the page. */
 export function serveCluster(scope: WorkerScope, makeFleet: MakeFleet): void {
   scope.onmessage = ({ data }) => serve(data as Ports, makeFleet);
 }
@@ -57,16 +60,17 @@ function serve({ control, streams, lock }: Ports, makeFleet: MakeFleet): void {
   if (lock !== undefined) void navigator.locks.request(lock, () => driver.stop());
 }
 
-/** Exports that are loaded with the simulator code. */
+/** The functions that become available once the simulator code has loaded. */
 export interface LoadedMachines {
   readonly makeMachine: MachineFactory;
   readonly compute: AsyncComputer;
 }
 
 /**
- * The entry point of every worker of the page. The first message determines its role: with ports it runs the
- * simulation loop, otherwise it hosts nodes. If all nodes share one worker, they use the simulation loop's,
- * since another worker would only start later. A worker shared by several pages has a port from each.
+ * The entry point of every worker of the page. The first message determines the worker's role: if it carries
+ * ports, the worker runs the simulation loop; otherwise it hosts nodes. If all nodes share one worker, they
+ * use the simulation loop's worker, to avoid waiting for another one to start. A worker shared by several
+ * pages has a port from each.
  */
 export function serveEither(
   scope: WorkerScope & { onconnect?: ((event: MessageEvent) => void) | null },

@@ -14,12 +14,15 @@ import type { SimulatedHost } from './sim-host';
 import type { OpenSocket } from './socket-connection';
 import { connectWorker } from './worker-connection';
 
-/** `shared`: one worker runs the clusters of all frames on a page that use this kind. */
+/**
+ * Where a cluster runs. With `shared`, one worker runs the clusters of all frames on a page that use this
+ * kind.
+ */
 export type HostKind = 'inline' | 'worker' | 'pool' | 'shared';
 
 export interface HostOptions
   extends ClusterOptions, Partial<Omit<Scenario, 'seed' | 'nodes' | 'hub'>> {
-  /** Defaults to 1. */
+  /** Ratio of virtual time to wall time; defaults to 1. */
   readonly speed?: Speed;
   readonly paused?: boolean;
   /** If set, no node starts before `loadRun`. */
@@ -41,7 +44,7 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
     ...change
   } = options;
   const scenario: Scenario = { ...DEFAULT_SCENARIO, ...change };
-  // If an older build is requested inline, its nodes share one worker.
+  // An older simulator build can't run inline, so in that case its nodes share one worker.
   const workers = kind === 'pool' ? (asked ?? poolSize()) : kind === 'worker' ? 0 : 1;
   const connectTo = (name: string) => connectionTo(name, kind);
   const plan = { scenario, speed, paused, workers, machines, awaitsRun };

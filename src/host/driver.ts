@@ -1,10 +1,11 @@
 /**
- * The driver, which runs a cluster against the wall clock: the simulation loop, its fleet of nodes, pacing,
- * and the streams to the page. It runs on the simulation loop's thread (a worker, or the page's thread for
- * the inline host) and sleeps until the next event is due.
+ * The driver, which runs a cluster against the wall clock: the simulation loop, its nodes, pacing, and the
+ * streams to the page. It runs on the simulation loop's thread (a worker, or the page's thread for the inline
+ * host) and sleeps until the next event is due.
  *
- * External input is queued until the current window ends. It is then stamped with the cluster's current time,
- * logged, and processed immediately, even while paused.
+ * Nodes run in windows, which are short spans of virtual time. External input is queued until the current
+ * window ends. It is then stamped with the cluster's current time, logged, and processed immediately, even
+ * while paused.
  */
 import { SimulationLoop, parseRun, serialiseRun } from '../sim/loop';
 import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim/loop';
@@ -42,7 +43,7 @@ const DEFAULT_EXEC_US = 120_000_000;
 
 type TerminalOpening = Omit<Extract<ToCluster, { kind: 'terminal-open' }>, 'node'>;
 
-/** An operation to run between two windows. */
+/** An operation to run between two simulation windows, while no node is running. */
 type Operation = () => Eventually<void>;
 
 export class ClusterDriver implements ClusterControl {
@@ -55,15 +56,15 @@ export class ClusterDriver implements ClusterControl {
   private terminals = new TerminalLog();
   private marks = new RunChecksums();
   private readonly flowControl = new FlowControl();
-  /** Set after seeking back, until the run catches up or branches. */
+  /** The recorded future of the run. Set after seeking back, until the run catches up with it or branches. */
   private known: KnownRun | undefined;
-  /** Set during a seek. Terminals are shown once the cluster reaches the target time. */
+  /** True during a seek. Terminal output is shown only once the cluster reaches the target time. */
   private isSeeking = false;
-  /** Paused by a seek; resumes on new input. */
+  /** True if a seek paused the cluster, in which case it resumes on new input. */
   private goesOn = false;
   /**
-   * The newest input of a loaded or rewound run. Requests to the page up to this input were already made
-   * once.
+   * ID of the newest input of a loaded or rewound run. `edit` requests caused by inputs up to this one are
+   * replays, so they are not sent to the page again.
    */
   private lastLoaded = 0;
   private operations: Operation[] = [];
@@ -73,7 +74,10 @@ export class ClusterDriver implements ClusterControl {
   private wake: (() => void) | undefined;
   private stopped = false;
   private begun = false;
-  /** The count of messages received from the page, and the last one that a loaded run has invalidated. */
+  /**
+   * The number of messages received from the page, and the number of the last one to ignore because it
+   * arrived before a run finished loading.
+   */
   private received = 0;
   private outdated = 0;
   private readonly turn = new TaskTurn();
@@ -101,9 +105,11 @@ export class ClusterDriver implements ClusterControl {
   /** Starts the nodes and the clock. */
   private async begin(): Promise<void> {
     this.begun = true;
-    // Boot time doesn't count toward a snapshot, since the start of the run already serves as one.
+    // The time spent booting doesn't count toward the next snapshot, since a seek can always replay from the
+    // start of the run.
     await this.runWindows(0, Infinity);
-    // A terminal that the page opened in the meantime shows its prompt before the first screens are drawn.
+    // If the page opened a terminal during boot, show its prompt before sending the first update of the
+    // nodes' state.
     await this.performAll();
     this.flush();
     this.pacer.anchor(performance.now(), this.loop.now);
@@ -242,7 +248,8 @@ export class ClusterDriver implements ClusterControl {
   }
 
   async save(): Promise<string> {
-    // Outside the loop, so that a run too large for a string fails this call and not the cluster.
+    // Serialize outside the simulation loop, so that a run too large for a string fails this call and not the
+    // cluster.
     return serialiseRun((await this.saveRest(0, 0)).run);
   }
 
@@ -278,8 +285,8 @@ export class ClusterDriver implements ClusterControl {
     else {
       this.begun = true;
       await travel();
-      // Terminals that the page opened in the meantime either come from the run or are reopened once the page
-      // is notified.
+      // Ignore the page's messages so far. Terminals that it opened while the run was loading are either part
+      // of the run, or are reopened once the page is notified.
       this.outdated = this.received;
       void this.runLoop();
     }
@@ -381,7 +388,7 @@ export class ClusterDriver implements ClusterControl {
     this.goesOn = false;
   }
 
-  /** Runs an operation between two windows, then processes the inputs that it produced. */
+  /** Runs an operation between two simulation windows, then processes the inputs that it produced. */
   private perform(operation: Operation): Promise<void> {
     return new Promise((resolve) => {
       this.operations.push(async () => {
@@ -409,7 +416,9 @@ export class ClusterDriver implements ClusterControl {
     }
   }
 
-  /** Advances to the virtual time that matches wall time; returns false if that takes longer than one slice. */
+  /**
+   * Advances to the virtual time that matches wall time; returns false if that takes longer than `SLICE_MS`.
+   */
   private async catchUp(): Promise<boolean> {
     const { pacer, loop } = this;
     if (!pacer.running) return true;
@@ -447,7 +456,10 @@ export class ClusterDriver implements ClusterControl {
     this.pacer.anchor(performance.now(), this.loop.now);
   }
 
-  /** Runs window after window; returns true once everything before `limit` has run or `done` returns true. */
+  /**
+   * Runs one simulation window after another; returns true once all events before `limit` have run or `done`
+   * returns true.
+   */
   private async advance(limit: number, deadlineMs: number, done?: () => boolean): Promise<boolean> {
     const startedMs = performance.now();
     const reached = await this.runWindows(limit, deadlineMs, done);

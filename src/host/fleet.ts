@@ -1,6 +1,7 @@
 /**
- * The fleet, which hosts a cluster's nodes on this thread or in workers. The driver has the nodes run their
- * part of each window and reads their screens between windows, without knowing where they run.
+ * The fleet, which hosts a cluster's nodes on this thread or in workers. Through it, the driver runs the
+ * nodes for each window (a span of virtual time) and reads their displayed state between windows, without
+ * knowing where they run.
  */
 import { NO_BYTES, assert, encodeUtf8, noteFault } from '../lib/base';
 import type { ApiRequest, LookAnswer, Machine, MachineConfig } from '../api';
@@ -12,11 +13,14 @@ export type Eventually<T> = T | Promise<T>;
 export interface Fleet {
   add(index: number, config: MachineConfig): void;
   run(work: readonly NodeWork[]): Eventually<readonly NodeResult[]>;
-  /** Discards a node and returns its digest. */
+  /** Discards a node and returns the digest of its inputs and outputs. */
   remove(index: number): Eventually<string>;
-  /** Returns the changes to these nodes' screens; with `whole`, the complete screens. */
+  /**
+   * Returns the changes to these nodes' screens (the state that the page displays); with `whole`, the
+   * complete screens.
+   */
   observe(indices: readonly number[], whole: boolean): Eventually<readonly ScreenPatch[]>;
-  /** Reads from a node without side effects. */
+  /** Queries a node's state without side effects. */
   look(index: number, request: ApiRequest, now: number): Eventually<LookAnswer>;
   /** Digests of each node's inputs and outputs, by index. */
   digests(): Eventually<ReadonlyMap<number, string>>;
@@ -78,7 +82,10 @@ export class LocalFleet implements Fleet {
     return patches;
   }
 
-  /** If a node's screen can't be computed, the node keeps running with its previous screen. */
+  /**
+   * If a node's displayed state (its screen) can't be computed, the node keeps running and the previous state
+   * stays on display.
+   */
   private patchOf(machine: Machine): ScreenPatch | undefined {
     const { name } = machine.config;
     try {

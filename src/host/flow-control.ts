@@ -26,7 +26,7 @@ export class FlowControl {
 
   drawn(terminal: string, length: number): void {
     const rest = (this.characters.get(terminal) ?? 0) - length;
-    // Output sent before a seek may be drawn after it.
+    // The count can go negative, because output sent before a seek may be drawn after it.
     if (rest > 0) this.characters.set(terminal, rest);
     else this.characters.delete(terminal);
   }

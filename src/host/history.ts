@@ -38,7 +38,10 @@ export class History {
     this.spentMs += ms;
   }
 
-  /** Takes a snapshot if it is worthwhile. Call only between windows. */
+  /**
+   * Takes a snapshot if enough running time has passed since the last one. Call only between simulation
+   * windows.
+   */
   consider(loop: SimulationLoop, terminals: TerminalLog): void {
     if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * this.snapshotMs)) return;
     this.spentMs = 0;
@@ -91,7 +94,8 @@ function belongs({ at, loop }: Snapshot, { scenario, inputs }: SavedRun): boolea
   return (
     sameData(loop.scenario, scenario) &&
     (!next || next.at >= at) &&
-    // Ids and times are not enough: every page opens its first terminal as input 1, at time 0.
+    // Compare whole inputs, because IDs and times are not enough: every page opens its first terminal as
+    // input 1, at time 0.
     taken.every((input, i) => sameData(input, inputs[i]))
   );
 }

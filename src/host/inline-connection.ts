@@ -3,7 +3,9 @@ import { createMachine, hashHere, loadPart } from '../sim/node';
 import { jobsOf } from './jobs';
 import { connectLocal } from './local-connection';
 
-/** The page's scripts are in a directory next to the packs. */
+/**
+ * The URL of the page's scripts. Package archives (packs) are located relative to it, in a sibling directory.
+ */
 const script = new URL('assets/', globalThis.document?.baseURI ?? import.meta.url).href;
 
 export const connectInline = connectLocal(

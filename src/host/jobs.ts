@@ -4,13 +4,13 @@ import type { PartName, loadPart } from '../sim/node';
 import type { AsyncComputer } from './fleet';
 import { fetchPacks } from './packs';
 
-/** Provided with the simulator code, which this file doesn't import. */
+/** Functions that the caller passes in from the simulator code, so that this file doesn't have to import it. */
 interface Machines {
   readonly loadPart: typeof loadPart;
   readonly hashHere: (job: HashJob) => readonly Uint8Array[];
 }
 
-/** `script`: URL of the simulator script. */
+/** Creates the handler for nodes' jobs. `script` is the URL of the simulator script. */
 export function jobsOf(
   { loadPart: load, hashHere }: Machines,
   script: string,

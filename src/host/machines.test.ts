@@ -75,7 +75,8 @@ it('never resumes a run from a snapshot of other inputs with the same ids and ti
   await author.saveRest(0, 0);
   await author.runTo(100_000);
 
-  // A page starts its own cluster before it loads a link. On a slow computer, that earns a snapshot.
+  // A page starts its own cluster before it loads a link. On a slow computer, that takes long enough to
+  // trigger a snapshot.
   const page = await open('a');
   let wallMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (wallMs += 700));

@@ -81,7 +81,10 @@ export class MessageHost implements SimulatedHost {
     if (refuses) this.can = { ...this.can, refuses };
   }
 
-  /** `broken` rejects if the cluster goes away. Only a failure of the active connection fails this host. */
+  /**
+   * Connects to a cluster. The returned `broken` promise rejects if the connection fails, but only a failure
+   * of the active connection fails this host.
+   */
   private async reach(connect: Connect) {
     // A backend may send messages before the connection is established.
     const made: { connection?: Connection } = {};
@@ -107,7 +110,8 @@ export class MessageHost implements SimulatedHost {
   private async changeMachines(machines: string, connect: Connect): Promise<void> {
     const { speed, paused } = this.last?.clock ?? this.plan;
     const plan = { ...this.plan, machines, speed, paused, awaitsRun: true };
-    // Older builds can't wait for their run, so they start one node in the meantime.
+    // Older simulator builds can't delay startup until a run is loaded, so give them just one node in the
+    // meantime.
     const scenario = { ...plan.scenario, nodes: 1 };
     const { connection, broken } = await this.reach(connect);
     await Promise.race([connection.control.start({ ...plan, scenario }), broken]);
@@ -147,7 +151,7 @@ export class MessageHost implements SimulatedHost {
   }
 
   openTerminal(node: string, cols: number, rows: number, handlers: TerminalHandlers): HostTerminal {
-    // Named by position, so that a saved run can find its terminals in another page.
+    // Name terminals by node and position, so that a saved run can find its terminals in another page.
     let number = 1;
     while (this.terminals.has(`${node}.${number}`)) number++;
     const terminal = `${node}.${number}`;
@@ -266,7 +270,7 @@ export class MessageHost implements SimulatedHost {
     } catch (error) {
       if (!(error instanceof NoMachines)) throw error;
       for (const { noMachines } of this.seekHandlers) noMachines?.(error.machines, run, at);
-      // Nodes that were waiting for the run start without it.
+      // Load an empty run, so that nodes that were waiting for this one start without it.
       return this.control.load('');
     }
     return this.control.load(run, at);
@@ -287,7 +291,7 @@ export class MessageHost implements SimulatedHost {
     return this.connection.control;
   }
 
-  /** Messages from one event loop turn are batched. */
+  /** Messages posted during one iteration of the event loop are sent as one batch. */
   private post(message: ToCluster): void {
     this.outgoing.push(message);
     if (this.outgoing.length === 1) queueMicrotask(() => this.send());
@@ -353,7 +357,10 @@ export class MessageHost implements SimulatedHost {
     }
   }
 
-  /** Exchanges in progress belong to a future that hasn't happened after the rewind. */
+  /**
+   * Handles a rewind. API calls in progress are ended, because they belong to a time that has now been
+   * undone.
+   */
   private rewind(at: number): void {
     for (const call of this.calls.values()) call.end();
     this.calls.clear();

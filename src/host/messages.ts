@@ -62,7 +62,10 @@ export type ToCluster =
       readonly data: Uint8Array;
     }
   | { readonly kind: 'api-close-input'; readonly node: string; readonly call: string }
-  /** Response to `fetch`. Not an input by itself, but the requesting node records it in the run. */
+  /**
+   * The response to a `fetch` message. It is not itself an input of the run, but the requesting node records
+   * it there.
+   */
   | {
       readonly kind: 'fetched';
       readonly fetch: number;
@@ -70,10 +73,10 @@ export type ToCluster =
     }
   | { readonly kind: 'api-hang-up'; readonly node: string; readonly call: string };
 
-/** An update before its screens are reassembled. */
+/** An update that carries patches to the nodes' displayed state, before the page has applied them. */
 export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links'> {
   readonly patches: readonly ScreenPatch[];
-  /** Undefined if no link changed. */
+  /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
 }
 
@@ -87,8 +90,8 @@ export type FromCluster =
       readonly terminal: string;
       readonly path: string;
       /**
-       * The request was found in terminal output, which is how release 752ef0b sends it. Only the typed line
-       * shows whether the user asked for it.
+       * True if the edit request was found in terminal output, which is how release 752ef0b sends it. In that
+       * case, only the typed command line shows whether the user really asked for it.
        */
       readonly isPrinted?: boolean;
     }
@@ -139,7 +142,7 @@ export interface ExecRequest {
 export interface ExecAnswer {
   readonly stdout: string;
   readonly stderr: string;
-  /** Undefined on timeout. */
+  /** The exit code; undefined if the command timed out. */
   readonly exitCode: number | undefined;
   readonly startedAt: number;
   readonly endedAt: number;
@@ -165,7 +168,7 @@ export interface ClusterControl {
   /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void>;
-  /** Reads from a node without side effects. */
+  /** Queries a node's state without side effects. */
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
@@ -192,7 +195,7 @@ export type ToNodes =
       readonly kind: 'look';
       readonly index: number;
       readonly request: ApiRequest;
-      /** Virtual microseconds. */
+      /** The current virtual time, in microseconds. */
       readonly now: number;
     }
   | { readonly kind: 'digests' }
@@ -209,7 +212,7 @@ export type ToNodes =
 export type FromNodes =
   | { readonly kind: 'results'; readonly results: readonly NodeResult[] }
   | { readonly kind: 'digest'; readonly digest: string }
-  /** Not the response yet: a node needs external data first. */
+  /** A node needs external data before the worker can send the actual response. */
   | { readonly kind: 'fetch'; readonly fetch: number; readonly job: Question }
   | { readonly kind: 'screens'; readonly patches: readonly ScreenPatch[] }
   | { readonly kind: 'look'; readonly answer: LookAnswer }

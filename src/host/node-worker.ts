@@ -1,6 +1,6 @@
 /**
- * The node worker. Runs windows as they arrive and responds to messages in order, even while a node is
- * waiting for a computation.
+ * The node worker. Runs its nodes for each requested window (a span of virtual time) and responds to messages
+ * in order, even while a node is waiting for a computation.
  */
 import type { MachineFactory } from '../sim/loop';
 import { LocalFleet, type AsyncComputer } from './fleet';

@@ -57,7 +57,8 @@ async function fetchOnce(url: string, { accept, as }: FetchJob): Promise<Fetched
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const options = { headers: { accept }, credentials: 'omit', signal } as const;
   let response = await fetch(url, { ...options, redirect: 'manual' });
-  // A browser reveals a redirect's target only by going there. The body is not read until that is allowed.
+  // A browser reveals a redirect's target only by following it. The body is not read until the target is
+  // known to be allowed.
   if (response.type === 'opaqueredirect') response = await fetch(url, options);
   const { status, headers, redirected } = response;
   const location = REDIRECTS.includes(status) ? headers.get('location') : null;

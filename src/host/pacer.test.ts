@@ -31,7 +31,7 @@ describe('pacing', () => {
   it("does not race ahead when an overloaded cluster's load drops", () => {
     const pacer = new Pacer(0, 1, false);
     let now = 0;
-    // A tenth of the speed, for a minute.
+    // Simulate a cluster that manages only a tenth of the requested speed, for a minute.
     for (let ms = 10; ms <= 60_000; ms += 10) {
       expect(pacer.target(ms, now)).toBeGreaterThan(now);
       now += 1000;

@@ -1,17 +1,23 @@
 /**
- * Packs: files served next to the simulator's own that nodes request (`PacksJob`). The page's service worker
- * caches them after the first download. A missing or corrupted pack yields no result, and the requesting
- * program reports the failure.
+ * Downloading of packs: package archives that are served next to the simulator's files and that nodes request
+ * (`PacksJob`). The page's service worker caches them after the first download. A missing or corrupted pack
+ * yields no result, and the requesting program reports the failure.
  */
 import type { HashJob, PacksAnswer, PacksJob } from '../api';
 
-/** Provided with the simulator code, which this file doesn't import. */
+/**
+ * A hash function that the caller passes in from the simulator code, so that this file doesn't have to import
+ * it.
+ */
 type Hash = (job: HashJob) => readonly Uint8Array[];
 
 /** The hex digest at the end of a name. */
 const DIGEST = /-([0-9a-f]{16})$/;
 
-/** Some servers return their index page instead of "not found". */
+/**
+ * Verifies a download against the digest in its name, because some servers return their index page instead of
+ * "not found".
+ */
 function isPack(name: string, bytes: Uint8Array, hashHere: Hash): boolean {
   const [hash] = hashHere({ contents: [[bytes]] });
   const hex = Array.from(hash!.subarray(0, 8), (byte) => byte.toString(16).padStart(2, '0'));
@@ -43,7 +49,10 @@ async function fetchPack(address: URL): Promise<Uint8Array | undefined> {
   }
 }
 
-/** `script`: URL of the simulator script, which is in a directory next to the packs' directory. */
+/**
+ * Downloads the package archives that a job names. `script` is the URL of the simulator script; the archives
+ * are in a sibling directory.
+ */
 export async function fetchPacks(
   job: PacksJob,
   script: string,

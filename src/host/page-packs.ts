@@ -1,4 +1,4 @@
-/** Packs embedded in the single-file page, which workers can't read. */
+/** Package archives (packs) embedded in the single-file page, where workers can't read them. */
 import type { PacksAnswer, PacksJob } from '../api';
 
 export function packsOfPage({ packs }: PacksJob): PacksAnswer {

@@ -4,7 +4,7 @@ import type { AsyncComputer } from './fleet';
 import { isWithinPage } from './pack-location';
 
 export type Question = FetchJob | PacksJob;
-/** Undefined if the request was not sent to anyone. */
+/** The reply to a node's request; undefined if the request was not sent to anyone. */
 export type Reply = FetchAnswer | PacksAnswer | undefined;
 
 export type Ask = (job: Question) => Promise<Reply>;

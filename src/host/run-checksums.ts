@@ -1,7 +1,7 @@
 /**
  * Checksums of terminal output, stored in a run every few commands. A replay compares them, so that a
- * diverging run is not mistaken for the saved one. A checksum covers the output before its timestamp, which
- * doesn't depend on how time was split into windows.
+ * diverging run is not mistaken for the saved one. A checksum covers the output before its timestamp, so it
+ * doesn't depend on the size of the steps in which virtual time advanced.
  */
 import type { RunChecksum } from '../sim/loop';
 import type { TerminalLog } from './terminal-log';
@@ -54,7 +54,10 @@ export class RunChecksums {
     this.all.length = this.passed;
   }
 
-  /** Returns all checksums, plus one for the end of the run if there is no recorded future. */
+  /**
+   * Returns all checksums, plus one for the current time unless the run is still replaying toward a later
+   * checksum.
+   */
   at(now: number, terminals: TerminalLog): readonly RunChecksum[] {
     this.pass(now, terminals);
     const isEnd = this.passed === this.all.length && (this.all.at(-1)?.[0] ?? -1) < now;

@@ -1,14 +1,14 @@
 /**
- * Screen synchronization from nodes to the page. Each screen is diffed against the previous one where its
- * node runs, and only the diff is sent, with a sequence number. A page that misses a number requests
- * everything again.
+ * Synchronization of screens (the state that the page displays for each node) from nodes to the page. Each
+ * screen is diffed against the previous one where its node runs, and only the diff is sent, with a sequence
+ * number. A page that misses a number requests everything again.
  */
 import type { NodeScreen } from '../api';
 import { applyPatch, diff, type Patch } from './patch';
 
 export interface ScreenPatch {
   readonly node: string;
-  /** Per-node sequence number; patch 0 carries the whole screen. */
+  /** Per-node sequence number; patch 0 carries the node's whole displayed state. */
   readonly number: number;
   readonly patch: Patch;
 }
@@ -27,14 +27,14 @@ export class ScreenSource {
     return { node, number, patch: change };
   }
 
-  /** Makes the next patch carry the whole screen. */
+  /** Makes the next patch carry the node's whole displayed state. */
   forget(node?: string): void {
     if (node === undefined) this.sent.clear();
     else this.sent.delete(node);
   }
 }
 
-/** The page side: reassembles the screens. */
+/** The page side: rebuilds each node's displayed state from patches. */
 export class ScreenStore {
   private readonly known = new Map<string, { screen: NodeScreen; number: number }>();
 
@@ -47,7 +47,8 @@ export class ScreenStore {
         complete = false;
         continue;
       }
-      // Even when a whole screen is resent, most of its records may be unchanged.
+      // Even when a node's whole state is resent, most of its records may be unchanged, and those keep their
+      // identity.
       const screen = (
         number === 0 ? settle(before?.screen, patch) : applyPatch(before?.screen, patch)
       ) as NodeScreen;

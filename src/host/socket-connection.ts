@@ -27,11 +27,11 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** Used when no reason was given. */
+/** The error message for a connection that closed without a reason. */
 export const LOST = 'The connection to the backend was lost';
 const TOO_LARGE = `in real mode, the page can upload files of up to ${MESSAGE_FILE_MB} MB`;
 
-/** A client other than a page opens its own socket, with its member's cookie. */
+/** Lets a client other than a browser page open the socket itself, so that it can send its user's cookie. */
 export type OpenSocket = (address: string) => WebSocket;
 
 export function connectSocket(
@@ -46,7 +46,7 @@ export function connectSocket(
       let closing = false;
       const send = (message: ToBackend) => {
         const text = toJson(message);
-        // The backend would close the connection.
+        // Reject an oversized message here, since the backend would close the connection on receiving it.
         if (text.length > MESSAGE_MAX_BYTES) throw new Error(TOO_LARGE);
         socket.send(text);
       };

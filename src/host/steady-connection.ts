@@ -22,7 +22,7 @@ class Steady {
   private held: ToCluster[] = [];
   private plan: readonly unknown[] | undefined;
   private isClosed = false;
-  /** The backend's latest notice during a gap; undefined while connected. */
+  /** The backend's latest notice during an interruption; undefined while connected. */
   private pendingNotice: string | undefined;
 
   constructor(
@@ -60,7 +60,10 @@ class Steady {
     );
   }
 
-  /** The backend may answer before the cluster is back, for example with a place on the waiting list. */
+  /**
+   * Handles a message during an interruption. The backend may answer before the cluster is back, for example
+   * with a position on the waiting list.
+   */
   private inGap(message: FromCluster): FromCluster {
     if (message.kind !== 'notice') return message;
     this.pendingNotice = message.text;

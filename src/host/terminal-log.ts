@@ -27,7 +27,7 @@ export function grown(before: string, data: string): string {
 
 export class TerminalLog {
   private texts = new Map<string, TerminalText>();
-  /** Checksums of all output, and of the output before the most recent print time. */
+  /** Checksums of all output so far, and of the output printed strictly before `printedAt`. */
   private sum = '';
   private sumBefore = '';
   private printedAt = -1;

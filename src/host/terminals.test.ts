@@ -19,7 +19,7 @@ async function open(speed: number): Promise<SimulatedHost> {
   return host;
 }
 
-/** A screen whose text can be awaited. It draws only on request. */
+/** A fake terminal whose text can be awaited. It draws only on request. */
 class Screen implements TerminalHandlers {
   text = '';
   isSlow = false;

@@ -4,7 +4,10 @@
  */
 import type { ExecAnswer, SimulatedHost } from './sim-host';
 
-/** Inputs are given at multiples of 10 ms, and never before all windows have ended. */
+/**
+ * Inputs are given at multiples of 10 ms of virtual time, and never while a simulation window is still
+ * running.
+ */
 const STEP_US = 10_000;
 /** The manager nodes among the first five. */
 const MANAGERS = [1, 3, 5];

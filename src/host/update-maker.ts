@@ -1,6 +1,6 @@
 /**
  * Producer of page updates: the changes since the last update, about every 100 ms of wall time while there is
- * activity. Reading a node's screen has no side effects.
+ * activity. Reading a node's displayed state has no side effects.
  */
 import {
   describeAction,

@@ -22,7 +22,7 @@ interface Task {
 
 interface Answer {
   readonly hashes: Hashes;
-  /** The task's buffer, handed back. */
+  /** The buffer that was sent with the task, transferred back for reuse. */
   readonly bytes: ArrayBuffer;
 }
 
@@ -80,7 +80,7 @@ export class WebHasher {
     if (!globalThis.crypto?.subtle) throw new Error('no WebCrypto');
     clearTimeout(this.rest);
     this.rest = setTimeout(() => this.end(), REST_MS);
-    // The first time, this thread finishes before a worker could start.
+    // The first job is hashed entirely on this thread, which finishes before a worker could start.
     const [own, others] = this.worker ? halves(contents) : [contents, []];
     if (contents.length > 1) this.worker ??= this.start();
     const [theirs, ours] = await Promise.all([this.ask(others), this.digestAll(own)]);

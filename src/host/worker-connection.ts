@@ -5,7 +5,10 @@ import type { ClusterControl, FromCluster } from './messages';
 import type { Connect } from './message-host';
 import type { WorkerLike } from './worker-fleet';
 
-/** Connects over two new ports to the worker that `spawn` creates. `lock` is for a shared worker. */
+/**
+ * Connects over two new ports to the worker that `spawn` creates. `lock` names the lock that tells a shared
+ * worker when this page is gone.
+ */
 export function connectWorker(spawn: () => WorkerLike, lock?: string): Connect {
   return (receive, broke) => {
     const worker = spawn();

@@ -6,7 +6,7 @@ export function plainAnswer(text: string): string {
   return text.trim().toLowerCase().replace(/\s+/g, ' ').replace(/\.$/, '');
 }
 
-/** `told`: the output of the question's command, if it has one. */
+/** Whether a typed answer is correct. `told` is the output of the question's command, if it has one. */
 export function isRightAnswer(question: LabQuestion, typed: string, told?: string): boolean {
   const given = plainAnswer(typed);
   if (given === '') return false;

@@ -3,7 +3,7 @@ import { commandCondition, CONDITIONS, OK_CONDITION } from './conditions';
 import type { Check } from './lab';
 import { SENTENCES } from './sentences';
 
-/** Some patterns take quadratic time. */
+/** Maximum length of a check sentence, because some patterns take quadratic time. */
 const SENTENCE_MAX = 4000;
 
 /** Parses a check sentence or a wait condition; undefined if the text is neither. */

@@ -10,7 +10,7 @@ export interface LabLink {
   readonly title: string;
   /** The link target as written: "volumes.md", "https://..." */
   readonly address: string;
-  /** The rest of the line. */
+  /** The lab's description: the text after the link. */
   readonly about: string;
 }
 export interface LabCollection {

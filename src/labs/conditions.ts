@@ -91,7 +91,7 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
   ],
 ];
 
-/** `ok COMMAND`: its command keeps its spelling. */
+/** Matches `ok COMMAND`. The command is taken verbatim, without normalization. */
 export const OK_CONDITION = /^(?:(node\d+) )?ok (.+)$/;
 
 export function commandCondition(sentence: string): Check | undefined {

@@ -21,7 +21,7 @@ export interface LabScript {
 /** The target of typed input: `node1`, or `node1:2` for a second shell on that node. */
 export interface LabShell {
   readonly node: string;
-  /** 1 is the second shell. Defaults to the node's main shell. */
+  /** Zero-based index of the shell on its node. Defaults to 0, the main shell. */
   readonly slot?: number;
 }
 
@@ -31,7 +31,7 @@ export const shellName = ({ node, slot = 0 }: LabShell): string =>
 
 /** One command that the guide offers to run. */
 export interface LabCommand extends LabShell {
-  /** May contain `{worker-token}` and `{manager-token}`. */
+  /** The command line, which may contain `{worker-token}` and `{manager-token}`. */
   readonly text: string;
   /** The learner must type the command; there is no button. */
   readonly byHand?: boolean;
@@ -71,17 +71,20 @@ export type LabPart =
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'picture'; readonly rows: readonly (readonly PictureBox[])[] }
   | { readonly kind: 'question'; readonly question: LabQuestion }
-  /** Answered by the output of the next command. */
+  /** A question that the output of the next command answers. */
   | { readonly kind: 'prediction'; readonly question: LabQuestion };
 
 /** An automatic action on the nodes that doesn't involve the learner. */
 export type LabAct =
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'script'; readonly node: string; readonly text: string }
-  /** Runs this many virtual seconds after the step or lab starts. */
+  /** A `chaos` command that runs `after` virtual seconds after the step or lab starts. */
   | { readonly kind: 'chaos'; readonly after: number; readonly line: string };
 
-/** The recipient of a typed line, which determines how long to wait after it. */
+/**
+ * How to wait after typing a line: for the shell's prompt, for a program's prompt, or (`moment`) for just one
+ * second.
+ */
 export type Typed = 'shell' | 'program' | 'moment';
 
 /** One line of a solution: a heading, a command, or a condition to wait for. */
@@ -100,7 +103,10 @@ export interface LabWrite {
   readonly kind: 'write';
   readonly path: string;
   readonly step: string;
-  /** How many times the step has already written this path, since it may offer several versions of a file. */
+  /**
+   * Number of times that the step has already written this path, since it may offer several versions of a
+   * file.
+   */
   readonly earlier?: number;
 }
 
@@ -111,7 +117,7 @@ export interface LabStep {
   readonly setup: readonly LabAct[];
   readonly parts: readonly LabPart[];
   readonly checks: readonly Check[];
-  /** Revealed one at a time. */
+  /** The step's hints, which are revealed one at a time. */
   readonly hints: readonly string[];
   /** The step's solution, without headings. */
   readonly solution: readonly SolutionLine[];

@@ -5,7 +5,7 @@ import type { Lab } from './lab';
 
 const FILES = import.meta.glob<string>('./content/*/**', { query: '?raw', import: 'default' });
 
-/** Rejects if the lab's files can't be loaded. */
+/** Loads a built-in lab. Rejects if its files can't be loaded. */
 export async function openLab(id: string): Promise<Lab> {
   const own = Object.entries(FILES).filter(([path]) => path.startsWith(`./content/${id}/`));
   return labOfFiles(
@@ -14,7 +14,7 @@ export async function openLab(id: string): Promise<Lab> {
   );
 }
 
-/** `files`: file contents by path, which may include other labs' files. */
+/** Builds a lab from `files`: file contents by path, which may include other labs' files. */
 export function labOfFiles(id: string, files: readonly (readonly [string, string])[]): Lab {
   const folder = `./content/${id}/`;
   const own = files.filter(([path]) => path.startsWith(folder));

@@ -23,7 +23,7 @@ export interface Operation {
   readonly text: string;
   readonly effect: Effect;
   readonly calledAt: number;
-  /** Undefined until there is a response. */
+  /** Time of the response; undefined while there is none. */
   readonly answeredAt: number | undefined;
 }
 
@@ -38,8 +38,8 @@ interface Mark {
 }
 
 /**
- * Returns undefined if one key's history is linearizable, and otherwise the operation that can't be
- * linearized.
+ * Checks one key's history. Returns the operation that can't be linearized, or undefined if the history is
+ * linearizable.
  */
 export function explain(operations: readonly Operation[], initial: Cell): Operation | undefined {
   const head = marksOf(operations);
@@ -139,7 +139,7 @@ function unlift(call: Mark, answer: Mark | undefined): void {
   }
 }
 
-/** Checks all keys; returns undefined if the history is linearizable. */
+/** Checks every key. Returns the first violation, or undefined if the history is linearizable. */
 export function checkHistory(
   operations: readonly Operation[],
   initial: (key: string) => Cell,

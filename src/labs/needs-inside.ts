@@ -12,7 +12,7 @@ const KNOWN = [
   [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, 'a C compiler'],
   [/--(replicaof|slaveof)\b/, 'Redis replication'],
 ] as const;
-/** Each probe has to start a container. */
+/** Maximum number of programs to probe for, since each probe has to start a container. */
 const TRIED_MAX = 40;
 const PLAIN = /^[a-z][\w.+-]*$/i;
 

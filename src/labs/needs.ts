@@ -45,9 +45,12 @@ const readable = (texts: readonly string[]): string =>
 const each = (words: readonly string[], body: string) =>
   `for x in ${[...new Set(words)].join(' ')}; do ${body}; done`;
 
-/** The script is meant to run in a copy of the cluster. Quick checks come first. */
+/**
+ * Builds the script that reports a lab's missing requirements, with quick checks first. It is meant to run in
+ * a copy of the cluster.
+ */
 export function needsScript(lab: Lab): string {
-  /** Commands, keyed by shell. */
+  /** The lab's commands, keyed by the shell that they are typed in. */
   const commands = new Map<string, string[]>();
   const files: LabFile[] = [];
   const acts = [...lab.setup, ...lab.steps.flatMap(({ setup }) => setup)];

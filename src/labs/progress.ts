@@ -81,7 +81,10 @@ export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
   return hasEnded || 2 * done.length >= steps.length;
 }
 
-/** Indexes of the text that follows the command of a pending prediction and would give away the answer. */
+/**
+ * Indexes of the step's parts that would give away the answer to an unanswered prediction: the text that
+ * follows its command.
+ */
 export function spoilers({ parts }: LabStep, { answered }: LabProgress): number[] {
   let isAsked = false;
   return parts.flatMap(({ kind }, i) => {

@@ -10,7 +10,7 @@ const SYSTEMS = /^(ubuntu|debian|alpine|busybox|centos|fedora|rockylinux|almalin
 
 export type Prompt = 'shell' | 'interpreter';
 
-/** Returns undefined for a line that returns to the prompt it was typed at. */
+/** The kind of prompt that a command line opens; undefined if it returns to the prompt that it was typed at. */
 export function promptAfter(typed: string): Prompt | undefined {
   const line = typed.replace(/\$\([^()]*\)/g, 'word');
   const words = line.trim().split(/\s+/);

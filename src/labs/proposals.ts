@@ -3,7 +3,7 @@ import type { ContainerSummary } from '../api';
 import { parseCheck } from './check';
 import { clusterOf, type LabView } from './view';
 
-/** More suggestions would be redundant. */
+/** Maximum number of suggestions; more would be redundant. */
 const MOST = 6;
 
 export function proposeChecks(before: LabView, after: LabView): string[] {

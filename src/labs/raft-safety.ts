@@ -57,7 +57,7 @@ interface Fact {
   readonly term: number;
   /**
    * The lowest term in which a member considered the entry committed. Leaders of later terms must have the
-   * entry. A leader whose votes were in flight at the time may lack it, even though the entry itself is
+   * entry. A leader that was still being elected at that time may lack it, even if the entry's own term is
    * older.
    */
   readonly committedIn: number;

@@ -7,7 +7,10 @@ export interface RealLimit {
   /** Title of the first step that can't be completed. */
   readonly step: string;
   readonly why: string;
-  /** The condition, if it depends on the host: "if ...", "unless ...", "with ...". */
+  /**
+   * The condition under which the step fails, if that depends on the host: "if ...", "unless ...", "with
+   * ...".
+   */
   readonly where?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Script checks. The caller runs them and puts the results in the view. Nodes receive them as bash command
- * lines that run in the home directory, where terminals start.
+ * Lab checks that are shell scripts. The caller runs them and puts the results in the `LabView`. Nodes
+ * receive them as bash command lines that run in the home directory, where terminals start.
  */
 import type { Check, LabScript } from './lab';
 import type { CheckResult, LabView } from './view';
@@ -9,7 +9,7 @@ const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 
 export const scriptCommand = (text: string): string => `cd /root && exec bash -c ${quoted(text)}`;
 
-/** The key of a script's result in the view. */
+/** The key under which a script's result is stored in the `LabView`. */
 export const scriptKey = ({ node, text }: LabScript): string => `${node}\n${text}`;
 
 export function commandCheck(script: LabScript, sentence: string): Check {

@@ -267,7 +267,8 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const own = all?.find(({ Names }) => Names.includes(`/${name}`));
       if (how === 'gone') return yes(all !== undefined && !own);
       const result = yes(own?.State === how || (own?.Status.includes(`(${how})`) ?? false));
-      // Even a container with nothing to do runs for a few milliseconds.
+      // Even a container that exits immediately is running for a few milliseconds, so the result needs
+      // confirming.
       if (how === 'running' && result.done) return { ...result, isUnsure: true };
       return own?.State === 'exited' && !result.done
         ? { ...result, progress: 'it has ended' }

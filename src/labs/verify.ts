@@ -31,7 +31,7 @@ export interface LabTerminal {
 interface LabAnswer {
   readonly stdout: string;
   readonly stderr: string;
-  /** Undefined on timeout. */
+  /** The exit code; undefined if the command timed out. */
   readonly exitCode: number | undefined;
 }
 
@@ -74,7 +74,7 @@ export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator
 
 /** Simulates a learner at a cluster's terminals, with the guide open. */
 class Player {
-  /** Keyed by shell name. */
+  /** Open terminals, keyed by shell name. */
   private readonly terminals = new Map<string, { node: string; terminal: LabTerminal }>();
   private readonly seen = new Map<string, number>();
   private progress: way.LabProgress;
@@ -201,7 +201,10 @@ class Player {
     }, PATIENCE_US);
   }
 
-  /** Waits for the last check for as long as it takes, as a learner would. */
+  /**
+   * Waits until all of the step's checks pass, as a learner would, and reports those that still fail at the
+   * timeout.
+   */
   private async settle(step: LabStep): Promise<void> {
     const end = this.machines.now + PATIENCE_US;
     const isDone = () => this.progress.results.every(({ done }) => done);
@@ -299,7 +302,7 @@ class Player {
     const [whole, role] = /\{(worker|manager)-token\}/.exec(text) ?? [];
     if (whole === undefined) return text;
     const isManager = (node: string) => this.machines.screen(node).cluster !== undefined;
-    // Real engines are polled only periodically.
+    // Wait for a manager to appear, because the state of real engines is polled only periodically.
     await this.pass(() => this.machines.nodes.some(isManager), PATIENCE_US, LOOK_US);
     for (const node of this.machines.nodes) {
       if (!isManager(node)) continue;

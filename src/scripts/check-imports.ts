@@ -6,13 +6,16 @@ import { isTest, misplacement, violation } from './import-rule';
 import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers';
 import { readModules } from './module-graph.mjs';
 
-/** Guards against the check passing because it read no files. */
+/** Minimum counts, so that the check cannot pass merely because it read no files. */
 const MODULES_MIN = 500;
 const IMPORTS_MIN = 1000;
 
 type Graph = ReadonlyMap<string, readonly string[]>;
 
-/** Tarjan's strongly connected components: those of several files, or of one that imports itself. */
+/**
+ * Finds import cycles with Tarjan's algorithm: strongly connected components of several files, or a file that
+ * imports itself.
+ */
 function cycles(graph: Graph): string[][] {
   const order = new Map<string, number>();
   const low = new Map<string, number>();

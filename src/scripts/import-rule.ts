@@ -12,7 +12,10 @@ import {
 /** Tests and their fixtures may import anything. */
 export const isTest = (file: string): boolean => /[.]test[.]tsx?$|\/testdata\//.test(file);
 
-/** A group that consists of modules has no files of its own. */
+/**
+ * Whether a group (a top-level folder of `src`) is divided into modules. Such a group has no files of its
+ * own.
+ */
 const isDivided = (group: string) =>
   !Object.hasOwn(MODULES, group) && Object.keys(MODULES).some((name) => groupOf(name) === group);
 

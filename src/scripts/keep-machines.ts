@@ -24,7 +24,10 @@ type File = readonly [path: string, bytes: Uint8Array];
 const git = (...args: string[]) =>
   execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 }).trim();
 
-/** For the name of a simulator build, the newest commit that builds it. */
+/**
+ * Resolves a Git revision or the name of a simulator build to a commit. For a build name, returns the newest
+ * commit that produces that build.
+ */
 function findCommit(wanted: string): string | undefined {
   try {
     return git('rev-parse', '--verify', '--quiet', '--end-of-options', `${wanted}^{commit}`);
@@ -35,8 +38,8 @@ function findCommit(wanted: string): string | undefined {
 }
 
 /**
- * The version of the protocol between page and cluster. Runs saved by commits without one name no simulator
- * build.
+ * The version of the protocol between page and cluster at a commit; undefined if the commit defines none.
+ * Runs saved by such commits don't name a simulator build.
  */
 function messageVersion(commit: string): number | undefined {
   if (commit.startsWith(FIRST)) return 1;
@@ -45,7 +48,7 @@ function messageVersion(commit: string): number | undefined {
   return found ? Number(found[1]) : undefined;
 }
 
-/** The workers' entry file first, then everything that it loads. */
+/** Lists the worker scripts: the entry file first, then everything that it loads. */
 function workerFiles(assets: string): readonly [entry: string, ...others: string[]] {
   const all = readdirSync(assets);
   const entries = all.filter((file) => /^cluster-[\w-]+\.js$/.test(file));

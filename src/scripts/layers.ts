@@ -22,7 +22,10 @@ export const LAYERS: readonly (readonly string[])[] = [
 const GROUPS = LAYERS.flat();
 const groupsUpTo = (last: string) => GROUPS.slice(0, GROUPS.indexOf(last) + 1);
 
-/** The deterministic part: no clock, shared randomness, promises or engine-dependent math. */
+/**
+ * The groups that must be deterministic: no clock, shared randomness, promises, or math that differs between
+ * JavaScript engines.
+ */
 export const PURE_GROUPS = groupsUpTo('sim');
 /** The groups that the simulator's workers are built from. */
 export const SIMULATOR_GROUPS = groupsUpTo('host');
@@ -36,7 +39,10 @@ const [KERNEL, SHELL, TOOLS] = ['linux/kernel', 'linux/shell', 'linux/tools'];
 const [CONTENT, HUB, ENGINE, CLI] = ['docker/content', 'docker/hub', 'docker/engine', 'docker/cli'];
 const [LOOP, NODE, EXPERIMENTS] = ['sim/loop', 'sim/node', 'sim/experiments'];
 
-/** The finer rule: the modules that each module may import. Other groups may import every layer below them. */
+/**
+ * The import rule at module level: for each module, the modules that it may import. Groups not listed here
+ * may import every layer below them.
+ */
 export const MODULES: Readonly<Record<string, readonly string[]>> = {
   [BASE]: [],
   [GO]: [BASE],

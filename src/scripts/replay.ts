@@ -80,7 +80,7 @@ async function main(): Promise<number> {
     return 1;
   }
   const { run } = shared;
-  // A page built from these exact sources has this simulator build.
+  // Use the current simulator if asked to, or if the run was saved by a page built from these exact sources.
   const isOurs =
     values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
   try {

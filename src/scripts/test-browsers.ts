@@ -40,7 +40,7 @@ async function newRun(machines: string): Promise<SharedRun> {
   const options = { settings: {}, folder: ROOT, show: () => undefined };
   const { failures, run } = await playTranscript(transcript, options);
   if (failures.length > 0) throw new Error(`The transcript fails in Node:\n${failures.join('\n')}`);
-  // The page finds a run's terminals by name.
+  // Rename the terminals, because the page finds a run's terminals by name.
   const inputs = run.inputs.map(({ action, ...rest }) => ({
     ...rest,
     action:
@@ -62,7 +62,7 @@ function runIn(file: string): SharedRun {
   return shared;
 }
 
-/** Undefined if the browser showed what Node did. */
+/** Describes how the browser's result differs from Node's; undefined if they match. */
 function differenceOf(report: Report, expected: Observation): string | undefined {
   if ('error' in report) return report.error;
   const [ours = [], theirs = []] = [expected, report].map(({ screens }) =>

@@ -1,6 +1,6 @@
 /**
- * `npm run bench [-- NAME... --quick]`: runs the benchmarks, each as a ratio within one run, and prints a
- * table.
+ * `npm run bench [-- NAME... --quick]`: runs the benchmarks and prints a table. Each result is a ratio
+ * between measurements taken in the same run.
  */
 import { measureBuildContext } from './bench/build-context';
 import { measureBusy } from './bench/busy';

@@ -102,7 +102,7 @@ const { values, positionals: wanted } = parseCommandLine(USAGE, {
   },
 });
 
-/** `--fuzz`: runs only the plausible commands. */
+/** `--fuzz`: runs only the differential fuzzer, which generates plausible commands. */
 async function fuzz(): Promise<never> {
   const typist = wanted.includes('compose') ? 'compose' : 'docker';
   const name = typist === 'compose' ? 'compose 2' : 'docker 28';

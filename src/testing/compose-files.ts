@@ -32,7 +32,9 @@ const { values } = parseCommandLine(USAGE, {
     record: { type: 'boolean', default: false },
   },
 });
-/** Go's random map order makes several outputs possible. */
+/**
+ * Maximum number of runs of the real program per case: Go's random map order makes several outputs possible.
+ */
 const TRIES = 12;
 const SHOWN_LINES = 12;
 

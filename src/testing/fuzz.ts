@@ -22,7 +22,9 @@ import { FuzzFailure, FuzzSession, formSwarm, type Given } from './fuzz/session'
 import { parseCommandLine } from './usage';
 
 const DEFAULT_SEEDS = '1..500';
-/** Default number of inputs per seed when --lines is not given, and across all seeds. */
+/**
+ * Defaults when --lines is not given: the maximum number of inputs per seed, and the total across all seeds.
+ */
 const LINES_MAX = 200;
 const LINES_IN_ALL = 100_000;
 /** Wall time after which one input counts as a hang. */
@@ -31,7 +33,10 @@ const HANG_MS = 120_000;
 const SWARMS = 4;
 
 const KINDS = ['lines', 'cluster', 'images', 'contain', 'properties'];
-/** Number of seeds for `properties` when it was not explicitly requested; each takes ten seconds. */
+/**
+ * Maximum number of seeds for `properties` when no kind is named on the command line; each seed takes ten
+ * seconds.
+ */
 const PROPERTY_SEEDS = 20;
 const USAGE = `Usage:  npm run test:fuzz -- [OPTIONS] [KIND...]
 

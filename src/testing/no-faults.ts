@@ -1,6 +1,6 @@
 /**
- * Setup for every unit test: a contained internal error still fails the test, unless the test injected it and
- * consumed it with `takeFaults`.
+ * Setup for every unit test: an internal simulator error fails the test even if the simulator caught it,
+ * unless the test injected the error and consumed it with `takeFaults`.
  */
 import { afterEach, expect } from 'vitest';
 import { takeFaults } from '../lib/base';

@@ -22,7 +22,7 @@ Options:
 const words = process.argv.slice(2).filter((word) => word !== '--record');
 const isRecording = process.argv.includes('--record');
 
-/** The lines that only one of the two has. */
+/** Lists the lines that appear only in the real output or only in ours. */
 function difference(real: string, ours: string): string {
   const [a, b] = [real.split('\n'), ours.split('\n')];
   const only = (mark: string, lines: string[], others: string[]) =>

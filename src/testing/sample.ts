@@ -31,7 +31,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export const isFull = (env: Environment = process.env): boolean =>
   env['DRYDOCK_FULL'] === '1' || env['DRYDOCK_SHARE'] === 'all';
 
-/** The cases to run. `DRYDOCK_SHARE=all` runs them all; a number selects a different shard. */
+/** Selects the cases to run. `DRYDOCK_SHARE=all` selects them all; a number selects a different shard. */
 export function shard<T>(
   cases: readonly T[],
   { oneIn, oneInFull = 1, pathOf }: Sampling<T>,

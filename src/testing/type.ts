@@ -1,7 +1,7 @@
 /**
  * `npm run test:transcript -- [FILE...] [--update] [--check] [--nodes N] [--seed S] [--size CxR]
  * [--hub H] [--limit S] [--engine-version V]`: runs transcript tests on simulated nodes
- * (docs/conversations.md) and prints them as they run. `-`, or no file, reads stdin. `--update` writes the
+ * (docs/transcript-tests.md) and prints them as they run. `-`, or no file, reads stdin. `--update` writes the
  * actual output to the file; `--check` prints only mismatches. Ends with `N passed, N failed`; exits with
  * code 1 if anything failed, and 2 on a usage error.
  */

@@ -3,7 +3,7 @@ export * from './packets';
 export * from './source';
 export * from './status';
 
-/** Session methods that the client serves. */
+/** The gRPC methods that the client serves on a BuildKit session. */
 export const DIFF_COPY = '/moby.filesync.v1.FileSync/DiffCopy';
 export const SEND_FILES = '/moby.filesync.v1.FileSend/DiffCopy';
 export const CREDENTIALS = '/moby.filesync.v1.Auth/Credentials';

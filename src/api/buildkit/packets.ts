@@ -12,7 +12,7 @@ export interface SyncStat {
   readonly uid: number;
   readonly gid: number;
   readonly size: number;
-  /** Unix time in microseconds. */
+  /** The modification time, as Unix time in microseconds. */
   readonly mtimeUs: number;
   /** The target of a symbolic link, or the first name of a hard link. */
   readonly linkname: string;
@@ -106,7 +106,7 @@ function writeStat(stat: SyncStat): Uint8Array {
     .finish();
 }
 
-/** Returns undefined if the bytes aren't a valid packet. */
+/** Decodes a packet. Returns undefined if the bytes aren't a valid packet. */
 export function readPacket(bytes: Uint8Array): Packet | undefined {
   const fields = readProto(bytes);
   if (!fields) return undefined;

@@ -7,7 +7,7 @@ import { ProtoWriter, readProto, textOf } from '../grpc';
 
 export interface SourceLocation {
   readonly filename: string;
-  /** The whole file. */
+  /** The full text of the build file. */
   readonly text: string;
   /** First and last line, 1-based. */
   readonly lines: readonly [first: number, last: number];

@@ -11,10 +11,10 @@ export interface BuildVertex {
   readonly inputs: readonly string[];
   readonly name: string;
   readonly cached: boolean;
-  /** Unix time in microseconds, here and below. */
+  /** This and the following timestamps are Unix times in microseconds. */
   readonly started?: number;
   readonly completed?: number;
-  /** '' if there is no error. */
+  /** The step's error message; '' if there is no error. */
   readonly error: string;
 }
 export interface VertexStatus {
@@ -39,7 +39,7 @@ export interface VertexWarning {
   readonly vertex: string;
   readonly short: string;
   readonly detail: readonly string[];
-  /** '' if there is no URL. */
+  /** A link to more information about the warning; '' if there is none. */
   readonly url: string;
   readonly source?: SourceLocation;
 }
@@ -133,7 +133,7 @@ function writeStatus(status: VertexStatus): Uint8Array {
   return writer.finish();
 }
 
-/** Returns undefined if the bytes aren't a valid status message. */
+/** Decodes a status message. Returns undefined if the bytes aren't a valid one. */
 export function readBuildStatus(bytes: Uint8Array): BuildStatus | undefined {
   const fields = readProto(bytes);
   if (!fields) return undefined;

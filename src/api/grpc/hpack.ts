@@ -77,11 +77,13 @@ const TABLE_BYTES = 4096;
 
 /** Decodes the header blocks of one connection, in order. */
 export class HpackReader {
-  /** Newest first. */
+  /** The dynamic header table, newest entry first. */
   private table: Header[] = [];
   private limit = TABLE_BYTES;
 
-  /** Returns undefined if the block is corrupt, which makes the connection unusable. */
+  /**
+   * Decodes one header block. Returns undefined if the block is corrupt, which makes the connection unusable.
+   */
   read(block: Uint8Array): Header[] | undefined {
     const out: Header[] = [];
     const cursor = new Cursor(block);

@@ -81,7 +81,7 @@ export class Http2Connection {
     this.frame(SETTINGS, 0, 0, NO_BYTES);
   }
 
-  /** Takes the pending bytes to send. */
+  /** Returns the bytes that are waiting to be sent, and clears the buffer. */
   takeOutput(): Uint8Array {
     for (const [stream, count] of this.received) {
       const payload = new Uint8Array(4);

@@ -38,7 +38,7 @@ function makeTable(): CodeTable {
   return Object.freeze({ first, symbols });
 }
 
-/** Returns undefined if the bits aren't a valid encoding. */
+/** Decodes a Huffman-coded string. Returns undefined if the bits aren't a valid encoding. */
 export function huffmanDecode(data: Uint8Array): Uint8Array | undefined {
   const out: number[] = [];
   let code = 0;

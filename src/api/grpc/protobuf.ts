@@ -48,8 +48,8 @@ export class ProtoWriter {
   }
 
   /**
-   * Writes nanoseconds since 1970. The value is passed in microseconds because it wouldn't fit in a
-   * JavaScript number.
+   * Writes a timestamp as nanoseconds since 1970. The argument is in microseconds, because nanoseconds
+   * wouldn't fit in a JavaScript number.
    */
   nanoseconds(field: number, us: number): this {
     if (us === 0) return this;

@@ -4,16 +4,19 @@ import type { ByRelease } from './release';
 
 /** The Dockerfile frontend that comes with the engine. */
 export const DOCKERFILE_FRONTEND: ByRelease<{
-  /** The prefix of all its errors, and the prefix of errors in the LLB definition that it creates. */
+  /**
+   * `words` is the prefix of all the frontend's errors. `definitionWords` is the prefix of errors in the LLB
+   * definition (BuildKit's build graph) that it creates.
+   */
   readonly words: string;
   readonly definitionWords: string;
   /** Heredocs, `COPY --link` and similar features need no `# syntax=` line. */
   readonly isModern: boolean;
   /** .dockerignore is read after the images are resolved, not together with the Dockerfile. */
   readonly ignoresLate: boolean;
-  /** It warns about bad style and suggests close matches for a misspelled name. */
+  /** Whether the frontend warns about bad style and suggests close matches for a misspelled name. */
   readonly advises: boolean;
-  /** `[2/3] ONBUILD COPY ...` */
+  /** Whether ONBUILD triggers are shown as numbered steps, as in `[2/3] ONBUILD COPY ...`. */
   readonly namesTriggers: boolean;
 }> = {
   '20.10': {

@@ -5,7 +5,7 @@ import type { ByRelease } from './release';
 
 /** A command as it appears in its error messages. */
 interface Called {
-  /** "docker service create" */
+  /** The full command name, such as "docker service create". */
   readonly path: string;
   /** The text after "Usage:  ". */
   readonly usage: string;
@@ -50,13 +50,16 @@ export const WRONG_NUMBER_OF_ARGUMENTS: ByRelease<
   },
 };
 
-/** `docker service scale web`. */
+/** The error for a scale argument without a replica count, as in `docker service scale web`. */
 export const NO_SCALE: ByRelease<(called: Called, argument: string) => string> = {
   '20.10': (called, argument) => oldUsageError(`Invalid scale specifier '${argument}'.`, called),
   '28': (called, argument) => oldUsageError(`invalid scale specifier '${argument}'.`, called),
 };
 
-/** The usage suffix that some command groups in 28 print when the help isn't shown. */
+/**
+ * The text that Docker 28 appends to the usage line of some command groups in error messages, where the full
+ * help isn't shown.
+ */
 const GROUP_USES: Readonly<Record<string, string>> = wordTable({
   'docker manifest': ' COMMAND',
   'docker stack': ' [OPTIONS]',
@@ -123,7 +126,7 @@ export const DECODED_TYPES: ByRelease<Readonly<Record<string, string>>> = {
   }),
 };
 
-/** Which side words the error for a missing object: the client or the daemon. */
+/** Which side produces the error message for a missing object: the client or the daemon. */
 export const MISSING_OBJECT_WORDING: ByRelease<'client' | 'daemon'> = {
   '20.10': 'client',
   '28': 'daemon',
@@ -188,7 +191,7 @@ export const UNPUBLISHED_PORT: ByRelease<(whole: string, typed: string) => strin
   '28': (_whole, typed) => typed,
 };
 
-/** `docker stack deploy x` */
+/** The error for `docker stack deploy x` without a Compose file. */
 export const NO_COMPOSE_FILE: ByRelease<string> = {
   '20.10': 'Please specify a Compose file (with --compose-file)',
   '28': 'Specify a Compose file (with --compose-file)',
@@ -228,7 +231,7 @@ export const CONTEXT_NOT_REMOVED: ByRelease<(name: string, why: string) => strin
 /** Whether `docker context rm --force` succeeds for a context that doesn't exist. */
 export const FORCE_REMOVES_NO_CONTEXT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** `docker run --rm --restart always` */
+/** The error for `docker run --rm --restart always`. */
 export const RESTART_AND_REMOVE: ByRelease<string> = {
   '20.10': 'Conflicting options: --restart and --rm',
   '28': 'conflicting options: cannot specify both --restart and --rm',

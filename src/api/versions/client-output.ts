@@ -16,7 +16,7 @@ export const ROLLBACK_BARS_EMPTY: ByRelease<boolean> = { '20.10': true, '28': fa
 /** The newlines after the last sentence of `docker swarm init`. */
 export const AFTER_SWARM_INIT: ByRelease<string> = { '20.10': '\n\n', '28': '\n' };
 
-/** Between "Successfully rotated manager unlock key." and the new key. */
+/** The newlines between "Successfully rotated manager unlock key." and the new key. */
 export const AFTER_KEY_ROTATION: ByRelease<string> = { '20.10': '\n\n', '28': '\n' };
 
 export const REMEMBER_KEY: ByRelease<string> = {
@@ -63,7 +63,7 @@ export const PRUNE_WORDS: ByRelease<{
 export const SEARCH_LIST: ByRelease<{
   readonly table: string;
   readonly isSorted: boolean;
-  /** The limit as sent to the engine. 0 and below mean no limit. */
+  /** Converts the result limit to the value that is sent to the engine. 0 and below mean no limit. */
   readonly limit: (limit: number) => number | undefined;
 }> = {
   '20.10': {
@@ -118,7 +118,10 @@ export const CONTEXT_TABLE: ByRelease<string> = {
 /** Whether `docker ps --quiet --format x` still prints IDs. */
 export const QUIET_IGNORES_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether `docker ps --format` is always validated. If so, `--size=false` keeps it from requesting sizes. */
+/**
+ * Whether the `docker ps --format` template is always validated. If so, `--size=false` also keeps the client
+ * from requesting container sizes.
+ */
 export const CHECKS_PS_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** The warning printed for `-h`. */
@@ -180,7 +183,7 @@ export const DEFAULT_CONTEXT: ByRelease<
   '28': () => ({}),
 };
 
-/** Extra metadata in a copy of the default context. */
+/** Extra metadata that a context gets when it is copied from the default context. */
 export const DEFAULT_CONTEXT_COPY: ByRelease<{ readonly Description?: string }> = {
   '20.10': {},
   '28': { Description: 'Current DOCKER_HOST based configuration' },
@@ -224,8 +227,8 @@ export const SSH_HELPER: ByRelease<{
 };
 
 /**
- * The redraw sequence of `docker stats`. The newer client draws the table twice, the second time over what is
- * left.
+ * The escape sequence that redraws the `docker stats` table. The newer client draws the table twice, the
+ * second time erasing what is left of the previous one.
  */
 export const STATS_SCREEN: ByRelease<(table: string) => string> = {
   '20.10': (table) => `\x1b[2J\x1b[H${table}`,

@@ -8,7 +8,7 @@ export const HAS_ORCHESTRATORS: ByRelease<boolean> = { '20.10': true, '28': fals
 /** Whether `docker network create --ip-range` rejects an address without a prefix length. */
 export const RANGE_HAS_LENGTH: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** `--add-host HOST:IP`, later also `HOST=IP` and `[IP]`. */
+/** The syntax of `--add-host`: `HOST:IP`, and in later releases also `HOST=IP` and an IP in brackets. */
 export const EXTRA_HOST: ByRelease<RegExp> = {
   '20.10': /^([^:]+):(.*)$/s,
   '28': /^(?=[^:]*=|[^=]*$)([^:=]+)[:=](.*)$/s,
@@ -18,7 +18,7 @@ export const IN_BRACKETS: ByRelease<RegExp> = { '20.10': /(?!)/, '28': /^\[(.+)\
 /** Whether `docker run` sends an endpoint for the default network when no network is given. */
 export const NAMES_DEFAULT_NETWORK: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** `docker run -v ./folder:/data` */
+/** Whether a bind mount's source may be a relative path, as in `docker run -v ./folder:/data`. */
 export const BINDS_RELATIVE_PATHS: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** The keys of `--network name=...` that set the endpoint's address and similar options. */
@@ -27,16 +27,16 @@ export const NETWORK_KEYS: ByRelease<readonly string[]> = {
   '28': ['ip', 'ip6', 'mac-address', 'link-local-ip', 'gw-priority'],
 };
 
-/** `docker service scale SERVICE=REPLICAS` */
+/** The pattern that an argument of `docker service scale SERVICE=REPLICAS` must match. */
 export const SCALE_SPECIFIER: ByRelease<RegExp> = { '20.10': /=/, '28': /^[^=]+=./s };
 
-/** `docker run --sysctl x=y` */
+/** The error for an unsupported sysctl, as in `docker run --sysctl x=y`. */
 export const BAD_SYSCTL: ByRelease<string> = {
   '20.10': 'is not whitelisted',
   '28': 'is not allowed',
 };
 
-/** `docker run --dns x` */
+/** The error for an invalid IP address, as in `docker run --dns x`. */
 export const BAD_IP: ByRelease<(text: string) => string> = {
   '20.10': (text) => `${text} is not an ip address`,
   '28': (text) => `IP address is not correctly formatted: ${text}`,

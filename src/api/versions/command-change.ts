@@ -7,9 +7,9 @@ export interface AddedFlag {
   readonly type: 'bool' | 'int' | 'string' | 'strings' | 'map' | 'duration' | 'bytes' | 'list';
   readonly help: string;
   readonly check?: 'not-negative';
-  /** The flag is accepted but has no effect here. */
+  /** The flag is accepted but has no effect in the simulator. */
   readonly accepted?: true;
-  /** The help lists it only on a swarm manager. */
+  /** The help lists the flag only on a swarm manager. */
   readonly onManagers?: true;
   /** The deprecation advice, if the flag is deprecated but still accepted. */
   readonly deprecated?: string;
@@ -18,14 +18,16 @@ export interface AddedFlag {
 /** A command's differences from the oldest release. */
 export interface CommandChange {
   /**
-   * The description in its group's command list. Also the first sentence of its own help if there is no
-   * `long`.
+   * The command's description in its group's command list. Also the first sentence of the command's own help
+   * if there is no `long`.
    */
   readonly summary?: string;
   readonly long?: string;
-  /** Its examples are no longer shown. */
+  /** The command's help no longer shows examples. */
   readonly dropsExamples?: true;
-  /** The command is hidden from the help or, for the next field, doesn't exist in this release. */
+  /**
+   * `isHidden`: the command is hidden from the help. `isMissing`: the command doesn't exist in this release.
+   */
   readonly isHidden?: true;
   readonly isMissing?: true;
   readonly aliases?: readonly string[];

@@ -175,7 +175,7 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
     long: contextText('Update'),
     gone: ['default-stack-orchestrator', 'kubernetes'],
   },
-  // The classic builder, when it is explicitly requested.
+  // This help is for the classic builder, which runs only when it is explicitly requested.
   'image build': {
     help: {
       'add-host': 'Add a custom host-to-IP mapping ("host:ip")',

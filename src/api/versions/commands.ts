@@ -3,7 +3,7 @@ import type { CommandChange } from './command-change';
 import { CHANGES_28 } from './commands-28';
 import type { ByRelease } from './release';
 
-/** Keyed by the words after `docker`; '' is `docker` itself. */
+/** Each release's command changes, keyed by the words after `docker`; '' is `docker` itself. */
 export const COMMAND_CHANGES: ByRelease<Readonly<Record<string, CommandChange>>> = {
   '20.10': {
     compose: { isMissing: true },
@@ -17,7 +17,7 @@ export const COMMAND_CHANGES: ByRelease<Readonly<Record<string, CommandChange>>>
 };
 
 interface HelpLayout {
-  /** Printed before "Usage:" when help was requested. */
+  /** The text printed before "Usage:" when help was requested. */
   readonly start: string;
   /** Commands that `docker --help` lists first, in this order. */
   readonly common: readonly string[];

@@ -110,10 +110,10 @@ export const DISCONNECTS_BEFORE_DEATH: ByRelease<boolean> = { '20.10': false, '2
 /** Whether a container joins its networks only after its first process is ready. */
 export const JOINS_NETWORKS_LAST: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether an exited container's sandbox is cleared from its state. */
+/** Whether an exited container's network sandbox is cleared from its state. */
 export const FORGETS_SANDBOX: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether requesting an existing volume reports it as created again. */
+/** Whether creating a volume that already exists emits another create event. */
 export const VOLUME_CREATED_AGAIN: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /** Whether all errors in a container's network settings are reported together when it is created. */
@@ -123,8 +123,8 @@ export const REPORTS_ALL_NETWORK_ERRORS: ByRelease<boolean> = { '20.10': false, 
 export const CHECKS_NAMESPACES_EARLY: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /**
- * Validation rules for a new network. `noManager` is the status for creating an overlay network outside a
- * swarm.
+ * Validation rules for a new network. `noManager` is the HTTP status for creating an overlay network outside
+ * a swarm.
  */
 export const NEW_NETWORK: ByRelease<{
   readonly checksIpam: boolean;
@@ -175,8 +175,9 @@ export const HEALTH_START_INTERVAL_NS: ByRelease<number | undefined> = {
 };
 
 /**
- * Seconds from the manager's message until a new member has docker_gwbridge. Measured on 20.10: a fresh
- * manager didn't have it 1 s after init, and a worker had it 1.8 s after joining.
+ * The seconds from a new swarm node receiving its ingress address from a manager until it has
+ * docker_gwbridge. Measured on 20.10: a fresh manager didn't have the bridge 1 s after init, and a worker had
+ * it 1.8 s after joining.
  */
 export const INGRESS_SECONDS: ByRelease<number> = { '20.10': 1.2, '28': 0.1 };
 
@@ -236,7 +237,10 @@ export const FILTER_WORDS: ByRelease<{
 /** Filters that `docker images` supports in addition to the original ones. */
 export const MORE_IMAGE_FILTERS: ByRelease<readonly string[]> = { '20.10': [], '28': ['until'] };
 
-/** Whether a new tag is parsed before the image is looked up, defaulting to `latest` if it has no tag. */
+/**
+ * Whether a new image name is parsed before the source image is looked up, with its tag defaulting to
+ * `latest`.
+ */
 export const TAGS_STRICTLY: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether `docker save` writes an OCI layout, plus the files that older engines read. */

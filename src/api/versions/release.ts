@@ -26,7 +26,7 @@ export function versionNamed(text: string | undefined | null): string | undefine
   return /^\d{1,3}(\.\d{1,3}){0,2}$/.test(text ?? '') ? text! : undefined;
 }
 
-/** One difference between releases. */
+/** One difference between Docker releases, as a map from release to value. */
 export type ByRelease<T> = { readonly [OLDEST]: T } & { readonly [R in Release]?: T };
 
 /**
@@ -43,7 +43,7 @@ function isBefore(version: string, release: string): boolean {
   return major < newMajor || (major === newMajor && minor < newMinor);
 }
 
-/** The value of a difference in that release. */
+/** Returns the value that applies in the given Docker release. */
 export function valueIn<T>(release: Release, difference: ByRelease<T>): T {
   for (let at = RELEASES.indexOf(release); at > 0; at--) {
     const name = RELEASES[at]!;

@@ -40,7 +40,8 @@ export const MISFIT: ByRelease<(sentence: string) => string> = {
         const field = `field ${was.replace(/.*\./, '')}.`;
         return text.replace(was, is).replace(field, `field ${is.replace(/.*\./, '')}.`);
       }, sentence)
-      // The container's own settings are an embedded struct.
+      // The container's own settings are in the embedded struct `Config`, so the error includes that in the
+      // field's path.
       .replace(
         /(field CreateRequest\.)(?!HostConfig|NetworkingConfig)(.* of type )/,
         '$1Config.$2',

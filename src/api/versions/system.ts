@@ -6,7 +6,7 @@ export const INFO_FIELDS: ByRelease<{
   readonly DriverStatus: readonly (readonly [string, string])[];
   readonly RegistryConfig: Readonly<Record<string, unknown>>;
   readonly SecurityOptions: readonly string[];
-  /** Fields that come after the security options. */
+  /** Fields of `GET /info` that come after `SecurityOptions`. */
   readonly more: Readonly<Record<string, unknown>>;
 }> = {
   '20.10': {

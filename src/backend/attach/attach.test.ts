@@ -44,7 +44,7 @@ describe('a read-only viewer', () => {
       'GET /containers/x/archive?path=/run/secrets',
       'GET /containers/x/export',
       'GET /grpc',
-      // Alternative spellings of the same URL.
+      // Alternative spellings of blocked URLs, which must be blocked too.
       'GET //swarm',
       'GET /images/x/../../swarm',
       'GET /images/%2e%2e/%2e%2e/swarm/unlockkey%3f/json',

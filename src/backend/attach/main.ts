@@ -11,7 +11,10 @@ import { AttachedSwarm } from './swarm';
 import { Visits } from './visits';
 import { makeSocketFolder } from './workbench';
 
-/** The proxy sockets go here because other users need them and can't access the state folder. */
+/**
+ * The folder for the proxy sockets. They can't be in the state folder, because other Unix users need to reach
+ * them.
+ */
 const RUN = '/run/drydock-attached';
 
 export async function attach(options: Options, audit: Audit) {

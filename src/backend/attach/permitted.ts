@@ -11,7 +11,7 @@ const LOOKS: readonly RegExp[] = [
   `exec/${NAME}/json`,
   'images/json',
   'images/search',
-  // Image names contain slashes.
+  // This pattern allows slashes, because image names contain them.
   'images/.+/(json|history|get)',
   `(networks|volumes|plugins|nodes|services|tasks|secrets|configs)(/${NAME})?`,
   `plugins/${NAME}/json`,
@@ -20,7 +20,7 @@ const LOOKS: readonly RegExp[] = [
 
 /** Waiting for a container to exit changes nothing. */
 const WAIT = new RegExp(`^containers/${NAME}/wait$`);
-/** Returns a file's size and mode, not its contents. */
+/** This route returns a file's size and mode, not its contents. */
 const STAT = new RegExp(`^containers/${NAME}/archive$`);
 /** These routes are read-only, but their responses grant control over the swarm. */
 const KEYS: Readonly<Record<string, string>> = {
@@ -29,7 +29,7 @@ const KEYS: Readonly<Record<string, string>> = {
 };
 const HOW = 'This swarm is attached read-only';
 
-/** The reason a request is blocked, worded as an engine error; undefined if the request is read-only. */
+/** The reason a request is blocked, phrased like an engine error; undefined if the request is read-only. */
 export function refusalOf(method: string, target: string): string | undefined {
   const path = pathOf(target);
   if (path === undefined) return `${HOW}: "${target.slice(0, 80)}" is not a valid Engine API path`;

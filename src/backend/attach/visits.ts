@@ -1,6 +1,6 @@
 /**
- * Sessions on an attached swarm: all members see the same swarm, and there is no queue. Only the teacher may
- * change it.
+ * Sessions on an attached swarm: all users see the same swarm, and nobody has to wait in a queue. Only the
+ * teacher may change the swarm.
  */
 import type { Audit } from '../server/audit';
 import type { Role } from '../server/access';

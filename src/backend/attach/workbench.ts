@@ -21,7 +21,10 @@ export interface Bench {
 }
 
 const FILES = fileURLToPath(new URL('../disk', import.meta.url));
-/** Host config files that programs need, for example for user names and for which editor `vi` is. */
+/**
+ * Files in the host's /etc that programs in the sandbox need, for example to determine which editor `vi`
+ * runs.
+ */
 const SETTINGS = ['alternatives', 'bash.bashrc', 'bash_completion.d', 'localtime', 'profile'];
 const LIMITS = { memoryBytes: 2 ** 30, pids: 300, cpus: 0 };
 const FILES_MAX_BYTES = String(64 << 20);

@@ -32,14 +32,14 @@ import { PacketCounter } from './packets';
 import { PAGE_PORT, PageProxy } from './page-proxy';
 
 export interface ClusterPlan {
-  /** Used as the name of its folder and its cgroup. */
+  /** The cluster's ID, used as the name of its folder and its cgroup. */
   readonly id: string;
   readonly folder: string;
-  /** The initial state of all clusters (seed.ts). */
+  /** The folder with the node disk and images that every cluster starts from (seed.ts). */
   readonly seed: string;
   readonly limits: MachineLimits;
   readonly nodesMax: number;
-  /** Its quota on the host's disk for everything it writes; absent if usage isn't tracked. */
+  /** The cluster's quota on the host's disk for everything it writes; absent if usage isn't tracked. */
   readonly diskBytes?: number;
 }
 
@@ -59,7 +59,7 @@ interface Answer {
   readonly exitCode: number;
 }
 
-/** The simulator's chaos verbs that real nodes don't support, with the reasons. */
+/** The simulator's `chaos` subcommands that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
   drop: `individual packets can't be dropped; use "loss" or "cut"`,
   skew: "all nodes share the host's clock",
@@ -131,7 +131,7 @@ export class ManagedCluster {
   private lastNumber = 0;
   /** The number of nodes that are being changed right now. */
   private changing = 0;
-  /** Called when the cluster's record changes. */
+  /** Called when the data needed to resume the cluster (its `ClusterRecord`) changes. */
   onChange: (() => void) | undefined;
 
   private constructor(
@@ -155,7 +155,8 @@ export class ManagedCluster {
     const managed = new ManagedCluster(plan, driver, await driver.openLan(plan.id));
     const machines = Array.from({ length: nodes }, () => managed.add());
     const parts = [managed.hub.become('up'), managed.startHttpServer(), ...machines];
-    // Wait for every part, so that cleanup after a failure finds nothing still being created.
+    // Wait for all startup tasks even if one fails, so that cleanup doesn't run while something is still
+    // being created.
     await Promise.allSettled(parts);
     await Promise.all(parts);
     return managed;
@@ -262,7 +263,7 @@ export class ManagedCluster {
     return this.members.find(({ config }) => config.name === name)?.machine;
   }
 
-  /** Connects to a port on one of its nodes, from the LAN. */
+  /** Connects to a port on one of the cluster's nodes, from the LAN. */
   dial(name: string, port: number): Duplex {
     const machine = this.machine(name);
     if (!machine) throw new Error(`no such node: ${name}`);
@@ -320,7 +321,7 @@ export class ManagedCluster {
     await this.change(() => this.shareDisk());
   }
 
-  /** The space that its nodes use on the host's disk. */
+  /** The space that the cluster's nodes use on the host's disk. */
   get diskBytes(): number {
     return this.members.reduce((sum, { machine }) => sum + machine.diskBytes, 0);
   }
@@ -360,7 +361,7 @@ export class ManagedCluster {
     return this.change(() => this.disturb(line));
   }
 
-  /** Chaos verbs that don't work here, with the reasons. */
+  /** The `chaos` subcommands that don't work on this cluster, with the reasons. */
   get refuses(): Refusals {
     const { netem, refuses } = this.driver;
     const slow = netem ? [] : NETEM_VERBS.map((verb) => [verb, NO_NETEM] as const);
@@ -473,7 +474,7 @@ export class ManagedCluster {
       .map(({ from, to, settings }) => ({ from: numberOf(from), to: numberOf(to), settings }));
     await this.lan.change(['nft', '-f', '-'], filterRules(broken));
     if (!this.driver.netem) return;
-    // A node in which someone ran `reboot` has lost its link.
+    // A node in which someone ran `reboot` has lost its link to the LAN.
     const cables = await this.lan.change(['ip', '-oneline', 'link']);
     const running = this.members.filter(({ power }) => power === 'on');
     const ports = running

@@ -15,14 +15,17 @@ export interface CommandAnswer {
 }
 
 /**
- * The only part of the backend's environment that its programs get. A program that enters a node would expose
- * the rest there.
+ * The only environment variables that the backend passes to its child processes. Any others would be exposed
+ * inside a node when a process enters it.
  */
 export const HOST_ENVIRONMENT = {
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
 };
 
-/** Spawn options. A terminal sends Ctrl-C to a whole process group, and the backend may keep running after it. */
+/**
+ * Spawn options that give a program its own process group. A terminal sends Ctrl-C to a whole group, and the
+ * backend may keep running after Ctrl-C.
+ */
 export const DETACHED = { env: HOST_ENVIRONMENT, detached: true };
 
 const TIMEOUT_MS = 60_000;
@@ -47,9 +50,9 @@ export function childrenOf(pid: number): number[] {
 }
 
 /**
- * Kills a program. A program that runs in a node has a parent outside that waits for it. The signal goes to
- * the program itself, because without that parent it might never be reaped, and its namespace couldn't be
- * destroyed.
+ * Kills a program. A program that runs in a node has a parent outside the node that waits for it. The signal
+ * goes to the program and not to that parent, because an orphaned program might never be reaped, and its
+ * namespace then couldn't be destroyed.
  */
 export function endProgram(pid: number, signal: 'SIGHUP' | 'SIGKILL' = 'SIGKILL'): void {
   const inside = childrenOf(pid);
@@ -57,12 +60,12 @@ export function endProgram(pid: number, signal: 'SIGHUP' | 'SIGKILL' = 'SIGKILL'
     try {
       process.kill(each, signal);
     } catch {
-      // It has already exited.
+      // The process has already exited.
     }
   }
 }
 
-/** Resolves regardless of the exit code. Rejects only if the program can't be started. */
+/** Runs a program and resolves regardless of its exit code. Rejects only if the program can't be started. */
 export function attempt(
   command: readonly string[],
   { input, timeoutMs = TIMEOUT_MS }: CommandOptions = {},
@@ -86,7 +89,7 @@ export function attempt(
     child.on('error', reject);
     child.on('exit', () => {
       clearTimeout(timer);
-      // Background processes that it started may hold its pipes open forever.
+      // Background processes that the program started may hold its pipes open forever.
       const pipes = [child.stdout, child.stderr];
       setTimeout(() => pipes.forEach((pipe) => pipe.destroy()), REST_MS);
     });

@@ -350,7 +350,7 @@ function tryRemove(path: string): void {
   try {
     rmdirSync(path);
   } catch {
-    // Its last process is still exiting.
+    // The cgroup's last process is still exiting.
   }
 }
 

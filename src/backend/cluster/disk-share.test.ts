@@ -18,7 +18,7 @@ it('allows fewer clusters if each would get less than 1 GB, and none if there is
 
 it("never gives a cluster's nodes more than its share in total", () => {
   expect(allotments(9, [0, 0, 0])).toEqual([3, 3, 3]);
-  // Three nodes are full when a fourth is added.
+  // The three existing nodes have used up the quota, so a fourth gets nothing.
   expect(allotments(9, [3, 3, 3, 0])).toEqual([3, 3, 3, 0]);
   const some = allotments(900, [300, 100, 0, 0]);
   expect(some).toEqual([425, 225, 125, 125]);

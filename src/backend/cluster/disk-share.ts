@@ -23,8 +23,8 @@ const GIB = 2 ** 30;
 const LEAST_BYTES = GIB;
 const FLOOR_PART = 0.05;
 /**
- * The portion for powered-off clusters that are kept, such as the morning class's while the afternoon class
- * is at capacity.
+ * The share of disk space for clusters that are powered off but kept, such as the morning class's clusters
+ * while the afternoon class uses all the others.
  */
 const KEPT_PART = 0.25;
 const FLOOR_MOST_BYTES = 10 * GIB;
@@ -35,8 +35,8 @@ export function diskSpaceAt(folder: string): DiskSpace {
 }
 
 /**
- * Allows fewer clusters than requested if each would get too little. Throws if there is no space for even
- * one.
+ * Divides the disk space, allowing fewer clusters than requested if each would get too little. Throws if
+ * there is no space for even one.
  */
 export function shareDisk({ freeBytes, sizeBytes }: DiskSpace, asked: number): DiskShare {
   const floorBytes = Math.min(FLOOR_MOST_BYTES, Math.max(GIB / 2, sizeBytes * FLOOR_PART));

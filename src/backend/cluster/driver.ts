@@ -7,25 +7,25 @@ import type { ProcessMark } from './handover';
 import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
 
-/** The data that a later backend needs to find a `Body` that it didn't create. */
+/** The data that a later backend needs to find a node's implementation (`Body`) that it didn't create. */
 export interface BodyRecord {
-  /** Its init process; absent while it is powered off. */
+  /** The node's init process; absent while the node is powered off. */
   readonly process?: ProcessMark;
-  /** Its cgroup on this host, or its node on a Swarm. */
+  /** The node's cgroup on this host, or the Swarm node that it runs on. */
   readonly entrance: string;
 }
 
-/** The resources that a session's nodes share. */
+/** A record of a session's site: the resources that its nodes share, such as the LAN. */
 export type SiteRecord = HostSite | FarSite;
 
-/** A site on a Docker host or a Swarm, where everything is found by name. */
+/** A session's shared resources on a Docker host or a Swarm, where they are all found by name. */
 export interface FarSite {
   readonly driver: 'docker' | 'swarm';
-  /** The Swarm nodes that host part of it. The first one hosts its LAN. */
+  /** The Swarm nodes that host part of the session. The first one hosts its LAN. */
   readonly nodes: readonly string[];
 }
 
-/** A site on this host: two processes that hold its network and user namespaces open. */
+/** A session's shared resources on this host: two processes that hold its network and user namespaces open. */
 export interface HostSite {
   readonly driver?: undefined;
   readonly lan: ProcessMark;
@@ -38,8 +38,8 @@ export interface HostSite {
 export interface Body {
   readonly record: BodyRecord;
   /**
-   * Reattaches to the node, using the record that it was constructed with. If it is still running, its engine
-   * responds on that socket.
+   * Reattaches to the node, using the record passed to the constructor. If the node is still running, its
+   * engine responds on `socket`.
    */
   resume(socket: string): Promise<boolean>;
   /** Closes the resources that this backend holds open for the node. */
@@ -53,13 +53,13 @@ export interface Body {
   freeze(frozen: boolean): Promise<void>;
   /** Makes each disk write take this long; 0 means no added latency. */
   slowDisk(writeUs: number): Promise<void>;
-  /** The space that its disk uses on this host. */
+  /** The space that the node's disk uses on this host. */
   diskBytes?(): number;
-  /** Limits the space that its disk may use on this host. */
+  /** Limits the space that the node's disk may use on this host. */
   limitDisk?(bytes: number): Promise<void>;
   /**
-   * Starts dockerd, which will respond on that backend socket. The returned function reports whether it has
-   * exited.
+   * Starts dockerd, which the backend can then reach on `socket`. The returned function reports whether
+   * dockerd has exited.
    */
   startEngine(socket: string): Promise<() => boolean>;
   /**
@@ -74,19 +74,22 @@ export interface Body {
 }
 
 export interface Driver {
-  /** Chaos verbs that these nodes don't support, with the reasons. */
+  /** The `chaos` subcommands that these nodes don't support, with the reasons. */
   readonly refuses: Refusals;
   /** Whether the kernel that runs the nodes can delay packets. */
   readonly netem: boolean;
-  /** Opens a session's LAN. It may already exist if an earlier backend `left` it behind. */
+  /**
+   * Opens a session's LAN. It may already exist, in which case `left` describes what an earlier backend left
+   * behind.
+   */
   openLan(session: string, left?: SiteRecord): Promise<Lan>;
   /** A warning to show first to anyone who uses these nodes. */
   readonly caution?: string;
-  /** Whether the site that an earlier backend left behind is still running. */
+  /** Whether the session's shared resources, as an earlier backend left them, are still running. */
   runs(session: string, left: SiteRecord): boolean;
-  /** Undefined unless the session's LAN is up. */
+  /** Returns a record of the session's shared resources; undefined unless its LAN is up. */
   siteOf(session: string): SiteRecord | undefined;
-  /** Remembers the site of a powered-off session. */
+  /** Remembers what a powered-off session will need again: its host UID or its Swarm nodes. */
   reserve?(session: string, left: SiteRecord): void;
   /** Stops all of a session's processes. Its disks are kept. */
   halt(session: string): Promise<void>;

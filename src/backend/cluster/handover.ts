@@ -29,10 +29,10 @@ export const FORMAT = 1;
 export interface SessionRecord {
   readonly format: typeof FORMAT;
   readonly member: string;
-  /** The cluster's number within its class. */
+  /** The cluster's number among those of the same class of students. */
   readonly number: number;
   readonly beganAt: number;
-  /** When it was powered off; absent while it is running. */
+  /** When the cluster was powered off; absent while it is running. */
   readonly endedAt?: number;
   readonly room: ClusterRecord;
 }
@@ -50,7 +50,7 @@ export function isAlive({ pid, since }: ProcessMark): boolean {
 function sinceOf(pid: number): string {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-    // The second field is the program's name, which may contain any characters.
+    // The second field of /proc/PID/stat is the program's name, which may contain any characters.
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
     return fields[0] === 'Z' ? '' : `${boot} ${fields[19]}`;
   } catch {

@@ -33,7 +33,7 @@ export interface Site {
 }
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-/** A whole class may start at once. */
+/** The boot timeout. It is long because a whole class may start its nodes at once. */
 const BOOT_MS = 300_000;
 const TRY_MS = 25;
 const STOP_TRIES = 600;
@@ -43,12 +43,12 @@ const DISK_BLOCK = 4096;
 const TABLES_PART = 1 / 64;
 
 export class HostBody implements Body {
-  /** The host PID of its init process; 0 while it is powered off. */
+  /** The host PID of the node's init process; 0 while the node is powered off. */
   private pid: number;
   private entrance: string;
   private diskMost = Infinity;
 
-  /** `seed` is the folder that its disk is copied from. */
+  /** `seed` is the folder that the node's initial disk is copied from. */
   constructor(
     private readonly plan: MachinePlan,
     private readonly ground: Ground,
@@ -73,7 +73,7 @@ export class HostBody implements Body {
     return join(this.plan.folder, 'disk.img');
   }
 
-  /** Makes a sparse copy of the seed's disk: only written blocks use space. */
+  /** Makes a sparse copy of the template disk (seed.ts): only written blocks use space. */
   async install(): Promise<void> {
     const { folder } = this.plan;
     for (const part of ['root', 'disk']) mkdirSync(join(folder, part), { recursive: true });
@@ -121,7 +121,8 @@ export class HostBody implements Body {
       first.once('exit', () => clearTimeout(late));
       first.stdout.once('data', () => clearTimeout(late));
     });
-    // The process chain is: unshare, root.sh (which has become unshare), boot.sh.
+    // Find the node's init process. The chain of parent and child is: unshare, root.sh (which has exec'd
+    // unshare), boot.sh.
     this.pid = childOf(childOf(first.pid!));
   }
 

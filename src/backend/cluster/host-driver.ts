@@ -11,10 +11,13 @@ import { UserNamespace, freeRoot } from './user-namespace';
 export class HostDriver implements Driver {
   readonly refuses: Refusals = {};
   private readonly sites = new Map<string, Site>();
-  /** The host UID of each session's root. Its disks belong to that user, even while it is powered off. */
+  /**
+   * The host UID of each session's root user. The session's disks belong to that user, even while it is
+   * powered off.
+   */
   private readonly roots = new Map<string, number>();
 
-  /** `seed` is the initial state of all clusters (seed.ts). */
+  /** `seed` is the folder with the node disk and images that every cluster starts from (seed.ts). */
   constructor(
     private readonly ground: Ground,
     private readonly seed: string,

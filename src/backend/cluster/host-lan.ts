@@ -17,7 +17,7 @@ const OPEN_UDP_PORT =
   "const socket = require('node:dgram').createSocket('udp4'); process.on('disconnect', () => process.exit()); " +
   "socket.bind(Number(process.argv[1]), () => process.send('', socket, () => socket.close()));";
 
-/** All of a LAN's helper processes run in its cgroup. */
+/** Provides access to a LAN on this host. All of the LAN's helper processes run in the cgroup `group`. */
 export function reachIn(groups: ControlGroups, group: string): Reach {
   const command = (program: readonly string[]) => groups.within(group, program);
   return {

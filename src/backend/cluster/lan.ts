@@ -34,7 +34,7 @@ export interface Reach {
   command(program: readonly string[]): string[];
   /** Listens on a port on all addresses in the network namespace of process `pid`. */
   listen(pid: number, port: number): Promise<PortListener>;
-  /** The UDP equivalent, if this process can own such a port. */
+  /** Like `listen`, but for UDP. Present only if this process can own such a port. */
   receive?(pid: number, port: number): Promise<Socket>;
 }
 
@@ -81,7 +81,7 @@ export class Lan {
   /** Connects a process's network namespace to the bridge. */
   async connect(number: number, pid: number, address: string, cable = this.short): Promise<void> {
     const port = `port${number}`;
-    // The kernel is slow to remove the link of a node that has lost power.
+    // Delete any old link first: the kernel is slow to remove the link of a node that has lost power.
     await this.change(['ip', 'link', 'del', port]).catch(() => undefined);
     await cable.lay(port, pid);
     await this.ip(`link set ${port} master lan`, `link set ${port} up`);

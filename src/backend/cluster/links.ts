@@ -13,7 +13,7 @@ export interface BrokenLink {
   readonly settings: LinkSettings;
 }
 
-/** Chaos verbs that require netem. */
+/** The `chaos` subcommands that require netem. */
 export const NETEM_VERBS = ['delay', 'duplicate', 'reorder', 'bandwidth'];
 /** Reordering needs a delay, so that other packets can overtake. */
 const DISORDER_US = 5000;

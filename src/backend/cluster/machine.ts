@@ -13,7 +13,7 @@ import type { Body, BodyRecord } from './driver';
 import { openPty } from './pty';
 
 export interface MachineLimits extends Limits {
-  /** Applies separately to disk reads and writes; 0 means no limit. */
+  /** The disk throughput limit, applied separately to reads and writes; 0 means no limit. */
   readonly diskBytesPerSecond: number;
 }
 
@@ -23,7 +23,10 @@ export interface MachinePlan {
   readonly address: string;
   /** The node's folder on the host. It holds a socket that the node can't see. */
   readonly folder: string;
-  /** The session and node name. Used as the cgroup on this host, and as the name elsewhere. */
+  /**
+   * The session and node name combined. It names the node's cgroup on this host, or the node itself on
+   * another host.
+   */
   readonly group: string;
   readonly limits: MachineLimits;
 }
@@ -115,7 +118,7 @@ export class Machine {
     await this.powerOff();
   }
 
-  /** The space that its disk uses on this host; 0 if that isn't tracked. */
+  /** The space that the node's disk uses on this host; 0 if that isn't tracked. */
   get diskBytes(): number {
     return this.body.diskBytes?.() ?? 0;
   }

@@ -18,7 +18,7 @@ import type { Machine } from './machine';
 export interface MeshNetwork {
   readonly Id: string;
   readonly Ingress: boolean;
-  /** Includes the network's sandbox. */
+  /** The network's endpoints, including that of its load balancer sandbox (a network namespace). */
   readonly Containers: Readonly<Record<string, { readonly EndpointID: string }>>;
   readonly Services?: Readonly<Record<string, MeshService>>;
 }
@@ -46,18 +46,24 @@ const SCRIPT = readFileSync(fileURLToPath(new URL('mesh.sh', import.meta.url)), 
 const IPVS = readFileSync(fileURLToPath(new URL('ipvs.pl', import.meta.url)), 'utf8');
 const INGRESS = 'ingress_sbox';
 /**
- * Tests IPVS in a separate network namespace. Replies are routed back only with this setting, which older
- * kernels reserve for the host. A node that is a container shares the host's user namespace, so its engine
- * needs no help.
+ * A script that tests IPVS in a separate network namespace. Replies are routed back only with the
+ * `vs/conntrack` sysctl, which older kernels reserve for the host. A node that is a container shares the
+ * host's user namespace, so its engine can configure IPVS itself.
  */
 const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine
 else perl -e "$1" 167772162 && echo ipvs; fi`;
-/** Our marks are set after the engine's own, and before IPVS reads them. */
+/**
+ * The netfilter hooks for our rules. They set our firewall marks after the engine's own, and before IPVS
+ * reads them.
+ */
 const HOOKS = { ipvs: 'filter hook input priority 0', filter: 'nat hook prerouting priority -100' };
 const ALL_PROTOCOLS: readonly PortProtocol[] = ['tcp', 'udp', 'sctp'];
 
-/** A network's sandbox, identified by its file in Docker's folder. */
+/**
+ * The name of a network's sandbox (its load balancer's network namespace), which is a file in Docker's
+ * folder.
+ */
 export function sandboxOf({ Id, Ingress }: MeshNetwork): string {
   return Ingress ? INGRESS : `lb_${Id.slice(0, 9)}`;
 }
@@ -90,7 +96,7 @@ export function meshOrder(
     const tasks = Tasks.map(({ EndpointIP }) => EndpointIP).toSorted();
     if (!isIPv4(VIP) || tasks.length === 0) continue;
     const targets = tasks.map((address, i) => `${i} : ${address}`).join(', ');
-    // Packets for a service are marked with its address as a number.
+    // A service's packets get its virtual IP, as a number, for their firewall mark.
     const mark = VIP.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
     const lead =
       way === 'ipvs'
@@ -107,7 +113,8 @@ export function meshOrder(
   }
   const made = Object.values(network.Containers).map(({ EndpointID }) => EndpointID);
   const rules = [
-    // Including the endpoint IDs makes the rules reapply to a recreated sandbox, which has none of them.
+    // The endpoint IDs change when the sandbox is recreated and loses its rules. Including them here makes
+    // the rules differ, so they are applied again.
     `# ${made.toSorted().join(' ')}`,
     'table ip drydock',
     'delete table ip drydock',
@@ -134,8 +141,9 @@ export function meshOrder(
 }
 
 /**
- * An engine stops sending connections to a task two seconds before stopping it, but lists the task until the
- * end. Only a manager reports which tasks these are. A node that is cut off hasn't heard about it.
+ * An engine stops sending connections to a task two seconds before stopping it, but keeps listing the task
+ * until it has stopped. Only a manager reports which tasks are stopping, and a node that is cut off hasn't
+ * heard about them.
  */
 export function leavingOf({ tasks, nodes }: Pick<Cluster, 'tasks' | 'nodes'>): string[] {
   const ready = nodes.flatMap(({ ID, Status }) => (Status.State === 'ready' ? [ID] : []));

@@ -13,7 +13,7 @@ const TYPE_A = 1;
  */
 const RECORD = [0xc0, HEADER, 0, TYPE_A, 0, 1, 0, 0, 0, 60, 0, 4];
 
-/** Returns undefined unless the packet is a single standard query. */
+/** Builds the response to a DNS query. Returns undefined unless the packet is a single standard query. */
 export function answerName(
   packet: Buffer,
   addressOf: (name: string) => string | undefined,

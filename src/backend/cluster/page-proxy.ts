@@ -30,7 +30,10 @@ export class PageProxy {
   private listener: PortListener | undefined;
   private at = '';
 
-  /** `at` is the listener's address as seen from inside the cluster: address, slash, port. */
+  /**
+   * Starts accepting requests. `at` is the listener's location as seen from inside the cluster, in the form
+   * ADDRESS/PORT.
+   */
   open(listener: PortListener, at: string): void {
     this.listener = listener;
     this.at = at;

@@ -17,18 +17,18 @@ export interface GroundPlan {
   readonly diskBytes: number;
   /** Folder with image archives; '' for none. */
   readonly archives: string;
-  /** How long clusters keep running for the next backend if this one dies. */
+  /** The time that clusters keep running, waiting for the next backend, if this backend dies. */
   readonly resumeSeconds: number;
 }
 
 export interface Prepared extends Ground {
-  /** The disk that nodes start from. */
+  /** The folder with the template disk that nodes start from (seed.ts). */
   readonly seed: string;
   /** Clusters from an earlier backend; some may still be running. */
   readonly left: readonly SessionRecord[];
   /** Leaves running clusters to the next backend. They are stopped if none starts in time. */
   leave(seconds: number): void;
-  /** Stops everything that is running, but keeps the seed and the clusters' disks. */
+  /** Stops everything that is running, but keeps the template disk (seed.ts) and the clusters' disks. */
   release(): Promise<void>;
 }
 

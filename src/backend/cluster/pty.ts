@@ -5,7 +5,7 @@
 import { spawn, type IPty } from '@lydell/node-pty';
 import { HOST_ENVIRONMENT } from './command';
 
-/** Members that node-pty's types omit. */
+/** Properties and methods that node-pty's type declarations omit. */
 interface WholePty extends IPty {
   on(event: 'error' | 'close', listener: () => void): void;
   /** Input that the program hasn't read yet. node-pty keeps retrying the write. */
@@ -16,10 +16,10 @@ export function openPty(command: readonly string[], cols: number, rows: number):
   const size = { cols, rows, name: 'xterm-256color' };
   const options = { ...size, cwd: '/', env: HOST_ENVIRONMENT };
   const pty = spawn(command[0]!, command.slice(1), options) as WholePty;
-  // Without an error listener, node-pty throws unexpected errors.
+  // Without an error listener, node-pty throws when the terminal reports an unexpected error.
   pty.on('error', () => undefined);
-  // The kernel reuses the descriptor for the next file or connection, which must not receive the rest of a
-  // paste.
+  // Drop unwritten input on close. The kernel reuses the descriptor for the next file or connection, which
+  // must not receive the rest of a paste.
   pty.on('close', () => pty._writeStream?._writeQueue.splice(0));
   return pty;
 }

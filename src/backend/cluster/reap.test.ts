@@ -1,4 +1,4 @@
-/** Tests for the watcher alone, with plain folders in place of cgroups. */
+/** Tests for the cleanup watcher process on its own, with plain folders in place of cgroups. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -25,7 +25,7 @@ export interface Watcher {
 export interface Watch {
   readonly groups: ControlGroups;
   readonly state: string;
-  /** How long clusters wait for another backend if this one dies. */
+  /** The time that clusters wait for another backend if this backend dies. */
   readonly seconds: number;
 }
 

@@ -26,13 +26,13 @@ import { Machine } from './machine';
 import { NODE_ROOT, UserNamespace } from './user-namespace';
 
 export interface SeedPlan {
-  /** The folder that stores seeds. */
+  /** The folder that stores the seeds (the template disks and images that clusters start from). */
   readonly folder: string;
   /** The maximum size that a node's disk can grow to. */
   readonly diskBytes: number;
   /** Folder with `docker save` archives; '' for none. */
   readonly archives: string;
-  /** Seeds that clusters still read. */
+  /** Seeds (template disks and images) that existing clusters still use. */
   readonly inUse: readonly string[];
 }
 
@@ -114,7 +114,7 @@ async function buildImages(folder: string, ground: Ground, archives: readonly st
     for (const archive of archives) await must(['docker', 'load', '-q'], readFileSync(archive));
     await must(['sh', '/tmp/images/publish.sh', librarian.name, librarian.password]);
     writeFileSync(join(folder, 'images.txt'), report);
-    // Each node generates its own identity.
+    // Remove the engine's key from the template disk, so that each node generates its own identity.
     await must(['rm', '-rf', '/tmp/images', '/etc/docker/key.json', '/root/.docker']);
     await machine.shutdown();
   } finally {

@@ -17,7 +17,7 @@ const TRIES = 500;
 
 /**
  * Picks a free host UID for a cluster's root, given the ones that are taken. The first UID is used to build
- * the seed.
+ * the template disk (seed.ts).
  */
 export function freeRoot(taken: ReadonlySet<number>): number {
   let root = NODE_ROOT + NODE_USERS;

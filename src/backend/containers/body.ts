@@ -32,11 +32,11 @@ export const RIGHTS = [
 /** The place where a node runs. */
 export interface Site {
   readonly host: DockerHost;
-  /** The Swarm node, if on a Swarm. */
+  /** The Swarm node that hosts the container; absent on a plain Docker host. */
   readonly node?: string;
   /** The link to the LAN, if the LAN is on another host. */
   readonly cable?: Cable;
-  /** Releases the node's reservation. */
+  /** Releases the resources that the Swarm reserved for the node. */
   readonly leave?: () => Promise<unknown>;
 }
 
@@ -46,7 +46,10 @@ export interface ContainerPlan {
   readonly container: string;
   /** The flags that mark the container so that it can be found again. */
   readonly flags: readonly string[];
-  /** Called once, when the node is created or found again on that Swarm node. */
+  /**
+   * Determines where the node runs. Called once: when the node is created, or when it is found again on the
+   * given Swarm node.
+   */
   readonly findSite: (node?: string) => Promise<Site>;
 }
 
@@ -67,7 +70,7 @@ const BEGIN_TERMINAL =
   'echo $$ >"/run/$0"; for try in $(seq 50); do [ "$(stty size)" = "0 0" ] || break; sleep 0.02; done; exec "$@"';
 
 export class ContainerBody implements Body {
-  /** The PID of its init process on its host; 0 while it is powered off. */
+  /** The PID of the node's init process on the Docker host; 0 while the node is powered off. */
   private pid = 0;
   private listener: Server | undefined;
   private site: Site | undefined;

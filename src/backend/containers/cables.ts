@@ -14,7 +14,7 @@ export interface CablesPlan {
   /** The manager that creates Swarm networks. */
   readonly manager: DockerHost;
   readonly image: string;
-  /** The network's name, also the prefix of its outlets' names. */
+  /** The overlay network's name, also the prefix of its endpoint containers' names. */
   readonly name: string;
   readonly labels: readonly string[];
   readonly lan: Lan;
@@ -28,8 +28,8 @@ interface Outlet {
 }
 
 /**
- * Pings the other outlet with retries. A try fails in a second or two until the Swarm nodes have learned of
- * each other through gossip.
+ * A script that pings the other end of a link, with retries. Until the Swarm nodes have learned of each other
+ * through gossip, each try fails after a second or two.
  */
 const REACH = 'for try in $(seq 40); do busybox ping -c1 -W1 "$0" && exit; sleep 0.2; done; exit 1';
 

@@ -16,7 +16,7 @@ export const SESSION = 'drydock.session';
 export interface FoundContainer {
   readonly name: string;
   readonly state: string;
-  /** '' for a container that serves all clusters. */
+  /** The session that the container belongs to; '' for a container that serves all clusters. */
   readonly session: string;
 }
 
@@ -75,7 +75,7 @@ export class DockerHost {
     await this.run(['wait', ...running]);
   }
 
-  /** Returns undefined if no container has that name. */
+  /** Finds a container by name. Returns undefined if there is none. */
   async named(name: string): Promise<FoundContainer | undefined> {
     const state = await this.run(['ps', '--all', '--format', '{{.State}}', '-f', `name=^${name}$`]);
     return state === '' ? undefined : { name, state, session: '' };

@@ -17,9 +17,9 @@ export interface ContainerTarget {
   /** Labels that identify everything this backend creates. */
   readonly labels: readonly string[];
   readonly netem: boolean;
-  /** The amount that a node can write. */
+  /** The number of bytes that a node can write to its disk. */
   readonly diskBytes: number;
-  /** An earlier backend's sessions whose LAN was running at startup. */
+  /** The sessions, left by an earlier backend, whose LAN was running when this backend started. */
   readonly running: ReadonlySet<string>;
 }
 

@@ -23,7 +23,7 @@ export interface LaunchersPlan extends ContainerTarget {
 export const PORT = '2375';
 const TRIES = 120;
 const TRY_MS = 500;
-/** Swarm nodes learn of a new address within seconds. */
+/** The number of attempts to reach a Swarm node's engine. Swarm nodes learn of a new address within seconds. */
 const ENGINE_TRIES = 40;
 const ANSWER_MS = 5000;
 
@@ -60,7 +60,7 @@ export class Launchers {
     const { manager, service } = this;
     const { image, name, folder } = this.plan;
     const marks = labelFlags(this.labels);
-    // An earlier backend's launchers may use another image, and no cluster depends on them.
+    // Remove an earlier backend's launchers: they may use another image, and no cluster depends on them.
     await this.clear();
     mkdirSync(folder, { recursive: true });
     await haveNetwork(manager, name, this.labels);

@@ -26,7 +26,7 @@ interface HostInfo {
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
 const REPOSITORY = 'drydock-machine';
 const BUILD_MS = 900_000;
-/** A short version of what a node does at boot. */
+/** A script that tests the host's privileges with a short version of what a node does at boot. */
 const TRIAL = `mount -t devtmpfs dev /mnt && ip link add trial0 type veth peer name trial1 &&
   mount -o remount,bind,rw /sys || exit 1
 [ -e /mnt/loop-control ] || { echo 'it has no loop devices (modprobe loop)' >&2; exit 1; }
@@ -45,14 +45,14 @@ export interface FarPlan {
   readonly seed: string;
   /** Distinguishes this backend's containers from others on the same host. */
   readonly owner: string;
-  /** The amount that a node can write. */
+  /** The number of bytes that a node can write to its disk. */
   readonly diskBytes: number;
   readonly swarm?: SwarmPlan;
   /** The folder for the handover files that the next backend uses to take over. */
   readonly folder: string;
   /** The earlier backend's clusters to keep. */
   readonly kept: readonly string[];
-  /** How long clusters keep running for the next backend if this one dies. */
+  /** The time that clusters keep running, waiting for the next backend, if this backend dies. */
   readonly resumeSeconds: number;
 }
 
@@ -188,14 +188,14 @@ async function findImage(host: DockerHost, seed: string, log: (text: string) => 
   command.push(process.execPath);
   await run(command, { timeoutMs: BUILD_MS });
   const old = known.split('\n').filter(Boolean);
-  // Images that a kept cluster uses aren't removed.
+  // Remove old node images. Docker refuses to remove those that a kept cluster still uses.
   if (old.length > 0) await attempt(host.command('rmi', ...old));
   return image;
 }
 
 /** A cache key over everything that goes into the image. */
 function keyOf(seed: string): string {
-  // The image trusts the Hub certificate of this particular seed.
+  // The image trusts the Hub certificate that was generated for this particular template disk (seed.ts).
   const hash = createHash('sha256').update(readFileSync(join(seed, 'hub.crt')));
   hash.update(process.version);
   for (const name of readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).toSorted()) {

@@ -30,8 +30,8 @@ interface Centre {
 
 const TRIES = 240;
 /**
- * How many times the Swarm may report that no node has capacity. Another cluster may be just about to release
- * some.
+ * The number of times that the Swarm may report that no node has capacity before we give up. Another cluster
+ * may be just about to release some.
  */
 const FULL_TRIES = 30;
 const TRY_MS = 250;
@@ -40,7 +40,10 @@ export class SwarmCluster {
   /** The engines that host part of the cluster, by Swarm node. */
   private readonly engines = new Map<string, DockerHost>();
   private centre: Centre | undefined;
-  /** Whether the slot next to the LAN, which was reserved together with it, is still free. */
+  /**
+   * Whether the reservation for one node on the LAN's Swarm node, which was made when the LAN was placed, is
+   * still unused.
+   */
   private isFirstFree = true;
 
   constructor(
@@ -141,7 +144,10 @@ export class SwarmCluster {
     await clearSwarm(this.target.host, this.labels);
   }
 
-  /** A Swarm node that is unreachable now is handled at the next start. */
+  /**
+   * Runs `work` on each Swarm node that hosts part of the cluster. One that is unreachable now is handled at
+   * the backend's next start.
+   */
   private atNodes(work: (host: DockerHost) => Promise<void>): Promise<unknown> {
     return Promise.allSettled(this.site.nodes.map(async (node) => work(await this.engineOf(node))));
   }

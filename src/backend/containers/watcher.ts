@@ -10,9 +10,9 @@ import { PORT, type Launchers } from './launchers';
 
 export interface FarWatch {
   readonly host: DockerHost;
-  /** The owner label. */
+  /** The label that marks this backend's containers. */
   readonly labels: readonly string[];
-  /** Set only on a Swarm. */
+  /** Access to the engines of the Swarm's nodes; undefined on a plain Docker host. */
   readonly launchers: Launchers | undefined;
   readonly folder: string;
   readonly seconds: number;

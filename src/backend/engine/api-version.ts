@@ -23,7 +23,7 @@ export async function askAnyEngine(
 ): Promise<LookAnswer> {
   const answer = await ask(socket, call, timeoutMs);
   if (answer.status !== REFUSED) return answer;
-  // A HEAD response has no body to carry the reason.
+  // A HEAD response has no body to carry the error message, so repeat the request as a GET.
   const withBody =
     call.method === 'HEAD' ? ask(socket, { ...call, method: 'GET' }, timeoutMs) : answer;
   const again = inOldest(call, [(await withBody).body]);
@@ -35,7 +35,10 @@ export function openAtAnyEngine(
   call: ApiRequest,
   handlers: ApiHandlers,
 ): ApiExchange {
-  /** The page's actions from before the engine responded. */
+  /**
+   * What the page did on this exchange before the engine responded, kept in case the request has to be
+   * retried.
+   */
   let early: ((exchange: ApiExchange) => void)[] | undefined = [];
   let refusal: { readonly head: ApiHead; readonly parts: Uint8Array[] } | undefined;
   const end = () => {

@@ -1,6 +1,6 @@
 /**
  * The interface to a cluster of real engines, as the page's connection uses it: either a cluster created for
- * a member, or an existing swarm that is only observed.
+ * one user, or an existing swarm that is only observed.
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
@@ -13,7 +13,7 @@ export interface RealMachine {
   readonly power: 'on' | 'off';
   /** The Unix socket on which the backend reaches the node's Engine API. */
   readonly socket: string;
-  /** `variable` is added to the environment of the terminal's programs. */
+  /** Opens a terminal on the node. `variable` is added to the environment of the terminal's programs. */
   openTerminal(cols: number, rows: number, variable?: string): IPty;
   /** Runs a program in the node as root. Not available on a node that is only observed. */
   execute?(command: readonly string[], options?: CommandOptions): Promise<CommandAnswer>;
@@ -28,7 +28,7 @@ export interface Talk {
   /** 2377: managers and their workers; 7946: gossip; 4789: overlay networks (vxlan). */
   readonly port: 2377 | 7946 | 4789;
   readonly packets: number;
-  /** Both ends are managers. */
+  /** True if both the sender and the receiver are managers. */
   readonly ofManagers: boolean;
 }
 
@@ -48,15 +48,15 @@ export interface RealCluster {
   machine(name: string): RealMachine | undefined;
   /** The listener through which programs in the cluster's terminals reach the page. */
   readonly pageProxy?: PageProxy;
-  /** Connects to a port on one of its nodes. */
+  /** Connects to a port on one of the cluster's nodes. */
   dial(name: string, port: number): Duplex;
-  /** Packet counts between its nodes so far, if they can be counted. */
+  /** Packet counts between the cluster's nodes so far, if they can be counted. */
   packets?(): Promise<readonly Talk[]>;
   /** Connection tracking tables, by node name. */
   connections?(): Promise<ReadonlyMap<string, ConnectionTables>>;
   add(): Promise<string>;
   remove(name: string): Promise<void>;
-  /** Chaos verbs that don't work here, with the reasons. */
+  /** The `chaos` subcommands that don't work on this cluster, with the reasons. */
   readonly refuses: Refusals;
   /** Runs one chaos command. Resolves once it has been applied. */
   break(line: string): Promise<{ readonly text: string; readonly exitCode: number }>;

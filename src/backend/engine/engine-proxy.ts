@@ -31,8 +31,8 @@ export function openProxy(path: string, dial: Dial): Promise<Server> {
 }
 
 /**
- * Returns undefined if the connection can't even be attempted, for example when no more processes can be
- * started.
+ * Opens a connection to the engine. Returns undefined if it can't even be attempted, for example when no more
+ * processes can be started.
  */
 function dialled(dial: Dial): Duplex | undefined {
   try {

@@ -122,7 +122,7 @@ function memoryIn({ memory_stats: { usage = 0, stats = {} } }: Stats): number {
   return cache < usage ? usage - cache : usage;
 }
 
-/** BusyBox prints 12m for 12288. */
+/** Parses a size from ps into kilobytes. BusyBox abbreviates them: it prints 12m for 12288. */
 function kilobytesIn(size: string): number {
   return parseFloat(size) * (size.endsWith('g') ? 2 ** 20 : size.endsWith('m') ? 2 ** 10 : 1);
 }

@@ -1,6 +1,6 @@
 /**
- * Read-only queries that the page sends to a node, in addition to its screen state (api/look.ts). GETs go to
- * its engine, and files are read by a program inside the node.
+ * Read-only queries that the page sends to a node, for data that isn't in the node's regular state updates
+ * (api/look.ts). GETs go to the node's engine, and files are read by a program inside the node.
  */
 import {
   ApiCall,

@@ -8,9 +8,9 @@ export interface RaftState {
   readonly raftId: string;
   readonly role: RaftRole;
   readonly term: number;
-  /** The Raft ID that it voted for in this term; '' if it hasn't voted. */
+  /** The Raft ID of the member that this engine voted for in this term; '' if it hasn't voted. */
   readonly votedFor: string;
-  /** The Raft ID of its known leader; '' if none. */
+  /** The Raft ID of the leader that this engine knows; '' if it knows none. */
   readonly leader: string;
 }
 

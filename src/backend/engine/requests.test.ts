@@ -42,7 +42,10 @@ const LOST = line(
   'src=192.168.0.11 dst=192.168.0.12 sport=8080 dport=4000',
 );
 
-/** The hops found by reading successive snapshots of the tables of node1 and node2. */
+/**
+ * Returns the steps of each request's network path, as found in successive snapshots of the conntrack tables
+ * of node1 and node2.
+ */
 function told(...looks: readonly (readonly [string, string, string?])[]): string[] {
   const finder = new RequestFinder();
   return looks.flatMap(([one, two, ingress = '']) => {
@@ -84,7 +87,7 @@ it('follows a request through the routing mesh to a task on another node', () =>
   );
   const way = ['node1 connect', 'node1 ingress-sandbox', 'node1 ipvs', 'node2 accept'];
   expect(told(['', ''], [own, '', led])).toEqual([...way, 'node1 answer']);
-  // If the sandbox can't be inspected, the path ends there.
+  // If the ingress sandbox can't be inspected, the traced path ends there.
   const seen = ['node1 connect', 'node1 ingress-sandbox', 'node1 answer'];
   expect(told(['', ''], [own, ''])).toEqual(seen);
 });

@@ -31,7 +31,10 @@ export interface FoundHop {
 }
 
 const SERVICE_LABEL = 'com.docker.swarm.service.name';
-/** Managers and gossip constantly try to reach lost nodes. */
+/**
+ * Unanswered connections to these ports aren't reported, because managers and gossip constantly try to reach
+ * lost nodes.
+ */
 const SWARM_PORTS = new Set([2377, 7946]);
 const TUPLE = String.raw`src=(\S+) dst=(\S+) sport=(\d+) dport=(\d+)`;
 const LINE = new RegExp(String.raw`^ipv4 +2 tcp .*?${TUPLE}(.*?)${TUPLE}`);
@@ -85,7 +88,7 @@ function flowOf({ from, fromPort, to, port }: Tracked): string {
   return `${from}:${fromPort} ${to}:${port}`;
 }
 
-/** The hops for a connection that is still unanswered a second later. */
+/** The steps of the network path to report for a connection that is still unanswered a second later. */
 function silence(
   connection: Tracked,
   { name, address }: NodeScreen,
@@ -118,7 +121,7 @@ class Way {
     private readonly screens: readonly NodeScreen[],
     /** All new connections on this node. */
     private readonly fresh: readonly Tracked[],
-    /** The connections that its ingress sandbox tracks. */
+    /** The connections that the node's ingress sandbox tracks. */
     private readonly ingress: readonly Tracked[],
   ) {}
 
@@ -142,7 +145,7 @@ class Way {
     return this.throughMesh();
   }
 
-  /** The node's sandbox forwards the connection to a task, which may be on any node. */
+  /** The node's ingress sandbox forwards the connection to a task, which may be on any node. */
   private throughMesh(): FoundHop[] {
     const { port, answeredBy, seenFrom, seenPort } = this.connection;
     const mesh = { step: 'ingress-sandbox', in: answeredBy, port, mark: undefined } as const;

@@ -1,14 +1,14 @@
 /**
- * Builds a node's screen state from its engine's responses. The records are the same as for a simulated node,
- * since both use the Engine API's types. Data that an engine doesn't expose, such as the Raft log, stays
- * empty.
+ * Builds the state that the page shows for a node from its engine's responses. The records are the same as
+ * for a simulated node, since both use the Engine API's types. Data that an engine doesn't expose, such as
+ * the Raft log, stays empty.
  */
 import type { GossipScreen, Node, NodeScreen, RaftScreen, SystemInfo } from '../../api';
 import type { RaftState } from './raft-log';
 
 export type Cluster = NonNullable<NodeScreen['cluster']>;
 
-/** The results of the latest queries. Parts whose query got no response keep their previous value. */
+/** The results of the latest queries. Fields whose query got no response keep their previous value. */
 export interface Answers {
   readonly info?: SystemInfo;
   readonly containers: NodeScreen['containers'];

@@ -1,7 +1,7 @@
 /**
- * Keeps a node's screen state up to date. It polls the engine after each event and periodically, and polls a
- * manager's tasks every second because they change without events. Queries that can hang while a swarm has no
- * leader are sent separately from those that never do.
+ * Keeps the state that the page shows for a node up to date. It polls the engine after each event and
+ * periodically, and polls a manager's tasks every second because they change without events. Queries that can
+ * hang while a swarm has no leader are sent separately from those that never do.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';
@@ -17,11 +17,11 @@ import { NO_ANSWERS, screenOf, type Answers, type Cluster } from './screen';
 /** The interval between polls when there are no events. */
 const ROUND_MS = 1000;
 /**
- * An engine spawns programs to answer `/info`. Polled every second, ninety idle engines would keep one CPU
- * busy.
+ * The polling interval for an idle engine. An engine spawns programs to answer `/info`, so polling ninety
+ * idle engines every second would keep one CPU busy.
  */
 const CALM_MS = 5000;
-/** How long changes may continue after an event. */
+/** How long to keep polling frequently after an event, because more changes may follow. */
 const LIVELY_MS = 2500;
 /** The delay after an event, so that a burst of events triggers a single poll. */
 const SOON_MS = 120;
@@ -175,7 +175,7 @@ export class EngineWatch {
     };
   }
 
-  /** The store as this manager reports it; undefined while there is no leader. */
+  /** The swarm's state as this manager reports it; undefined while there is no leader. */
   private async askManager(): Promise<Cluster | undefined> {
     const [nodes, services, tasks, networks, secrets, configs] = await Promise.all([
       this.get<Cluster['nodes']>('/nodes'),
@@ -236,7 +236,7 @@ export class EngineWatch {
   }
 }
 
-/** Only the fields that the page shows; the others change constantly. */
+/** Keeps only the `/info` fields that the page shows, because the others change constantly. */
 function shownOf(info: SystemInfo): SystemInfo {
   const { ID, Name, ServerVersion, NCPU, MemTotal, Containers, ContainersRunning, Images } = info;
   const { Swarm } = info;

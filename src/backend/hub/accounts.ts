@@ -15,15 +15,18 @@ const DOCKER_ID = /^[a-z0-9]{4,30}$/;
 const TOKEN_SECONDS = 300;
 /** The scrypt cost, kept low because engines log in again for each token. */
 const COST = 1024;
-/** More accounts than a cluster has users. */
+/** The maximum number of accounts, chosen to be well above a cluster's number of users. */
 const ACCOUNTS_MAX = 100;
 
 export class Accounts {
-  /** Tokens become invalid when the process exits. The engines then request new ones. */
+  /**
+   * The key that signs tokens. It isn't saved, so tokens become invalid when the process exits, and the
+   * engines then request new ones.
+   */
   private readonly key = randomBytes(32);
   private readonly known: Map<string, string>;
 
-  /** `librarian` may push to any repository. */
+  /** `librarian` is an account that may push to any repository. */
   constructor(
     private readonly path: string,
     private readonly librarian: Credentials | undefined,

@@ -22,7 +22,7 @@ class Refusal extends Error {
     readonly status: number,
     readonly code: string,
     message: string,
-    /** An engine treats an error without a detail as a different kind of error. */
+    /** Always send a detail, because an engine treats an error without one as a different kind of error. */
     readonly detail: unknown = {},
     readonly headers: Readonly<Record<string, string>> = {},
   ) {
@@ -229,7 +229,7 @@ function digestsIn(bytes: Buffer): string[] {
     const digests = (manifests ?? [config, ...layers]).map(({ digest }) => digest);
     if (digests.every((digest) => DIGEST.test(digest))) return digests;
   } catch {
-    // Reported below.
+    // A manifest that can't be parsed is reported as invalid below.
   }
   throw new Refusal(400, 'MANIFEST_INVALID', 'manifest invalid');
 }

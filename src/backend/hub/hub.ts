@@ -17,7 +17,7 @@ export interface HubPlan {
   readonly folder: string;
   /** The folder of preloaded images; '' for none. */
   readonly library: string;
-  /** The folder with its certificate. */
+  /** The folder with the Hub's TLS certificate. */
   readonly identity: string;
   /** The total size that a cluster may push. */
   readonly maxBytes?: number | undefined;

@@ -13,7 +13,9 @@ export type Role = 'teacher' | 'student';
 export interface Member {
   readonly id: string;
   readonly role: Role;
-  /** For a student: the teacher who used this browser before. It grants nothing. */
+  /**
+   * For a student: the ID of the teacher who used this browser before. It gives the student no extra rights.
+   */
   readonly formerTeacher?: string;
 }
 
@@ -41,7 +43,8 @@ export class Access {
   }
 
   /**
-   * The student who owns the token, or a new member. Undefined if the token was never issued or has expired.
+   * Returns the student who owns a link's token or, for a shared link, a new user. Returns undefined if the
+   * token was never issued or has expired.
    */
   join(token: string): Member | undefined {
     const student = this.roster.find(token.split('.')[0]!);
@@ -54,9 +57,9 @@ export class Access {
   }
 
   /**
-   * The identity of a browser that opens a link. Clusters belong to identities, so the shared links
-   * keep the one that the browser has, and a teacher who tries the class link stays the teacher.
-   * A student's own link always switches, since students may share a browser. The teacher's link
+   * Decides which user a browser becomes when it opens a link. Clusters belong to users, so a shared link
+   * keeps the browser's current user, and a teacher who tries the class link stays the teacher. A student's
+   * personal link always switches to that student, since students may share a browser. The teacher's link
    * then switches back to the same teacher.
    */
   identify(joined: Member, headers: IncomingHttpHeaders): Member {
@@ -89,7 +92,7 @@ export class Access {
     return `${COOKIE}=${[role, id, this.signatureOf(member), ...memory].join('.')}; ${flags}`;
   }
 
-  /** The member that a request comes from. */
+  /** The authenticated user that a request comes from. */
   member(headers: IncomingHttpHeaders): Member | undefined {
     for (const [role, id, signature] of cookiesIn(headers)) {
       if (!id || !signature) continue;
@@ -113,7 +116,10 @@ export class Access {
     return this.sign(`${role}.${id}${role === 'teacher' ? '' : mark}`);
   }
 
-  /** Empty for the first shared link, which is the one that earlier releases issued. */
+  /**
+   * A suffix that distinguishes successive shared links. Empty for the first one, which is the link that
+   * earlier releases issued.
+   */
   private get openMark(): string {
     const { link } = this.roster.open;
     return link === 0 ? '' : ` ${link}`;

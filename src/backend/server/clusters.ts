@@ -17,17 +17,17 @@ export interface Listener {
 }
 
 export interface Clusters {
-  /** The backend description sent to the page before it requests a cluster. */
+  /** A description of the backend, sent to the page before the page requests a cluster. */
   kindFor(role: Role | undefined): RealBackend;
-  /** The member's own session, for one page. */
+  /** Connects one page to the user's own session. */
   of(member: string, listener: Listener, role: Role): PageSession & { leave(): void };
-  /** The member's cluster if there is one. */
+  /** Returns the user's cluster, or undefined if the user has none. */
   visit(member: string): Promise<RealCluster | undefined>;
   readonly open: { readonly size: number };
   readonly waiting: number;
   readonly started: number;
   memoryBytes(): number;
-  // Only when members have their own clusters:
+  // The following properties exist only when each user has their own cluster.
   /** Each cluster's quota on this host's disk. */
   readonly diskBytes?: number | undefined;
   lookInto?(member: string, listener: Listener): PageSession & { leave(): void };

@@ -9,7 +9,7 @@ import { filesOf } from './files';
 
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-// Nodes use a Linux host's tar.
+// These tests run only on Linux, because nodes use the Linux host's tar.
 const onLinux = it.runIf(process.platform === 'linux');
 
 /** A fake cluster whose nodes are folders. */

@@ -47,7 +47,7 @@ const toBackend = z.union([
   z.object({ call: z.number().int(), name: z.string(), args: z.array(z.unknown()) }),
 ]);
 
-/** The subject of a message, extracted even if the rest can't be parsed. */
+/** The call or terminal that a message is about, extracted even if the rest can't be parsed. */
 const subject = z.union([z.object({ call: name }), z.object({ terminal: name })]);
 export type Subject = z.infer<typeof subject>;
 
@@ -76,7 +76,7 @@ export const CALLS = {
   writeFile: z.tuple([name, z.string().startsWith('/').max(4096), bytes, z.number().int()]),
 } as const;
 
-/** Parses a call's arguments. Throws a message that describes what is wrong with them. */
+/** Parses a call's arguments. If they are invalid, throws an error that says what is wrong. */
 export function readArguments<N extends keyof typeof CALLS>(
   call: N,
   args: readonly unknown[],

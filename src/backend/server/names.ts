@@ -20,7 +20,7 @@ interface Row {
   readonly text: string;
 }
 
-/** Throws an Error whose message is for the teacher. */
+/** Parses a class list. If it is ambiguous or invalid, throws an Error with a message for the teacher. */
 export function readNames(text: string): string[] {
   const rows = rowsOf(text);
   const at = rows.findIndex((row) => nameColumns(cellsOf(row)).length > 0);
@@ -118,7 +118,7 @@ function tableNames(rows: readonly Row[], at: number): string[] {
   });
 }
 
-/** Numbers, classes such as "7b" and email addresses are details of a student. */
+/** Returns the cells of a row that can be names, skipping numbers, classes such as "7b" and email addresses. */
 const namesIn = (row: Row) => cellsOf(row).filter((cell) => isFilled(cell) && !/^\d|@/.test(cell));
 
 /** Without a header, a row is one student: "Ada;Lovelace", "Lovelace, Ada". A lone row may be the whole class. */

@@ -14,7 +14,10 @@ export const NO_TRAFFIC: RawUpdate['traffic'] = {
   control: 0,
   request: 0,
 };
-/** A message's time in flight, long enough to be visible. */
+/**
+ * The travel time given to each message that the page draws between two nodes, long enough for it to be
+ * visible.
+ */
 const ON_ITS_WAY_US = 1000;
 
 function channelOf({ port, ofManagers }: Talk): Channel {

@@ -29,7 +29,7 @@ const machine = {
   ...{ power: 'on', socket },
   openTerminal: (cols: number, rows: number) => openPty(DEAF, cols, rows),
 };
-/** A terminal whose shell has exited, but the page's link hasn't been notified yet. */
+/** A terminal whose shell has exited, before the page's connection has been notified. */
 let tellLate: () => void;
 const late = new Promise<void>((resolve) => (tellLate = resolve));
 const ended = {
@@ -89,7 +89,7 @@ type Told = Exclude<FromBackend, { batch: unknown }> | FromCluster;
 class Page {
   private readonly told: Told[] = [];
   private wake: () => void = () => undefined;
-  /** The reason it was rejected. */
+  /** The reason the backend rejected this page's connection. */
   reason: string | undefined;
   private readonly socket = new WebSocket(`ws://${host}/cluster`, {
     headers: {

@@ -47,7 +47,9 @@ const TERMINALS_MAX = 40;
 const EXCHANGES_MAX = 200;
 /** The interval for counting packets and polling for requests. */
 const PACKETS_MS = 1000;
-/** How long to poll for requests after someone types. Each poll runs a program on every node. */
+/**
+ * The time to keep polling for network requests after someone types. Each poll runs a program on every node.
+ */
 const REQUESTS_US = 15_000_000;
 
 export class PageLink {
@@ -90,7 +92,7 @@ export class PageLink {
     else void this.answer(message.call, message.name, message.args);
   }
 
-  /** A failure ends only the call or terminal that the message is about, not the page's connection. */
+  /** A failure ends only the call or terminal that the message is about, not the page's whole connection. */
   private attempt(message: ToCluster | Unreadable): void {
     if (message.kind === 'unreadable') return this.refuse(message.about, message.why);
     try {
@@ -296,7 +298,7 @@ export class PageLink {
     this.note(node, data.includes('\r') ? 'return' : 'keys', `type ${JSON.stringify(data)}`);
   }
 
-  /** Logs an external input for the page's timeline. */
+  /** Records a user action for the page's timeline. */
   private note(node: string, kind: LoggedInput['kind'], label: string): void {
     const at = this.session.ageMs() * 1000;
     const input = { id: ++this.lastInput, at, kind, node, label };

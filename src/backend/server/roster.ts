@@ -12,7 +12,7 @@ import { writeWhole } from '../cluster/handover';
 export const TERMS = z.strictObject({
   until: z.number().int().positive().max(8.64e15),
   machines: z.number().int().min(1).max(7).optional(),
-  // The labs' images don't fit in less.
+  // The minimum is 1 GiB, because the labs' images don't fit in less.
   diskBytes: z
     .number()
     .min(2 ** 30)
@@ -26,13 +26,13 @@ const STUDENT = z.object({
   list: z.string(),
   terms: TERMS,
   usedMs: z.number(),
-  /** Counts the links issued so far. Only the latest one works. */
+  /** The serial number of the student's current link. Earlier links no longer work. */
   link: z.number().int(),
 });
 
 const BOOK = z.object({
   pupils: z.array(STUDENT),
-  /** The shared link. */
+  /** The state of the shared link, which lets anyone join anonymously. */
   open: z.object({ isOpen: z.boolean(), link: z.number().int() }),
 });
 
@@ -47,7 +47,7 @@ export interface Deadline {
 
 export const STUDENTS_MAX = 2000;
 const ID_BYTES = 9;
-/** The most usage time that can be lost when a backend dies. */
+/** The most recorded usage time that can be lost if the backend crashes. */
 const SAVE_MS = 60_000;
 
 export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
@@ -59,8 +59,8 @@ export class Roster {
   readonly watchers = new Set<() => void>();
 
   /**
-   * Without a path nothing is saved. Throws if the file can't be read, because closed links would otherwise
-   * work again.
+   * Loads the roster from `path`; without a path, nothing is saved. Throws if the file can't be read, because
+   * starting with an empty roster would make revoked links work again.
    */
   constructor(private readonly path?: string) {
     if (path === undefined || !existsSync(path)) return;
@@ -85,7 +85,7 @@ export class Roster {
     return this.pupils.find((student) => student.id === id);
   }
 
-  /** Students who are already in that list are left unchanged. */
+  /** Adds students to a list. Those who are already in it are left unchanged. */
   add(list: string, names: readonly string[], terms: StudentTerms): void {
     const known = new Set(this.pupils.flatMap((each) => (each.list === list ? [each.name] : [])));
     const added = names
@@ -121,7 +121,9 @@ export class Roster {
     if (running.length > 0 && Date.now() - this.savedAt >= SAVE_MS) this.save();
   }
 
-  /** Saves the time used. A full disk doesn't end the lesson. */
+  /**
+   * Saves each student's usage time. Write errors are tolerated, so that a full disk doesn't end the lesson.
+   */
   save(): void {
     try {
       if (this.pupils.length > 0) this.write(this.book);
@@ -130,7 +132,7 @@ export class Roster {
     }
   }
 
-  /** Undefined for anonymous members. */
+  /** Returns the student's deadline; undefined for anonymous users. */
   deadlineOf(id: string): Deadline | undefined {
     const student = this.find(id);
     if (!student) return undefined;

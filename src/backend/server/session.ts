@@ -8,13 +8,13 @@ import type { Deadline } from './roster';
 export interface Terms {
   readonly idle: number;
   readonly total: number;
-  /** How long the cluster can be restored afterward; 0 means not at all. */
+  /** How long the cluster can still be restored after it expires; 0 means not at all. */
   readonly keep: number;
   /** The student's deadline. */
   readonly deadline?: Deadline | undefined;
 }
 
-/** How long before a cluster expires its members are warned. */
+/** The advance warning that users get before their cluster expires. */
 const WARN_MS = 5 * 60_000;
 
 export class Session {
@@ -28,7 +28,7 @@ export class Session {
   private readonly hints = new Map<string, string>();
   /** True if the owner is a teacher, who may view all clusters. */
   isTeachers = false;
-  /** A warning shown before all other notices on its pages. */
+  /** A warning shown before all other notices on the session's pages. */
   caution = '';
 
   constructor(

@@ -29,8 +29,8 @@ const LOOK_MS = 5000;
 const TRIES_MAX = 3;
 const STOPPED = 'The server was stopped';
 /**
- * Clusters alone never use the disk reserve. If less than this fraction of it is left, something else is
- * filling the disk.
+ * Clusters alone never use the disk's reserved space. If less than this fraction of the reserve is left,
+ * something else is filling the disk.
  */
 const SHORT_PART = 0.9;
 
@@ -49,7 +49,7 @@ export class Sessions implements Clusters {
   private isStopped = false;
   private lastNumber = 0;
   private announcement = '';
-  /** The host's disk is nearly full. */
+  /** True while the host's disk is nearly full. */
   private isShort = false;
   private readonly timer = setInterval(() => this.look(), LOOK_MS);
   private lookedAt = Date.now();
@@ -93,7 +93,7 @@ export class Sessions implements Clusters {
     return 'rooms' as const;
   }
 
-  /** The member's own session, for one page. */
+  /** Connects one page to the user's own session. */
   of(member: string, listener: Listener, role: Role): PageSession & { leave(): void } {
     let left = false;
     const enter = async (nodes: number) => {
@@ -154,7 +154,7 @@ export class Sessions implements Clusters {
     };
   }
 
-  /** The member's cluster if there is one. Viewing it counts as activity. */
+  /** Returns the user's cluster, if there is one. Viewing it counts as activity. */
   async visit(member: string): Promise<ManagedCluster | undefined> {
     const held = this.sessions.get(member);
     if (held) held.usedAt = Date.now();
@@ -366,7 +366,7 @@ export class Sessions implements Clusters {
     return this.enter(held);
   }
 
-  /** Running clusters take priority over those that are only kept. */
+  /** Frees disk space for running clusters, which take priority over those that are powered off and kept. */
   private async makeRoom(): Promise<void> {
     const { disk } = this;
     if (!disk) return;
@@ -383,7 +383,7 @@ export class Sessions implements Clusters {
     }
   }
 
-  /** Powers a kept cluster back on. */
+  /** Powers on a cluster that was powered off and kept. */
   private wake({ member, number, room: cluster }: SessionRecord): Session {
     this.resting.delete(member);
     this.audit.note(member, 'wake');

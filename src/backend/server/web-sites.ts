@@ -42,11 +42,11 @@ export interface SitesPlan {
   readonly port: number;
   readonly listen: string;
   readonly tls: { readonly cert: Buffer; readonly key: Buffer } | null;
-  /** Set if there is a proxy in front, which must then use the same ports. */
+  /** The public origin, if there is a reverse proxy in front. That proxy must then use the same ports. */
   readonly publicOrigin?: string;
 }
 
-/** The maximum number of sites per member. The next one replaces the first. */
+/** The maximum number of proxied sites per user. Opening one more replaces the oldest. */
 const SITES_MAX = 9;
 const HEAD_MS = 15_000;
 
@@ -108,7 +108,7 @@ export class WebSites {
     return slot;
   }
 
-  /** Listens on a slot's port, or on any free port if that one is taken. */
+  /** Listens on the port reserved for the site at index `slot`, or on any free port if that one is taken. */
   private listen(slot: number): Promise<Server> {
     const { port, listen, tls } = this.plan;
     const answer: RequestListener = (asked, response) => {

@@ -12,8 +12,8 @@ import { scriptCommand } from '../../labs/script';
 export interface TypedBlock {
   readonly command: LabCommand;
   /**
-   * `open`: the prompt never returned. `failed`: a nonzero exit status or error text. `setup`: not a block,
-   * but a script that failed.
+   * The outcome. `open`: the prompt never returned. `failed`: a nonzero exit status or error text. `setup`: a
+   * setup script failed, rather than one of the lab's code blocks.
    */
   readonly end: 'well' | 'open' | 'failed' | 'setup';
   readonly printed: string;
@@ -25,9 +25,9 @@ const STATUS = /\u001b\]133;D;(\d+)\u0007/g;
 /** Error text to look for, because shells in containers report no exit status. */
 const ERROR = /not simulated|not found|no such file|denied|\berror\b|can't |cannot |refused/i;
 const PATIENCE_US = 120 * SECOND_US;
-/** The time that a reader takes between two blocks. */
+/** The time that a reader takes between two code blocks of a lab. */
 const READING_US = 8 * SECOND_US;
-/** A container has ten seconds to stop. */
+/** How long to wait for a prompt after quitting a program. A container can take ten seconds to stop. */
 const LEAVING_US = 15 * SECOND_US;
 const [COLUMNS, ROWS] = [200, 50];
 
@@ -43,7 +43,7 @@ export function* typeBlocks(lab: Lab, cluster: InlineCluster): Generator<TypedBl
         next?.kind === 'keys' || (next?.kind === 'command' && next.typed === 'program');
       if (line.kind === 'command') {
         const block = typist.type(line.command, isAnswered, line.typed === 'program');
-        // A command that only the solution types isn't a block of the text.
+        // Don't report a command that is only in the lab's solution and not in its text.
         if (isShown(step, line.command)) yield block;
       } else if (line.kind === 'write')
         yield* typist.prepare([{ kind: 'file', file: fileOf(step, line)! }]);
@@ -67,12 +67,15 @@ const QUIT_KEYS = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u
 class Typist {
   /** Terminals by shell name. */
   private readonly terminals = new Map<string, TypedTerminal>();
-  /** Terminals whose block didn't finish. It keeps running until the next block is typed there. */
+  /**
+   * Terminals whose last command didn't finish. The command keeps running until the next code block is typed
+   * there.
+   */
   private readonly busy = new Set<TypedTerminal>();
 
   constructor(private readonly cluster: InlineCluster) {}
 
-  /** Reports scripts that fail. */
+  /** Runs setup actions, and yields a report for each script that fails. */
   *prepare(acts: readonly LabAct[]): Generator<TypedBlock> {
     for (const act of acts) {
       if (act.kind === 'file') this.cluster.writeFile(act.file.node, act.file.path, act.file.text);
@@ -127,7 +130,10 @@ class Typist {
     }
   }
 
-  /** Waits for a prompt with no further output for a while, because a block has several lines. */
+  /**
+   * Waits for a prompt followed by a pause in the output, because a code block may have several lines, each
+   * with its own prompt.
+   */
   private waitForPrompt(terminal: TypedTerminal, from: number, forUs = PATIENCE_US): boolean {
     let [length, since] = [0, this.cluster.now];
     for (const end = since + forUs; this.cluster.now < end; this.cluster.runFor(SECOND_US)) {

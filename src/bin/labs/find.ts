@@ -14,9 +14,9 @@ export interface FoundLab {
   readonly text: string;
   /** The name of the file that `text` is from, for messages. */
   readonly file: string;
-  /** The reason it couldn't be imported. If set, there is no text. */
+  /** The reason the lab couldn't be imported. If set, there is no text. */
   readonly fault?: string;
-  /** The files in its folder. */
+  /** The files in the lab's folder. */
   readonly beside: LabFiles;
   /** If the text was converted from another format: the parts that couldn't be converted. */
   readonly left?: readonly string[];

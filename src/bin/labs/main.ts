@@ -74,7 +74,7 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
   process.exitCode = wrong > 0 || labs.length === 0 ? 1 : 0;
 }
 
-/** A string result is an error message; '' means that help was requested. */
+/** Parses the arguments. Returns the options, an error message, or '' if help was requested. */
 function optionsOf(args: readonly string[]): Options | string {
   try {
     const { values, positionals } = parseArgs({
@@ -134,7 +134,10 @@ async function judge(
   return isRight;
 }
 
-/** Node would print an uncaught error raw, and its message may quote the lab. */
+/**
+ * Prints an error through `print`, which escapes control characters. Node.js would print an uncaught error
+ * unfiltered, and its message may quote the lab.
+ */
 function failed(error: unknown): false {
   print(`    FAILED ${error instanceof Error ? error.message : String(error)}`);
   return false;

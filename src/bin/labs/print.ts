@@ -1,4 +1,7 @@
-/** Output of `drydock labs`. A lab may be a stranger's, so its control characters must not reach the terminal. */
+/**
+ * Output of `drydock labs`. A lab may come from an untrusted source, so its control characters must not reach
+ * the terminal.
+ */
 
 /** C0 and C1 controls except tab and line feed, and the marks that reorder text. */
 const CONTROLS = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069]/gu;

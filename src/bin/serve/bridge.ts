@@ -25,7 +25,10 @@ const TAKEOVER_MS = 20;
 /** Larger request bodies are rejected, since no client of a simulated engine needs them. */
 const MAX_BODY_BYTES = 512 * 1024 * 1024;
 
-/** This computer's work around a request: mounting folders before it, and opening ports after it. */
+/**
+ * Hooks that run on the local computer for each request: mounting folders before it, and opening ports after
+ * it.
+ */
 export interface Surroundings {
   before(node: string, request: ApiRequest): Promise<ApiError | undefined>;
   started(node: string): Promise<void>;

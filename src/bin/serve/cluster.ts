@@ -24,7 +24,8 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   await host.start();
   if (run !== undefined) await goOnFrom(host, run);
   else if (managers > 0) await formSwarm(host, nodes, managers);
-  // Clients compute "since 10m" from this computer's clock, which has advanced in the meantime.
+  // Catch up with the wall clock, which advanced during startup, because clients compute times such as "since
+  // 10m" from this computer's clock.
   if (run === undefined && options.epochUs === undefined)
     await host.runTo(Date.now() * 1000 - startedUs);
   host.resume();

@@ -1,12 +1,15 @@
-/** Wait conditions for recordings, polled with the same docker commands that the recorder used. */
+/**
+ * Wait conditions, such as "service web 3/3". They are polled with the same docker commands that were used
+ * when the conformance tests were recorded on real Docker.
+ */
 import { wordTable } from '../../lib/base';
 
 /** The polling interval in seconds of virtual time, and the timeout. */
 const ASK_EVERY = 0.25;
 const GIVE_UP = 90;
 /**
- * The median duration of the recorder's own commands (`duration_ms`). Their results are that much out of
- * date.
+ * The median duration of the polling commands in the recordings of real Docker (`duration_ms`). A poll's
+ * result is out of date by that much.
  */
 const ASKING_SECONDS = 0.08;
 

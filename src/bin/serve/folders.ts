@@ -35,7 +35,10 @@ interface Creation {
 
 export class Folders {
   private readonly writable: readonly string[];
-  /** If true, anyone who can reach the engines can read everything that the user who started them can read. */
+  /**
+   * If true, containers may mount any local folder. Anyone who can reach the engines can then read everything
+   * that the user who started them can read.
+   */
   private readonly lendsAll: boolean;
   private folders: MountedFolder[] = [];
   private timer: NodeJS.Timeout | undefined;
@@ -59,7 +62,7 @@ export class Folders {
     await this.exchange(true);
     if (!isService && !isVolume && path !== '/containers/create') return undefined;
     for (const source of sourcesOf(request.body)) {
-      // As with any remote engine, the path then refers to a folder on the node.
+      // A path that may not be shared refers to a folder on the node instead, as with any remote engine.
       if (!this.lendsAll && !this.isWritable(resolvePath(source))) continue;
       const folder = this.folderOf(source);
       folder.isVolume ||= isVolume;
@@ -76,7 +79,8 @@ export class Folders {
   }
 
   /**
-   * A queue for a container's output, which waits until the files that the container wrote earlier are here.
+   * A queue that holds back a container's output until the files that the container wrote earlier have been
+   * synced to this computer.
    */
   telling(): InTurn {
     return new InTurn(() => this.settled());
@@ -86,7 +90,7 @@ export class Folders {
     return this.exchange(false);
   }
 
-  /** Returns undefined if there is nothing to wait for. */
+  /** Syncs the shared folders. Returns undefined if there are none, and so nothing to wait for. */
   private exchange(looksHere: boolean): Promise<unknown> | undefined {
     const shared = this.shared();
     if (shared.length === 0) return undefined;
@@ -101,7 +105,10 @@ export class Folders {
     return this.folders.filter(({ isWritable }) => isWritable);
   }
 
-  /** The mounted folder that contains the source. A new one replaces any folders inside it. */
+  /**
+   * Returns the mounted folder that contains `source`, adding one if necessary. A new mounted folder replaces
+   * any that are inside it.
+   */
   private folderOf(source: string): MountedFolder {
     const place = resolvePath(source);
     const isWritable = this.isWritable(place);
@@ -131,8 +138,8 @@ export class Folders {
   }
 
   /**
-   * Whether an existing container, running or not, mounts the folder. Syncing unused folders would only make
-   * the run longer.
+   * Whether an existing container, running or not, mounts the folder. Syncing unused folders would only add
+   * inputs to the saved run.
    */
   private async isMounted(folder: MountedFolder): Promise<boolean> {
     if (folder.isVolume) return true;

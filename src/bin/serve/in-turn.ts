@@ -21,7 +21,7 @@ export class InTurn {
     need: Promise<unknown> | undefined,
     work: () => void,
   ): Promise<void> {
-    // The prerequisite may fail, but the client still gets the rest.
+    // Run the job even if its prerequisite fails, so that the client still gets the remaining data.
     await Promise.allSettled([last, need]);
     work();
   }

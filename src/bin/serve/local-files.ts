@@ -17,7 +17,7 @@ export interface LocalFile {
   readonly size: number;
   readonly mtimeUs: number;
   readonly target: string;
-  /** Changes each time the file changes. */
+  /** A version marker that changes each time the file changes. */
   readonly stamp: string;
 }
 
@@ -37,7 +37,7 @@ function localFile(stat: fs.Stats, target = ''): LocalFile | undefined {
   return { ...known, size: type === 'file' ? size : 0 };
 }
 
-/** Returns undefined if the path doesn't exist, or isn't a file, folder or link. */
+/** Reads a path's metadata. Returns undefined if the path doesn't exist, or isn't a file, folder or link. */
 function localFileAt(path: string): LocalFile | undefined {
   try {
     const stat = fs.lstatSync(path, { throwIfNoEntry: false });
@@ -110,8 +110,8 @@ function makeWay(top: string, path: string): void {
 }
 
 /**
- * Writes a container's version of a file. `known` is the file's stamp when it was last read. If the stamp has
- * changed since, the file is left alone and the result is undefined.
+ * Writes a container's version of a file. `known` is the local file's version marker (`stamp`) when it was
+ * last read. If the marker has changed since, the file is left alone and the result is undefined.
  */
 export function writeLocal(
   top: string,

@@ -20,16 +20,22 @@ import {
 
 /** The maximum file content sent to a node in one request. */
 const GIVEN_BYTES = 8 * 1024 * 1024;
-/** The longest that other nodes wait for a node that accepts nothing. It may be frozen. */
+/**
+ * The longest that a sync waits for a node to accept files. The node may be frozen, and must not hold up the
+ * others.
+ */
 const PATIENCE_MS = 10_000;
 
 /**
- * A file's stamps when both sides last matched. An undefined local stamp means that the file isn't from here,
- * or must be sent again.
+ * A file's version markers, local and on the node, when both sides last matched. An undefined local marker
+ * means that the file didn't come from this computer, or must be sent again.
  */
 interface Pair {
   readonly ours: string | undefined;
-  /** '' if the node couldn't accept the file, or it is unreadable here. */
+  /**
+   * The file's version marker on the node; '' if the node couldn't accept the file, or the local file is
+   * unreadable.
+   */
   readonly theirs: string;
 }
 
@@ -37,7 +43,7 @@ interface Copy {
   /** The ETag from the last poll; '' before the first. */
   tag: string;
   readonly pairs: Map<string, Pair>;
-  /** Pending until the node has accepted what was sent. */
+  /** The transfer in progress, which resolves once the node has accepted the files. */
   giving?: Promise<void> | undefined;
 }
 
@@ -62,7 +68,7 @@ export class MountedFolder {
     this.place = resolvePath(source);
   }
 
-  /** The node gets a copy starting with the next sync. */
+  /** Adds a node, which gets a copy of the folder starting with the next sync. */
   mountOn(node: string): void {
     if (!this.copies.has(node)) this.copies.set(node, { tag: '', pairs: new Map() });
   }
@@ -72,7 +78,7 @@ export class MountedFolder {
   }
 
   /**
-   * Syncs changes in both directions. Without `looksHere`, nothing happens unless a container has changed
+   * Syncs changes in both directions. If `looksHere` is false, nothing happens unless a container has changed
    * something. Returns false if the folder is too large.
    */
   exchange(looksHere: boolean): Promise<boolean> {
@@ -111,7 +117,10 @@ export class MountedFolder {
     return true;
   }
 
-  /** Returns undefined if nothing has changed or the node doesn't respond. */
+  /**
+   * Fetches the file tree of the node's copy. Returns undefined if nothing has changed or the node doesn't
+   * respond.
+   */
   private async treeOf(node: string, copy: Copy): Promise<Tree | undefined> {
     const path = `/xray/tree?path=${encodeURIComponent(this.source)}`;
     const headers = { 'if-none-match': copy.tag };
@@ -121,7 +130,7 @@ export class MountedFolder {
     if (answer.status !== 200) return undefined;
     const entries = JSON.parse(Buffer.from(answer.body).toString('utf8')) as readonly TreeEntry[];
     const tree = new Map(entries.map((entry) => [entry.path.slice(this.source.length), entry]));
-    // Files that were already there belong to the node.
+    // Files that were on the node before the first sync belong to the node, not to the local folder.
     if (isFirst)
       for (const [path, { stamp }] of tree)
         copy.pairs.set(path, { ours: undefined, theirs: stamp });
@@ -212,7 +221,10 @@ export class MountedFolder {
     }
   }
 
-  /** Returns the stamps of the files sent, or undefined if no daemon accepts them (one may do so later). */
+  /**
+   * Sends files to the node and returns their version markers there. Returns undefined if the node's daemon
+   * doesn't accept them (it may do so later).
+   */
   private async send(
     node: string,
     gone: readonly string[],
@@ -233,7 +245,7 @@ export class MountedFolder {
   }
 }
 
-/** Returns undefined if the file is unreadable. */
+/** Reads a local file. Returns undefined if it is unreadable. */
 function contentHere(path: string): Uint8Array | undefined {
   try {
     return new Uint8Array(readFileSync(path));

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createHost } from '../../host/create';
-// Imported here because the host would only load it when it starts.
+// Imported up front, because `createHost` would otherwise load this module only when the cluster starts.
 import '../../host/inline-connection';
 import { listen } from './listen';
 import { ThisComputer } from './this-computer';

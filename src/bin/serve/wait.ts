@@ -18,7 +18,7 @@ export interface Wait {
   readonly printed: Readonly<Record<string, string>>;
 }
 
-/** False if the condition doesn't hold in time. */
+/** Waits for the condition. Resolves to true once it holds, or to false on timeout. */
 export function waitOn(host: SimulatedHost, wait: Wait): Promise<boolean> {
   const check = parseSentence(plainSentence(wait.condition));
   return check ? waitForCheck(host, check, wait) : waitForCondition(host, wait);
@@ -39,7 +39,10 @@ async function waitForCheck(host: SimulatedHost, check: Check, wait: Wait): Prom
   }
 }
 
-/** Updates are paced by the wall clock, so this asks for one. That keeps a wait deterministic. */
+/**
+ * Requests the state of all nodes at `now`. Regular updates are paced by the wall clock, so relying on them
+ * would make a wait nondeterministic.
+ */
 async function screensAt(host: SimulatedHost, now: number): Promise<ClusterUpdate['screens']> {
   let screens: ClusterUpdate['screens'] = {};
   let stop = (): unknown => undefined;

@@ -32,7 +32,7 @@ it('sends input to a container and receives its output', { timeout: 60_000 }, as
   const { port } = server.address() as AddressInfo;
   const base = `ws://127.0.0.1:${port}/v1.41/containers`;
   const socket = new WebSocket(`${base}/echo/attach/ws?stream=1`);
-  // Long enough to need a two-byte length field.
+  // This message is long enough to need the WebSocket frame's two-byte length field.
   const line = `${'hello '.repeat(40)}\n`;
   socket.on('open', () => socket.send(line));
   const heard = await new Promise((resolve, reject) => {

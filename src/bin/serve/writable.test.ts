@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { createHost } from '../../host/create';
-// Imported here because the host would only load it when it starts.
+// Imported up front, because `createHost` would otherwise load this module only when the cluster starts.
 import '../../host/inline-connection';
 import type { SimulatedHost } from '../../host';
 import { encodeUtf8 } from '../../lib/base';
@@ -79,7 +79,7 @@ it('writes nothing to other folders', async () => {
   expect([read('other/f'), fs.readdirSync(join(top, 'other'))]).toEqual(['mine\n', ['f']]);
   // The next container sees the local version.
   expect(await run('other', 'cat /app/f')).toBe('mine\n');
-  // A link doesn't make the folder writable.
+  // A symbolic link from the writable folder doesn't make its target writable.
   fs.symlinkSync(join(top, 'other'), join(shared, 'way-out'));
   await run('shared/way-out', 'echo x > /app/f');
   expect(read('other/f')).toBe('mine\n');

@@ -6,7 +6,7 @@ import { LAN_CONFIG } from './config';
 import { retransmitLimit } from './formulas';
 
 interface Item<M> {
-  /** A new item with the same subject replaces the queued one; '' for no subject. */
+  /** What the item is about; '' for no subject. A new item with the same subject replaces the queued one. */
   readonly subject: string;
   readonly message: M;
   readonly bytes: number;

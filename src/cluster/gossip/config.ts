@@ -34,7 +34,10 @@ export const LAN_CONFIG: GossipConfig = Object.freeze({
   gossipToDeadUs: 30 * SECOND_US,
 });
 
-/** SWIM without Lifeguard: no local health awareness, and one accuser counts as much as three. */
+/**
+ * SWIM without Lifeguard: no local health awareness, and confirmations from other members don't shorten a
+ * suspicion.
+ */
 export const PLAIN_SWIM: GossipConfig = Object.freeze({
   ...LAN_CONFIG,
   suspicionMaxMult: 1,

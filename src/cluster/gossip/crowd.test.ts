@@ -52,7 +52,7 @@ test('a member with a poor health score waits longer, and probes every second ag
   crowd.hold(0);
   crowd.run(4 * SECOND);
   const { prober } = crowd.members[0]!.list;
-  // Its three indirect probers didn't respond either.
+  // The member's three indirect probers didn't respond either, which worsens its own health score.
   expect(prober.awareness).toBeGreaterThanOrEqual(3);
   expect(prober.current!.endsAt - prober.current!.startedAt).toBeGreaterThanOrEqual(4 * SECOND);
   crowd.release(0);

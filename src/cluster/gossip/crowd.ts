@@ -21,7 +21,7 @@ export interface CrowdOptions {
   readonly swarms?: number;
 }
 
-/** One member's observation about another. */
+/** An event in which one member notices that another has joined, left or failed. */
 export interface CrowdEvent {
   readonly at: number;
   readonly by: string;
@@ -163,7 +163,7 @@ export class Crowd implements Wakeable {
     return incarnation + 1;
   }
 
-  /** The number of members that have heard that incarnation of a member. */
+  /** The number of members that know of at least this incarnation number for the member at `index`. */
   countInformed(index: number, incarnation: number): number {
     const name = `m${index}`;
     let informed = 0;

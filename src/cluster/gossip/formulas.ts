@@ -7,7 +7,7 @@ import { LAN_CONFIG, type GossipConfig } from './config';
 
 /** The maximum size of one datagram. */
 export const PACKET_BYTES_MAX = 1400;
-/** The push/pull interval isn't scaled up to this cluster size. */
+/** The largest cluster size that uses the base push/pull interval. Larger clusters use a longer one. */
 const PUSH_PULL_MEMBERS = 32;
 
 /** Base-2 logarithm of a number of at least 1, accurate to about 40 bits. */

@@ -32,7 +32,7 @@ export interface MemberDelegate {
   onMemberJoin(member: Member): void;
   /** `left` means that the member announced its own departure. */
   onMemberLeave(member: Member, left: boolean): void;
-  /** An update that isn't about membership. */
+  /** Called for a gossip update that isn't about membership. */
   onNews(news: ClusterNews | EntryNews, from: string): void;
   /** The delegate's part of a push/pull exchange. */
   localState(): Pick<ClusterState, 'attachments' | 'time'>;
@@ -65,7 +65,7 @@ export class Memberlist implements Wakeable, ProbingNode {
   private startedAt = 0;
   private running = false;
   private leaving = false;
-  /** The sender of the update being processed; '' if this node detected it itself. */
+  /** The sender of the update being processed; '' if this node detected the change itself. */
   private teller = '';
 
   constructor(

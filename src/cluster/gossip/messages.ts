@@ -84,7 +84,7 @@ export type GossipMessage =
       readonly news: readonly News[];
     }
   | { readonly kind: 'news'; readonly news: readonly News[] }
-  /** Sent over TCP in real Docker. */
+  /** A fallback ping, which real Docker sends over TCP. */
   | { readonly kind: 'stream-ping'; readonly seq: number; readonly node: string }
   | { readonly kind: 'stream-ack'; readonly seq: number }
   | { readonly kind: 'push-pull'; readonly answer: boolean; readonly state: ClusterState }

@@ -56,7 +56,7 @@ interface Entry {
   readonly owner: string;
   value: unknown;
   time: number;
-  /** Set if the entry is a tombstone. */
+  /** When the entry was deleted. Set only if the entry is a tombstone. */
   deletedAt: number | undefined;
 }
 interface Attachment {
@@ -84,7 +84,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   private tableTime = 0;
   /** Keyed by "network/table/key". */
   private readonly entries = new Map<string, Entry>();
-  /** node -> network -> attachment, for all nodes. */
+  /** Every node's network memberships, keyed by node and then by network. */
   private readonly attachments = new Map<string, Map<string, Attachment>>();
   private readonly own = new Map<string, OwnNetwork>();
   /** The node that most recently joined from each address. */
@@ -294,7 +294,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
       if (nodes.length === 0) continue;
       const { messages, bytes } = queue.take(nodes.length + 1, PACKET_BYTES_MAX);
       if (messages.length === 0) continue;
-      // All recipients of a tick get the same message, which counts as one transmission.
+      // All recipients in one gossip tick get the same message, which counts as one transmission.
       const label = `${messages[0]!.table === 'endpoint_table' ? 'endpoint' : 'peer'} news`;
       const message: GossipMessage = { kind: 'news', news: messages };
       for (const { address } of this.random.shuffle(nodes).slice(0, LAN_CONFIG.gossipNodes))
@@ -340,7 +340,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.tellEntry(news);
   }
 
-  /** Returns true if the entry was new. */
+  /** Applies a table entry received from another node. Returns true if the entry was new. */
   private takeEntry(news: EntryNews, bulk: boolean): boolean {
     this.tableTime = Math.max(this.tableTime, news.time);
     const { networkId, table, key, node: owner, value, time } = news;
@@ -402,9 +402,9 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   // --- members
   onMemberJoin(member: Member): void {
     this.goodbyes.delete(member.name);
-    // The node was unreachable, so request its networks and entries.
+    // If the node was considered dead until now, request its networks and entries.
     if (this.failed.delete(member.name)) this.memberlist.contact(member.address);
-    // The same host under a new name: its previous identity is gone.
+    // If the same host has rejoined under a new name, forget its previous name.
     const former = this.memberlist.members.get(this.hosts.get(member.address) ?? '');
     if (former?.address === member.address && former !== member) this.forget(former.name);
     this.hosts.set(member.address, member.name);

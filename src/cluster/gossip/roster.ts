@@ -14,7 +14,10 @@ export interface Member extends MemberRecord {
   readonly record: MemberRecord;
   /** Time of the last state change. */
   readonly changedAt: number;
-  /** When the state was received, and from which address ('' if the node detected it itself). */
+  /**
+   * When this node learned of the member's state, and from which address ('' if it detected the state
+   * itself).
+   */
   readonly heardAt: number;
   readonly heardFrom: string;
   /** When the member was last suspected; undefined if it never was. */
@@ -78,7 +81,7 @@ export class Roster {
     const news: MemberRecord[] = [];
     let at = 0;
     for (const record of records) {
-      // Each list lacks its own node at the position where the other list has it.
+      // Each node's list omits the node itself, so the two lists can be offset by one record.
       if (own[at] !== record && own[at + 1] === record) at++;
       if (own[at] === record) {
         at++;

@@ -35,7 +35,7 @@ export interface Snapshot {
   readonly index: number;
   readonly term: number;
   readonly membership: Membership;
-  /** The application's state. Frozen. */
+  /** The application's state. The object is frozen. */
   readonly data: unknown;
 }
 
@@ -60,16 +60,22 @@ export interface RaftMessage {
   readonly from: RaftId;
   readonly to: RaftId;
   readonly term: number;
-  /** Append: term of the preceding entry. Vote: term of the last entry. Rejection: term at the hint. */
+  /**
+   * In an append, the term of the preceding entry. In a vote request, the term of the last entry. In a
+   * rejection, the term of the entry at `rejectHint`.
+   */
   readonly logTerm: number;
-  /** Append: index of the preceding entry. Vote: last index. Responses: the index that they refer to. */
+  /**
+   * In an append, the index of the preceding entry. In a vote request, the last index. In a response, the
+   * index that it refers to.
+   */
   readonly index: number;
   readonly entries: readonly Entry[];
   readonly commit: number;
   readonly reject: boolean;
   /** The index at which the follower thinks the logs may match. */
   readonly rejectHint: number;
-  /** The context of a read, or 'transfer' in the vote requests of a leadership transfer. */
+  /** The identifier of a read request, or 'transfer' in the vote requests of a leadership transfer. */
   readonly context: string;
   readonly snapshot: Snapshot | undefined;
 }

@@ -25,8 +25,8 @@ import { ReadOnly } from './read-only';
 export interface RaftConfig {
   readonly id: RaftId;
   /**
-   * The election timeout. A member campaigns after this many ticks without a leader, plus 0 to electionTicks
-   * - 1.
+   * The election timeout. A member campaigns after this many ticks without a leader, plus a random number of
+   * ticks less than `electionTicks`.
    */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
@@ -228,7 +228,8 @@ export class Raft {
     const own = this.progress.get(this.id)!;
     own.becomeReplicate();
     own.recentActive = true;
-    // Conservative: an unapplied change could be anywhere before the empty entry.
+    // Block membership changes until the whole current log is applied, because any of its entries could be an
+    // unapplied change.
     this.pendingConfIndex = this.log.lastIndex;
     this.appendOwn('normal', undefined, 0);
     this.broadcastAppend();
@@ -547,7 +548,8 @@ export class Raft {
       }
     } else progress.freeInflights(m.index);
 
-    // A member that has only caught up to the commit index can't advance it.
+    // Try to commit only if the member is past the commit index. Otherwise its response can't advance that
+    // index.
     if (progress.match > this.log.committed && this.maybeCommit()) {
       this.releaseEarlyReads();
       this.broadcastAppend();
@@ -657,7 +659,7 @@ export class Raft {
   transferLeadership(to: RaftId): void {
     if (this.role !== 'leader') {
       if (this.leader !== NOBODY) {
-        // `from` names the transferee, as in etcd.
+        // Forward the request to the leader. Its `from` field names the intended new leader, as in etcd.
         this.send(message('transfer-leader', to, this.leader, 0));
       }
       return;

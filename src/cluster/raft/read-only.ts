@@ -11,7 +11,7 @@ interface PendingRead {
 }
 
 export class ReadOnly {
-  /** In request order. */
+  /** The contexts of the pending reads, in request order. */
   private queue: string[] = [];
   private pending = new Map<string, PendingRead>();
 

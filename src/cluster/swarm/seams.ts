@@ -55,12 +55,12 @@ export interface Executor {
   followLogs(taskId: string, subscription: string, options: LogOptions): void;
   stopLogs(subscription: string): void;
 }
-/** A secret or a config. */
+/** A secret or a config that the executor provides to a task. */
 export interface ExecutorFile {
   readonly id: string;
   readonly name: string;
   readonly data: string;
-  /** True if it has a template driver, so its content is expanded for each task. */
+  /** True if the secret or config has a template driver, so its content is expanded for each task. */
   readonly isTemplate: boolean;
 }
 export interface ExecutorFiles {
@@ -71,14 +71,14 @@ export interface LogOptions {
   readonly stdout: boolean;
   readonly stderr: boolean;
   readonly follow: boolean;
-  /** Number of lines from the end; -1 for all. */
+  /** Number of log lines to return, counted from the end; -1 for all. */
   readonly tail: number;
-  /** Unix nanoseconds as a decimal string; '' for no limit. */
+  /** The start of the requested log range, in Unix nanoseconds as a decimal string; '' for no limit. */
   readonly since: string;
 }
 export interface LogLine {
   readonly stream: 'stdout' | 'stderr';
-  /** RFC 3339 with nanoseconds. */
+  /** The log line's timestamp, in RFC 3339 format with nanoseconds. */
   readonly timestamp: string;
   readonly data: Uint8Array;
 }
@@ -90,7 +90,7 @@ export type ExecutorEvent =
       readonly taskId: string;
       readonly containerId: string;
       readonly pid: number;
-      /** Host-mode ports with the numbers that the node chose. */
+      /** The task's host-mode ports, with the port numbers that the node chose. */
       readonly ports: readonly {
         readonly target: number;
         readonly published: number;
@@ -107,7 +107,10 @@ export type ExecutorEvent =
   /** The container stopped on request. */
   | { readonly kind: 'stopped'; readonly taskId: string; readonly exitCode: number }
   | { readonly kind: 'removed'; readonly taskId: string }
-  /** With `fatal`, the task is never retried on this node (Rejected). Otherwise it is Failed. */
+  /**
+   * The executor failed to run the task. If `fatal` is set, the task is Rejected and never retried on this
+   * node. Otherwise it is Failed.
+   */
   | {
       readonly kind: 'failed';
       readonly taskId: string;
@@ -124,13 +127,13 @@ export interface ExecutorListener {
 /** Transport between the swarm components of two nodes, modeling gRPC on port 2377. */
 export interface SwarmTransport {
   /**
-   * Sends to the daemon at a LAN address. The message is silently lost if the link is down. The owner's
-   * `onReset` is called if that host is up but its daemon is not.
+   * Sends a message to the Docker daemon at a LAN address. The message is silently lost if the link is down.
+   * If that host is up but its daemon is not running, the sender's `onReset` is called.
    */
   send(address: string, channel: 'dispatcher' | 'control', label: string, message: unknown): void;
 }
 
-// --- the replicated log: node/consensus over raft/
+// --- the replicated log, which node/consensus implements on top of raft/
 
 /** A Raft cluster member as recorded in the log (swarmkit `api.RaftMember`). */
 export interface ConsensusMember {
@@ -140,12 +143,15 @@ export interface ConsensusMember {
   readonly address: string;
 }
 export interface ConsensusMemberState extends ConsensusMember {
-  /** Whether sends to the member succeed, as far as this manager knows (always true for itself). */
+  /**
+   * Whether messages reach the member, as far as this manager knows. A manager always counts itself as
+   * reachable.
+   */
   readonly reachable: boolean;
   readonly leader: boolean;
 }
 
-/** The ways a manager's log can be initialized. */
+/** The ways in which a manager's Raft log can be initialized. */
 export type ConsensusStart =
   | { readonly kind: 'bootstrap'; readonly nodeId: string; readonly address: string }
   | {
@@ -153,9 +159,9 @@ export type ConsensusStart =
       readonly self: ConsensusMember;
       readonly members: readonly ConsensusMember[];
     }
-  /** Restore from disk. */
+  /** Restore the Raft log from disk. */
   | { readonly kind: 'restart' }
-  /** Restore from disk, as the only member. */
+  /** Restore the Raft log from disk and make this manager the only member of the cluster. */
   | { readonly kind: 'force-new-cluster' };
 
 /** Notified when a membership change finishes. */
@@ -166,7 +172,7 @@ export interface ConsensusReply {
 
 /** Snapshot settings: `docker swarm update --snapshot-interval`, plus those only the API can change. */
 export interface SnapshotSettings {
-  /** Entries between two snapshots. */
+  /** Number of log entries between two snapshots. */
   readonly interval: number;
   /** Number of entries before a snapshot that are kept in the log for slow followers. */
   readonly entriesKept: number;
@@ -177,7 +183,7 @@ export interface ConsensusOwner {
   applyEntry(changes: readonly StoreChange[]): void;
   committed(token: number): void;
   refused(token: number, reason: 'lost-leadership' | 'stopped'): void;
-  /** The whole store, frozen. */
+  /** Returns the store's full contents as frozen data. */
   snapshot(): unknown;
   /** The swarm's snapshot settings; undefined until the swarm has settings. */
   snapshotSettings(): SnapshotSettings | undefined;
@@ -194,15 +200,21 @@ export interface ConsensusOwner {
 }
 
 export interface Consensus extends Proposer {
-  /** Applies the state on disk and starts ticking. The owner gets callbacks from here on. */
+  /**
+   * Applies the state saved on disk and starts the Raft tick timer. From then on, the log's owner receives
+   * callbacks.
+   */
   start(): void;
   readonly raftId: string;
   /** The current leader, as far as we know. */
   leader(): ConsensusMember | undefined;
-  /** No leader for more than 10 ticks. */
+  /** True if there has been no leader for more than 10 Raft ticks. */
   readonly quorumIsLost: boolean;
   members(): readonly ConsensusMemberState[];
-  /** Leader only: connects back to the new member, then changes the membership. */
+  /**
+   * Adds a member (on the leader only). First connects back to the joining manager, then changes the Raft
+   * membership.
+   */
   addMember(nodeId: string, address: string, reply: ConsensusReply): void;
   removeMember(raftId: string, reply: ConsensusReply): void;
   /** swarmkit `CanRemoveMember`: whether a quorum would be reachable without that member. */
@@ -217,11 +229,14 @@ export interface Consensus extends Proposer {
   screen(nameOf: (nodeId: string) => string): RaftScreen;
 }
 
-/** Creates logs on this node's disk. Their contents survive a power-off. */
+/** Creates Raft logs on this node's disk. Their contents survive a power-off. */
 export interface ConsensusFactory {
   create(owner: ConsensusOwner, start: ConsensusStart): Consensus;
   hasState(): boolean;
   erase(): void;
-  /** Handles a message for a manager that has no log yet. A joining manager answers health checks. */
+  /**
+   * Handles a message for a manager that has no Raft log yet, so that a joining manager can answer health
+   * checks.
+   */
   receiveEarly(fromAddress: string, message: unknown): void;
 }

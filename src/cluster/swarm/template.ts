@@ -47,7 +47,7 @@ function unnamed(fields: Readonly<Record<string, unknown>>): Fields {
   return new Fields(`struct { ${types.join('; ')} }`, fields);
 }
 
-/** SERVICE.SLOT.TASK, or SERVICE.NODE.TASK for a global service (`api/naming`). */
+/** A task's name: SERVICE.SLOT.TASK, or SERVICE.NODE.TASK for a global service (`api/naming`). */
 export function taskName(task: StoredTask): string {
   return `${task.ServiceAnnotations.Name}.${slotOf(task)}.${task.ID}`;
 }

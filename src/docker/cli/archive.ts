@@ -7,7 +7,7 @@ import { CliError } from './errors';
 
 const BLOCK = 512;
 
-/** Reads all entries. An invalid archive fails the command. */
+/** Reads all entries of an archive. An invalid archive makes the command fail. */
 export function readArchive(archive: Uint8Array): ReadEntry[] {
   try {
     return readTar(archive);
@@ -24,7 +24,10 @@ export function isArchive(bytes: Uint8Array): boolean {
   return starts(0xfd, 0x37, 0x7a, 0x58, 0x5a, 0x00) || isTar(bytes);
 }
 
-/** The archive as an unclosed writer leaves it: without the last file's padding and the two empty blocks. */
+/**
+ * Returns the archive as it would be if the tar writer had never been closed: without the last file's padding
+ * and the two empty blocks at the end.
+ */
 export function withoutEnd(archive: Uint8Array, lastFile: Uint8Array): Uint8Array {
   const padding = (BLOCK - (lastFile.length % BLOCK)) % BLOCK;
   return archive.subarray(0, archive.length - 2 * BLOCK - padding);

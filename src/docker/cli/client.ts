@@ -28,9 +28,9 @@ export interface RequestOptions {
   /** JSON body; a Uint8Array is sent as is. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Kind and name for "No such KIND: NAME" on a 404 response. */
+  /** The object's kind and name, used for the "No such KIND: NAME" error on a 404 response. */
   readonly missing?: readonly [kind: string, name: string];
-  /** Keep the sending side open (attach, exec). */
+  /** Keep the client's sending side of the connection open, as attach and exec require. */
   readonly stream?: boolean;
   readonly origin?: ContainerOrigin;
 }
@@ -102,7 +102,8 @@ function* connected<T>(call: Sys<T>): Sys<T> {
 }
 
 /**
- * Returns the ping response's headers, or none if the daemon is unreachable (the next request reports that).
+ * Pings the daemon and returns the response headers. If the daemon is unreachable, returns no headers and
+ * leaves it to the next request to report the error.
  */
 export function* pingDaemon(): Sys<ApiOpened['headers']> {
   const opened = yield* sys.attempt(
@@ -116,7 +117,7 @@ export function* pingDaemon(): Sys<ApiOpened['headers']> {
 
 /** One of several requests that are sent concurrently. */
 export interface Order {
-  /** Defaults to POST. */
+  /** The HTTP method; defaults to POST. */
   readonly method?: 'DELETE';
   readonly path: string;
   readonly options?: RequestOptions;
@@ -161,7 +162,7 @@ function* accepted(
   if (opened.status < 400) return opened;
   const protocol = request.headers['upgrade'];
   if (protocol !== undefined) {
-    // A request for a connection upgrade does not read the response body.
+    // When a connection upgrade is refused, the client does not read the response body.
     yield* sys.close(opened.fd);
     throw new CliError(`unable to upgrade to ${protocol}, received ${opened.status}`);
   }

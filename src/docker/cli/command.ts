@@ -15,21 +15,25 @@ export interface Flag {
   readonly type: FlagType;
   /** The text shown by `--help`, unwrapped, including its "(default ...)" part. */
   readonly help: string;
-  /** The default value, as it would be typed; the type's zero value if omitted. */
+  /**
+   * The flag's default value, written as it would be typed. If omitted, the default is the type's zero value.
+   */
   readonly preset?: string;
   /** Validator that each value must pass (from docker/cli `opts`). */
   readonly check?: CheckName;
-  /** Works, but `--help` does not show it. */
+  /** The flag works, but `--help` does not show it. */
   readonly hidden?: true;
-  /** `--help` shows it only on a swarm manager. */
+  /** `--help` shows the flag only on a swarm manager. */
   readonly onManagers?: true;
-  /** Hides the flag. Each use prints this message, which says what to use instead. */
+  /**
+   * Marks the flag as deprecated and hides it. Each use prints this message, which says what to use instead.
+   */
   readonly deprecated?: string;
   /** The value name shown by `--help`, if it differs from the flag's type. */
   readonly takes?: string;
-  /** Accepted, but has no effect in the simulator. */
+  /** The flag is accepted, but has no effect in the simulator. */
   readonly accepted?: true;
-  /** Rejected, because no simulated engine has experimental features enabled. */
+  /** The flag is rejected, because no simulated engine has experimental features enabled. */
   readonly isExperiment?: true;
 }
 
@@ -37,10 +41,13 @@ export interface Flag {
 export interface ArgsRule {
   readonly min: number;
   readonly max: number;
-  /** Errors use cobra's wording instead of docker/cli's. */
+  /** Errors about the number of arguments use cobra's wording instead of docker/cli's. */
   readonly isCobra?: true;
 }
-/** The same rule for plugins that use cobra's built-in argument validators. */
+/**
+ * Returns the given rule with cobra's error wording, for plugins that use cobra's built-in argument
+ * validators.
+ */
 export const cobra = (rule: ArgsRule): ArgsRule => ({ ...rule, isCobra: true });
 export const noArgs: ArgsRule = { min: 0, max: 0 };
 export const anyArgs: ArgsRule = { min: 0, max: Infinity };
@@ -76,16 +83,22 @@ export interface Command {
   /** Long description for `--help`. */
   readonly long?: string;
   readonly aliases?: readonly string[];
-  /** All full command forms, for commands whose `--help` lists those instead of aliases. */
+  /**
+   * Every way to type the command, such as `docker container ls` and `docker ps`. Set for commands whose
+   * `--help` lists these instead of plain aliases.
+   */
   readonly ways?: readonly string[];
-  /** Printed verbatim between the aliases and the options. */
+  /** Example text, which `--help` prints verbatim between the aliases and the options. */
   readonly examples?: string | undefined;
   readonly args: ArgsRule;
   readonly flags: readonly Flag[];
-  /** Flags end at the first argument (`run`, `exec`). */
+  /** Flag parsing stops at the first positional argument, as in `run` and `exec`. */
   readonly flagsEndAtArgs?: true;
   readonly hidden?: true;
-  /** Kind of each argument; the last one repeats. */
+  /**
+   * The kind of object that each argument names, for completion. The last kind also applies to any further
+   * arguments.
+   */
   readonly completes?: readonly ArgumentKind[];
   /** Returns why the command is unavailable here. The message also replaces its help. */
   readonly refusal?: (words: readonly string[]) => string;
@@ -103,7 +116,7 @@ export interface Group {
    * A CLI plugin, which is a separate program that `docker` starts. Its errors have no usage hint after them.
    */
   readonly isPlugin?: true;
-  /** Error prefix for a plugin. With it, flag errors do get a usage hint. */
+  /** A prefix for a plugin's error messages. If it is set, flag errors are followed by a usage hint. */
   readonly errorMark?: string;
   /** Text printed below the help. */
   readonly footer?: string;

@@ -20,7 +20,7 @@ import { err, out } from './invocation';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** Values that some flags take. */
+/** Completion candidates for the values of some flags. */
 const FLAG_VALUES: Readonly<Record<string, readonly string[]>> = wordTable({
   availability: ['active', 'pause', 'drain'],
   role: ['worker', 'manager'],
@@ -123,8 +123,8 @@ function* candidatesFor(before: readonly string[], current: string, env: Environ
 }
 
 /**
- * The services of the project in this directory, or in the files named on the command line, including those
- * in no active profile.
+ * Returns the service names of the Compose project in the current directory, or in the files named on the
+ * command line. Includes services whose profiles are not active.
  */
 function* composeServices(before: readonly string[], env: Environment): Sys<string[]> {
   const group = commandTree().commands.find((item) => item.name === 'compose');
@@ -170,7 +170,7 @@ function* flagValues(flag: Flag): Sys<Found> {
   return { candidates: [], besides: 'files' };
 }
 
-/** Names known to the engine; none if the request fails. */
+/** Returns the object names that the engine knows, or an empty list if the request fails. */
 function* namesOf(kind: ArgumentKind, current: string, states?: readonly string[]): Sys<string[]> {
   try {
     return yield* ask(kind, current, states);

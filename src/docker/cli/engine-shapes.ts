@@ -1,6 +1,7 @@
 /**
  * Ordered field tables for the `inspect` output of containers, images, networks and volumes (moby:
- * api/types), used by typed.ts. If a field's JSON name differs from its Go name, it follows the kind.
+ * api/types), used by typed.ts. If a field's JSON name differs from its Go name, the JSON name is written
+ * after the field's type code.
  */
 import { GO_TYPES, IMAGE_CONFIG } from '../../api/versions';
 import { MOUNT_SHAPES } from './mount-shapes';

@@ -16,7 +16,9 @@ export class CliError extends Error {
   }
 }
 
-/** Throws several failures of one command, one per line, like `strings.Join(errs, "\n")`. */
+/**
+ * If there are any messages, throws one error that lists them, one per line, like `strings.Join(errs, "\n")`.
+ */
 export function failAll(messages: readonly string[]): void {
   if (messages.length > 0) throw new CliError(messages.join('\n'));
 }
@@ -26,7 +28,10 @@ export function notSimulated(what: string): CliError {
   return new CliError(`not simulated: ${what}`, 125);
 }
 
-/** Returns the work's result, or undefined if it would fail the command. For optional requests. */
+/**
+ * Runs `work` and returns its result, or undefined if it throws a CliError. Used for requests whose failure
+ * should not fail the command.
+ */
 export function* ifPossible<T>(work: Sys<T>): Sys<T | undefined> {
   try {
     return yield* work;

@@ -29,7 +29,7 @@ export interface FakeResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exit: number;
-  /** "METHOD PATH BODY" of each call. */
+  /** The API requests that the command made, each as "METHOD PATH BODY". */
   readonly requests: readonly string[];
 }
 

@@ -7,7 +7,10 @@ import { SysError, sys, type Sys } from '../../linux/kernel';
 import { CliError } from './errors';
 import { errnoText } from './files';
 
-/** The two builders start their error message differently, hence `verb`. */
+/**
+ * Removes the image ID file before a build. `verb` is the first word of the error message, which the classic
+ * builder and BuildKit capitalize differently.
+ */
 export function* removeImageIdFile(file: string, verb: 'removing' | 'Removing'): Sys<void> {
   const error = yield* sys.attempt(sys.unlink(file));
   if (error instanceof SysError) {

@@ -24,7 +24,10 @@ import { TypedStruct } from './typed';
 export interface Inspected {
   readonly raw: object;
   readonly typed: GoObject;
-  /** The client kept the raw response, which is printed and is the fallback for templates. */
+  /**
+   * True if the client keeps the raw API response, which is then printed as the JSON output and used as the
+   * fallback for templates.
+   */
   readonly keepsRaw: boolean;
 }
 

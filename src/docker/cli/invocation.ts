@@ -8,7 +8,7 @@ import type { FlagSet } from './flags';
 
 export class Invocation {
   constructor(
-    /** "docker service create" */
+    /** The full command name, such as "docker service create". */
     readonly path: string,
     readonly command: Command,
     readonly flags: FlagSet,

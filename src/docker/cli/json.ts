@@ -6,7 +6,7 @@ import { CliError } from './errors';
 export function readJson<T>(text: string): T {
   let value: unknown;
   try {
-    // Much faster than the parser that reproduces Go's error messages.
+    // Try the native JSON parser first. It is much faster than the one that reproduces Go's error messages.
     value = JSON.parse(text);
   } catch {
     const parsed = decodeWholeJson(text);

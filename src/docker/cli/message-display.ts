@@ -17,7 +17,10 @@ export interface Progress {
 export interface Message {
   readonly id?: string;
   readonly status?: string;
-  /** Even an empty progress object rewrites the line in place. */
+  /**
+   * The message's progress. If this is present, even as an empty object, the message's line is rewritten in
+   * place.
+   */
   readonly progress?: Progress;
   readonly stream?: string;
 }
@@ -56,7 +59,7 @@ export function progressText(progress: Progress, width: number): string {
   return text;
 }
 
-/** Where messages go. */
+/** The destination that progress messages are written to. */
 export interface MessageSink {
   show(message: Message): Sys<void>;
 }

@@ -16,7 +16,7 @@ const KINDS: Readonly<Record<string, string>> = wordTable({
   tasks: 'task',
   volumes: 'volume',
 });
-/** Object kinds whose paths end in an action even for reads. */
+/** Object kinds whose API paths end in an action, such as `/json`, even in GET requests. */
 const WITH_ACTION = ['containers', 'images', 'plugins'];
 
 interface ObjectPath {
@@ -26,7 +26,10 @@ interface ObjectPath {
   readonly action: string;
 }
 
-/** Undefined for a path that does not refer to a single object. */
+/**
+ * Splits an API path into object kind, name and action. Returns undefined if the path does not refer to a
+ * single object.
+ */
 function partsOf(method: string, path: string): ObjectPath | undefined {
   const [, plural = '', rest = ''] = /^\/(\w+)\/(.*)$/s.exec(path) ?? [];
   const kind = KINDS[plural];

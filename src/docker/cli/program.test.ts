@@ -62,7 +62,7 @@ test.each(readdirSync(HELP).filter((file) => !file.startsWith('.')))(
   },
 );
 
-/** Recorded `--help` output of 28 on a host that is not in a swarm. */
+/** The recordings of Docker 28, including its `--help` output on a host that is not in a swarm. */
 const RECORDED = new URL('../../../e2e/recordings/transcript-28/', import.meta.url);
 const helpOf28 = () => {
   const text = readFileSync(new URL('sys-13-help-all.json', RECORDED), 'utf8');

@@ -39,7 +39,7 @@ function pluginOf(path: string): Group | undefined {
   return item?.kind === 'group' && item.isPlugin ? item : undefined;
 }
 
-/** `logrus.ParseLevel` */
+/** The log levels that `logrus.ParseLevel` accepts. */
 const LOG_LEVELS = ['panic', 'fatal', 'error', 'warn', 'warning', 'info', 'debug', 'trace'];
 
 /** Help width: that of the terminal on stdin, or 80. */
@@ -67,7 +67,10 @@ function lineOf(path: string, item: Command | Group): string {
 /** The final command also parses its groups' flags, and prints the notices for all of them. */
 const noticesOf = (sets: readonly FlagSet[]) => sets.flatMap(({ notices }) => notices).join('');
 
-/** Flags that do not apply to the orchestrator are hidden only after flag parsing. */
+/**
+ * Returns the group with its hidden flags made visible. The real client hides flags that do not apply to the
+ * orchestrator only after flag parsing, so help printed before then shows them.
+ */
 function unhidden(group: Group): Group {
   if (!group.flags) return group;
   return {

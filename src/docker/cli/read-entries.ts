@@ -30,7 +30,10 @@ export function* readEntries(listed: readonly ListedEntry[]): Sys<TarEntry[]> {
   return entries;
 }
 
-/** The real client streams the file, so unlike `sys.readFile` this does not count as its memory. */
+/**
+ * Reads a file in chunks. The real client streams the file, so unlike with `sys.readFile`, the contents do
+ * not count toward the process's memory usage.
+ */
 function* readStreamed(path: string): Sys<Uint8Array> {
   const fd = yield* sys.open(path, { read: true });
   const parts: Uint8Array[] = [];

@@ -62,8 +62,8 @@ function registryOf(image: string): string {
 }
 
 /**
- * Returns the auth header for an image's registry. Like the real client, it asks for the default registry
- * before it looks up credentials.
+ * Returns the auth header for an image's registry. Like the real client, it asks the daemon for the default
+ * registry before it looks up credentials.
  */
 export function* registryAuth(env: Environment, image = ''): Sys<Readonly<Record<string, string>>> {
   yield* get('/info');

@@ -1,14 +1,14 @@
 /**
- * The running client's release, available throughout the CLI. A command calls `inRelease(DIFFERENCE)` to get
- * its release's behavior. Commands of several clients interleave on one thread, so the release is set again
- * each time a command resumes.
+ * The Docker release that the running client simulates, available throughout the CLI. A command calls
+ * `inRelease(TABLE)` to pick its release's value from a table of per-release behavior. Commands of several
+ * clients interleave on one thread, so the release is set again each time a command resumes.
  */
 import { OLDEST, valueIn, type ByRelease, type Release } from '../../api/versions';
 import type { Sys } from '../../linux/kernel';
 
 let running: Release = OLDEST;
 
-/** Returns the behavior of the running client's release. */
+/** Picks the value for the running client's Docker release from a table of per-release values. */
 export function inRelease<T>(difference: ByRelease<T>): T {
   return valueIn(running, difference);
 }

@@ -2,8 +2,8 @@
 const BYTES_MAX = 512 * 2 ** 20;
 
 /**
- * The error message for a size over the limit, otherwise undefined. Callers add up file sizes and check
- * before they read anything.
+ * Returns an error message if the size is over the limit, or undefined if it is not. Callers add up the file
+ * sizes and check the total before they read anything.
  */
 export function sizeRefusal(bytes: number): string | undefined {
   if (bytes <= BYTES_MAX) return undefined;

@@ -120,7 +120,8 @@ export function* printTasks(tasks: readonly Task[], c: Invocation, fullIds = fal
   const format = yield* listFormat(c, TASK_FORMATS);
   const indent = format.trim().startsWith('table') ? ' \\_ ' : '';
   const now = yield* nowSeconds();
-  // Keyed by ID, so a task that is listed twice shows its second name both times.
+  // Display names are keyed by task ID, so if a task is listed twice, both rows show the name computed for
+  // the second row.
   const names = new Map(
     named.map(({ task, name }, i) => [task.ID, name === named[i - 1]?.name ? indent + name : name]),
   );

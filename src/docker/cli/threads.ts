@@ -1,7 +1,8 @@
 /**
  * Cooperative threads within one program, like goroutines. Each thread is a generator that makes system calls
- * as if it were alone; blocking calls are deferred until they can complete. A long-running program must leave
- * its threads first, because the state that a `turn` loop discards is shared by all of them.
+ * as if it were alone; blocking calls are deferred until they can complete. A program must end its threads
+ * before it enters a long-running loop, because the loop's checkpoint (`sys.turn`) discards recorded state
+ * that all the threads share.
  */
 import {
   SysError,
@@ -23,7 +24,7 @@ type Outcome = { readonly value: unknown } | { readonly error: unknown };
 interface Waiting {
   readonly entries: readonly PollEntry[];
   readonly untilUs?: number | undefined;
-  /** Also wake when another thread ends. */
+  /** Also wake the thread when any other thread ends. */
   readonly forNews?: true;
   /** The call to make when the wait ends. Without one, the thread receives the ready descriptors. */
   readonly call?: Syscall | undefined;
@@ -32,7 +33,7 @@ interface Waiting {
 export class Thread<T = unknown> {
   outcome: Outcome | undefined;
   waiting: Waiting | undefined;
-  /** The outcome the thread resumes with. */
+  /** The value or error that the thread receives when it next resumes. */
   next: Outcome | undefined = { value: undefined };
   readonly ready: PollEntry[] = [];
 
@@ -227,7 +228,7 @@ export class Group {
     try {
       yield* this.ended();
     } catch (error) {
-      // The waiting thread was itself canceled.
+      // The thread that was waiting for the group was itself canceled.
       this.failure ??= { error };
       this.cancel();
       yield* this.ended();

@@ -81,7 +81,7 @@ function changedGroup(group: Group, words: string, changes: Changes): Group {
   return { ...changed(group, changes[words] ?? {}), commands };
 }
 
-/** The command's forms are computed lazily, when help needs them. */
+/** Adds the list of all ways to type the command. The list is computed lazily, when help needs it. */
 const withWays = (command: Command, words: string, changes: Changes): Command => ({
   ...command,
   get ways() {

@@ -83,7 +83,7 @@ function isEmpty(value: unknown): boolean {
   return !value;
 }
 
-/** A struct of the tables below with its data. */
+/** API data viewed as a Go struct, whose fields are described by one of the field tables. */
 export class TypedStruct implements GoObject {
   readonly isGoObject = true;
   constructor(
@@ -277,7 +277,7 @@ export class LooseStruct implements GoObject {
     const full = `${this.goType.replace(/^\*?types\./, '')}.${name}`;
     if (MAP_FIELDS.has(name) || MAP_FIELDS.has(full)) {
       const map: Record<string, unknown> = {};
-      // Ports is the only map of lists. A port without bindings has a nil list.
+      // `Ports` is the only map whose values are lists. A port without bindings has a nil list.
       const none = name === 'Ports' ? NIL_LIST : null;
       for (const [key, item] of Object.entries(value)) map[key] = this.wrap('', item ?? none);
       return map;

@@ -4,7 +4,10 @@
  */
 import { ArchiveError, readTar as readAnyTar, type ReadEntry } from '../../lib/go-compat';
 
-/** All entries; throws ArchiveError. */
+/**
+ * Returns all entries of a tar archive. Throws ArchiveError if it is invalid or has an unsupported entry
+ * type.
+ */
 export function readTar(archive: Uint8Array): ReadEntry[] {
   const entries = readAnyTar(archive);
   for (const { unusual } of entries)

@@ -1,7 +1,8 @@
 /**
- * Layer blobs as registries store them: the gzipped tar, named by its SHA-256. Layers of Docker Hub images
- * declare sizes larger than their few files. A gzip header field carries the declared size so that it
- * survives a round trip through any registry. The manifest holds the declared compressed size.
+ * Layer blobs as registries store them: the gzipped tar, named by its SHA-256. Layers of the simulated Docker
+ * Hub images contain only a few files, so they declare a larger size than they really have. A gzip header
+ * field carries the declared size so that it survives a round trip through any registry. The manifest holds
+ * the declared compressed size.
  */
 import { gzipSync } from 'fflate';
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
@@ -38,7 +39,10 @@ export function blobOf(layer: Layer): Blob {
   return blob;
 }
 
-/** The header text that declares a layer's size. `by` distinguishes layers whose few files are identical. */
+/**
+ * Returns the gzip header text that declares a layer's size. `by` is an identifier that distinguishes layers
+ * whose actual files are identical.
+ */
 export function statementOf(size: number, by: string): string {
   return `size=${size} by=${digestOf(by).slice(7, 15)}`;
 }
@@ -59,7 +63,7 @@ function statementIn(bytes: Uint8Array): string | undefined {
   return decodeUtf8(bytes.subarray(16, 16 + (bytes[14] ?? 0)));
 }
 
-/** Applies the size declaration that came with a layer's archive. */
+/** Gives a layer the size that its archive declares in its header. */
 export function withStatement(layer: Layer, statement: string | undefined): Layer {
   const stated = statedSize(statement);
   if (statement === undefined || stated === undefined) return layer;

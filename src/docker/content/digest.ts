@@ -60,7 +60,10 @@ export function hashOfParts(parts: readonly Uint8Array[]): Uint8Array {
   return (size < LARGE_BYTES ? plainHasher : largeHasher)(parts);
 }
 
-/** Runs a machine's hash job synchronously on this thread instead of on the host. */
+/**
+ * Runs a simulated node's hash job synchronously on this thread, instead of offloading it to the environment
+ * that runs the simulator.
+ */
 export function hashHere(job: unknown): readonly Uint8Array[] {
   return (job as HashJob).contents.map(hashOfParts);
 }

@@ -10,7 +10,7 @@ function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** Returns the uncompressed archive; throws ArchiveError. */
+/** Returns the uncompressed archive. Throws ArchiveError if decompression fails. */
 export function plainArchive(bytes: Uint8Array): Uint8Array {
   if (bytes.length > BYTES_MAX) throw tooBig();
   if (isGzip(bytes)) return gunzip(bytes);

@@ -64,7 +64,10 @@ export interface Layer {
   readonly tar?: Uint8Array;
   /** The layer's original compressed archive. */
   readonly blob?: Uint8Array;
-  /** The size declaration in the compressed archive, for a layer that claims more than its few files hold. */
+  /**
+   * The size declaration from the compressed archive's header. Set for a simulated layer that reports a
+   * larger size than its files really have.
+   */
   readonly statement?: string;
 }
 
@@ -82,11 +85,11 @@ export interface Image {
   readonly container: string;
   readonly config: ContainerConfig;
   readonly containerConfig: ContainerConfig;
-  /** Oldest first. */
+  /** The image's history, oldest entry first. */
   readonly history: readonly HistoryEntry[];
-  /** Lowest first. */
+  /** The image's layers, bottom layer first. */
   readonly layers: readonly Layer[];
-  /** The image it was built from locally ('' for pulled images). */
+  /** The local image that this one was built from; '' for pulled images. */
   readonly parent: string;
   /** The configuration's JSON, whose SHA-256 is the id. */
   readonly configText?: string;
@@ -103,7 +106,10 @@ export interface Manifest {
   readonly size: number;
   readonly mediaType: string;
   readonly image: Image;
-  /** The text of the manifest list in which this is the entry for this host's platform. */
+  /**
+   * The text of the manifest list that contains this manifest as the entry for this host's platform, if there
+   * is such a list.
+   */
   readonly list?: string;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Hashing of large contents, offloaded to the host, which can use CPU instructions but responds
- * asynchronously. The machine pauses meanwhile and resumes at the same virtual time. Small contents are
- * hashed immediately.
+ * Hashing of large contents, offloaded to the environment that runs the simulator, which can use CPU hash
+ * instructions but responds asynchronously. The simulated node pauses meanwhile and resumes at the same
+ * virtual time. Small contents are hashed immediately.
  */
 import type { HashJob } from '../../api';
 import { computeOutside, type Computed, type Kernel } from '../../linux/kernel';
@@ -10,7 +10,7 @@ import type { Layer } from './image';
 import type { LayerNode } from './layer';
 import { layerOfHash, looksHiding, sealLayer, treeBytes, treeParts } from './seal';
 
-/** Below this size, the round trip to the host costs more than it saves. */
+/** Below this size, offloading the hash costs more time than it saves. */
 const WORTH_ASKING_BYTES = 1 << 20;
 
 export interface LayersTaker {

@@ -21,7 +21,7 @@ interface Open {
   nlink: number;
 }
 
-/** Throws ArchiveError. */
+/** Unpacks archive entries into a layer tree. Throws ArchiveError if an entry is invalid. */
 export function unpackLayer(entries: readonly ReadEntry[]): LayerNode {
   const root = directory(0o755, 0, 0, 0);
   for (const entry of entries) {

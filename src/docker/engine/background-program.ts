@@ -12,7 +12,7 @@ export interface LastWords {
   readonly lastWords: string;
 }
 
-/** Waits forever, or prints its final message and exits. */
+/** Waits forever. If the process was started with an error message, it prints the message and exits instead. */
 export function* background({ image }: ProcessStart): Sys<number> {
   if (image !== undefined) {
     yield* sys.write(2, (image as LastWords).lastWords);

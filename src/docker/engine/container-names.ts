@@ -39,7 +39,7 @@ const SURNAMES = RIGHT.split(' ');
 /** Generates a name. With `retry`, a digit is appended. */
 export function randomContainerName(random: RandomStream, retry: boolean): string {
   const name = `${random.pick(ADJECTIVES)}_${random.pick(SURNAMES)}`;
-  // Steve Wozniak is not boring.
+  // Moby never generates this name, because "Steve Wozniak is not boring".
   if (name === 'boring_wozniak') return randomContainerName(random, retry);
   return retry ? `${name}${random.below(10)}` : name;
 }

@@ -66,22 +66,22 @@ export class EngineDisk {
   }
 
   readonly volumes = new VolumeStore();
-  /** By name. */
+  /** The installed plugins, by name. */
   readonly plugins = new Map<string, Plugin>();
   readonly networks = new NetworkDisk();
   readonly buildCache = new BuildCache();
   readonly buildMemory = new BuildMemory();
   engineId = '';
   /**
-   * Docker Hub contents, which all nodes know. They are not part of this node, but are accessed without a
-   * request.
+   * Docker Hub's contents, which are the same on all nodes. They are not really part of this node, but are
+   * kept here so that they can be read without a network request.
    */
   readonly hub = new HubContents();
 }
 
-/** The swarm's contribution to the engine's responses; node/ provides it. */
+/** The swarm's contribution to the engine's API responses. The node/ module provides it. */
 export interface SwarmFace {
-  /** `Swarm` of `GET /info`. */
+  /** The `Swarm` field of the `GET /info` response. */
   status(): SystemInfo['Swarm'];
 }
 
@@ -90,7 +90,10 @@ export interface NamespaceFinder {
   namespaceOf(id: number): NetworkNamespace | undefined;
 }
 
-/** The world outside the node, which stores published records and distributes them to all nodes. */
+/**
+ * The simulation outside this node. It stores the Docker Hub records that a node publishes and distributes
+ * them to all nodes.
+ */
 export interface OutsideWorld {
   publish(record: unknown): void;
 }
@@ -160,7 +163,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
       disk.engineId = newEngineId(this.ids, this.inRelease(ENGINE_ID) === 'uuid');
   }
 
-  /** Returns the behavior of this engine's release. */
+  /** Picks the value for this engine's Docker release from a table of per-release values. */
   inRelease<T>(difference: ByRelease<T>): T {
     return valueIn(releaseOf(this.engineVersion), difference);
   }

@@ -4,7 +4,7 @@ import { decodeUtf8, deepClone } from '../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { TestMachine } from './testdata/test-machine';
 
-/** `sleep`, and a tiny curl: `get URL-HOST PORT PATH`. */
+/** Test programs: `sleep`, and a tiny HTTP client that is run as `get HOST PORT PATH`. */
 function* sleep(start: ProcessStart): Sys<number> {
   yield* sys.sleep(Number(start.argv[1]) * 1_000_000);
   return 0;

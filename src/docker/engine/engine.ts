@@ -1,6 +1,6 @@
 /**
- * One node's engine, as node/ holds it. It serves its part of the Engine API, reports its state to the UI,
- * boots and shuts down. Models dockerd's `daemon.Daemon` without the swarm part.
+ * One node's Docker engine, as used by the node/ module. It serves its part of the Engine API, reports its
+ * state to the UI, boots and shuts down. Models dockerd's `daemon.Daemon` without the swarm part.
  */
 import { MILLISECOND_US, type Runtime, type Wakeable } from '../../lib/base';
 import {
@@ -96,7 +96,7 @@ export class Engine implements EngineParts, Wakeable {
     call.json(status, value);
   }
 
-  /** Read-only. */
+  /** Returns the engine's current state for the UI, without changing anything. */
   observe(): EngineScreen {
     const { core } = this;
     return {

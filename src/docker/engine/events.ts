@@ -25,7 +25,7 @@ export interface EngineEvent {
   readonly id: string;
   readonly attributes: Labels;
   readonly scope: EventScope;
-  /** Unix microseconds. */
+  /** When the event occurred, in Unix microseconds. */
   readonly at: number;
 }
 
@@ -35,7 +35,10 @@ const EVENTS_LIMIT = 256;
 export class Events {
   private past: EngineEvent[] = [];
   private readonly streams = new Set<EventStream>();
-  /** Set while an observer is reading, so that it leaves no events. */
+  /**
+   * Suppresses events. Set while the API is read from outside the simulation, so that such reads leave no
+   * trace.
+   */
   silent = false;
 
   constructor(
@@ -61,7 +64,7 @@ export class Events {
     for (const stream of [...this.streams]) stream.offer(event);
   }
 
-  /** `GET /events`. */
+  /** Handles `GET /events`. */
   open(call: ApiCall): void {
     const since = readTime(call.query.get('since'));
     if (typeof since === 'object') return call.fail({ status: 500, ...since });
@@ -74,7 +77,8 @@ export class Events {
     const filters = queryFilters(call);
     if (!isFilters(filters)) return call.fail({ status: 500, message: filters.message });
     call.begin(200, { 'Content-Type': 'application/json' });
-    // An end time on its own also replays all stored events.
+    // Stored events are replayed if `since` or `until` is given. With only `until`, the replay starts from
+    // the oldest event.
     for (const event of since === undefined && until === undefined ? [] : this.past) {
       const within = event.at >= (since ?? 0) && (until === undefined || event.at <= until);
       if (within && matches(event, filters)) call.write(eventLine(event));
@@ -180,7 +184,10 @@ function matches(event: EngineEvent, filters: Filters): boolean {
   );
 }
 
-/** `exec_create` and the like match without their command. */
+/**
+ * Applies the `event` filter. For actions such as `exec_create: COMMAND`, the filter may omit the part after
+ * the colon.
+ */
 function matchesAction(event: EngineEvent, filters: Filters): boolean {
   if (!hasFilter(filters, 'event')) return true;
   const bare = /^(exec_create|exec_start|health_status)/.exec(event.action)?.[1];

@@ -25,7 +25,7 @@ import { UnionInode, UpperNode } from './files/union-inode';
 const FOLDER = '/var/lib/docker/overlay2';
 const DIR_BYTES = 4096;
 
-/** A node generated for this tree. */
+/** An inode generated for this tree. */
 class Made {
   constructor(
     readonly type: 'dir' | 'file' | 'symlink',
@@ -35,7 +35,8 @@ class Made {
   ) {}
 }
 /**
- * A generated node, or one from a layer, a container's upper directory, or a running container's merged view.
+ * A generated inode, or one from a layer, a container's upper directory, or a running container's merged
+ * view.
  */
 type Shown = Made | LayerNode | UpperNode | UnionInode;
 class Seen {
@@ -162,7 +163,7 @@ const isDeleted = (shown: Shown): boolean =>
 
 const typeOf = (shown: Shown): FileType => (isDeleted(shown) ? 'char' : shown.type);
 
-/** Generated nodes are recreated on every access. */
+/** Generated inodes are recreated on every access. */
 const isSame = (a: Shown, b: Shown): boolean =>
   a === b || (a instanceof Made && b instanceof Made && a.type === b.type && a.type === 'dir');
 

@@ -36,12 +36,12 @@ export interface CatalogueStep {
 }
 
 export interface CatalogueImage {
-  /** `library/nginx` */
+  /** The repository, such as `library/nginx`. */
   readonly repository: string;
   readonly tags: readonly string[];
   readonly created: string;
   readonly config: Partial<ContainerConfig>;
-  /** Oldest first. */
+  /** The build steps, oldest first. */
   readonly steps: readonly CatalogueStep[];
   readonly dockerVersion?: string;
   /** The container of the last step, for images from the legacy builder. */

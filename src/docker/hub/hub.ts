@@ -26,13 +26,13 @@ export interface Hub {
   /** The images in a repository such as `library/nginx` or `quay.io/keycloak/keycloak`. */
   readonly offersOf: (path: string) => readonly Offered[];
   /**
-   * The repository's other, rule-generated images. They are slow to list, and are not built just to check a
-   * digest.
+   * The repository's remaining images, which are derived from the official release tables. They are slow to
+   * list, and are not built just to check a digest.
    */
   readonly offersByRule: (path: string) => readonly Offered[];
   /** Time for the round trips to the Hub and its token server before the first line of a pull. */
   readonly resolveUs: number;
-  /** The error message for searches; if unset, anyone can search. */
+  /** The error message that every search returns; if unset, searching works. */
   readonly searchRefusal?: string;
   /** Whether logging in with any valid name and password creates an account. */
   readonly takesNewAccounts: boolean;
@@ -49,7 +49,7 @@ const PUBLIC_HUB: Hub = Object.freeze({
   hasPlugins: true,
 });
 
-/** Chosen once, when a node is created. */
+/** Selects a Hub by name. A node does this once, when it is created. */
 export const hubNamed = (name: HubName): Hub => (name === 'real' ? PUBLIC_HUB : RECORDED_HUB);
 
 /** Cache of frozen manifests by catalog entry, shared by all nodes. */

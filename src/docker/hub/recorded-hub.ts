@@ -1,6 +1,6 @@
 /**
- * The Hub that the conformance recordings were made with. It served the placeholder images from next to the
- * swarms, so pulls were faster, and it supported neither login nor search.
+ * The Hub that the conformance recordings were made with. It served placeholder images from a server close to
+ * the swarms, so pulls were faster, and it supported neither login nor search.
  */
 import { DEFAULT_DOMAIN } from '../../api';
 import type { Hub } from './hub';

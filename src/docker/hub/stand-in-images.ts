@@ -80,7 +80,7 @@ function nginx(
   created: string,
 ): CatalogueImage {
   const maintainer = 'NGINX Docker Maintainers <docker-maint@nginx.com>';
-  // Same files but different timestamps, so the versions share only their base layer.
+  // The nginx versions have the same files but different timestamps, so they share only their base layer.
   const builtUs = parseRfc3339(created);
   return {
     repository: 'library/nginx',

@@ -1,4 +1,4 @@
-/** A whole program: its packages and the functions that its code calls, each created on first use. */
+/** A compiled Go program: its packages and the functions that its code calls, each created on first use. */
 import { CLONE } from '../../lib/base';
 import { Checker } from './check';
 import type { Compilation } from './check-base';

@@ -30,7 +30,8 @@ test('a build runs its stages, then finds them in the cache', () => {
   expect(again.stderr.match(/CACHED/g)).toHaveLength(3);
   cluster.exec('node1', 'echo B > /root/e/a.txt');
   cluster.takeXray();
-  // The comparison is with the last build of these steps, regardless of its tag.
+  // The cause of a cache miss is found by comparing with the last build of these steps, regardless of its
+  // tag.
   cluster.exec('node1', BUILD.replace('t:1', 't:2'));
   const missed = cluster.takeXray().flatMap(({ record }) => {
     const own = record.kind === 'build-step' && record.cache?.hit === false;

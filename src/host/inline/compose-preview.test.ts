@@ -68,7 +68,7 @@ class Shop {
     return this.lookAtAll().shown!;
   }
 
-  /** "web: recreate", "job: start" */
+  /** The planned actions as text, such as "web: recreate" or "job: start". */
   steps(): string[] {
     const { services, resources } = this.look();
     return [
@@ -85,7 +85,7 @@ class Shop {
   }
 }
 
-/** "base.yaml:4 working_dir: /srv -> /data" */
+/** Formats a changed setting, such as "base.yaml:4 working_dir: /srv -> /data". */
 function told({ key, before = '', after = '', place, variables = [] }: SettingChange): string {
   const short = ({ file, line }: { file: string; line: number }) =>
     `${file.slice('/root/shop/'.length)}:${line}`;

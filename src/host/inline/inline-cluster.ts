@@ -1,7 +1,8 @@
 /**
- * A manually driven cluster on the caller's thread, with no clock and no promises. Tests, the conformance
- * runners, the fuzzer and the benchmark advance time, type into terminals, run command lines and read
- * screens. The page uses a paced host instead; both are built on the same kernel.
+ * A manually driven cluster on the caller's thread, with no wall clock and no promises. Tests, the
+ * conformance runners, the fuzzer and the benchmark use it to advance time, type into terminals, run command
+ * lines and read the nodes' state. The page uses a host that follows the wall clock instead; both are built
+ * on the same kernel.
  */
 import { assert, encodeUtf8 } from '../../lib/base';
 import type { ApiRequest, MachineConfig, Machine, MachineFault, NodeScreen } from '../../api';
@@ -38,7 +39,7 @@ export interface ExecResult {
 const DEFAULT_LIMIT_US = 120_000_000;
 /** Exit code of a command that was killed because it timed out. */
 const TIMED_OUT = 124;
-/** How long a killed command may take to exit. */
+/** Time that a killed command is given to exit. */
 const KILL_PATIENCE_US = 1_000_000;
 
 export class InlineCluster {
@@ -71,7 +72,7 @@ export class InlineCluster {
     return this.local.loop.nodes.map((node) => node.config.name);
   }
 
-  /** Runs all events before that time, plus the inputs given for it. */
+  /** Runs all events before virtual time `at`, then processes the inputs scheduled for exactly that time. */
   runTo(at: number): void {
     while (this.local.advance(at)) this.pump();
     this.pump();
@@ -81,7 +82,7 @@ export class InlineCluster {
     this.runTo(this.now + us);
   }
 
-  /** Runs until the condition holds, checking after each window; returns false on timeout. */
+  /** Runs until the condition holds, checking after each simulation window; returns false on timeout. */
   runUntil(condition: () => boolean, limitUs = DEFAULT_LIMIT_US): boolean {
     const limit = this.now + limitUs;
     for (;;) {
@@ -168,7 +169,7 @@ export class InlineCluster {
     return terminal;
   }
 
-  /** Types at the current time. */
+  /** Types into a terminal at the current virtual time. */
   type(to: TypedTerminal, data: string): void {
     const { terminal, node } = to;
     this.local.loop.give(node, { kind: 'terminal-data', terminal, data });
@@ -290,7 +291,7 @@ export class InlineCluster {
     return this.local.machine(node);
   }
 
-  /** X-ray events since the last call. */
+  /** Returns the internal events (X-ray records) that nodes have reported since the last call. */
   takeXray(): XrayEvent[] {
     return this.sessions.takeXray();
   }

@@ -15,7 +15,7 @@ export interface ExecRun {
   stderr: string;
   /** Output chunks in arrival order, with timestamps. */
   readonly pieces: { readonly at: number; readonly stream: 'stdout' | 'stderr'; data: string }[];
-  /** Undefined while it runs. */
+  /** The exit code; undefined while the command is running. */
   exitCode: number | undefined;
   endedAt: number | undefined;
 }
@@ -28,7 +28,7 @@ export interface TypedTerminal {
   closed: boolean;
 }
 
-/** Unconsumed X-ray events beyond this limit are dropped. */
+/** Limit on the internal events (X-ray records) kept until a caller takes them; any beyond it are dropped. */
 const MAX_XRAY = 10_000;
 /** Only this many recently finished programs are kept. */
 const MAX_EXECS = 1_000;

@@ -9,13 +9,16 @@ export function fetchFiles(): void {
     what instanceof URL && what.protocol === 'file:' ? answer(what) : fetchOthers(what, options);
 }
 
-/** An unbundled script uses the packs in the page's directory. */
+/**
+ * Reads a file URL. When running unbundled, package archives (packs) are found in the page's directory
+ * instead.
+ */
 async function answer(file: URL): Promise<Response> {
   for (const place of [file, new URL(`packs/${basename(file.pathname)}`, PAGE)]) {
     try {
       return new Response(new Uint8Array(await readFile(place)));
     } catch {
-      // Not found here.
+      // The file is not in this location, so try the next one.
     }
   }
   return new Response(null, { status: 404 });

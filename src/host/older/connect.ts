@@ -18,7 +18,8 @@ const KEPT: ReadonlyMap<string, Kept> = new Map(Object.entries(kept));
 export function connectOlder(machines: string): Connect {
   const found = KEPT.get(machines);
   if (!found) return () => Promise.reject(new NoMachines(machines));
-  // Relative to the page. All releases share one folder, so that `../packs/` is the page's own.
+  // The path is relative to the page. All releases share one folder, so that `../packs/` resolves to the
+  // page's own package archives.
   const file = `machines/${found.entry}`;
   const connect = connectWorker(() => new Worker(file, { type: 'module' }));
   return inTodaysWords(connect, found.messages);

@@ -1,4 +1,7 @@
-/** Parser for the connection hops of release 752ef0b, which sent them to the page as sentences. */
+/**
+ * Parser for the routing steps (hops) of a connection as release 752ef0b reported them: it sent them to the
+ * page as English sentences.
+ */
 import type { HopStep } from '../../api';
 
 type Read = (parts: Readonly<Record<string, string>>, container: string | undefined) => HopStep;
@@ -78,7 +81,10 @@ const SENTENCES: readonly (readonly [RegExp, Read])[] = [
 
 const addressesOf = (found: string) => (found === 'no record' ? [] : found.split(', '));
 
-/** Converts a hop's sentence to the current record format; undefined if the sentence is unknown. */
+/**
+ * Converts a sentence that describes a routing step to the current record format; undefined if the sentence
+ * is unknown.
+ */
 export function hopStep(text: string, container: string | undefined): HopStep | undefined {
   for (const [sentence, read] of SENTENCES) {
     const found = sentence.exec(text);

@@ -74,7 +74,7 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
 
 function adviseOnScript({ line, lines }: Block, problems: Problems): void {
   adviseOnCharacters(lines, line + 1, problems);
-  // Check only the first command: further down, such a line may be here-document text.
+  // Check only the first command for a pasted prompt: further down, such a line may be here-document text.
   const first = lines.findIndex((text) => text.trim() !== '' && !text.trimStart().startsWith('#'));
   const prompt = /^\s*((?:node\d+)?\$) /.exec(lines[first] ?? '')?.[1];
   if (prompt !== undefined)
@@ -105,7 +105,10 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
   return { node, path: absolute(name), text: text ?? `${block.lines.join('\n')}\n` };
 }
 
-/** Finding a similar sentence is slow, and nobody reads more messages than these. */
+/**
+ * Maximum number of suggestions. Finding a similar sentence is slow, and nobody reads more messages than
+ * this.
+ */
 const SUGGESTIONS_MAX = 100;
 
 /** Reads check sentences or, if a node is named, a script that exits with code 0 once the check holds. */

@@ -81,7 +81,7 @@ function valuesOf(lines: readonly string[], problems: Problems) {
   const values = new Map<Field, Value>();
   const start = firstContent(lines);
   if (!MARK.test(lines[start] ?? '')) return { values, length: 0 };
-  // Further down, the line may instead be a horizontal rule above the text.
+  // If the `---` is not on the file's first line, it may instead be a horizontal rule above the text.
   const first = lines.slice(start + 1).find((line) => !isBlank(line) || line.startsWith('## '));
   if (start > 0 && !SETTING.test(first ?? '')) return { values, length: 0 };
   const end = lines.findIndex((line, i) => i > start && MARK.test(line));

@@ -29,7 +29,7 @@ export interface Fence extends Located {
   /** The first word after the opening fence, and the rest of that line. */
   readonly word: string;
   readonly rest: string;
-  /** Without the indentation and `>` marks of its containers. */
+  /** The block's lines, without the indentation and `>` marks of its containers. */
   readonly lines: readonly string[];
   readonly isClosed: boolean;
 }
@@ -165,7 +165,8 @@ export function checkFences(
   if (isClosed && inner < 0) return true;
   const where = inner < 0 ? 'below it' : `before line ${start + inner + 2}`;
   const text = `this block is not closed: add a ${mark} line ${where}`;
-  // The end of a list item or quote also ends a code sample, and no other block is lost.
+  // An unclosed code sample inside a list item or quote ends with that container, so it is only a warning as
+  // long as it swallows no other block.
   const isLost = inner >= 0 && liveWord(node.lines[inner]!) !== undefined;
   const isWrong = isLost || (!isClosed && (!parent || isLive(word.toLowerCase())));
   if (isWrong) problems.error(start + 1, text);

@@ -85,8 +85,9 @@ function comment(state: StateBlock, start: number, end: number, isProbe: boolean
 }
 
 /**
- * Prepares a block with uneven indentation for the library's rule. Strict CommonMark would end it with its list
- * item, or run on past a closing fence that is indented too far, and no author means either.
+ * Realigns a fenced block with uneven indentation before markdown-it parses it. Strict CommonMark would end
+ * the block with its list item, or run on past a closing fence that is indented too far, and no author
+ * intends either.
  */
 function alignFence(state: StateBlock, start: number, end: number): boolean {
   const { sCount, blkIndent, src } = state;

@@ -19,7 +19,7 @@ export function splitMarkdown<Piece>(
   const pieces: (Piece | Prose)[] = [];
   /** Containers whose first line went to an earlier piece. */
   const broken = new Set<Container | undefined>();
-  /** Lines that need a blank line above them, with the text of that line. */
+  /** Lines that need a blank line inserted above them, each with the text to insert (its `>` marks). */
   const gaps = new Map<number, string>();
   let from = 0;
   let previous: MarkdownNode | undefined;
@@ -35,7 +35,8 @@ export function splitMarkdown<Piece>(
     const { start, end, parent } = node;
     if (broken.has(parent)) {
       const quotes = outdent(lines, node);
-      // "2. Next" cannot interrupt a paragraph.
+      // In Markdown, an item such as "2. Next" cannot interrupt a paragraph, so it needs a blank line above
+      // it.
       const isAfterText = previous?.kind === 'paragraph' && broken.has(previous.parent);
       if (node.kind === 'item' && isAfterText && previous!.end === start) gaps.set(start, quotes);
     }

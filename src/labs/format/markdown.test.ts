@@ -167,7 +167,7 @@ test('a setting that is set twice', () => {
 
 test('texts that exceed a limit are rejected', () => {
   expect(problemsOf('a'.repeat(5_000_001))).toEqual([expect.stringContaining('5 million')]);
-  // The library alone takes quadratic time for this.
+  // Without our limit, markdown-it would take quadratic time on this input.
   expect(problemsOf('> # a\nb\n'.repeat(20_000))).toEqual([expect.stringContaining('too many')]);
 });
 

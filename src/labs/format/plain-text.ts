@@ -5,7 +5,7 @@
 import type { Problems } from './problems';
 
 const REPLACED = '\ufffd';
-/** Large enough for an imported lesson of maximum size. */
+/** Maximum length of a lab's text: large enough for an imported lesson of maximum size. */
 const TEXT_MAX = 5_000_000;
 
 /** Returns the text with normalized line endings, and reports problems that can't be fixed. */

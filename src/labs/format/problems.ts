@@ -1,7 +1,7 @@
 /** Errors and warnings about a lab's text, in plain language and with line numbers. */
 
 export interface LabProblem {
-  /** 'lab.md' or 'solution.txt'; always the former for a single-file lab. */
+  /** The file with the problem: 'lab.md' or 'solution.txt'. Always 'lab.md' for a single-file lab. */
   readonly file: string;
   /** From 1. */
   readonly line: number;

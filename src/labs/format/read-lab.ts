@@ -56,7 +56,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
   const start = draftOf('', 0);
   const steps: Draft[] = [];
   for (const piece of pieces) {
-    // A saved run defines its own nodes.
+    // Don't warn about node names if the lab starts from a saved run, which defines its own nodes.
     if (piece.kind === 'block' && settings.start === undefined) adviseOnNodes(piece, reading);
     if (piece.kind === 'heading') steps.push(draftOf(piece.text, piece.line));
     else if (piece.kind === 'prose')

@@ -18,7 +18,10 @@ const QUOTED: readonly (readonly [RegExp, (inside: string) => string])[] = [
 /** Longer values would overflow the stack of the patterns above. */
 const VALUE_MAX = 100_000;
 
-/** In a sentence, any `#` may be literal; in a name, only one like that in "Week #3"; in a word, none. */
+/**
+ * The kind of value, which determines when a `#` is literal text rather than a comment. In a sentence, any
+ * `#` may be literal; in a name, only one like that in "Week #3"; in a word, none.
+ */
 export type ValueKind = 'sentence' | 'name' | 'word';
 
 export function settingValue(

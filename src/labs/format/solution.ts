@@ -1,6 +1,6 @@
 /**
  * Lab solutions: the input that completes a lab, line by line, in transcript test syntax
- * (docs/conversations.md).
+ * (docs/transcript-tests.md).
  */
 import { parseCheck, plainSentence } from '../check';
 import type { SolutionLine, Typed } from '../lab';

@@ -12,7 +12,10 @@ const READER = 'sailor';
 const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
 const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
-/** The container may have failed to start, in which case this is still the node's own shell. */
+/**
+ * The input that leaves each kind of prompt. `exit` is conditional because the container may have failed to
+ * start, in which case this is still the node's own shell.
+ */
 const LEAVE: Readonly<Record<Prompt, string>> = {
   shell: '> test ! -e /.dockerenv || exit',
   interpreter: '^ ^D',
@@ -50,7 +53,7 @@ export class Hands {
     this.project = /^(\/(?!root\/Dockerfile).+)\/Dockerfile$/.exec(path)?.[1];
   }
 
-  /** Handles prose, including display-only blocks. */
+  /** Returns the solution lines that a piece of prose implies, including its display-only code blocks. */
   read(text: string): string[] {
     const { node } = this;
     const lines = answersTo(this.last, text, this.account).map((answer) => `${node}> ${answer}`);

@@ -12,8 +12,8 @@ export { INDEX_FILE, isScenarioIndex } from './katacoda-index';
 export type { Imported };
 
 /**
- * `files`: file contents by path in the folder. Returns undefined for any other format. Throws a readable
- * message if the lesson is too long or malformed.
+ * Imports a lesson from `files`: file contents by path in the folder. Returns undefined if the format is not
+ * recognized. Throws an error with a readable message if the lesson is too long or malformed.
  */
 export function importLab(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = importKatacoda(files);

@@ -56,7 +56,8 @@ export function fileOfBlock(
 function namedFile(lab: LabText, named: string, text: string, asked: string) {
   const sentence = asked.slice(asked.lastIndexOf(named)).split('\n')[0]!;
   const start = asked.slice(0, asked.lastIndexOf(named)).split('\n').at(-1)!;
-  // Only an existing file can be changed, and a lesson that edits one may get its directory wrong.
+  // Only an existing file can be changed, so look for one with this name: the lesson may have its directory
+  // wrong.
   const isChanged = /\b(add|modify|change|edit)\b/i.test(start);
   const path = (isChanged ? sameFile(lab, named) : undefined) ?? lab.pathOf(named);
   const isAnnotated = /\bremove\b.*\bcomments\b/i.test(sentence);

@@ -36,14 +36,17 @@ interface Scenario {
  */
 export const isScenarioIndex = (text: string): boolean => /\bdetails["']?\s*:|"details"/.test(text);
 
-/** Returns undefined if the files are not a scenario. Throws a readable message that describes the error. */
+/**
+ * Reads a scenario's index; returns undefined if the files are not a scenario. Throws an error with a
+ * readable message if the index is malformed.
+ */
 export function readIndex(files: ReadonlyMap<string, string>): Scenario | undefined {
   const text = fileNamed(files, INDEX_FILE);
   if (text === undefined) return undefined;
   try {
     return scenarioOf(parse(text));
   } catch (error) {
-    // Next to a lab, it may be a file that the lab uses.
+    // If the folder also has a lab, the invalid `index.json` may just be a file that the lab uses.
     if ([...files.keys()].some((name) => name.toLowerCase() === LAB_FILE)) return undefined;
     throw error;
   }

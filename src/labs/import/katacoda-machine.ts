@@ -6,7 +6,7 @@ import { PYTHON, type LabText } from './lab-text';
 const HOME = '/home/scrapbook/tutorial';
 export const PAIRS = /2nodes/;
 
-/** Scripts edit the first file line by line, so its line layout matters. */
+/** Files that scenarios expect on a host. Scripts edit daemon.json line by line, so its line layout matters. */
 const FILES = [
   [
     '/etc/docker/daemon.json',
@@ -48,7 +48,7 @@ export function takeMachine(
   const each = (script: string) => {
     for (let i = 1; i <= nodes; i++) lab.block(`setup node${i}`, script);
   };
-  // Terminals started in that directory, as they start in /root here.
+  // Katacoda's terminals started in that directory. Ours start in /root, so link one to the other.
   if (all.includes(HOME)) first(`mkdir -p /home/scrapbook && ln -s /root ${HOME}`);
   if (/\bhost0[12]\b/.test(all))
     each("printf '192.168.0.11 host01\\n192.168.0.12 host02\\n' >> /etc/hosts");

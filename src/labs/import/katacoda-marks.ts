@@ -11,7 +11,7 @@ import { withoutTags, type LabText } from './lab-text';
 /** The scenario's settings for its page and for the step. */
 export interface Layout {
   readonly editorFolder: string;
-  /** The second terminal belongs to the second node. */
+  /** Whether the scenario's second terminal belongs to the second node. */
   readonly isSecondHost: boolean;
   readonly hasCheck: boolean;
 }
@@ -25,7 +25,10 @@ const PLAIN = /^[\w./~-]+$/;
 const FILE = /<pre\b([^<>]*class="file"[^<>]*)>/gi;
 const PRE_END = /<\/pre>/gi;
 
-/** Returns undefined if the word is not a marker; Go templates use the same braces. */
+/**
+ * Returns the marker that a word names, allowing for typos. Returns undefined for other words, since Go
+ * templates use the same braces.
+ */
 const markOf = (word: string): string | undefined => {
   const name = word.toLowerCase();
   return MARKS.includes(name) ? name : name.length > 4 ? nearest(name, MARKS) : undefined;
@@ -138,7 +141,10 @@ function takeLines(lab: LabText, text: string, layout: Layout): void {
   flush();
 }
 
-/** `rest`: the marker's remaining options. Keys can't be clicked here, so the reader is asked to press them. */
+/**
+ * Imports a marked command; `rest` holds the marker's remaining options. Our labs have no clickable
+ * keystrokes, so the reader is asked to press those keys.
+ */
 function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): void {
   const node = shellOf(rest, layout);
   const press = (words: string, keys: string) => {
@@ -151,7 +157,7 @@ function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): 
   if (/no-newline/i.test(rest) && !text.includes('\n'))
     return press(`Type \`${text}\` without pressing Enter.`, JSON.stringify(text));
   if (/interrupt/i.test(rest)) press('First press Ctrl+C.', '^C');
-  // Images have had no such field since Docker 26, and BuildKit left it empty before.
+  // Images have had no `ContainerConfig` field since Docker 26, and BuildKit left it empty before that.
   const today = text.replace(/(?<=\bdocker .*inspect .*\.)ContainerConfig(?=\.)/g, 'Config');
   if (today !== text) lab.changes.add('the image field `.ContainerConfig` is now `.Config`');
   lab.block(`run ${node}`, today);

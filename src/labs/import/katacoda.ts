@@ -18,7 +18,7 @@ const DOCKERS = /^(docker|ubuntu|debian|swarm|alpine|dind)/;
 /** Returns the contents of a file that the index references. A missing file is listed as omitted. */
 type TextOf = (name: string | undefined) => string | undefined;
 
-/** Throws a readable message if the index can't be parsed. */
+/** Imports a scenario. Throws an error with a readable message if the index can't be parsed. */
 export function importKatacoda(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = readIndex(files);
   if (!scenario) return undefined;
@@ -94,7 +94,8 @@ function takeScripts(lab: LabText, page: Page, textOf: TextOf): string[] {
     if (text === undefined) continue;
     const [last = '', program] = /(?:^|\n)(python3?|node)\s*$/.exec(text) ?? [];
     const rest = text.slice(0, text.length - last.length);
-    // Their exit codes were ignored, and many end by removing something that doesn't exist.
+    // End with `true`: Katacoda ignored these scripts' exit codes, and many end by removing something that
+    // doesn't exist.
     if (rest.trim() !== '') lab.block('setup node1', `${rest.trimEnd()}\n\ntrue`);
     if (!seen.includes(name)) continue;
     const folder = folderAfter(lab.pathOf('.'), rest);

@@ -73,7 +73,7 @@ export class LabText {
     for (const line of lines) this.block('run node1', line);
   }
 
-  /** A question without its text or its answer is only displayed. */
+  /** Adds a question. If it lacks its text or its answer, it is added as plain prose instead. */
   question(text: string): void {
     const problems = new Problems('');
     const lines = text.split('\n');

@@ -3,7 +3,7 @@
  */
 const TEXT_MAX = 200_000;
 const LINE_MAX = 4_000;
-/** Includes the lab's files, counting every version that is offered. */
+/** Maximum size of an imported lab, including every version of the files that it offers. */
 export const LAB_MAX = 4_000_000;
 
 const count = (letters: number): string => letters.toLocaleString('en');
@@ -11,7 +11,10 @@ const count = (letters: number): string => letters.toLocaleString('en');
 export const tooLong = (what: string, most: number): Error =>
   new Error(`${what} more than ${count(most)} characters, which is the import limit`);
 
-/** Normalizes the line endings of a lesson's pages and removes inline images. Throws a readable message. */
+/**
+ * Normalizes the line endings of a lesson's pages and removes inline images. Throws an error with a readable
+ * message if a limit is exceeded.
+ */
 export function plainPages(pages: readonly string[]): string[] {
   let letters = 0;
   return pages.map((page) => {

@@ -2,7 +2,7 @@
 import { markdownNodes, type MarkdownNode } from '../format/markdown-nodes';
 import { Problems } from '../format/problems';
 
-/** Throws a readable message if the text exceeds the parser's limits. */
+/** Parses Markdown. Throws an error with a readable message if the text exceeds the parser's limits. */
 function nodesOf(lines: readonly string[]): MarkdownNode[] {
   const problems = new Problems('');
   const nodes = markdownNodes(lines, problems);
@@ -34,8 +34,9 @@ export function fenceFor(text: string, sign = '`'): string {
 }
 
 /**
- * Prose that cannot affect the lab around it. Its headings rank below those of steps, its blocks and comments end
- * within it, and its blocks lose their language, because `file` or `setup` would mean something.
+ * Rewrites prose so that it cannot affect the lab around it. Its headings rank below step headings, its code
+ * blocks and comments end within it, and its code blocks lose their language tag, because `file` or `setup`
+ * has a meaning in a lab.
  */
 export function asProse(text: string): string {
   return rewritten(text.trim(), (node, own) => {

@@ -11,8 +11,8 @@ const IMAGES: readonly (readonly [name: string, until: string, uses: RegExp, tag
   ['mysql', '2022-07-05', /\bdocker exec\b.*\bapt(-get)? /, '5.7-debian'],
 ];
 /**
- * Since 17.10, the command waits until the tasks are running, which never happens for tasks that only print
- * something.
+ * The date of Docker 17.10. Since then, `docker service create` waits until the tasks are running, which
+ * never happens for tasks that only print something.
  */
 const WAITS_SINCE = '2017-10-17';
 const NEVER_RUNS = /\bdocker service create(?!.* (?:-d|--detach)\b)(?=.* (?:cat|echo) )/g;
@@ -21,7 +21,7 @@ export class ItsTime {
   /** Plain-language descriptions of the changes. */
   readonly changes = new Set<string>();
 
-  /** `day`: `2017-02-23`; undefined if the post has no date. */
+  /** `day` is the post's date, such as `2017-02-23`; undefined if it has none. */
   constructor(
     private readonly day: string | undefined,
     private readonly post: string,

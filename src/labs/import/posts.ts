@@ -5,7 +5,7 @@ import { byHeadings, fencesOf, withoutComments } from './markdown';
 import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
 
-/** How far back to search for the IDs that a command uses. */
+/** Number of preceding characters to search for the IDs that a command uses. */
 const IN_MIND = 20_000;
 const COMMANDS = /^ *(```+|~~~+) *\{?\.term\d[^]*?\1/gm;
 

@@ -17,8 +17,9 @@ const ASKED_MAX = 2000;
 const COMPOSE = /^services:/m;
 
 /**
- * `before` is the prose above the block. Returns undefined if the block is display-only. `isToCopy`: a marker
- * asks for the block to be copied, whatever language the prose is in.
+ * Returns the name of the file that a code block shows, or undefined if the block is display-only. `before`
+ * is the prose above the block. `isToCopy` means that a marker asks for the block to be copied, whatever
+ * language the prose is in.
  */
 export function fileAskedFor(before: string, text: string, isToCopy = false): string | undefined {
   if (isOnlyShown(text)) return undefined;

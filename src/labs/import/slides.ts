@@ -8,7 +8,7 @@ import { LabText, type Imported } from './lab-text';
 import { plain, takeFences } from './posts';
 
 const DIRECTIONS = 'keys?|wait|longwait|open|hide|tmux|copypaste|copy|meta|check';
-/** Older chapters have these directives outside comments. */
+/** Matches directives (such as `keys` or `wait`) outside HTML comments, where older chapters have them. */
 const BARE_DIRECTION = new RegExp(`^ *\`\`\`(?:${DIRECTIONS})\\n`, 'gm');
 const DIRECTION = /```(\w+)\s/g;
 const COMMAND = /^ *```(?:bash|sh)\n/gm;
@@ -78,7 +78,7 @@ function takeExercise(lab: LabText, text: string): void {
         follow(lab, opening[1]!, inside.trim());
       continue;
     }
-    // Backticks in their commands are only for highlighting.
+    // Backticks in the slides' commands only mark highlighted text, so remove them.
     const bare = replaceEnclosed(
       piece,
       COMMAND,

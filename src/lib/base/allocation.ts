@@ -4,12 +4,12 @@
  * the size first. The kernel ends a process that lets `OverLimit` escape.
  */
 
-/** Half of V8's limit, which is the lowest. */
+/** Maximum string length: half of V8's limit, which is the lowest of any JavaScript engine. */
 export const TEXT_LENGTH_MAX = 2 ** 28;
 const BUFFER_BYTES_MAX = 2 ** 29;
-/** V8 stores longer arrays as hash tables. */
+/** Maximum array length. V8 stores longer arrays as hash tables. */
 export const ITEMS_MAX = 2 ** 25;
-/** Map entries, and items that are objects of their own, take about 100 bytes each. */
+/** Maximum number of map entries, or of items that are separate objects. Each takes about 100 bytes. */
 const ENTRIES_MAX = 2 ** 22;
 
 export class OverLimit extends Error {
@@ -32,7 +32,10 @@ export function checkBuffer(bytes: number): number {
   throw new OverLimit('not simulated: a buffer larger than 512 MiB', bytes);
 }
 
-/** `itemBytes` is the size of an item in the real program. */
+/**
+ * Returns `count`, or throws if an array can't be that long. `itemBytes` is the size of an item in the real
+ * program.
+ */
 export function checkItems(count: number, itemBytes = 8): number {
   if (count <= ITEMS_MAX) return count;
   throw new OverLimit('not simulated: an array of more than 33,554,432 items', count * itemBytes);

@@ -4,7 +4,7 @@
  */
 export const INTEGER_BITS_MAX = 1_000_000;
 
-/** The text that follows "not simulated: ". */
+/** The description of this limit, which follows "not simulated: " in error messages. */
 export const HUGE_INTEGERS = 'integers of more than a million bits';
 
 class IntegerTooLarge extends RangeError {
@@ -13,7 +13,10 @@ class IntegerTooLarge extends RangeError {
   }
 }
 
-/** True for both our limit and the JavaScript engine's own, so that it doesn't matter which is hit first. */
+/**
+ * Whether an error means that an integer is too large, by either our limit or the JavaScript engine's own, so
+ * that it doesn't matter which is hit first.
+ */
 export const isIntegerTooLarge = (error: unknown): boolean =>
   error instanceof IntegerTooLarge ||
   (error instanceof Error && /BigInt.* (?:too (?:big|large)|size exceeded)/.test(error.message));

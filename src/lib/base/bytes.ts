@@ -57,7 +57,7 @@ function sequenceLength(first: number): number {
   return 0;
 }
 
-/** Maximum characters converted per call, since each one is an argument. */
+/** Maximum number of characters per `String.fromCharCode` call, since each one is a separate argument. */
 const RUN_MAX = 4096;
 
 /** Converts bytes to a binary string with one character per byte, without decoding them. */

@@ -8,7 +8,7 @@ export interface Hunk {
   readonly toB: number;
 }
 
-/** Beyond so many edits the rest counts as changed as a whole. */
+/** Edit limit. Beyond it, all remaining lines are treated as one changed block. */
 const MAX_EDITS = 4000;
 
 export function differences(a: readonly string[], b: readonly string[]): Hunk[] {
@@ -41,7 +41,7 @@ export function differences(a: readonly string[], b: readonly string[]): Hunk[] 
   return hunks;
 }
 
-/** Marks the lines that both keep. */
+/** Marks the lines that `a` and `b` have in common. */
 function mark(
   a: readonly string[],
   b: readonly string[],

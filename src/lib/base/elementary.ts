@@ -75,7 +75,8 @@ export function power(x: number, y: number): number {
       factor *= factor;
     }
     if (y >= 0) return result;
-    // The reciprocal of an overflow may still be a subnormal number.
+    // If the positive power overflows, its reciprocal may still be a subnormal number, so invert the base
+    // first.
     return Number.isFinite(result) || Number.isNaN(x) ? 1 / result : power(1 / x, -y);
   }
   if (Number.isNaN(x) || Number.isNaN(y)) return NaN;

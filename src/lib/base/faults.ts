@@ -9,13 +9,13 @@ import type { Runtime } from './runtime';
 export type FaultScope = 'program' | 'request' | 'machine' | 'view';
 
 /**
- * A record for the X-ray views. It is part of the run and must be the same in every browser, so it has no
- * stack trace.
+ * A description of an internal error, for display on the page. It is part of the run and must be the same in
+ * every browser, so it has no stack trace.
  */
 export interface FaultRecord {
   readonly kind: 'fault';
   readonly scope: FaultScope;
-  /** "mysql (pid 12)", "POST /build", "node2" */
+  /** Where the fault occurred, such as "mysql (pid 12)", "POST /build" or "node2". */
   readonly where: string;
   readonly message: string;
 }
@@ -43,7 +43,7 @@ function fullMessage(thrown: unknown): string {
   return thrown.cause instanceof Error ? fullMessage(thrown.cause) : thrown.message;
 }
 
-/** Records a contained fault. Without a runtime, no page is notified. */
+/** Records a fault that was caught and contained. If `runtime` is undefined, the page is not notified. */
 export function noteFault(
   runtime: Runtime | undefined,
   scope: FaultScope,

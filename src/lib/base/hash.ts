@@ -89,13 +89,13 @@ export class Fingerprint {
     return this;
   }
 
-  /** 16 hexadecimal digits. */
+  /** Returns the hash as 16 hexadecimal digits. */
   digest(): string {
     const hex = (n: number) => (n >>> 0).toString(16).padStart(8, '0');
     return hex(this.a) + hex(this.b);
   }
 
-  /** A 32-bit unsigned number. */
+  /** Returns the hash as a 32-bit unsigned number. */
   digest32(): number {
     return (this.a ^ Math.imul(this.b, 0x27d4eb2f)) >>> 0;
   }

@@ -3,16 +3,16 @@ import { fromBase64, toBase64 } from './bytes';
 
 export function toJson(value: unknown): string {
   return JSON.stringify(value, function (this: Record<string, unknown>, key, part: unknown) {
-    // For Node's Buffer, `part` is already the result of its toJSON().
+    // Read the original value, because for Node's Buffer, `part` is already the result of its toJSON().
     const original = this[key];
     return original instanceof Uint8Array ? { $bytes: toBase64(original) } : part;
   });
 }
 
-/** Much deeper than any message or run. */
+/** Nesting limit, much deeper than any real message or saved run. */
 const DEPTH_MAX = 200;
 
-/** Throws a SyntaxError if the text is not JSON or not in our format. */
+/** Parses the output of `toJson`. Throws a SyntaxError if the text is not JSON or not in our format. */
 export function fromJson(text: string): unknown {
   return withBytes(JSON.parse(text), 0);
 }

@@ -21,7 +21,7 @@ export class Nesting {
     }
   }
 
-  /** For generators, which can't be wrapped. Call `leave` in a `finally`. */
+  /** Enters one level. Use this in generators, which can't use `within`, and call `leave` in a `finally`. */
   enter(): void {
     if (this.depth >= this.limit) throw this.refusal();
     this.depth++;

@@ -1,7 +1,10 @@
 /** Parser for untrusted JSON: returns the value, or undefined for invalid input. */
 import { refuseDeepTree } from './nesting';
 
-/** Much deeper than any meaningful input. The limit is needed because code that reads the value recurses. */
+/**
+ * Nesting limit, much deeper than any meaningful input. It is needed because code that reads the value
+ * recurses.
+ */
 const DEPTH_MAX = 400;
 
 export function decodeGoJson(text: string): unknown {

@@ -1,7 +1,7 @@
 /**
- * The runtime given to every stateful component of a node: the current time, timers, random streams, the
- * cause of the current activity, and a sink for X-ray records. It is domain-agnostic. The node (node/) owns
- * the single instance and sets `now` and `cause` at each step.
+ * The runtime given to every stateful component of a node: the current time, timers, random streams, the ID
+ * of the input that caused the current activity, and a sink for the internal events that the page visualizes.
+ * It is domain-agnostic. The node (node/) owns the single instance and sets `now` and `cause` at each step.
  */
 import { TimeQueue } from './heap';
 import { RandomSource, type RandomStream } from './random';
@@ -18,13 +18,16 @@ export const MILLISECOND_US = 1_000;
 export interface Wakeable {
   /** `tag` identifies the timer; `data` is the value it was set with. */
   wake(tag: string, data: unknown): void;
-  /** The component owns its timers: a fault in them is not attributed to the request that led to them. */
+  /**
+   * If set, an internal error in one of this component's timers is not attributed to the request that set the
+   * timer.
+   */
   readonly answersForItself?: boolean;
 }
 
 /**
- * An error boundary for faults in our own code: a request to the daemon that is still waiting for its
- * response. Without a guard, a fault terminates the node.
+ * An error boundary for bugs in our own code. It represents a request to the daemon that is still waiting for
+ * its response, and that fails if an exception is thrown. Without a guard, an exception terminates the node.
  */
 export interface Guard {
   /** True until the request gets its response. */
@@ -45,18 +48,20 @@ export interface TimerHandle {
   readonly cause: number;
 }
 
-/** A record for the X-ray views; `kind` identifies its shape (api/xray.ts). */
+/**
+ * An internal event that a node reports for the page to visualize; `kind` identifies its shape (api/xray.ts).
+ */
 export interface Report {
   readonly kind: string;
 }
 
-/** One per node; discarded and recreated when the node loses power. */
+/** A node's runtime. It is discarded and recreated when the node loses power. */
 export class Runtime {
   /** Virtual microseconds since the run began. */
   now = 0;
   /** ID of the input that caused the current activity; 0 if there was none. Outputs and timers inherit it. */
   cause = 0;
-  /** Timers inherit the guard as long as it is open. */
+  /** The current error boundary. Timers inherit it as long as its request has no response. */
   private guard: Guard | undefined;
   private readonly timers = new TimeQueue<Timer>();
   private readonly randomSource: RandomSource;
@@ -107,7 +112,10 @@ export class Runtime {
     return true;
   }
 
-  /** Runs work under `guard`. If `lasts` is set, the guard also covers the timers that the work sets. */
+  /**
+   * Runs work with `guard` as its error boundary. If `lasts` is set, the guard also covers the timers that
+   * the work sets.
+   */
   guarded(guard: Guard, work: () => void, lasts = true): void {
     const before = this.guard;
     this.guard = lasts ? guard : undefined;

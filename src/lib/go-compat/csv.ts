@@ -1,7 +1,7 @@
 /** Parser for one CSV record, matching Go's encoding/csv. */
 import { encodeUtf8 } from '../base';
 
-/** Returns the fields, or an error message as a string. */
+/** Parses one record. Returns its fields, or an error message as a string. */
 export function splitCsv(text: string): readonly string[] | string {
   if (text === '') return 'EOF';
   const fields: string[] = [];

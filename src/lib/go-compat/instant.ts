@@ -34,7 +34,7 @@ function layoutOf(text: string): string {
   if (text.includes('.')) return `2006-01-02T15:04:05.999999999${zone}`;
   if (!text.includes('T')) return `2006-01-02${zone}`;
   let colons = text.split(':').length - 1;
-  // A zone offset contains one of the colons.
+  // One of the colons belongs to the zone offset, so don't count it.
   if (hasZone && !/[zZ]/.test(text) && colons > 0) colons--;
   return `2006-01-02T15${['', ':04'][colons] ?? ':04:05'}${zone}`;
 }

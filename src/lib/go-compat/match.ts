@@ -2,7 +2,7 @@
 
 type Piece = '*' | ((letter: string) => boolean);
 
-/** Returns undefined for a malformed pattern. */
+/** Whether `name` matches the glob; undefined if the pattern is malformed. */
 export function matchPath(pattern: string, name: string): boolean | undefined {
   const pieces = piecesOf([...pattern]);
   if (!pieces) return undefined;

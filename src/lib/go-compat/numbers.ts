@@ -17,7 +17,7 @@ function flaw(parser: string, text: string, why: 'invalid syntax' | 'value out o
 const INTEGER =
   /^([+-]?)(0[xX](?:_?[\da-fA-F])+|0[bB](?:_?[01])+|0[oO]?(?:_?[0-7])+|0|[1-9](?:_?\d)*)$/;
 
-/** 0: the prefix determines the base. */
+/** The base for parsing an integer; 0 means that the number's prefix determines it. */
 export type Base = 0 | 10;
 
 function integer(parser: string, text: string, bits: number, base: Base): number | NumberFlaw {
@@ -80,8 +80,8 @@ function goExponent(text: string): string {
 }
 
 /**
- * `%v` of a float64: the fewest digits that distinguish it from its neighbors, with an exponent from `1e+06`
- * on.
+ * Formats a float64 as Go's `%v` does: with the fewest digits that identify it uniquely, and with an exponent
+ * for `1e+06` and above.
  */
 export function formatFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN';

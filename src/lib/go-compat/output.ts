@@ -24,7 +24,10 @@ export function marshalJson(value: GoOutput, indent = ''): string {
   return write(value, indent === '' ? '' : '\n', indent);
 }
 
-/** `lead` is a newline plus the indentation, or empty. */
+/**
+ * Encodes one value. `lead` starts each of its lines: a newline plus the indentation, or '' for compact
+ * output.
+ */
 function write(value: GoOutput, lead: string, indent: string): string {
   if (typeof value === 'string') return escapeHtml(goJsonString(value));
   if (value instanceof GoFloat) return String(value.value);

@@ -38,7 +38,7 @@ const TYPES = new Map(
 
 const NO_RECORDS: ReadonlyMap<string, string> = new Map();
 
-/** Reads all entries; throws ArchiveError. */
+/** Reads all entries; throws an ArchiveError if the archive is invalid. */
 export function readTar(archive: Uint8Array): ReadEntry[] {
   return new TarReader(archive).readAll();
 }
@@ -59,7 +59,10 @@ export class TarReader {
     return this.entries;
   }
 
-  /** Returns false at the end. The last entry's padding and the two empty blocks may be missing. */
+  /**
+   * Reads the next entry; returns false at the end of the archive. The last entry's padding and the two empty
+   * blocks may be missing.
+   */
   private readNext(): boolean {
     const { archive } = this;
     if (this.at >= archive.length) return false;
@@ -101,7 +104,7 @@ export class TarReader {
     const text = isExtension ? undefined : this.records.get('size');
     const size = text ? decimal(text) : numberOf(block, 124, 12);
     if (size < 0) throw new ArchiveError(INVALID);
-    // Only these types have no data, whatever their header says.
+    // Links, devices, directories and FIFOs never have data, whatever size their header gives.
     return flag >= '1' && flag <= '6' ? 0 : size;
   }
 

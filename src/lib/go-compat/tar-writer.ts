@@ -14,7 +14,7 @@ export interface TarEntry {
   /** A directory's name ends with a slash. */
   readonly name: string;
   readonly type: TarType;
-  /** Written to the header as is, with or without the file type bits. */
+  /** The file mode, which is written to the header as is, with or without the file type bits. */
   readonly mode: number;
   readonly uid: number;
   readonly gid: number;
@@ -72,8 +72,8 @@ function padding(size: number): Uint8Array {
 }
 
 /**
- * Headers come from slabs: an image may have fifty thousand, and allocating each one takes longer than
- * filling it.
+ * Header blocks are cut from larger buffers of this size: an image may have fifty thousand headers, and
+ * allocating each one takes longer than filling it.
  */
 const SLAB_BYTES = 128 * BLOCK;
 let slab = new Uint8Array(0);
@@ -113,7 +113,7 @@ function sealed(block: Uint8Array, magic: string): Uint8Array {
   return block;
 }
 
-/** ASCII only, as the extended header has the rest. */
+/** Writes only the ASCII characters of a text; the extended header holds the full value. */
 function putText(block: Uint8Array, at: number, length: number, text: string): void {
   const end = at + length;
   let to = at;
@@ -196,7 +196,7 @@ type Records = (readonly [string, Uint8Array])[];
 
 const NO_RECORDS: Records = [];
 
-/** The PAX key, the entry's field, and the space in the plain header. */
+/** For each text field: its PAX key, its property in the entry, and its size in the plain header. */
 const TEXTS = [
   ['path', 'name', 100],
   ['linkpath', 'linkname', 100],

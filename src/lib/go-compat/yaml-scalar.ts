@@ -47,7 +47,7 @@ export function resolveYaml(text: string): YamlScalar {
   return typeof value === 'number' ? { value, text: formatFloat(value) } : text;
 }
 
-/** Returns all digits, even beyond a double's precision. */
+/** Formats an integer in decimal with all of its digits, even beyond a double's precision. */
 function integerText(plain: string, value: number): string {
   if (Number.isSafeInteger(value)) return String(value);
   const digits = plain

@@ -89,7 +89,7 @@ export interface Certificate {
   /** DER-encoded names, which link certificates into chains. */
   readonly issuerBytes: Uint8Array;
   readonly subjectBytes: Uint8Array;
-  /** Unix time in milliseconds. */
+  /** The validity period, in Unix milliseconds. */
   readonly notBefore: number;
   readonly notAfter: number;
   readonly key: PublicKey;

@@ -1,7 +1,7 @@
 /**
  * The parts of the TLS handshake that decide whether a connection succeeds: hello, certificates in both
- * directions, and alerts (RFC 8446, with one extra turn). Records use real framing, but their contents are
- * readable, no keys are exchanged, and later traffic is not encrypted, so that packets on the simulated
+ * directions, and alerts (RFC 8446, with one extra exchange). Records use real framing, but their contents
+ * are readable, no keys are exchanged, and later traffic is not encrypted, so that packets on the simulated
  * network can be inspected.
  */
 import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../base';
@@ -10,7 +10,7 @@ import { checkChain, isFor, type ChainFault } from './verify';
 
 const ALERT = 21;
 const HANDSHAKE = 22;
-/** Type, version, length. */
+/** Size of a TLS record header: type, version and length. */
 const HEAD_BYTES = 5;
 /** Terminates a hello, so that a server expecting HTTP sees the end of an (invalid) request. */
 const END = '\r\n\r\n';

@@ -143,7 +143,8 @@ function masked(bytes: Uint8Array, passphrase: string): Uint8Array {
 
 export function encryptedPem(key: PrivateKey, passphrase: string): string {
   const plain = pkcs8(key);
-  // Has the length of real PBES2 parameters, and holds the digest that detects a wrong passphrase.
+  // These fake parameters are as long as real PBES2 ones, and hold the digest that detects a wrong
+  // passphrase.
   const parameters = sequence(oid(OID.pbes2), der(TAG.octets, sha256(plain), new Uint8Array(39)));
   const body = der(TAG.octets, masked(plain, passphrase));
   return pem('ENCRYPTED PRIVATE KEY', sequence(parameters, body));

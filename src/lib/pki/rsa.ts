@@ -119,7 +119,7 @@ export function byteLength(n: bigint): number {
   return Math.ceil(n.toString(16).length / 2);
 }
 
-/** 00 01 FF..FF 00 DigestInfo digest */
+/** Applies PKCS #1 v1.5 padding to a digest: `00 01 FF..FF 00 DigestInfo digest`. */
 function padded(digest: Uint8Array, length: number): bigint {
   const info = (SHA256_INFO << 256n) | numberOf(digest);
   const infoBits = BigInt((19 + 32) * 8);

@@ -12,7 +12,7 @@ export interface CgroupLimits {
   readonly memoryReservationBytes?: number;
   /** CPU time per period, in microseconds. */
   readonly cpuQuotaUs?: number;
-  /** Defaults to `CPU_PERIOD_US`. */
+  /** The period that the CPU quota applies to; defaults to `CPU_PERIOD_US`. */
   readonly cpuPeriodUs?: number;
   readonly cpuShares?: number;
   /** "0-1,3" */
@@ -101,8 +101,8 @@ export class Cgroup {
     if (quota === undefined || quota <= 0) return at + costUs;
     if (at >= this.periodStart + period) {
       const start = at - (at % period);
-      // CPU time used in advance is charged to the periods since then, because several processes share the
-      // quota.
+      // Usage beyond the quota carries over and is paid off by the periods that have elapsed since, because
+      // several processes share the quota.
       const paidUs = ((start - this.periodStart) / period) * quota;
       this.usedInPeriodUs = Math.max(0, this.usedInPeriodUs - Math.ceil(paidUs));
       this.periodStart = start;

@@ -23,7 +23,10 @@ function* looper(start: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** Behaves like a command that redraws until something finishes: a start, two loops, and an end. */
+/**
+ * Behaves like a command that redraws until something finishes: it has setup code, two nested loops, and code
+ * after them.
+ */
 function* turner(): Sys<number> {
   const first = yield* sys.random(1);
   let state = { turns: 0, sum: first[0]! };

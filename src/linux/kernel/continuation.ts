@@ -16,23 +16,26 @@ import {
 } from './syscalls';
 
 interface JournalEntry {
-  /** The call that this result belongs to. A replay must make the same calls. */
+  /** The system call that this result belongs to. A replay must make the same calls. */
   readonly call: Syscall['call'];
   readonly value: unknown;
   readonly errno?: Errno;
   readonly signal?: Signal | undefined;
-  /** For a `turn`: the name of its loop. `value` is then our copy of the state. */
+  /**
+   * For a `turn` call, which marks a loop iteration: the name of the loop. `value` is then our copy of the
+   * loop's state.
+   */
   readonly loop?: string | undefined;
-  /** The call's plain arguments, recorded only while replays are rehearsed. */
+  /** The call's plain arguments, recorded only when tests have turned on trial replays. */
   readonly asked?: string | undefined;
 }
 
 let rehearses = false;
 
 /**
- * For tests: replays a program that has saved state, as a clone would, whenever its journal is truncated and
- * when it exits. Any state that it holds elsewhere then shows up immediately, rather than only in a clone
- * made at an unlucky time.
+ * For tests: replays a program that has saved state, as a clone would, whenever its journal (the record of
+ * its system call results) is truncated and when it exits. State that the program failed to save then shows
+ * up immediately, rather than only in a clone made at an unlucky time.
  */
 export function rehearseReplays(): void {
   rehearses = true;
@@ -53,7 +56,7 @@ export class Continuation {
   private resumeState: unknown = undefined;
   /** The call awaiting a result; undefined before the first call. */
   private pending: Syscall['call'] | undefined;
-  /** The loop of a pending `turn`. */
+  /** Name of the loop, if the pending call is a `turn` (which marks a loop iteration). */
   private loop: string | undefined;
   private asked: string | undefined;
 
@@ -71,7 +74,10 @@ export class Continuation {
     return this.note(this.revive());
   }
 
-  /** Clears the journal. The next result is that of the `checkpoint` call. */
+  /**
+   * Saves the program's state and clears the journal of system call results. The next result recorded is that
+   * of the `checkpoint` call.
+   */
   checkpoint(state: unknown, program = this.program): void {
     this.rehearse();
     this.program = program;
@@ -79,7 +85,10 @@ export class Continuation {
     this.resumeState = { state: deepClone(state) };
   }
 
-  /** Drops the journal entries since this loop's first iteration. The next result is that of this call. */
+  /**
+   * Drops the system call results recorded since this loop's first iteration. The next result recorded is
+   * that of this `turn` call.
+   */
   turn(loop: string): void {
     const first = this.journal.findIndex((entry) => entry.loop === loop);
     if (first >= 0) {
@@ -139,7 +148,7 @@ export class Continuation {
     return step;
   }
 
-  /** Creates a new generator and feeds it the whole journal. */
+  /** Creates a new generator and replays all recorded system call results into it. */
   private replay(): { readonly generator: Sys<number>; readonly step: Step } {
     const held = this.resumeState as { readonly state: unknown } | undefined;
     const generator = this.program({

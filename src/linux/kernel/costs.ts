@@ -60,7 +60,7 @@ const FILE_US: Partial<Record<Syscall['call'], number>> = {
 /** The destination of a write, if it is slower than memory. */
 export type SlowReader = 'terminal' | 'daemon' | 'disk' | 'pipe';
 
-/** Cost of a call, charged before it runs. */
+/** CPU time of a system call, which is charged before the call runs. */
 export function callCost(request: Syscall, reader: SlowReader | undefined): number {
   if (request.call === 'write') {
     const { parts, us = 0 } = request;
@@ -70,7 +70,7 @@ export function callCost(request: Syscall, reader: SlowReader | undefined): numb
       us,
     );
   }
-  // An interpreter's miscalculation (NaN) must not stop the clock.
+  // If an interpreter miscalculates its work time (NaN), charge the minimum so that the clock still advances.
   if (request.call === 'work') return request.us > CALL_US ? request.us : CALL_US;
   if (request.call === 'turn') return CALL_US + request.us;
   return FILE_US[request.call] ?? CALL_US;
@@ -79,7 +79,7 @@ export function callCost(request: Syscall, reader: SlowReader | undefined): numb
 /** Cost of writing the data in blocks, with one call per block. */
 export function blocksCost(data: Uint8Array, size: number, reader: SlowReader | undefined): number {
   const calls = data.length / size;
-  // Lines are counted across all blocks.
+  // The daemon's cost is per line, so count the lines in all blocks at once.
   if (reader === 'daemon') return calls * CALL_US + writeCost(data, reader);
   return calls * (CALL_US + writeCost(data.subarray(0, size), reader));
 }
@@ -103,7 +103,7 @@ export function startCost({ size }: Program, executes: boolean): number {
   return executes ? (size?.startUs ?? EXEC_US) : SUBSHELL_US;
 }
 
-/** For the program table: gives a larger-than-usual program its size. */
+/** Annotates a larger-than-usual program with its size, for registration in the program table. */
 export function sized(program: Program, size: ProgramSize): Program {
   return Object.freeze(Object.assign((start: ProcessStart) => program(start), { size }));
 }

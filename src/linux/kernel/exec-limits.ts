@@ -8,7 +8,7 @@ const STRING_MAX = 131_072;
 const TOTAL_MAX = 2 * 2 ** 20;
 const POINTER_BYTES = 8;
 
-/** Throws E2BIG. */
+/** Throws E2BIG if the arguments exceed these limits. */
 export function checkArguments(
   argv: readonly string[],
   env: Readonly<Record<string, string>>,

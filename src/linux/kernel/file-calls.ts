@@ -55,8 +55,8 @@ function addTo(process: Process, file: OpenFile, flags: OpenFlags): number {
 }
 
 /**
- * Opening through /proc/PID/fd: creates a new open file for the same object, or a dup for pipes to the
- * daemon.
+ * Opens a file through /proc/PID/fd. This creates a new open file for the same object, except that a pipe to
+ * the daemon is duplicated as with dup(2).
  */
 function reopen(process: Process, held: Description, flags: OpenFlags): number {
   const { file } = held;
@@ -79,7 +79,7 @@ function createFile(process: Process, walked: Walked, flags: OpenFlags, mode: nu
   return regularFile(process, place, flags, walked);
 }
 
-/** Throws EROFS on read-only mounts. */
+/** Throws EROFS if the mount is read-only. */
 export function requireWritable(place: VfsPath): void {
   if (place.mount.readOnly) throw new SysError('EROFS');
 }
@@ -221,8 +221,9 @@ export function write(kernel: Kernel, process: Process, call: Call<'write'>): un
   if (!writable) throw new SysError('EBADF');
   const { data } = call;
   let done = process.progress.written ?? 0;
-  // Terminal writes are paced, except that typed input is echoed while time is paused, and a process that
-  // caught a signal gets no partial write. In a multipart write, each part is short and already charged.
+  // Terminal writes are split into timed chunks, with three exceptions: the response to typed input, which
+  // must appear even while time is paused; a process that caught a signal, which must not get a partial
+  // write; and a multipart write, whose parts are short and already charged.
   const isPaced = file.terminal && !call.parts && process.graceCalls === 0 && !process.interrupt;
   const most = isPaced ? TERMINAL_PIECE : Infinity;
   try {

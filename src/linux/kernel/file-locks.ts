@@ -18,7 +18,10 @@ export class FileLocks {
     return `${dev}:${ino}`;
   }
 
-  /** Returns false if another lock conflicts. An existing lock of the same description is converted. */
+  /**
+   * Takes a lock; returns false if another lock conflicts. An existing lock of the same open file description
+   * is converted.
+   */
   take(description: Description, kind: LockKind): boolean {
     const key = this.keyOf(description);
     const holders = this.held.get(key) ?? new Map<Description, LockKind>();

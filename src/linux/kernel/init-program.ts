@@ -7,7 +7,7 @@ export const INIT_ARGV: readonly string[] = ['/sbin/init'];
 export function* initProgram(start: ProcessStart): Sys<number> {
   const resumed = start.resume !== undefined;
   if (!resumed) yield* sys.sigaction('CHLD', 'catch');
-  // A clone resumes just after the checkpoint.
+  // A cloned process resumes just after the checkpoint call, so it skips that call in its first iteration.
   for (let first = resumed; ; first = false) {
     if (!first) yield* sys.checkpoint('waiting');
     const error = yield* sys.attempt(sys.waitpid(-1));

@@ -15,7 +15,10 @@ import type { ProgramTable, ServiceRequest } from './syscalls';
 
 /** Everything outside Linux: the daemon, the simulation loop's fault injection, host computations. */
 export interface KernelOutside {
-  /** Returns undefined if no daemon is listening (ECONNREFUSED). The sink may be called before this returns. */
+  /**
+   * Starts an API call to the Docker daemon. Returns undefined if no daemon is listening (ECONNREFUSED). The
+   * sink may be called before this returns.
+   */
   openApi(request: ApiRequest, sink: ApiSink): ApiCall | undefined;
   /** Runs a `chaos` command line. The reply comes through `Kernel.answer(token, { text, exitCode })`. */
   chaos(line: string, token: number): void;
@@ -46,20 +49,22 @@ export interface KernelOptions {
 
 /** Options for a process started from outside: a terminal's shell, an exec, a container. */
 export interface StartOptions {
-  /** Executable file in the new process's own mount namespace ... */
+  /** The executable file to run, as a path in the new process's own mount namespace. */
   readonly path?: string;
-  /** ... or a program from the program table, with plain data to pass to it. */
+  /** Instead of `path`: a program from the program table, with plain data (`image`) to pass to it. */
   readonly program?: string;
   readonly image?: unknown;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** Defaults to '/'. Throws ENOENT or ENOTDIR. */
+  /**
+   * The working directory; defaults to '/'. If it is invalid, starting the process throws ENOENT or ENOTDIR.
+   */
   readonly cwd?: string;
   readonly uid?: number;
   readonly gid?: number;
   /** Supplementary groups, in ascending order. */
   readonly groups?: readonly number[];
-  /** Defaults to all capabilities. */
+  /** The capability bounding set; defaults to all capabilities. */
   readonly capabilities?: readonly Capability[];
   readonly confinement?: Confinement;
   /** Defaults to the node's own namespaces. Pass a container's for `docker exec`. */
@@ -72,8 +77,8 @@ export interface StartOptions {
   readonly cgroup?: Cgroup;
   readonly listener?: ProcessListener;
   /**
-   * The PID shown as its parent (containerd-shim, dockerd). With a listener, that parent need not wait for
-   * it.
+   * The PID shown as the process's parent (containerd-shim, dockerd). If there is a `listener`, the process
+   * is reaped without that parent waiting for it.
    */
   readonly parentPid?: number;
 }

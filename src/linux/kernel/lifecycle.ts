@@ -36,7 +36,7 @@ export interface Birth {
   readonly cwd: VfsPath;
   readonly umask: number;
   readonly cgroup: Process['cgroup'];
-  /** Undefined starts a new session. */
+  /** The session to join; if undefined, the process starts a new one. */
   readonly session: Session | undefined;
   readonly group: ProcessGroup | undefined;
   readonly listener: ProcessListener | undefined;
@@ -71,7 +71,10 @@ const COPIES_MAX = 256;
 export class Lifecycle {
   constructor(private readonly kernel: Kernel) {}
 
-  /** A hypothetical spawn(2). Returns the child, or throws the error that fork or exec would fail with. */
+  /**
+   * Combined fork and exec, like a hypothetical spawn(2). Returns the child, or throws the error that fork or
+   * exec would fail with.
+   */
   spawn(parent: Process, options: SpawnOptions): Process {
     const descriptors = options.fds.map(
       ([to, from]) => [to, parent.descriptors.get(from)] as const,
@@ -186,7 +189,7 @@ export class Lifecycle {
     return head.slice(2, end < 0 ? undefined : end).replace(/^[ \t]+|[ \t]+$/g, '');
   }
 
-  /** The shebang line that a native binary would have if it were a simulated program. */
+  /** Builds the `#!drydock NAME` line that selects the simulated program to run in place of a native binary. */
   private nativeLine(walker: ReturnType<typeof walkerOf>, path: string): string {
     const file = behindLinks(walker, path);
     const names = programNames(file);

@@ -1,4 +1,7 @@
-/** Tests for batched system calls: same result and cost as a loop of small calls, in far fewer turns. */
+/**
+ * Tests for batched system calls: they have the same result and cost as a loop of small calls, but resume the
+ * program far less often.
+ */
 import { expect, test } from 'vitest';
 import { concatBytes, decodeUtf8 } from '../../lib/base';
 import { Bench } from './harness';

@@ -14,10 +14,10 @@ import { BLOCKED } from './waiting';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
-/** Upper bound on how early other processes can see the pieces. */
+/** Maximum virtual time that one batch covers, which bounds how early other processes can see its data. */
 const SLICE_US = 500;
 /**
- * Data available at one instant may be transferred together; a writable pipe has room for this much
+ * Maximum number of bytes that are transferred at once. A writable pipe always has room for this much
  * (PIPE_BUF).
  */
 const TOGETHER_BYTES = 4096;
@@ -30,7 +30,10 @@ interface Copying {
   readonly got: Uint8Array;
 }
 
-/** Repeats `turn`, `read` and `write` as long as neither side would block. */
+/**
+ * Copies blocks like a loop of `turn` (the call that marks an iteration), `read` and `write`, as long as
+ * neither side would block.
+ */
 export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unknown {
   const { from, to, size, count } = call;
   const { progress, descriptors } = process;
@@ -66,7 +69,7 @@ export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unkn
     }
     progress.written = 0;
     const rest = got.length === 0 || data.length < got.length;
-    // The call itself was already charged for the first `turn` and `read`.
+    // The cost of the batched call itself already covers the first iteration's `turn` and `read` calls.
     const reads = whole + (rest ? 1 : 0) - (blocks === 0 ? 1 : 0);
     workUs += 2 * CALL_US * reads + blocksCost(data, size, reader);
     blocks += whole;
@@ -78,7 +81,8 @@ export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unkn
 }
 
 /**
- * Reads byte by byte up to `last`, as a process sharing its input must. Returns less if no more is available.
+ * Reads up to and including the byte `last`, at the cost of one call per byte, as a process that shares its
+ * input must. Returns less if no more is available.
  */
 export function readto(kernel: Kernel, process: Process, call: Call<'readto'>): unknown {
   const { fd, last } = call;

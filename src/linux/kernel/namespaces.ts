@@ -70,7 +70,7 @@ export class PidNamespace {
     this.level = parent ? parent.level + 1 : 0;
   }
 
-  /** For /proc/loadavg. */
+  /** The most recently allocated PID, for /proc/loadavg. */
   get lastAllocated(): number {
     return this.last;
   }

@@ -6,7 +6,7 @@ import type { OpenFile } from './open-file';
 import type { NetInfo } from './syscalls';
 import type { WaitQueue } from './wait-queue';
 
-/** A handle to a network namespace. The stack holds the rest of its state. */
+/** A handle to a network namespace. The network stack holds the rest of the namespace's state. */
 export interface NetworkNamespace {
   /** Inode number as in /proc/PID/ns/net. */
   readonly id: number;
@@ -18,15 +18,15 @@ export interface NetworkNamespace {
 export interface PendingCall<R> {
   /** Woken when `result` is ready. */
   readonly waitQueue: WaitQueue;
-  /** Returns undefined while in progress. Throws `SysError` on failure. */
+  /** Returns the operation's result, or undefined while it is in progress. Throws `SysError` on failure. */
   result(): R | undefined;
   /** Called when the process is killed or interrupted and will never ask for the result. */
   cancel(): void;
 }
 
 /**
- * The process that created a socket, for `ss -p` and the X-ray. PIDs are those of the node's root PID
- * namespace.
+ * The process that created a socket, for `ss -p` and the page's inspection views. PIDs are those of the
+ * node's root PID namespace.
  */
 export interface SocketOwner {
   readonly pid: number;
@@ -37,13 +37,16 @@ export interface ConnectRequest {
   readonly address: string;
   readonly port: number;
   readonly protocol: 'tcp' | 'udp';
-  /** Undefined waits as long as TCP keeps retrying. */
+  /** Connection timeout. If undefined, the call waits as long as TCP keeps retrying. */
   readonly timeoutUs: number | undefined;
 }
 
 export interface ResolveRequest {
   readonly name: string;
-  /** `host` returns the addresses a program should connect to (getaddrinfo), IPv6 first if available. */
+  /**
+   * The DNS record type, or `host` for the addresses a program should connect to (getaddrinfo), IPv6 first if
+   * available.
+   */
   readonly type: 'A' | 'AAAA' | 'PTR' | 'host';
   /** Contents of the caller's /etc/hosts and /etc/resolv.conf; '' if the file is missing. */
   readonly hostsFile: string;
@@ -58,15 +61,18 @@ export interface PingRequest {
 }
 
 export interface NetworkCalls {
-  /** An empty namespace: a loopback device that is down, no routes. */
+  /** Creates an empty network namespace: a loopback device that is down, and no routes. */
   newNamespace(id: number): NetworkNamespace;
-  /** The result is a connected socket. Fails with ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH or ENETUNREACH. */
+  /**
+   * Opens a connection; the result is a connected socket. Fails with ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH or
+   * ENETUNREACH.
+   */
   connect(
     namespace: NetworkNamespace,
     request: ConnectRequest,
     owner: SocketOwner,
   ): PendingCall<OpenFile>;
-  /** A listening socket (with `accept`). Throws EADDRINUSE, EADDRNOTAVAIL. */
+  /** Creates a listening socket (one that has `accept`). Throws EADDRINUSE or EADDRNOTAVAIL. */
   listen(
     namespace: NetworkNamespace,
     address: string,
@@ -74,7 +80,7 @@ export interface NetworkCalls {
     protocol: 'tcp' | 'udp',
     owner: SocketOwner,
   ): OpenFile;
-  /** Throws ENOTFOUND. */
+  /** Resolves a name. Fails with ENOTFOUND if the name is unknown. */
   resolve(
     namespace: NetworkNamespace,
     request: ResolveRequest,

@@ -16,8 +16,8 @@ export interface OpenFile {
   /** Reads up to `max` bytes. Returns an empty array at EOF, or undefined if no data is available yet. */
   read(max: number, caller: Process): Uint8Array | undefined;
   /**
-   * Number of available bytes up to and including the byte `last`, at most `max`. If absent, read one byte at
-   * a time.
+   * Number of available bytes up to and including the byte `last`, at most `max`. A file without this method
+   * must be read one byte at a time.
    */
   lengthTo?(last: number, max: number): number;
   /** Returns the number of bytes written; 0 for non-empty data means the buffer is full. */
@@ -25,24 +25,27 @@ export interface OpenFile {
   /** The operations that would not block now. EOF and hang-up count as readable. */
   readiness(): Readiness;
   stat(): FileStat;
-  /** Target of its link in /proc/PID/fd: a path, "pipe:[123]", "socket:[124]". */
+  /** Target of the file's link in /proc/PID/fd: a path, "pipe:[123]" or "socket:[124]". */
   describe(): string;
   /** Called once, when the last descriptor is closed. */
   close(): void;
-  /** Returns the new offset. If absent, seeking fails with ESPIPE. */
+  /** Moves the file offset and returns the new one. Without this method, seeking fails with ESPIPE. */
   seek?(offset: number, whence: 'set' | 'cur' | 'end'): number;
-  /** If absent, truncating fails with EINVAL. */
+  /** Sets the file's size. Without this method, truncating fails with EINVAL. */
   truncate?(size: number): void;
-  /** Reopens the file through /proc/PID/fd. If absent, the new descriptor is a dup. */
+  /**
+   * Reopens the file through /proc/PID/fd. Without this method, the new descriptor is a duplicate (dup) of
+   * the old one.
+   */
   reopen?(): OpenFile;
   /**
-   * For listening sockets: the next connection, or undefined if none is waiting. If absent, fails with
-   * EINVAL.
+   * For listening sockets: returns the next connection, or undefined if none is waiting. Without this method,
+   * accept fails with EINVAL.
    */
   accept?(): AcceptedFile | undefined;
   /**
-   * For connected sockets and API exchanges: closes the sending side. If absent, fails with a substitute for
-   * ENOTSOCK.
+   * For connected sockets and Engine API exchanges: closes the sending side. Without this method, shutdown
+   * fails with ENOTSUP (ENOTSOCK in Linux).
    */
   shutdown?(): void;
   /** Set if this file is a terminal. */

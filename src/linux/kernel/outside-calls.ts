@@ -27,7 +27,7 @@ export function api(kernel: Kernel, process: Process, call: Call<'api'>): unknow
   return opened(process, file);
 }
 
-/** Returns the response head of an exchange that was opened without waiting for it. */
+/** Waits for the response status and headers of an Engine API request that was sent earlier without waiting. */
 export function apihead(_kernel: Kernel, process: Process, call: Call<'apihead'>): unknown {
   const { file } = process.descriptors.get(call.fd);
   if (!(file instanceof ApiFile)) throw new SysError('EINVAL');
@@ -38,11 +38,11 @@ export function apihead(_kernel: Kernel, process: Process, call: Call<'apihead'>
   return { fd: call.fd, status, headers, hijacked } satisfies ApiOpened;
 }
 
-/** Concurrent exchanges started by one call. */
+/** Concurrent Engine API exchanges (request and response) started by one system call. */
 class Exchanges {
   constructor(readonly files: readonly ApiFile[]) {}
 
-  /** Called when the process waiting for the exchanges is killed. */
+  /** Called when the process waiting for the API responses is killed. */
   cancel(): void {
     for (const file of this.files) file.cancel();
   }
@@ -114,7 +114,10 @@ export function compute(kernel: Kernel, process: Process, call: Call<'compute'>)
   return answerTo(kernel, process, (token) => kernel.outside.compute(call.job, token));
 }
 
-/** Container terminals have no tag, because their files are not the node's. */
+/**
+ * Opens a file in the page's editor; the terminal's tag identifies the caller's terminal. Container terminals
+ * have no tag, because their files are not the node's.
+ */
 export function edit(kernel: Kernel, process: Process, call: Call<'edit'>): boolean {
   const tag = process.descriptors.get(1).file.terminal?.tag ?? '';
   if (tag === '' || !kernel.outside.edit) return false;
@@ -126,7 +129,7 @@ export function service(kernel: Kernel, process: Process, call: Call<'service'>)
   return answerTo(kernel, process, (token) => kernel.outside.service(call.request, token));
 }
 
-/** Sends the request on the first attempt, then waits for the reply. */
+/** Sends a request to the outside on the system call's first attempt, then blocks until the reply arrives. */
 function answerTo(kernel: Kernel, process: Process, ask: (token: number) => void): unknown {
   if (process.progress.pending === undefined) {
     const { token } = kernel.ask();

@@ -154,7 +154,7 @@ export function readlink(_kernel: Kernel, process: Process, call: Call<'readlink
   return inode.fs.readlink(inode);
 }
 
-/** Only the owner and root may change attributes. */
+/** Only a file's owner and root may change its attributes. */
 function ownedVfsPath(process: Process, path: string, follow: boolean): VfsPath {
   const place = find(walkerOf(process), path, follow);
   const { uid } = process.credentials;

@@ -1,4 +1,4 @@
-/** Process details for listings. */
+/** Builds the summary of a process that process listings show. */
 import type { ProcessInfo } from './kernel-options';
 import type { Process } from './process';
 

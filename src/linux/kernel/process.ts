@@ -16,7 +16,10 @@ import type { Terminal } from './terminal/terminal';
 import type { Tracing } from './tracing';
 import type { Waiter, WaitQueue } from './wait-queue';
 
-/** Thrown when a process's listener fails, rather than the process itself. The node is then broken. */
+/**
+ * Thrown when a process's exit listener fails, rather than the process itself. The node cannot continue after
+ * that.
+ */
 export class ListenerFault extends Error {
   override readonly name = 'ListenerFault';
   constructor(thrown: unknown) {
@@ -31,7 +34,7 @@ export interface ProcessListener {
   onExit(pid: number, status: ExitStatus): void;
 }
 
-/** How a process ended. Exactly one of exit code and signal is set. */
+/** A process's exit status. Exactly one of exit code and signal is set. */
 export interface ExitStatus {
   readonly exitCode?: number;
   readonly termSignal?: Signal;
@@ -56,8 +59,9 @@ export class Session {
 }
 
 /**
- * starting: waiting for its first turn; charged: spending its system call's CPU time before the call runs;
- * blocked: waiting on queues or a timer; woken: about to retry its call; zombie: exited but not yet reaped.
+ * A process's scheduling phase. starting: waiting to run for the first time; charged: spending its system
+ * call's CPU time before the call runs; blocked: waiting on queues or a timer; woken: about to retry its
+ * call; zombie: exited but not yet reaped.
  */
 export type Phase = 'starting' | 'charged' | 'blocked' | 'woken' | 'zombie' | 'dead';
 
@@ -68,7 +72,10 @@ export interface Progress {
   written?: number;
   /** Call-specific state: a pending lookup, a connection attempt, a token. */
   pending?: unknown;
-  /** The call's requests to a remote filesystem. Caught signals do not interrupt this wait. */
+  /**
+   * The system call's requests to a remote filesystem. Caught signals do not interrupt the wait for their
+   * replies.
+   */
   asked?: Map<string, unknown>;
 }
 
@@ -79,7 +86,7 @@ export interface Credentials {
   readonly realUid?: number;
   /** Supplementary groups, in ascending order. */
   readonly groups?: readonly number[];
-  /** The bounding set. Defaults to all capabilities. */
+  /** The capability bounding set. Defaults to all capabilities. */
   readonly capabilities?: readonly Capability[];
 }
 
@@ -105,15 +112,18 @@ export class Process implements Waiter {
   progress: Progress = {};
   /** The wait queues the process is on. */
   private readonly queues: WaitQueue[] = [];
-  /** Timer for its next turn, or for the deadline of its blocked call. */
+  /** Timer for the next time the process runs, or for the deadline of its blocked system call. */
   timer: TimerHandle | undefined;
-  /** When its SIGALRM is due. */
+  /** The process's pending SIGALRM: its due time and its timer. */
   alarm: { readonly at: number; readonly timer: TimerHandle } | undefined;
-  /** Readers it woke by writing, which may still be waiting for it to pause. */
+  /**
+   * Readers that this process woke by writing. They may still be waiting for it to stop writing before they
+   * run.
+   */
   readers: Process[] = [];
-  /** Number of calls it may make without virtual time passing, because the user just typed. */
+  /** Number of system calls the process may make without virtual time passing, because the user just typed. */
   graceCalls = 0;
-  /** Time of its last turn, and the number of turns it had at that instant. */
+  /** The virtual time at which the process last ran, and how many times it ran at that instant. */
   turnAt = -1;
   turnsAtInstant = 0;
 
@@ -124,36 +134,36 @@ export class Process implements Waiter {
   root!: VfsPath;
   descriptors!: DescriptorTable;
   namespaces!: Namespaces;
-  /** The PID namespace for its children, after an unshare or setns of the PID namespace. */
+  /** The PID namespace for the process's children, after an unshare or setns of the PID namespace. */
   childPidNamespace: PidNamespace | undefined;
   cgroup!: Cgroup;
-  /** True if the OOM killer killed it (Docker's OOMKilled). */
+  /** True if the OOM killer killed the process (Docker's OOMKilled). */
   oomKilled = false;
 
   readonly actions = new Map<Signal, 'ignore' | 'catch'>();
-  /** Signals it was started ignoring, which its children ignore too. */
+  /** Signals that were already ignored when the process started. Its children ignore them too. */
   readonly inheritedIgnores = new Set<Signal>();
   /** Caught signals that the program has not yet consumed. */
   caught: Signal[] = [];
-  /** A caught signal that has not yet interrupted anything. */
+  /** A caught signal that has not yet interrupted a system call. */
   interrupt: Signal | undefined;
-  /** Signals that arrived while it was stopped. */
+  /** Signals that arrived while the process was stopped. */
   heldSignals: Signal[] = [];
-  /** Stopped by job control. */
+  /** True while the process is stopped by job control. */
   stopped = false;
   stopSignal: Signal | undefined;
-  /** Its turn came while it was stopped or frozen. */
+  /** True if the process became due to run while it was stopped or frozen. */
   turnHeld = false;
   /** A stop or continue that waitpid has not yet reported. */
   report: WaitStatus | undefined;
   exitStatus: ExitStatus | undefined;
-  /** Its ptrace state as a tracer: the processes it has seized. */
+  /** Set if this process is a ptrace tracer. Holds the processes it has seized. */
   tracing: Tracing | undefined;
   tracedBy: Tracing | undefined;
-  /** True until its tracer resumes it. */
+  /** True while the process is stopped and waiting for its tracer to resume it. */
   isTraceStopped = false;
 
-  /** Its nodes in the procfs mounts that have been accessed. */
+  /** The process's file nodes in the procfs mounts that have been accessed. */
   readonly procNodes = new Map<string, unknown>();
 
   /** Start time, in virtual time. */
@@ -161,9 +171,9 @@ export class Process implements Waiter {
   cpuUs = 0;
   /** Base memory of the program itself. */
   programBytes = 0;
-  /** Memory allocated on top of the base. */
+  /** Memory allocated on top of the program's base memory. */
   heldBytes = 0;
-  /** Estimated size of its data in the simulator's own memory. */
+  /** Estimated size of the process's data in the simulator's own memory. */
   hostBytes = 0;
 
   constructor(

@@ -20,9 +20,14 @@ import { slowReader } from './slow-reader';
 import { SysError, type Syscall } from './syscalls';
 import { BLOCKED } from './waiting';
 
-/** Budget of calls that run without time passing after one keystroke, shared by all processes. */
+/**
+ * Number of system calls that may run without virtual time passing after one keystroke, shared by all
+ * processes.
+ */
 const TYPED_CALLS = 2000;
-/** A process that gets more turns than this at one instant is livelocked by spurious wakeups. */
+/**
+ * A process that runs more often than this at one instant of virtual time is livelocked by spurious wakeups.
+ */
 const TURNS_AT_ONE_INSTANT = 50_000;
 /**
  * A reader woken by a write runs when the writer blocks or exits, or after this delay. Otherwise many small
@@ -31,8 +36,8 @@ const TURNS_AT_ONE_INSTANT = 50_000;
 const WAKING_US = 100;
 const WRITES: ReadonlySet<string> = new Set(['write', 'copy']);
 /**
- * Calls that wait for time or the outside world, or that start something. They end a keystroke's zero-time
- * handling.
+ * System calls that wait for time or the outside world, or that start something. After a keystroke, calls run
+ * without virtual time passing only until one of these is made.
  */
 const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
   'spawn',
@@ -52,17 +57,20 @@ const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
 ]);
 
 export class Scheduler implements Wakeable {
-  /** A process may outlive the request that started it. */
+  /**
+   * A fault in a process is not attributed to the request that started it, because the process may outlive
+   * that request.
+   */
   readonly answersForItself = true;
-  /** Processes currently using CPU time for a call or for startup. */
+  /** Processes currently using CPU time for a system call or for startup. */
   private readonly running = new Set<Process>();
   /** Processes woken by the keystroke being handled. */
   private typed: Process[] = [];
   private isTyping = false;
   private typedCallsLeft = 0;
-  /** The process whose call is executing. */
+  /** The process whose system call is executing. */
   current: Process | undefined;
-  /** The current process, while its call is a write. */
+  /** The current process, if the system call it is executing is a write. */
   private writer: Process | undefined;
   /** Total CPU time of all processes since boot. */
   busyUs = 0;
@@ -133,7 +141,7 @@ export class Scheduler implements Wakeable {
     process.timer = this.kernel.runtime.setTimer(writer ? WAKING_US : 0, this, 'turn', process);
   }
 
-  /** Runs the readers that a writer woke, now that it has stopped writing. */
+  /** Runs the readers that a writer woke, now that the writer has stopped writing. */
   private letReadersRun(writer: Process): void {
     const { readers } = writer;
     if (readers.length === 0) return;
@@ -173,8 +181,9 @@ export class Scheduler implements Wakeable {
   }
 
   /**
-   * Starts handling a keystroke: processes woken from now on are collected, and `endTyping` runs them. During
-   * a process's turn it returns false instead; scheduling then proceeds normally and there is nothing to end.
+   * Starts handling a keystroke: processes woken from now on are collected, and `endTyping` runs them. If a
+   * process is already running, returns false instead; scheduling then proceeds normally and `endTyping` is
+   * not needed.
    */
   beginTyping(): boolean {
     if (this.isTyping || this.current) return false;
@@ -196,7 +205,10 @@ export class Scheduler implements Wakeable {
     process.graceCalls = 0;
   }
 
-  /** Runs a process whose CPU time has elapsed or that was woken: its call, and any that follow immediately. */
+  /**
+   * Runs a process that was woken or whose charged CPU time has elapsed: executes its pending system call,
+   * and any further calls that it can make immediately.
+   */
   private turn(process: Process): void {
     this.running.delete(process);
     if (!process.isAlive) return;
@@ -223,7 +235,7 @@ export class Scheduler implements Wakeable {
     assert(++process.turnsAtInstant < TURNS_AT_ONE_INSTANT, 'it lets no time pass');
   }
 
-  /** Executes one call. Returns true if the process may make the next one immediately. */
+  /** Executes one system call. Returns true if the process may make its next call immediately. */
   private callOnce(process: Process): boolean {
     const { request } = process;
     if (!request) {
@@ -232,7 +244,7 @@ export class Scheduler implements Wakeable {
       this.callsDone++;
       let value: unknown;
       let error: SysError | undefined;
-      this.kernel.disk.takeWork(); // Discard the daemon's disk work, which it accounts for separately.
+      this.kernel.disk.takeWork(); // Discard any disk work done by the Docker daemon, which accounts for that work separately.
       try {
         this.writer = WRITES.has(request.call) ? process : undefined;
         value = dispatch(this.kernel, process, request);
@@ -280,7 +292,7 @@ export class Scheduler implements Wakeable {
     if (process.phase === 'blocked') this.wakeProcess(process);
   }
 
-  /** Resumes the program with a result and charges for its next call. */
+  /** Resumes the program with a system call's result, and charges the CPU time for its next call. */
   private proceed(process: Process, value: unknown, error: SysError | undefined): void {
     const { continuation } = process;
     let step: Step;

@@ -31,7 +31,7 @@ function* raiser(start: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** Like nohup: ignored signals stay ignored in the grandchild. */
+/** Like nohup: starts a child with a signal ignored, which must stay ignored in the grandchild. */
 function* nohup(): Sys<number> {
   yield* sys.sigaction('INT', 'ignore');
   yield* sys.spawn(child('middle', { ignore: ['HUP'] }));
@@ -72,7 +72,7 @@ function* automatic(): Sys<number> {
   return 0;
 }
 
-/** Leaves a stopped job behind, which HUP and CONT then terminate. */
+/** Exits and leaves a stopped job behind, which SIGHUP and SIGCONT then terminate. */
 function* leaver(): Sys<number> {
   const pid = yield* sys.spawn(child('nap', { pgid: 0 }));
   yield* sys.kill(pid, 'STOP');

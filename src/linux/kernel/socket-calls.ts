@@ -1,4 +1,4 @@
-/** Network system calls. Each is passed to the stack along with the caller's namespace. */
+/** Network system calls. Each is passed to the network stack along with the caller's namespace. */
 import { decodeUtf8 } from '../../lib/base';
 import { attempt } from './attempt';
 import { requireCapability } from './capabilities';
@@ -32,7 +32,7 @@ function addSocket(process: Process, file: OpenFile): number {
   return process.descriptors.add(new Description(file, true, true));
 }
 
-/** Starts an operation on the first attempt, then waits for its result. */
+/** Starts a network operation on the system call's first attempt, then blocks until its result is ready. */
 function awaitResult<R>(process: Process, begin: () => PendingCall<R>): { done: R } | symbol {
   process.progress.pending ??= begin();
   const pending = process.progress.pending as PendingCall<R>;

@@ -13,7 +13,7 @@ function* call<R>(request: T.Syscall): T.Sys<R> {
   return (yield request) as R;
 }
 
-/** One call, or a generator function that makes several and stops at the first failure. */
+/** One system call, or a generator function that makes several and stops at the first failure. */
 type Work<R> = T.Sys<R> | (() => T.Sys<R>);
 
 /**
@@ -57,14 +57,14 @@ export const read = (fd: number, max = 65536) => call<Uint8Array>({ call: 'read'
 export const write = (fd: number, data: string | Uint8Array) =>
   call<number>({ call: 'write', fd, data: typeof data === 'string' ? encodeUtf8(data) : data });
 /**
- * A batched loop of `read` and `write`: at most `count` blocks of `size` bytes. It may return early at any
- * point; zero blocks with an empty remainder means EOF.
+ * A loop of `read` and `write` calls batched into one: copies at most `count` blocks of `size` bytes. It may
+ * return early at any point; a result of zero blocks with an empty remainder means EOF.
  */
 export const copy = (from: number, to: number, size: number, count: number) =>
   call<T.Copied>({ call: 'copy', from, to, size, count });
 /**
- * A batched loop of single-byte `read` calls, so it never consumes input meant for other readers. Reads up to
- * the byte `last`, or less. Returns an empty array at EOF.
+ * Reads up to and including the byte `last`, but may return less. Acts like a loop of single-byte `read`
+ * calls, so it never consumes input meant for other readers. Returns an empty array at EOF.
  */
 export const readTo = (fd: number, last: number) => call<Uint8Array>({ call: 'readto', fd, last });
 /** A batched loop of `write` calls, during which the program itself uses `us` of CPU time. */
@@ -73,14 +73,17 @@ export const writeParts = (fd: number, parts: readonly Uint8Array[], us = 0) =>
 export const lseek = (fd: number, offset: number, whence: 'set' | 'cur' | 'end') =>
   call<number>({ call: 'lseek', fd, offset, whence });
 export const ftruncate = (fd: number, size: number) => call<void>({ call: 'ftruncate', fd, size });
-/** Without a kind, releases the lock. Throws EAGAIN if a nonblocking call would have to wait. */
+/**
+ * Locks a file, or releases the lock if `kind` is omitted. Throws EAGAIN if a nonblocking call would have to
+ * wait.
+ */
 export const flock = (fd: number, kind?: 'shared' | 'exclusive', nonblocking = false) =>
   call<void>({ call: 'flock', fd, nonblocking, ...(kind ? { kind } : {}) });
 export const pipe = () => call<readonly [number, number]>({ call: 'pipe' });
 /** Returns the two ends of one connection. */
 export const socketpair = () => call<readonly [number, number]>({ call: 'socketpair' });
 export const dup2 = (from: number, to: number) => call<number>({ call: 'dup2', from, to });
-/** Duplicates onto the lowest free descriptor at or above `min`. */
+/** Duplicates a descriptor onto the lowest free one at or above `min`. */
 export const dup = (from: number, min = 0) => call<number>({ call: 'dup', from, min });
 export const stat = (path: string) => call<T.FileStat>({ call: 'stat', path, follow: true });
 export const lstat = (path: string) => call<T.FileStat>({ call: 'stat', path, follow: false });
@@ -117,7 +120,7 @@ export const access = (
 ) => call<void>({ call: 'access', path, ...want });
 export const chdir = (path: string) => call<void>({ call: 'chdir', path });
 export const getcwd = () => call<string>({ call: 'getcwd' });
-/** Sets the mask and returns the previous one. */
+/** Sets the umask and returns the previous one. */
 export const umask = (mask: number) => call<number>({ call: 'umask', mask });
 /**
  * Declares the memory the program holds beyond its base size (brk and mmap in one). If that exceeds the
@@ -204,7 +207,7 @@ export const tcsetattr = (fd: number, settings: T.Termios) =>
   call<void>({ call: 'tcsetattr', fd, settings });
 export const winsize = (fd: number) =>
   call<{ cols: number; rows: number }>({ call: 'winsize', fd });
-/** [master, slave] of a new terminal. */
+/** Opens a new pseudo-terminal and returns its [master, slave] descriptors. */
 export const openpty = (cols: number, rows: number) =>
   call<readonly [number, number]>({ call: 'openpty', cols, rows });
 export const resizepty = (master: number, cols: number, rows: number) =>
@@ -249,7 +252,7 @@ export const setns = (pid: number, kinds: readonly T.NamespaceKind[]) =>
 export const unshare = (kinds: readonly T.NamespaceKind[]) =>
   call<void>({ call: 'unshare', kinds });
 export const sethostname = (name: string) => call<void>({ call: 'sethostname', name });
-/** Seizes a process and, with `follows`, its future children. */
+/** Starts tracing a process (PTRACE_SEIZE) and, with `follows`, its future children. */
 export const ptrace = (pid: number, follows: boolean) =>
   call<void>({ call: 'ptrace', pid, follows });
 /** Resumes the tracees until there are events to report. Throws ECHILD when none are left. */
@@ -317,9 +320,10 @@ export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
 
 // --- outside Linux
 /**
- * Opens an Engine API exchange over /var/run/docker.sock and waits for the response head. With `stream`, the
- * sending side stays open after the request body. Throws ECONNREFUSED if no daemon is running. `over` is an
- * engine connection to use instead; the response's descriptor replaces it.
+ * Sends an Engine API request over /var/run/docker.sock and waits for the response's status and headers. With
+ * `stream`, the sending side stays open after the request body. Throws ECONNREFUSED if no daemon is running.
+ * `over` is an open connection to an engine to use instead of the socket; the response's descriptor replaces
+ * it.
  */
 export const api = (request: ApiRequest, stream = false, over?: number) =>
   call<T.ApiOpened>({ call: 'api', request, stream, ...(over === undefined ? {} : { over }) });
@@ -330,32 +334,33 @@ export const api = (request: ApiRequest, stream = false, over?: number) =>
 export const apiSoon = (request: ApiRequest, stream = false) =>
   call<T.ApiOpened>({ call: 'api', request, stream, soon: true });
 /**
- * Opens several exchanges concurrently, as a multithreaded client would. Returns when all have a response
- * head.
+ * Sends several Engine API requests concurrently, as a multithreaded client would. Returns when the status
+ * and headers of all responses have arrived.
  */
 export const apis = (requests: readonly ApiRequest[]) =>
   call<readonly T.ApiOpened[]>({ call: 'apis', requests });
 export const chaos = (line: string) =>
   call<{ text: string; exitCode: number; more?: boolean }>({ call: 'chaos', line });
-/** Runs a job on the host (api/machine.ts lists the jobs). No virtual time passes. */
+/** Runs a computation outside the simulation (api/machine.ts lists the jobs). No virtual time passes. */
 export const compute = <T>(job: unknown) => call<T>({ call: 'compute', job });
 /**
- * Opens a file in the editor of the page hosting the terminal on descriptor 1. Returns false if no page hosts
- * it.
+ * Opens a file in the editor of the web page that shows the terminal on descriptor 1. Returns false if no
+ * page shows that terminal.
  */
 export const edit = (path: string) => call<boolean>({ call: 'edit', path });
 export const service = (request: T.ServiceRequest) =>
   call<T.ServiceState>({ call: 'service', request });
 /**
- * Clears the journal: a clone restarts the program with `start.resume = state`, which must be plain data. A
- * server started through another program passes `program`, a module-level function that clones start from
- * then on.
+ * Clears the process's journal (the system call results that are replayed to clone it). A clone then restarts
+ * the program with `start.resume = state`, which must be plain data. A server started through another program
+ * passes `program`, a module-level function that clones start from then on.
  */
 export const checkpoint = (state: unknown, program?: T.Program) =>
   call<void>({ call: 'checkpoint', state, program });
 /**
- * Marks one iteration of a long loop: discards the journal since the loop's first iteration and returns the
- * state to continue with. `state` holds everything the loop changes. `key` identifies the loop and must
- * differ each time the program enters it. `us` is the CPU time the program itself spent on the iterations.
+ * Marks one iteration of a long loop: discards the system call results recorded for cloning since the loop's
+ * first iteration, and returns the state to continue with. `state` holds everything the loop changes. `key`
+ * identifies the loop and must differ each time the program enters it. `us` is the CPU time the program
+ * itself spent on the iterations.
  */
 export const turn = <T>(key: string, state: T, us = 0) => call<T>({ call: 'turn', key, state, us });

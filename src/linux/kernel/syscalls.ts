@@ -16,22 +16,25 @@ import type { ResourceLimit, ResourceName } from './confinement';
 export interface ProcessStart {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** In a clone, the state saved by the last `checkpoint`; undefined on a first start. */
+  /** In a cloned process, the state saved by the last `checkpoint`; undefined on a first start. */
   readonly resume: unknown;
-  /** Plain data from the parent instead of a file to execute (a subshell's state). */
+  /** Plain data that the parent passed instead of a file to execute, such as a subshell's state. */
   readonly image: unknown;
 }
 
 /** A subroutine of a program: yields system calls, returns T. */
 export type Sys<T> = Generator<Syscall, T, SyscallResult>;
-/** A whole program, returning its exit code. It is defined at module level because all clones share it. */
+/**
+ * A whole program, returning its exit code. It must be defined at module level, because all clones of a
+ * process share it.
+ */
 export interface Program {
   (start: ProcessStart): Sys<number>;
   readonly size?: ProgramSize;
 }
 /** Resource costs of a program that is heavier than small ones like `ls`. */
 export interface ProgramSize {
-  /** Startup time before its first call. */
+  /** Startup time before the program's first system call. */
   readonly startUs?: number;
   /** Resident set size. */
   readonly memoryBytes?: number;
@@ -209,7 +212,10 @@ export interface Copied {
 /** A child's descriptors as [child fd, parent fd] pairs; all others are closed. */
 export type FdMap = readonly (readonly [number, number])[];
 export interface SpawnOptions {
-  /** Executable file (already looked up in PATH), or a program name with plain data for `image`. */
+  /**
+   * The executable file (already looked up in PATH). Alternatively, `program` names a program and `image` is
+   * plain data to pass to it.
+   */
   readonly path?: string;
   readonly program?: string;
   readonly image?: unknown;
@@ -236,7 +242,7 @@ export interface SpawnOptions {
 export type NamespaceKind = 'pid' | 'mnt' | 'net' | 'uts' | 'ipc' | 'user' | 'cgroup';
 export interface WaitStatus {
   readonly pid: number;
-  /** Exactly one of these is set, or `continued`. */
+  /** Exactly one of `exitCode`, `termSignal`, `stopSignal` and `continued` is set. */
   readonly exitCode?: number;
   readonly termSignal?: Signal;
   readonly stopSignal?: Signal;
@@ -269,7 +275,10 @@ export type Syscall =
   | { call: 'open'; path: string; flags: OpenFlags; mode: number }
   | { call: 'close'; fd: number }
   | { call: 'read'; fd: number; max: number }
-  /** With `parts`, counts as one call per part, with the program's CPU time in between. */
+  /**
+   * With `parts`, the write counts as one system call per part, with the program's own CPU time (`us`) in
+   * between.
+   */
   | { call: 'write'; fd: number; data: Uint8Array; parts?: readonly Uint8Array[]; us?: number }
   | { call: 'copy'; from: number; to: number; size: number; count: number }
   | { call: 'readto'; fd: number; last: number }
@@ -299,7 +308,7 @@ export type Syscall =
   | { call: 'chdir'; path: string }
   | { call: 'getcwd' }
   | { call: 'umask'; mask: number }
-  /** Sets the limit if one is given, and returns the previous one. */
+  /** Sets the resource limit if one is given, and returns the previous limit. */
   | { call: 'prlimit'; resource: ResourceName; limit: ResourceLimit | undefined }
   | { call: 'memory'; bytes: number; hostBytes: number }
   | { call: 'mount'; source: string; target: string; type: string; options: string }
@@ -327,8 +336,8 @@ export type Syscall =
   | { call: 'spawn'; options: SpawnOptions }
   | { call: 'exec'; path: string; argv: readonly string[]; env: Readonly<Record<string, string>> }
   /**
-   * pid -1 means any child. Blocks unless `nohang` is set, which returns undefined if no child has changed
-   * state.
+   * A `pid` of -1 means any child. The call blocks unless `nohang` is set, in which case it returns undefined
+   * if no child has changed state.
    */
   | { call: 'waitpid'; pid: number; nohang: boolean; untraced: boolean }
   | { call: 'kill'; pid: number; signal: Signal | 0 }
@@ -354,7 +363,7 @@ export type Syscall =
   // network
   | {
       call: 'connect';
-      /** A socket path if the protocol is `unix`. */
+      /** The IP address, or a socket path if the protocol is `unix`. */
       address: string;
       port: number;
       protocol: 'tcp' | 'udp' | 'unix';
@@ -369,7 +378,10 @@ export type Syscall =
   /** Requires CAP_NET_ADMIN. Fails with ENXIO if there is no such interface. */
   | { call: 'setlink'; name: string; up: boolean | undefined }
   // outside Linux
-  /** With `soon`, does not wait for the response head: `status` is 0 until `apihead` returns it. */
+  /**
+   * An Engine API request. With `soon`, the call does not wait for the response's status and headers:
+   * `status` is 0, and `apihead` returns them later.
+   */
   | { call: 'api'; request: ApiRequest; stream: boolean; over?: number; soon?: boolean }
   | { call: 'apihead'; fd: number }
   | { call: 'apis'; requests: readonly ApiRequest[] }
@@ -393,9 +405,9 @@ export type ServiceRequest =
       readonly version: string;
     };
 
-/** The unit's state after a request. */
+/** The state of the docker.service unit after a request. */
 export interface ServiceState {
-  /** False if the action failed. */
+  /** True if the requested action succeeded. */
   readonly done: boolean;
   readonly active: 'active' | 'inactive' | 'failed';
   /** Unix time in microseconds. */

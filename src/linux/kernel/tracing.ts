@@ -42,7 +42,7 @@ export class Tracing {
   readonly waitQueue = new WaitQueue();
   readonly tracees = new Set<Process>();
   private events: TraceEvent[] = [];
-  /** Tracees whose blocked call has already been reported. */
+  /** Tracees whose blocked system call has already been reported to the tracer. */
   private readonly waiting = new Set<Process>();
 
   constructor(

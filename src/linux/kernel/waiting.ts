@@ -1,6 +1,6 @@
 /**
- * Blocking system calls: the value a call returns when it cannot proceed and its process has joined wait
- * queues.
+ * Support for blocking system calls. A call that cannot proceed adds its process to wait queues and returns
+ * `BLOCKED`.
  */
 import type { Process } from './process';
 import type { WaitQueue } from './wait-queue';

@@ -6,7 +6,7 @@ import type { ProcessStart, Sys } from './syscalls';
 
 const PIECES = 2000;
 
-/** Spawns itself in another role with the given standard streams. */
+/** Spawns the test program in the given role, with the given stdin and stdout. */
 function* start(role: string, input: number, output: number): Sys<number> {
   const fds = [
     [0, input],
@@ -15,7 +15,7 @@ function* start(role: string, input: number, output: number): Sys<number> {
   return yield* sys.spawn({ path: '/bin/roles', argv: ['roles', role], env: {}, fds });
 }
 
-/** Counts its reads. */
+/** A program that counts how many reads it makes. */
 function* counter(): Sys<number> {
   let reads = 0;
   while ((yield* sys.read(0)).length > 0) reads++;

@@ -14,7 +14,7 @@ export class MemoryExhausted extends Error {
 /** Maximum elements in one shell, awk or jq array. */
 const ELEMENTS_MAX = 1 << 21;
 
-/** Returns `count` if an array may have that many elements. */
+/** Returns `count`, or throws MemoryExhausted if an array may not have that many elements. */
 export function checkedElementCount(count: number): number {
   if (!(count <= ELEMENTS_MAX)) throw new MemoryExhausted(count * 8);
   return count;
@@ -33,7 +33,7 @@ export function withinMemoryLimit<A extends unknown[]>(
   };
 }
 
-/** Returns `length` if a string may be that long. */
+/** Returns `length`, or throws MemoryExhausted if a string may not be that long. */
 export function checkedLength(length: number): number {
   if (!(length <= TEXT_MAX)) throw new MemoryExhausted(length);
   return length;

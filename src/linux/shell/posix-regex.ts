@@ -7,7 +7,7 @@ import { CLASSES } from './exec/pattern';
 import { RegexFault } from './posix-regex-fault';
 
 interface Rules {
-  /** Operators written bare, and operators that need a backslash. */
+  /** `bare` lists the operators written without a backslash; `escaped` lists those that need one. */
   readonly bare: string;
   readonly escaped: string;
   /** Handling of an operator with nothing to repeat: literal, ignored, or an error. */
@@ -122,7 +122,8 @@ class Translator {
   }
 
   private anchor(ch: string): void {
-    // In basic regexes these are anchors only at the ends of the pattern, a group or an alternative.
+    // In basic regexes, `^` and `$` are anchors only at the start or end of the pattern, a group or an
+    // alternative.
     const isBasic = this.rules.escaped.includes('(');
     const rest = this.source.slice(this.at);
     const isAnchor = ch === '^' ? this.isAtStart : /^(?:$|\\[)|])/.test(rest);
@@ -236,7 +237,10 @@ class Translator {
     return `${out}]`;
   }
 
-  /** Reads one character of a bracket expression, or a class, which returns a longer string of ranges. */
+  /**
+   * Reads one element of a bracket expression. Returns the character or, for a character class, a longer
+   * string of ranges.
+   */
   private element(): string {
     const { source } = this;
     const kind = source[this.at + 1];

@@ -21,7 +21,7 @@ export function characterOf(code: number): string {
   if (code > 0x7fffffff) return '';
   const rest: number[] = [];
   let lead = code;
-  // Each continuation byte holds six bits and costs the lead byte one.
+  // Each continuation byte holds six bits and leaves one bit fewer in the lead byte.
   for (let room = 0x3f; lead > room; room >>= 1) {
     rest.unshift(0x80 | (lead & 0x3f));
     lead = Math.floor(lead / 64);

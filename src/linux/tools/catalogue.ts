@@ -95,7 +95,7 @@ export const TOOLS: readonly Tool[] = [
   ...MERGE_TOOLS,
   tree,
   ...GZIP_TOOLS,
-  // Debian ships these in separate packages.
+  // Debian ships these compressors in separate packages, so only the BusyBox versions are listed here.
   ...PACKERS.map((tool): Tool => ({ ...tool, only: 'busybox' })),
   ...TAR_TOOLS,
   head,

@@ -7,7 +7,10 @@ import { sys, type Sys } from '../kernel';
 /** Rough cost of one step (an order of magnitude). */
 const STEP_US = 1;
 const FIRST_SLICE = 500;
-/** Every call is stored in the process's journal, so long-running programs make fewer of them. */
+/**
+ * Maximum steps between two system calls that charge CPU time. Every call is recorded so that the process can
+ * be cloned, so long-running programs make fewer of them.
+ */
 const LAST_SLICE = 20_000;
 /** Maximum steps between two memory measurements of a large program. */
 const UNMEASURED_MAX = 1_000_000;
@@ -26,15 +29,15 @@ export class Effort {
     private readonly stepUs = STEP_US,
   ) {}
 
-  /** Counts steps. If it returns true, the caller must call `pay`. */
+  /** Counts executed steps. Returns true when the caller must call `pay` to charge their CPU time. */
   step(steps = 1): boolean {
     this.left -= steps;
     return this.left <= 0;
   }
 
   /**
-   * Records that a long string was stored. After enough of them, the next step charges time and measures
-   * memory.
+   * Records that a long string was stored. After enough such strings, the next step charges CPU time and
+   * measures memory.
    */
   allocate(bytes: number): void {
     this.untilMeasured -= bytes / 32;

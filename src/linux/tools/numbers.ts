@@ -8,7 +8,7 @@ const LARGEST = 2 ** 63;
 export function* wholeNumber(
   tool: Context,
   text: string,
-  /** "wrap size" */
+  /** The value's name in error messages, such as "wrap size". */
   what: string,
   least = 0,
 ): Sys<number> {

@@ -26,6 +26,6 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   ...[drill, host],
   ...[sftpServer, sshd, sshpass],
   ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
-  // Not in Debian's base image.
+  // patch is not in Debian's base image.
   { ...patch, only: 'gnu' },
 ];

@@ -2,7 +2,7 @@
 import { Lexer, Parser, SyntaxFault, parseNested, type Node, type SimpleNode } from '../shell';
 
 export interface ScriptCommand {
-  /** Undefined for a word that is known only at run time. */
+  /** The command's words. An entry is undefined if the word is known only at run time. */
   readonly words: readonly (string | undefined)[];
   /** 1-based line number in the script. */
   readonly line: number;

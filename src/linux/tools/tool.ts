@@ -28,7 +28,7 @@ export interface Tool {
   run(tool: Context): Sys<number>;
   /** The tool ignores the locale. */
   readonly byBytes?: true;
-  /** The tool exists in only one family. */
+  /** Set if the tool exists only as a GNU program or only as a BusyBox applet. */
   readonly only?: 'gnu' | 'busybox';
   /** The directory where Debian installs it, if not /usr/bin. */
   readonly folder?: 'sbin';
@@ -50,7 +50,7 @@ export interface Tool {
   // --- the BusyBox applet
   /** The help text after "Usage: ", also printed for invalid options. */
   readonly usage?: string;
-  /** The help text in Debian's build, where the applet is a different program. */
+  /** The help text in Debian's build of BusyBox, for an applet that has a different implementation there. */
   readonly debianUsage?: string;
   /** Exit code for usage errors; defaults to 1. */
   readonly busyboxStatus?: number;
@@ -60,7 +60,10 @@ export interface Tool {
   readonly onlyLetters?: true;
   /** The applet treats `--help` as an ordinary argument. */
   readonly plainHelp?: true;
-  /** The applet parses its own arguments and would reject `--help` as unknown, which real BusyBox does not. */
+  /**
+   * Set if the applet parses its own arguments. Its parser would reject `--help` as unknown, but real BusyBox
+   * accepts it.
+   */
   readonly readsOwnWords?: true;
   /** The applet opens files with fopen(3), which gives different error messages than open(2). */
   readonly byFopen?: true;
@@ -116,7 +119,10 @@ export class Context {
     return this.busybox || this.tool.byBytes === true || !asksForUtf8((name) => this.env[name]);
   }
 
-  /** The text with one string character per unit that the program sees; printing reassembles it. */
+  /**
+   * Converts text so that each string character is one character as the program sees it (a byte, without a
+   * multibyte locale). Printing reassembles the bytes.
+   */
   units(text: string): string {
     return this.countsBytes ? inBytes(text) : text;
   }
@@ -247,7 +253,7 @@ export class Context {
       const letter = arg[k]!;
       const place = letter === ':' ? -1 : spec.short.indexOf(letter);
       if (place < 0) {
-        // The wording is musl's; Debian's build uses glibc's.
+        // BusyBox uses musl's wording, except in Debian's build, which uses glibc's.
         if (this.debianBuild) yield* this.usage(`invalid option -- '${letter}'`);
         if (this.busybox) yield* this.usage(`unrecognized option: ${letter}`);
         yield* this.usage(`invalid option -- '${letter}'`);

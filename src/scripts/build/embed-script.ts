@@ -21,8 +21,8 @@ export const embedScript = (): Plugin => ({
     const script = bundle[SCRIPT];
     if (script?.type !== 'chunk') this.error(`${SCRIPT} was not built`);
     if (script.imports.length > 0) this.error(`${SCRIPT} must be a single file with no imports`);
-    // Other sites could load a module only if this server allowed it with CORS. The wrapper keeps the
-    // script's names private.
+    // A classic script is built because other sites could load an ES module only if this server allowed it
+    // with CORS. The wrapper function keeps the script's names private.
     script.code = `(() => {${script.code}})();\n`;
   },
 });

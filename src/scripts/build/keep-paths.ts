@@ -6,13 +6,19 @@ import { basename, join, relative } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
-/** The bootstrap file only lets a thread load TypeScript, so bundles skip it. */
+/**
+ * The bootstrap file (`from`) only lets a thread load TypeScript, so bundles start the real entry file (`to`)
+ * directly.
+ */
 const READIES = { from: 'src/host/node/thread.mjs', to: 'src/host/node/thread-entry.ts' };
 const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;
 
 export const nameOf = (file: string) => basename(file, '.ts');
 
-/** `started` lists the files that are started by URL; `folder` is the bundle's directory. */
+/**
+ * `started` lists the scripts that are launched through `new URL(...)`, such as workers; `folder` is the
+ * bundle's directory.
+ */
 export const keepPaths = (started: readonly string[], folder: string): Plugin => ({
   name: 'drydock-keep-places',
   enforce: 'pre',
@@ -27,7 +33,7 @@ export const keepPaths = (started: readonly string[], folder: string): Plugin =>
             this.error(`${relative(ROOT, id)} starts ${script}, which is not built`);
           return `new URL('./${nameOf(script)}.js', BUILT_FILE)`;
         })
-        // A worker that starts more workers from its own file.
+        // A worker that starts more workers from its own file must use the built file.
         .replaceAll('new Worker(import.meta.url', 'new Worker(BUILT_FILE')
         .replaceAll(
           'import.meta.url',

@@ -12,9 +12,9 @@ const LICENCE = /^(licen[cs]e|copying|notice|ofl)/i;
 const RULE = '-'.repeat(80);
 
 export interface Notices {
-  /** Writes the file. */
+  /** The plugin that writes the license file. */
   readonly write: () => Plugin;
-  /** Collects packages from nested builds. */
+  /** The plugin that collects the packages used by nested builds. */
   readonly collect: () => Plugin;
 }
 

@@ -11,7 +11,7 @@ const SCRIPT = 'sw.js';
 /** Cached on first request: older simulator builds, packages, and the cluster that runs on the main thread. */
 const ON_DEMAND = /^(\.vite|machines|packs)\/|^assets\/inline-connection-/;
 
-/** Scripts that are reachable only through files cached on demand. */
+/** Returns the scripts that are imported only by files that are cached on demand. */
 function seldomLoaded(bundle: Rolldown.OutputBundle): ReadonlySet<string> {
   const chunks = Object.values(bundle).filter((each) => each.type === 'chunk');
   const usual = new Set(chunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName));
@@ -62,7 +62,8 @@ export function offlinePlan(): Plugin {
           (file) =>
             file !== SCRIPT && file !== 'index.html' && !ON_DEMAND.test(file) && !seldom.has(file),
         );
-        // A service worker that fails to install deletes its own files, never those of another version.
+        // The version is a hash of the script and the precached files, so a service worker that fails to
+        // install deletes only its own cache, never another version's.
         const hash = createHash('sha256').update(script.code);
         for (const file of ['index.html', ...files.toSorted()]) {
           hash.update(file).update(contents.get(file)!);

@@ -12,7 +12,7 @@ import { notices } from './notices.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const FOLDER = 'programs';
-/** Files that are started by URL. */
+/** Scripts that are launched rather than imported, so each needs its own output file. */
 const STARTED = [
   'src/bin/drydock.ts',
   'src/bin/testing.ts',

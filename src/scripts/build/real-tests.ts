@@ -11,7 +11,10 @@ const STARTED = [
   ...['seed', 'kernel', 'isolation', 'power-cut'].map((name) => `src/testing/real/${name}.ts`),
   'src/backend/main.ts',
 ];
-/** Files that the page's client references but never starts with real engines. */
+/**
+ * Worker scripts that the page's client code references, but never starts when it is connected to real
+ * engines.
+ */
 const NAMED = ['src/host/node/thread-entry.ts', 'workers/cluster.ts', 'workers/hash.ts'];
 
 export default defineConfig({

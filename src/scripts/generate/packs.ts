@@ -1,4 +1,7 @@
-/** The packs that simulated npm installs from, for the current simulator and for every released one. */
+/**
+ * The packs (archives of npm packages) that simulated npm installs from, for the current simulator build and
+ * for every released one.
+ */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * The list of what is not simulated is made of the code: `npx vitest run scripts/limits -u` writes it anew, for the
- * terminals (`chaos limits`) and into `docs/not-simulated.md`.
+ * Tests that the list of what is not simulated matches the code. `npx vitest run scripts/limits -u`
+ * regenerates the list, both for `chaos limits` and for `docs/not-simulated.md`.
  */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

@@ -1,6 +1,6 @@
 /**
- * The single list of what is not simulated, grouped by subject. Generated from tables and from the refusals
- * in the source.
+ * The single list of what is not simulated, grouped by subject. Generated from tables and from the "not
+ * simulated" error messages in the source.
  */
 import { images, nginxDirectives, pythonModules, sqlNames } from './tables';
 import { refusalsOf, type Refusal } from './refusals';
@@ -11,8 +11,8 @@ export interface Subject {
 }
 
 /**
- * Maps files to the subject of their refusals; '' for text that only wraps other refusals. The first match
- * wins.
+ * Maps source files to the subject under which their "not simulated" errors are listed; '' for files whose
+ * text only wraps other such errors. The first match wins.
  */
 const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing|scripts)\//, ''],
@@ -68,7 +68,7 @@ function itemOf({ file, text }: Refusal, subject: string): string {
   return `${PROGRAMS[base] ?? (folder || base)}: ${text}`;
 }
 
-/** Replaces the names with a count when one owner has many. */
+/** Replaces image names with `OWNER/* (N images)` when one owner has many images. */
 function grouped(names: readonly string[]): string[] {
   const ownerOf = (name: string) => name.slice(0, Math.max(0, name.lastIndexOf('/')));
   const counts = new Map<string, number>();

@@ -58,7 +58,7 @@ function textOf(node: unknown, numbers: Numbers): string | undefined {
     .join('');
 }
 
-/** The words of a list, a table or a pattern. */
+/** Extracts the words from the syntax node of a list, a table or a regular expression. */
 function wordsOf(node: AstNode): string[] {
   const split = (text: string) => text.split(/[|\s]+/).filter(Boolean);
   if (node.type === 'Property') {

@@ -19,7 +19,10 @@ still be missing. To update the page, run \`npx vitest run scripts/limits -u\`. 
 \`src/scripts/limits/wording.ts\`.
 `;
 
-/** `label` introduces the subject's bare names, such as its modules or directives. */
+/**
+ * A section of the list. `label` introduces the entries that are only names, such as the subject's modules or
+ * directives.
+ */
 type Section = readonly [subject: string, heading: string, label?: string];
 
 const GROUPS: Readonly<Record<string, readonly Section[]>> = {
@@ -81,11 +84,14 @@ const GROUPS: Readonly<Record<string, readonly Section[]>> = {
 interface Entry {
   readonly markdown: string;
   readonly plain: string;
-  /** A bare name. Names are listed in one paragraph, and other entries as bullets. */
+  /** Whether the entry is only a name. Names are listed in one paragraph, and other entries as bullets. */
   readonly isName: boolean;
 }
 
-/** One word or a phrase in capitals, optionally followed by a count of images. */
+/**
+ * Matches an entry that is only a name: one word or a phrase in capitals, optionally followed by a count of
+ * images.
+ */
 const NAME = /^(\S+|[A-Z ]+)( \(\d+ images\))?$/;
 
 function entryOf(subject: string, item: string): Entry[] {
@@ -101,7 +107,7 @@ function entryOf(subject: string, item: string): Entry[] {
   return [{ markdown: `\`${name}\`${count}`, plain: name + count, isName: true }];
 }
 
-/** Sorted. Several messages may share one wording, which is listed once. */
+/** The entries are sorted. Several messages may share one wording, which is listed once. */
 function entriesOf({ name, items }: Subject): Entry[] {
   const entries = items.flatMap((item) => entryOf(name, item));
   return [...new Map(entries.map((entry) => [entry.plain, entry])).values()].toSorted((a, b) => {
@@ -110,7 +116,10 @@ function entriesOf({ name, items }: Subject): Entry[] {
   });
 }
 
-/** Subjects in the order of the page. One that `GROUPS` lacks is listed at the end, under its own name. */
+/**
+ * Orders the subjects as in the document. A subject that is missing from `GROUPS` is listed at the end, under
+ * its own name.
+ */
 function grouped(subjects: readonly Subject[]) {
   const known = new Set(
     Object.values(GROUPS).flatMap((sections) => sections.map(([name]) => name)),

@@ -24,7 +24,7 @@ function read(name: string, isWanted: (path: string) => boolean): [string, Uint8
   return Object.entries(unzipSync(bytes, { filter: (file) => isWanted(file.name) }));
 }
 
-/** The same files always give the same archive. */
+/** Writes a reproducible archive: the same files always give the same bytes. */
 export function writeArchive(name: string, files: ReadonlyMap<string, Uint8Array>): void {
   const sorted = Object.fromEntries([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
   writeAtomically(archiveOf(name), zipSync(sorted, { level: 9, mtime: new Date(2000, 0, 1) }));
@@ -42,7 +42,10 @@ export function extract(name: string, prefix: string, folder: string): string[] 
     });
 }
 
-/** Names of the packs that a release's npm installs from; none if it had no npm. */
+/**
+ * Names of the packs (package archives) that a release's simulated npm installs from; empty if the release
+ * had no npm.
+ */
 export function packsOfRelease(name: string): readonly string[] {
   const lists = read(name, (path) => basename(path) === PACK_LIST);
   return lists.flatMap(([, bytes]) => packsIn(strFromU8(bytes)));
@@ -53,7 +56,7 @@ export function repack(name: string): Map<string, Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-repack-'));
   try {
     const packer = extract(name, 'packing/', folder).find((path) => basename(path) === PACKER)!;
-    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down.
+    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down to nested npm commands.
     const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
     execFileSync(process.execPath, [packer], { env, stdio: ['ignore', 'ignore', 'inherit'] });
     const packs = join(folder, 'packing/public/packs');

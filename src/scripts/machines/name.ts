@@ -13,18 +13,21 @@ const OTHERS = [
   ...LAYERS.flat().filter((group) => !SIMULATOR_GROUPS.includes(group)),
   ...['experiments', 'headless', 'tidy'],
 ];
-/** The cluster's workers; the others serve the page. */
+/** The worker scripts that are part of the simulator build; the other workers only support the page. */
 const WORKERS = ['cluster.ts', 'hash.ts'];
 const NAME_LENGTH = 12;
-/** Files outside those folders that still decide what the build contains. */
+/** Files outside the simulator's source folders that also affect what the build contains. */
 const BUILD_INPUTS = ['package-lock.json', 'src/scripts/generate/guest-texts.ts'];
-/** Generated from other sources. Early commits contain these files, and their names include them. */
+/**
+ * Files that are generated from other sources. Early commits contain them, so the build names of those
+ * commits depend on them.
+ */
 const GENERATED = /^src\/guests\/.*\/texts\.json$/;
 
 /** Whether a file, given by its path from the project root, is part of the simulator build. */
 export function isPart(path: string): boolean {
   if (BUILD_INPUTS.includes(path)) return true;
-  // Such as the Finder's .DS_Store.
+  // Skip dot files, such as the Finder's .DS_Store.
   if (path.includes('/.')) return false;
   if (/\.test\.tsx?$|\/testdata\/|^src\/(host\/(node|inline)|sim\/experiments)\//.test(path))
     return false;

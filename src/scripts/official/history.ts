@@ -7,7 +7,7 @@ export interface Version {
   readonly name: string;
   /** Seconds since 1970. */
   readonly since: number;
-  /** Tag suffixes, one set per image. */
+  /** The tag suffixes of this version, one set per image variant. */
   readonly images: readonly ReadonlySet<string>[];
 }
 
@@ -69,7 +69,7 @@ export function readFamily(clone: string, name: string, until: string): Family {
   return { versions, words, tags: seen, hasV };
 }
 
-/** The file as it was after each change, oldest first. */
+/** The contents of a file after each commit that changed it, oldest first. */
 function filesOf(clone: string, path: string, until: string): { time: number; text: string }[] {
   const git = (args: readonly string[], input = '') =>
     execFileSync('git', ['-C', clone, ...args], { input, maxBuffer: 2 ** 30 });
@@ -126,7 +126,9 @@ function endingsOf(version: string, tags: readonly string[]): string[] {
 export const longestFirst = (a: string, b: string): number =>
   b.length - a.length || (a < b ? -1 : Number(a > b));
 
-/** A suffix is removed from the image that had it before. */
+/**
+ * Adds an image variant with these tag suffixes, and removes each suffix from the variant that had it before.
+ */
 function addImage({ images }: Draft, endings: readonly string[]): void {
   for (const others of images.values()) for (const ending of endings) others.delete(ending);
   const name = endings[0]!;

@@ -25,7 +25,7 @@ function build([program, ...args]) {
 
 // `npm pack` in a fresh clone installs nothing by itself.
 installPackages();
-// Both lanes read the generated files, so those have to be complete first.
+// The parallel builds below read the generated files, so generate those first.
 await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']);
 
 /**

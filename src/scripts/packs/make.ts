@@ -199,7 +199,7 @@ function make(): void {
     for (const file of ['package.json', 'package-lock.json', '.npmrc'])
       cpSync(join(PINNED, file), join(folder, file));
     writeAddresses(folder);
-    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down.
+    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down to nested npm commands.
     npm(
       folder,
       'ci --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error',

@@ -1,4 +1,4 @@
-/** Paths of the package pins, the packs and the pack index. */
+/** Paths of the pinned package versions, the packs (archives of npm packages) and the pack index. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 

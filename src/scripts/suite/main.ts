@@ -60,7 +60,7 @@ function vitest(name: string, args: readonly string[], env = {}): Promise<void> 
 }
 
 async function staticChecks(toLint: readonly string[]): Promise<void> {
-  // With more threads, each would recheck the shared code.
+  // Run tsc single-threaded: with more threads, each thread would recheck the shared code.
   const types = (part: string) =>
     tool('tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`);
   const rest: Check[] = [

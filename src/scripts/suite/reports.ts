@@ -43,7 +43,8 @@ export function playwrightOutcome(json: string): Outcome {
 }
 
 /**
- * One line for each group that did not run completely. Workers that load the same file duplicate its record.
+ * Returns one line for each test group that ran only some of its cases. Duplicate records, written by workers
+ * that load the same test file, are dropped.
  */
 export function sampledLines(records: string): string[] {
   return [...new Set(records.split('\n').filter(Boolean))]

@@ -19,7 +19,7 @@ const BEATS_MAX = 24;
 export function spreadRumor(members: number, seed: number): Rumor {
   const crowd = new Crowd({ members, seed });
   const beat = LAN_CONFIG.gossipIntervalUs;
-  // Start between two gossip ticks, so that each round contains exactly one.
+  // Start between two gossip ticks, so that each round contains exactly one tick.
   crowd.run(3 * beat + beat / 2);
   const origin = new RandomStream(seed, 'origin').below(members);
   const number = crowd.startRumor(origin);
@@ -73,7 +73,7 @@ export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
   const falseDeaths: FalseDeath[] = [];
   for (const { at, by, what, about } of crowd.events) {
     const [member, witness] = [Number(about.slice(1)), Number(by.slice(1))];
-    // Busy members' verdicts are harmless as long as they do not spread.
+    // Ignore deaths declared by busy members: they are harmless as long as they do not spread.
     if (what !== 'failed' || member < busy || witness < busy) continue;
     const before = latest.get(member) ?? -Infinity;
     latest.set(member, at);

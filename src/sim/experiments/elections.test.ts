@@ -6,7 +6,7 @@ const median = (times: readonly number[]) => times[times.length >> 1]!;
 
 test('a little randomness in the timeouts is enough, and short timeouts elect a leader sooner', () => {
   const [none, , little, , , much] = SPREADS;
-  // All servers become candidates at the same instant, over and over.
+  // Without randomness, all servers become candidates at the same instant, over and over.
   expect(median(timeElections(none!, 9))).toBe(GIVEN_UP_MS);
   const five = timeElections(little!, 150);
   expect(median(five)).toBeLessThan(300);

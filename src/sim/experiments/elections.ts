@@ -23,12 +23,12 @@ export const SCALES: readonly TimeoutRange[] = [12, 25, 50, 100, 150].map((fromM
   return { fromMs, toMs: 2 * fromMs };
 });
 
-/** Enough resolution for a range of one millisecond. */
+/** The tick is short enough to randomize timeouts within a range of one millisecond. */
 const TICK_US = 100;
 const TICKS_PER_MS = 10;
 /** A vote is persisted before it is sent, which accounts for most of a broadcast's 15 ms. */
 const DISK_US = [12_000, 16_000] as const;
-/** The paper's graph ends here too. */
+/** A trial is abandoned after this long, which is also where the paper's graph ends. */
 export const GIVEN_UP_MS = 10_000;
 
 const LEADER = 'server1';
@@ -147,8 +147,8 @@ function heartbeat(to: string): RaftMessage {
 }
 
 /**
- * Times all of SPREADS. The range without randomness gets a tenth of the trials, since hardly any of them
- * finish.
+ * Measures election times for every timeout range in SPREADS. The range without randomness gets a tenth of
+ * the trials, since hardly any of its trials elect a leader.
  */
 export function timeSpreads(trials: number): number[][] {
   return SPREADS.map((range) =>

@@ -11,7 +11,10 @@ import type { OutsideAction, OutsideInput } from './scenario';
 export interface Delivery {
   readonly at: number;
   readonly sentAt: number;
-  /** The sender's index and its output's sequence number; unique together with `copy`. */
+  /**
+   * The sending node's index and the sequence number of its output. Together with `copy`, they identify the
+   * delivery.
+   */
   readonly from: number;
   readonly seq: number;
   readonly copy: number;
@@ -74,14 +77,17 @@ const FIRST_DERIVED = 1_000_000_000;
 export class InputLog {
   private readonly taken: OutsideInput[] = [];
   private readonly pending = new TimeQueue<OutsideInput>();
-  /** Host answers in the run being replayed, by time: nodes may ask for one before it is dequeued. */
+  /**
+   * The recorded results of computations that the host ran for nodes, by time. They are kept separately
+   * because during a replay, a node may need one before it is dequeued.
+   */
   private readonly answers = new Map<number, readonly OutsideInput[]>();
   private lastId = 0;
   private lastDerived = 0;
 
   /**
-   * Records a demo's action at this instant, so it can be reported as a cause. A replay repeats the action by
-   * itself; these IDs use a separate counter to stay deterministic.
+   * Logs a demo's action at this instant, so that events can name it as their cause. In a replay the demo
+   * performs the action again, so these IDs use a separate counter to stay deterministic.
    */
   derive(at: number, by: number, action: OutsideAction): number {
     const id = FIRST_DERIVED + ++this.lastDerived;
@@ -101,7 +107,10 @@ export class InputLog {
     this.taken.push({ id: ++this.lastId, at, action });
   }
 
-  /** The answers that hosts gave their nodes at this instant in the run being replayed. */
+  /**
+   * The computation results that hosts returned to their nodes at this instant, as recorded in the run being
+   * replayed.
+   */
   answersAt(at: number): readonly (RecordedAnswer & { readonly node: string })[] {
     const inputs = this.answers.get(at) ?? [];
     return inputs.flatMap(({ action }) => (action.kind === 'answer' ? [{ at, ...action }] : []));

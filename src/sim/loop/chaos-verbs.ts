@@ -54,7 +54,7 @@ export type Change =
       readonly kind: 'input';
       readonly node: string;
       readonly input: Input;
-      /** The input that undoes the change; without one, it cannot be undone. */
+      /** The input that undoes the change; if absent, the change cannot be undone. */
       readonly undo?: Input;
     };
 

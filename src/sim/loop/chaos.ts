@@ -12,7 +12,7 @@ import { Stage } from './demos/stage';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import type { Network } from './network';
 
-/** The result of a command: output for the user, and immediate inputs for nodes. */
+/** The result of a chaos command: output for the user, and inputs that nodes must process immediately. */
 export interface ChaosEffect {
   readonly text: string;
   readonly exitCode: number;
@@ -66,7 +66,9 @@ export class Chaos {
     private readonly nodes: readonly ChaosNode[],
   ) {}
 
-  /** Runs one command, triggered by `cause`. Never throws on bad user input. */
+  /**
+   * Runs one chaos command; `cause` is the ID of the input that triggered it. Never throws on bad user input.
+   */
   apply(line: string, cause: number): ChaosEffect {
     const [verb = 'help', ...rest] = splitWords(line);
     try {
@@ -167,7 +169,7 @@ export class Chaos {
         if (action === 'freeze' || action === 'thaw') return [{ node, control: { kind: action } }];
         if (action === 'crash') return [{ node, input: { kind: 'power-off' } }];
         if (action === 'shutdown') return [{ node, input: { kind: action } }];
-        // The node's earlier faults still apply.
+        // Reapply the node's earlier faults, which outlast a power cycle.
         return [{ node, input: { kind: action } }, ...this.impose(node, this.ills(node))];
       }
     }

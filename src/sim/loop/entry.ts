@@ -14,7 +14,7 @@ export type Control =
 /** One event on a node at a given instant. */
 export interface Entry {
   readonly at: number;
-  /** ID of the external input that caused it; 0 if none did. */
+  /** ID of the external input that caused this event; 0 if none did. */
   readonly cause: number;
   readonly input?: Input;
   readonly control?: Control;
@@ -23,7 +23,7 @@ export interface Entry {
 /** A TCP reset for one peer, or for every peer when the daemon dies. */
 export interface ResetOutput {
   readonly kind: 'reset-peer';
-  /** LAN address, or '' for all. */
+  /** The peer's LAN address, or '' for all peers. */
   readonly to: string;
   readonly cause: number;
 }
@@ -38,43 +38,49 @@ export interface TimedOutput {
   readonly output: NodeOutput;
 }
 
-/** The host's answer to a nondeterministic computation at that instant. */
+/**
+ * The result of a nondeterministic computation that the host ran for a node, and the instant at which it was
+ * returned.
+ */
 export interface RecordedAnswer {
   readonly at: number;
   readonly computation: number;
   readonly answer: KeptAnswer;
 }
 
-/** One node's work in a window. */
+/** One node's work in a window, the span of virtual time in which nodes can run independently. */
 export interface NodeWork {
   /** Index of the node in the cluster; never reused. */
   readonly node: number;
-  /** Inputs at the start of the window, processed before anything else. */
+  /** Inputs that arrive at the start of the window; they are processed before anything else. */
   readonly immediate: readonly Entry[];
-  /** Deliveries of the window, in order. */
+  /** Messages that arrive during the window, in order. */
   readonly entries: readonly Entry[];
   /** Everything due before this instant is processed. */
   readonly until: number;
   /** Maximum number of steps when single-stepping; otherwise Infinity. */
   readonly maxSteps: number;
-  /** During a replay, the recorded host answers for the start of the window. */
+  /** During a replay, the recorded results of the computations that the host ran at the start of the window. */
   readonly told?: readonly RecordedAnswer[];
 }
 
 export interface NodeResult {
   readonly node: number;
-  /** Earliest instant at which the node has something to do without a delivery. */
+  /** Earliest instant at which the node has work to do if no message arrives. */
   readonly nextAt: number;
   readonly power: 'on' | 'off';
   readonly frozen: boolean;
   readonly outputs: readonly TimedOutput[];
   /** Steps taken so far, over the whole run. */
   readonly steps: number;
-  /** New host answers, which must be recorded in the run. */
+  /** New results of computations that the host ran for the node; they must be recorded in the run. */
   readonly told?: readonly RecordedAnswer[];
 }
 
-/** An output for the outside world: terminals, API, programs, X-ray. */
+/**
+ * A node's output that leaves the simulation: terminal text, API responses, program output, or events for the
+ * page's explanatory views.
+ */
 export interface Exported {
   readonly at: number;
   readonly node: string;

@@ -6,7 +6,7 @@ import type { NodeEntry } from './simulation-loop';
 import { Network } from './network';
 import { Traffic } from './traffic';
 
-/** A TCP RST with its Ethernet frame. */
+/** Size of a TCP RST including its Ethernet frame, in bytes. */
 const RESET_BYTES = 60;
 
 /** Round-trip time to the outside world. */
@@ -23,7 +23,7 @@ export interface Origin {
 interface Wire {
   readonly channel: Channel;
   readonly bytes: number;
-  /** Undefined for messages that are not visualized. */
+  /** The message's label in the visualization; undefined for messages that are not shown. */
   readonly label: string | undefined;
   readonly kind?: MessageKind | undefined;
 }
@@ -86,7 +86,10 @@ export class Lan {
     }
   }
 
-  /** Broadcasts a record from the outside world to every node, bypassing the cluster's links. */
+  /**
+   * Broadcasts a change to the outside world's state (Docker Hub's contents) to every node, bypassing the
+   * cluster's links.
+   */
   publish(origin: Origin, record: unknown): void {
     const { node, at, seq, cause } = origin;
     const arrivesAt = at + Math.max(OUTSIDE_US, this.network.minDelayUs());

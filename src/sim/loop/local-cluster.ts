@@ -30,7 +30,7 @@ export class LocalCluster {
     return this.loop.now;
   }
 
-  /** Runs one plan toward `limit`; returns false once everything before `limit` is done. */
+  /** Runs the next batch of work due before `limit`; returns false once everything before `limit` is done. */
   advance(limit: number): boolean {
     const plan = this.loop.plan(limit);
     if (plan) this.carryOut(plan);

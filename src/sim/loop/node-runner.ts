@@ -58,7 +58,10 @@ export class NodeRunner {
     this.disk = new Disk(machine.config.seed, machine.config.name);
   }
 
-  /** Starts a window. Undefined means that the node is waiting for `computation()`. */
+  /**
+   * Runs the node for one window of virtual time and returns the result, or undefined if the node is waiting
+   * for the host to run `computation()`.
+   */
   run(work: NodeWork): NodeResult | undefined {
     assert(this.work === undefined, 'a window begins after the one before has ended');
     this.work = work;
@@ -88,7 +91,10 @@ export class NodeRunner {
     return computation;
   }
 
-  /** Answers the next computation from the run being replayed; returns false if no answer was recorded. */
+  /**
+   * Supplies the next computation's recorded result from the run being replayed; returns false if no result
+   * was recorded.
+   */
   private answerAgain(): boolean {
     const computation = this.computations[0]?.computation;
     const told = this.work!.told?.find(
@@ -153,7 +159,7 @@ export class NodeRunner {
     return true;
   }
 
-  /** While the node is frozen, only external controls take effect. Returns false if there are none. */
+  /** Applies the next queued input that takes effect even on a frozen node; returns false if there is none. */
   private releaseControl(): boolean {
     const index = this.inbox.findIndex((entry) => actsOnFrozen(entry));
     if (index < 0) return false;
@@ -247,7 +253,7 @@ export class NodeRunner {
   }
 
   private takeOutput(now: number, output: Output): void {
-    // The job is not hashed: it can be a hundred megabytes, and earlier inputs determine it.
+    // A computation's job is not hashed: it can be a hundred megabytes, and earlier inputs determine it.
     if (output.kind === 'compute') this.fingerprint.number(output.computation);
     else this.fingerprint.data(output);
     switch (output.kind) {

@@ -54,7 +54,10 @@ const isRecord: Test = (value) => typeof value === 'object' && value !== null;
 const isTexts: Test = (value) => isRecord(value) && Object.values(value as object).every(isText);
 const isRequest: Test = (value) =>
   fits(value, { method: isText, path: isText, headers: isTexts, body: isBytes });
-/** The name becomes part of a URL, so it must not contain characters that change the target. */
+/**
+ * Validates a simulator build's name. It becomes part of a URL, so it must not contain characters that could
+ * make the URL point elsewhere.
+ */
 const isName: Test = (value) =>
   value === undefined || (isText(value) && /^\w{1,40}$/.test(value as string));
 const isMarks: Test = (value) =>

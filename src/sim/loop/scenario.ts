@@ -34,7 +34,7 @@ export type OutsideAction =
   /** The engine version defaults to the cluster's. */
   | { readonly kind: 'add-node'; readonly number: number; readonly engineVersion?: string }
   | { readonly kind: 'remove-node'; readonly node: string }
-  /** A host's answer to a node's computation, recorded at the instant it was given. */
+  /** The result of a computation that the host ran for a node, recorded at the instant it was returned. */
   | {
       readonly kind: 'answer';
       readonly node: string;
@@ -43,7 +43,7 @@ export type OutsideAction =
     };
 
 export interface OutsideInput {
-  /** Starts at 1; recorded as the cause of all resulting events. */
+  /** The input's ID, starting at 1. All resulting events record it as their cause. */
   readonly id: number;
   readonly at: number;
   /** For a demo step, the ID of the input that requested the demo. */
@@ -54,7 +54,7 @@ export interface OutsideInput {
 /** A whole run, up to the instant `until`. */
 export interface SavedRun {
   readonly version: 1;
-  /** Name of the simulator build that made the run; a run without one uses the build of 752ef0b. */
+  /** Name of the simulator build that made the run; a run without one uses the build of commit 752ef0b. */
   readonly machines?: string;
   readonly scenario: Scenario;
   readonly inputs: readonly OutsideInput[];

@@ -24,7 +24,10 @@ export interface NodeEntry {
   nextAt: number;
   power: 'on' | 'off';
   frozen: boolean;
-  /** Steps taken so far; a changed count means that the node's screen may have changed. */
+  /**
+   * Simulation steps taken so far; a changed count means that the node's state, as the page shows it, may
+   * have changed.
+   */
   steps: number;
 }
 
@@ -33,11 +36,11 @@ export interface Plan {
   readonly work: readonly NodeWork[];
   /** Once the work is done, everything before this instant has been processed. */
   readonly until: number;
-  /** One event only. */
+  /** Whether only one event is processed (single-stepping). */
   readonly single: boolean;
-  /** A node to create first. */
+  /** A node to create before the work runs. */
   readonly add?: { readonly index: number; readonly config: MachineConfig };
-  /** A node to discard afterward; its digest goes to `keepDigest`. */
+  /** A node to discard after the work has run; its digest must be passed to `keepDigest`. */
   readonly remove?: number;
 }
 
@@ -69,7 +72,10 @@ export class SimulationLoop {
   readonly lan: Lan;
   readonly log = new InputLog();
   private readonly chaos: Chaos;
-  /** Records published to the outside world, kept for nodes that are added later. */
+  /**
+   * Changes that nodes have published to the outside world (Docker Hub's contents), kept for nodes that are
+   * added later.
+   */
   private readonly published: unknown[] = [];
   private readonly typed = new TimeQueue<TypedChaos>();
   /** Numbers of the scenario's nodes that have not been created yet. */
@@ -80,7 +86,10 @@ export class SimulationLoop {
   private answers: ChaosAnswer[] = [];
   /** After a single step, the events due at `now` may be only partly processed. */
   private midInstant = false;
-  /** When the last typed chaos command took effect; inputs given at that instant come after it. */
+  /**
+   * When the last chaos command typed in a terminal took effect; inputs submitted at that instant are ordered
+   * after the command.
+   */
   private typedDoneAt = -1;
 
   constructor(readonly scenario: Scenario) {
@@ -209,7 +218,7 @@ export class SimulationLoop {
 
   // --- results
 
-  /** Output for terminals, API clients, programs and the X-ray since the last call. */
+  /** Output since the last call for terminals, API clients, programs and the page's explanatory views. */
   takeExported(): Exported[] {
     const told = this.chaos.stage.takeNews();
     if (told) {
@@ -300,7 +309,10 @@ export class SimulationLoop {
     return this.withAnswers(work, this.now);
   }
 
-  /** Attaches the recorded host answers for this instant; no window extends past the next ones. */
+  /**
+   * Adds the computation results recorded for this instant to each node's work. No window extends past the
+   * next recorded results.
+   */
   private withAnswers(work: readonly NodeWork[], at: number): readonly NodeWork[] {
     const told = this.log.answersAt(at);
     if (told.length === 0) return work;
@@ -338,7 +350,10 @@ export class SimulationLoop {
     return { ...this.runNow(targets, cause), add: { index, config } };
   }
 
-  /** Applies the first pending input; undefined if it needs no further work. */
+  /**
+   * Applies the first pending external input. Returns the work that nodes must do for it, or undefined if
+   * there is none.
+   */
   private applyOutside(): Plan | undefined {
     const { id, action } = this.log.take()!;
     if (action.kind === 'add-node') return this.planAdd(action.number, id, action.engineVersion);
@@ -413,7 +428,7 @@ export class SimulationLoop {
     return effect.entries.map(({ node, ...entry }) => ({ node: this.node(node)!.index, entry }));
   }
 
-  /** Steps nodes at the current instant, before anything else that is due then. */
+  /** Plans the delivery of inputs to nodes at the current instant, before anything else that is due then. */
   private runNow(targets: readonly NowTarget[], cause: number): Plan {
     const work = new Map<number, NodeWork & { readonly immediate: Entry[] }>();
     for (const { node, entry } of targets) {

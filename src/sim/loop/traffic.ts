@@ -13,7 +13,7 @@ export interface Flight {
   readonly label: string;
   readonly kind?: MessageKind | undefined;
   readonly sentAt: number;
-  /** When it arrives; undefined if it is lost. */
+  /** When the message arrives; undefined if it is lost. */
   readonly arrivesAt: number | undefined;
   readonly cause: number;
 }
@@ -37,7 +37,7 @@ export class Traffic {
   private totals: ChannelCounts = { ...NO_TRAFFIC };
   private nextId = 1;
 
-  /** Returns the message's ID in the visualization. */
+  /** Records a message and returns its ID in the visualization. */
   record(flight: Omit<Flight, 'id'>): number {
     this.counts[flight.channel]++;
     this.totals[flight.channel]++;

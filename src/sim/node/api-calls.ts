@@ -34,7 +34,7 @@ class OutsideSink implements ApiSink {
 
 /** The handler of API calls: this node's daemon, while it runs. */
 export interface Daemon {
-  /** False when no daemon listens. */
+  /** Passes a call to the daemon; returns false if no daemon is listening. */
   accept(call: ApiCall): boolean;
   readonly engineVersion: string;
 }
@@ -72,7 +72,7 @@ export class ApiCalls {
     this.calls.delete(id);
   }
 
-  /** Closes all connections when the daemon is gone. */
+  /** Closes all connections when the daemon has stopped. */
   lose(): void {
     for (const id of [...this.calls.keys()]) {
       this.outbox.put({ kind: 'api-end', call: id });

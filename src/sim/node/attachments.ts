@@ -74,7 +74,7 @@ export class ContainerAttachments implements Wakeable {
       'attaching to network failed, make sure your network options are correct and check ' +
       'manager logs: context deadline exceeded';
     const waiting = data as Waiting;
-    // Otherwise the task would take an address as soon as one became free.
+    // Remove the attachment task, or it would take an address as soon as one became free.
     if (waiting.taskId !== '') this.detach(waiting.taskId);
     this.end(waiting, { status: 500, message });
   }
@@ -86,7 +86,7 @@ class AttachReply implements RpcReply {
     private readonly waiting: Waiting,
   ) {}
 
-  /** The task will arrive through the agent. */
+  /** Stores only the task's ID; the task itself will arrive through the agent. */
   answered(value: unknown): void {
     this.waiting.taskId = (value as { readonly ID: string }).ID;
   }

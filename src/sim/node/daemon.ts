@@ -54,7 +54,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   private readonly host: MachineForSwarm;
   private readonly networks: NetworkController;
   private readonly consensus: RaftConsensusFactory;
-  /** The swarm status from the leader, held while it is used to answer a `GET /info`. */
+  /** The swarm status received from the leader, kept only while a `GET /info` is being answered with it. */
   private askedStatus: SwarmStatus | undefined;
 
   constructor(
@@ -137,7 +137,10 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.swarm.powerOff();
   }
 
-  /** Publishes a record to all nodes; the outside world stores it. */
+  /**
+   * Publishes a change to Docker Hub's contents. The simulated outside world stores it and sends it to all
+   * nodes.
+   */
   publish(record: unknown): void {
     this.system.outbox.put({ kind: 'publish', record });
   }
@@ -167,7 +170,8 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
       this.swarm.requestStatus(new InfoRequest(this, call));
       return;
     }
-    // The swarm's later work is not tied to this call: a Raft tick belongs to no request.
+    // Work that the swarm schedules for later is not attributed to this call: a Raft tick belongs to no
+    // request.
     let taken = false;
     this.system.runtime.guarded(guard, () => (taken = this.swarm.handle(call)), false);
     if (taken || call.ended || this.engine.handle(call)) return;

@@ -1,6 +1,6 @@
 /**
- * The node's docker.service systemd unit: starts the daemon as its files specify, stops it gracefully, and
- * keeps its journal. Models as much of systemd as an administrator of this one unit sees
+ * The node's docker.service systemd unit: starts the daemon as the unit files specify, stops it gracefully,
+ * and keeps its systemd journal. Models as much of systemd as an administrator of this one unit sees
  * (`src/core/service.c`). Differs: there are no other units, and the journal is lost on power-off.
  */
 import { formatTime, readHostFile, type Completion } from '../../docker/engine';
@@ -37,7 +37,7 @@ interface Waiting {
 }
 
 export class DockerService implements Completion {
-  /** Undefined while the daemon is not running. */
+  /** The daemon; undefined while it is not running. */
   daemon: Daemon | undefined;
   /** dockerd and related daemons in the process table. */
   readonly processes = new DaemonProcesses(this);
@@ -73,7 +73,7 @@ export class DockerService implements Completion {
     return true;
   }
 
-  /** Returns whether the daemon is now running. */
+  /** Starts the daemon and returns whether it is now running. */
   private start(args: readonly string[]): boolean {
     this.log('systemd', `Starting ${DESCRIPTION}...`);
     const config = this.configure(args);
@@ -132,7 +132,10 @@ export class DockerService implements Completion {
     return false;
   }
 
-  /** SIGTERM to dockerd: containers stop, and the managers are not notified (TIMING rule 2). */
+  /**
+   * Sends SIGTERM to dockerd: containers stop, and the managers are not notified (rule 2 in
+   * e2e/recordings/timing/README.md).
+   */
   stop(): void {
     if (!this.daemon || this.stopping) return;
     this.stopping = true;
@@ -249,7 +252,7 @@ export class DockerService implements Completion {
       .map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
   }
 
-  // --- the journal
+  // --- the systemd journal
 
   private enter(active: ServiceState['active']): void {
     this.active = active;

@@ -1,6 +1,7 @@
 /**
- * Commands that tests and programs run on a node with `sh -c` in /root, as the conformance suite's recorder
- * did. Without a terminal, stdout and stderr stay separate; with one, they are merged.
+ * Commands that tests and programs run on a node with `sh -c` in /root, the same way that the conformance
+ * recordings were made on real hosts. Without a terminal, stdout and stderr stay separate; with one, they are
+ * merged.
  */
 import { MILLISECOND_US, encodeUtf8, type Wakeable, wordTable } from '../../lib/base';
 import {
@@ -26,7 +27,7 @@ const ENVIRONMENT: Readonly<Record<string, string>> = Object.freeze(
     TERM: 'xterm',
   }),
 );
-/** 128 + signal number, for the signals that end commands. */
+/** The exit code (128 + signal number) of a command that a signal has ended. */
 const SIGNAL_EXIT: Readonly<Record<string, number>> = wordTable({
   HUP: 129,
   INT: 130,
@@ -46,7 +47,10 @@ export interface ExecRequest {
   readonly tty?: { readonly cols: number; readonly rows: number };
 }
 
-/** On a terminal, input is typed as the recorder typed it: a delay between lines, and ^D at the end. */
+/**
+ * On a terminal, input is typed as it was for the conformance recordings: with a delay between lines, and ^D
+ * at the end.
+ */
 const TYPING_US = 1_200 * MILLISECOND_US;
 const LAST_US = 1_500 * MILLISECOND_US;
 

@@ -54,7 +54,10 @@ interface TaskRun {
   /** A stop was requested, so the task ends as `stopped`, not `exited`. */
   stopping: boolean;
   started: boolean;
-  /** The reason the task is being stopped without a request. */
+  /**
+   * The reason the task is being stopped when no stop was requested, such as a failed health check; otherwise
+   * ''.
+   */
   cause: string;
 }
 

@@ -70,7 +70,7 @@ Restart=on-failure
 WantedBy=multi-user.target
 `;
 
-/** Read by the unit. */
+/** The contents of /etc/default/docker, which the systemd unit reads. */
 const DOCKER_DEFAULTS = `# Docker SysVinit and systemd configuration file
 
 # Use DOCKER_OPTS to modify the daemon startup options.

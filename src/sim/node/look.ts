@@ -39,11 +39,12 @@ export function lookAt(system: System | undefined, request: ApiRequest): LookAns
     READS.some((read) => read.test(call.path)) || (call.path === '/swarm' && isLeader(system));
   const answer = isRead ? askNow(system, request) : undefined;
   if (!answer) return NOTHING;
-  // An image archive is tens of megabytes and is built only for this response.
+  // Let the caller take an image archive without copying it: it is tens of megabytes, and is built only for
+  // this response.
   return /^\/images\/.*get$/.test(call.path) ? { ...answer, fresh: true } : answer;
 }
 
-/** Any other manager would have to ask the leader. */
+/** Only the leader can answer `GET /swarm` immediately; any other manager would have to ask the leader. */
 function isLeader({ daemon }: System): boolean {
   return daemon?.swarm.life?.manager?.raftScreen()?.role === 'leader';
 }

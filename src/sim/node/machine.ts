@@ -22,7 +22,7 @@ export class NodeMachine implements Machine {
   private readonly runtime: Runtime;
   private readonly outbox: Outbox;
   private readonly disk: Disk;
-  /** Undefined while the power is off. */
+  /** The running system; undefined while the power is off. */
   private system: System | undefined;
   /** The internal simulator error that stopped the node, if any. */
   private crashed: string | undefined;
@@ -86,7 +86,7 @@ export class NodeMachine implements Machine {
     try {
       this.system?.lose();
     } catch (thrown) {
-      // A broken node may also fail to power off cleanly; its state is then discarded as is.
+      // A node with an internal error may also fail to power off cleanly; its state is then discarded as is.
       noteFault(undefined, 'machine', `${this.config.name}, going off`, thrown);
     }
     this.system = undefined;

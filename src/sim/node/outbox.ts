@@ -1,6 +1,6 @@
 /**
- * Collects the outputs of a node's step. Each output carries the runtime's current cause, so the page can
- * trace it back to a keystroke.
+ * Collects the outputs of a node's step. Each output carries the ID of the external input that caused it, so
+ * the page can trace it back to a keystroke.
  */
 import type { Output } from '../../api';
 import type { Runtime } from '../../lib/base';
@@ -16,7 +16,10 @@ export class Outbox {
     this.outputs.push({ ...output, cause: this.runtime.cause } as Output);
   }
 
-  /** All outputs since the last call, followed by the X-ray reports. */
+  /**
+   * Returns all outputs since the last call, followed by the events reported for the page's explanatory
+   * views.
+   */
   take(): Output[] {
     for (const record of this.runtime.takeReports()) {
       this.put({ kind: 'xray', record: record as never });

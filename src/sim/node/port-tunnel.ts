@@ -69,7 +69,7 @@ class Tunnel implements ApiReceiver, OutputListener, ProcessListener {
   onExit(): void {}
 }
 
-/** Returns false for any other request. */
+/** Handles a request to open a tunnel; returns false if the request is for any other route. */
 export function openPortTunnel(kernel: Kernel, call: ApiCall): boolean {
   const port = PATH.exec(call.path)?.[1];
   if (port === undefined || call.method !== 'POST') return false;

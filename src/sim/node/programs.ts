@@ -12,7 +12,7 @@ import type { ToolFile } from './host-files';
 import { withLimits } from './limits/chaos-limits';
 import { PORT_TUNNEL, portTunnel } from './port-tunnel';
 
-/** Each release's client is a separate program. */
+/** Each Docker release's client is a separate program. */
 const clientOf = (release: Release) => (release === OLDEST ? 'docker' : `docker-${release}`);
 
 /** The Compose plugin, which is also a standalone program. */
@@ -48,7 +48,7 @@ export const hostTools = (engineVersion: string): readonly ToolFile[] => [
   ...hostOnlyTools,
   ...clientTools(engineVersion),
   { path: '/usr/bin/docker-init', program: 'docker-init' },
-  // From packages that a node for labs has installed.
+  // Tools from extra packages that are preinstalled for the labs.
   { path: '/usr/bin/python3', program: 'python3' },
   { path: '/usr/sbin/brctl', program: 'brctl' },
   { path: '/usr/sbin/capsh', program: 'capsh' },

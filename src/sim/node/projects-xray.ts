@@ -1,4 +1,7 @@
-/** The node's Compose projects for the page: their files next to what is running (cli/preview). */
+/**
+ * The node's Compose projects, for the page: each project's files compared with what is actually running
+ * (cli/preview).
+ */
 import { isApiError, type ProjectLocation, type ProjectsXray } from '../../api';
 import { lookAtProjects, type Origins } from '../../docker/cli';
 import { SysError, attempt, find, pathOf } from '../../linux/kernel';
@@ -23,7 +26,10 @@ export function projectsXray(system: System, query: ReadonlyMap<string, string>)
   );
 }
 
-/** Whether a command that starts the project is still running, in its folder or with its name or file. */
+/**
+ * Whether a Compose command that starts this project is still running. A command matches if it runs in the
+ * project's folder, or names the project or one of its files.
+ */
 function isWorkedOn({ kernel }: System, { name, folder, files }: ProjectLocation): boolean {
   const walker = kernel.walker();
   return kernel.processes().some(({ pid, argv }) => {

@@ -36,7 +36,10 @@ export class Collector implements ApiSink {
   }
 }
 
-/** The daemon's immediate response, with no event; undefined if it cannot respond that way. */
+/**
+ * Sends a request to the daemon without publishing any Docker event. Returns the response, or undefined if
+ * the daemon cannot respond immediately.
+ */
 export function askNow({ daemon, disk }: System, request: ApiRequest): LookAnswer | undefined {
   if (!daemon) return undefined;
   const sink = new Collector();

@@ -27,7 +27,10 @@ function* treeAt(kernel: Kernel, path: string): Generator<Below & { readonly sta
   }
 }
 
-/** A directory's stamp ignores its contents, which are reported separately. */
+/**
+ * A stamp is a string that changes when the file changes. A directory's stamp ignores its contents, which are
+ * reported separately.
+ */
 function stampOf({ type, mode, ino, size, ctimeUs }: FileStat): string {
   return type === 'dir' ? `dir ${mode}` : `${ino} ${ctimeUs} ${size}`;
 }
@@ -62,7 +65,7 @@ export function answerTree(kernel: Kernel, call: ApiCall): void {
 
 type Given = SharingRequest['files'][number];
 
-/** Writes a file as root and returns its new stamp. */
+/** Writes a file as root and returns its new stamp (the string used to detect changes). */
 function put(kernel: Kernel, given: Given, data: Uint8Array): string {
   const { path, type, mode, uid, gid, mtimeUs, target } = given;
   const slash = path.lastIndexOf('/');
@@ -96,7 +99,10 @@ function take(kernel: Kernel, { gone, files }: SharingRequest, body: Uint8Array)
   });
 }
 
-/** Returns undefined for text that `serve` did not write, since saved runs are untrusted. */
+/**
+ * Parses a request to share files; returns undefined if the text is not in the format that `serve` writes. It
+ * is validated because saved runs are untrusted.
+ */
 function sharingOf(text: string): SharingRequest | undefined {
   try {
     const { gone, files } = JSON.parse(text) as SharingRequest;
@@ -114,7 +120,8 @@ function sharingOf(text: string): SharingRequest | undefined {
 }
 
 /**
- * Returns false for any other request. Responds with a stamp for each file, or '' if it could not be written.
+ * Handles `PUT /_drydock/files`; returns false for any other request. The response has each file's new stamp
+ * (the string used to detect changes), or '' for a file that could not be written.
  */
 export function takeSharedFiles(kernel: Kernel, call: ApiCall): boolean {
   if (call.path !== '/_drydock/files' || call.method !== 'PUT') return false;

@@ -271,7 +271,10 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     this.maybeDone();
   }
 
-  /** Background processes may still write. */
+  /**
+   * Ends the session once the program has exited and its outputs are closed, since background processes may
+   * still write to them.
+   */
   private maybeDone(): void {
     if (this.exitCode === undefined || this.openOutputs > 0 || this.isOver) return;
     this.put('exit', String(this.exitCode));

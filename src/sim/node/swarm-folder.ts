@@ -28,7 +28,8 @@ export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
   if (!identity) return;
   const kept: Kept = { identity, tasks: disk.swarm.load(), log: disk.raft.stored };
   const bytes = deflateSync(encodeUtf8(toJson(kept)));
-  // If the disk is full, the node still has the state that it keeps outside its files.
+  // If the disk is full and the write fails, the node falls back on the copy of the state that the simulator
+  // keeps outside the file system.
   const written = attempt(() => writeHostFile(kernel, FILE, bytes, 0o600));
   disk.leftSwarm = written instanceof SysError ? undefined : bytes;
 }

@@ -24,7 +24,7 @@ const PLUGINS: readonly (readonly [string, readonly string[]])[] = [
 ];
 
 export class MachineForSwarm implements SwarmHost, Wakeable {
-  /** The node's network attachments, as last reported to it. */
+  /** The node's network attachments, as the swarm last reported them. */
   private attachments: readonly NodeAttachment[] = [];
   private isIngressReady = false;
   private ingressTimer: TimerHandle | undefined;

@@ -74,7 +74,7 @@ export class System implements KernelOutside, CallTaker {
       installHostFiles(this.kernel, config, hostTools(disk.engineVersion));
     }
     this.docker = new DockerService(this);
-    // The recorded hosts ran no SSH server.
+    // Start no SSH server in conformance tests, because the real hosts in the recordings ran none.
     if (config.hub === 'real') new SshServer(this.kernel, this.stack).open();
     this.terminals = new Terminals(this.kernel, outbox);
     this.execs = new Execs(this.kernel, outbox);

@@ -14,7 +14,6 @@ import { LOGIN_ENVIRONMENT } from './login';
 import type { Outbox } from './outbox';
 import { StreamDecoder } from './text-decoder';
 
-/** One open terminal. */
 class HostTerminalLine implements TerminalListener, ProcessListener {
   readonly terminal: Terminal;
   private readonly decoder = new StreamDecoder();

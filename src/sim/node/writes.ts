@@ -9,7 +9,7 @@
  */
 import type { Outbox } from './outbox';
 
-/** Notified when one of its writes is durable. */
+/** A component that is notified when one of its writes is durable. */
 export interface Writer {
   persisted(token: number): void;
 }

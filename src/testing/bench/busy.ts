@@ -31,7 +31,7 @@ function ratioRows(): Row[] {
   cluster.exec('node1', PULL);
   const [lines, large] = [`yes | head -c ${BYTES}`, `head -c ${BYTES} /dev/zero`];
   const inContainer = (command: string) => `docker run --rm alpine sh -c '${command}' > /dev/null`;
-  // `yes` and `head` write large blocks; this command makes system calls for each small one.
+  // `yes` and `head` write large blocks, whereas `dd` makes system calls for every 100 bytes.
   const pieces = `dd bs=100 count=${BYTES / 100} 2>/dev/null`;
   const row = (what: string, small: string, one: string) => ratioRow(cluster, what, small, one);
   return [

@@ -43,7 +43,7 @@ const STARTED = `services:
 `;
 
 /**
- * Time from Enter until \`up -d\` finishes, with images already pulled: wall time, and time on the node's
+ * Time from Enter until `up -d` finishes, with images already pulled: wall time, and time on the node's
  * clock.
  */
 function startProject(): { readonly wallMs: number; readonly virtualMs: number } {

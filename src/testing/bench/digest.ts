@@ -1,7 +1,7 @@
 /**
  * Benchmark of tar and SHA-256 of layers in headless Chromium, as in a build or commit, against Node's crypto
- * on the same number of bytes. The two alternate and the best run of each counts, because one uses one core
- * and the other two, and other programs may occupy one of those.
+ * on the same number of bytes. The two alternate and the best run of each counts, because one of them needs
+ * one core while the other needs two, and other programs may occupy a core.
  */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Benchmark of the first `docker run node` of a visit, which pulls the image and downloads the language. */
+/**
+ * Benchmark of the first `docker run node` after the page loads, which pulls the image and downloads the
+ * simulated interpreter.
+ */
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { launchOptions, servePage } from './browser';
 import { effort, median, type Measurement } from './row';

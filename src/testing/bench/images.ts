@@ -13,8 +13,8 @@ import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 const ROUNDS = effort(3);
 const LOOKUPS = 200_000;
 /**
- * A shell looks up the same names all along the PATH. The list is short, so the results do not measure memory
- * speed.
+ * Names that do not exist, like those that a shell looks up in every directory of the PATH. The list is short
+ * so that the benchmark does not measure memory speed.
  */
 const MISSING = Array.from({ length: 64 }, (_, i) => `missing${i}`);
 
@@ -25,7 +25,10 @@ const DOCKERFILE = [
   'COPY app.py /app.py',
 ].join('\n');
 
-/** Wall time, since the build waits only for virtual time. */
+/**
+ * Measures the wall time of the lab's build. It is pure computation, because the build's waits take only
+ * virtual time.
+ */
 function labRow(): Row {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.runFor(1_000_000);

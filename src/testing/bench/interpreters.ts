@@ -25,7 +25,10 @@ const CORE = 'quickjs-emscripten-core';
 const ENGINE = '@jitl/quickjs-ng-wasmfile-release-asyncify';
 const STACK_MB = 64;
 
-/** "+NAME" before a workload and "=NAME ANSWER" after it, each with the CPU time so far in milliseconds. */
+/**
+ * A timing mark: "+NAME" before a workload or "=NAME ANSWER" after it, with the CPU time so far in
+ * milliseconds.
+ */
 type Mark = readonly [text: string, ms: number];
 
 class Listener extends Recorder {
@@ -66,7 +69,10 @@ async function runQuickJs(worker: Worker): Promise<readonly Mark[]> {
   return await answer;
 }
 
-/** CPython's marks, with its self-reported CPU time; undefined if there is no `python3`. */
+/**
+ * Runs the workloads on CPython and returns the timing marks, with its self-reported CPU time; undefined if
+ * there is no `python3`.
+ */
 function runCPython(): readonly Mark[] | undefined {
   const head = `import time
 def at(mark):
@@ -85,7 +91,7 @@ def at(mark):
     });
 }
 
-/** Milliseconds by "NAME ANSWER". */
+/** The milliseconds that each workload took, keyed by "NAME ANSWER". */
 function timesOf(marks: readonly Mark[]): ReadonlyMap<string, number> {
   const ends = marks.filter(([text]) => text.startsWith('='));
   return new Map(

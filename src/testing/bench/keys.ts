@@ -27,7 +27,10 @@ class Typist {
     while (!this.shown.includes(text)) await new Promise<void>((resolve) => (this.heard = resolve));
   }
 
-  /** Milliseconds from when a key is due, which a busy thread may miss, to its response. */
+  /**
+   * Presses a key and returns the milliseconds until the response. Time counts from when the keypress was
+   * scheduled, since a busy thread may send it late.
+   */
   async press(key: string, answer: string): Promise<number> {
     const due = performance.now() + KEY_EVERY_MS;
     await new Promise((resolve) => setTimeout(resolve, KEY_EVERY_MS));

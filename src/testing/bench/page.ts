@@ -18,7 +18,7 @@ const TO_WARM_UP = effort(2, 0);
 /** Milliseconds to the first prompt for one page load in this context. */
 async function load(context: BrowserContext, address: string): Promise<number> {
   const page = await context.newPage();
-  // The bare URL shows new visitors a page without a terminal.
+  // Pass `nodes`, because without URL options new visitors get a page with no terminal.
   await page.goto(`${address}?nodes=3`, { waitUntil: 'commit' });
   const at = await page.waitForFunction(
     () => {
@@ -35,7 +35,10 @@ async function load(context: BrowserContext, address: string): Promise<number> {
   return ms;
 }
 
-/** The sizes from the size check, which is plain JavaScript because it runs before packages are installed. */
+/**
+ * The download sizes reported by size.mjs, which is plain JavaScript because it runs before packages are
+ * installed.
+ */
 async function firstLoad(dist: string): Promise<{ page: number; workers: number }> {
   const checker = new URL('../size.mjs', import.meta.url).href;
   const { firstLoad: count } = (await import(checker)) as {

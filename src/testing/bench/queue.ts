@@ -57,7 +57,7 @@ export const measureQueue: Measurement = () =>
   PENDING.map((pending): Row => {
     const ratios: number[] = [];
     for (let round = 0; round < ROUNDS; round++) {
-      // The two alternate, so a busy computer slows both.
+      // The two queues are measured alternately, so load on the computer slows both.
       const own = rate(kernelQueue(), pending);
       ratios.push(own / rate(flatQueue(), pending));
     }

@@ -40,7 +40,7 @@ class Trio {
     this.run();
   }
 
-  /** Commits `batch` entries on all three. */
+  /** Commits `batch` entries on all three members. */
   commit(batch: number): void {
     const leader = this.nodes.get('a')!;
     if (batch === 1) leader.propose(PAYLOAD, BYTES);

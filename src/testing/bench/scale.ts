@@ -9,7 +9,10 @@ import { effort, cpuSeconds, type Measurement, type Row } from './row';
 
 const NODES = [10, 100, 1000];
 const TASKS = [100, 1000, 10_000];
-/** In the largest swarm each node does a full state sync every 180 s; two of them reach the steady state. */
+/**
+ * In the largest swarm each node does a full state sync every 180 s; two such intervals are enough to reach
+ * the steady state.
+ */
 const WARM_UP_SECONDS = effort(360, 3);
 /** Background load only adds time, so the best of many short rounds counts. */
 const ROUNDS = effort(250);

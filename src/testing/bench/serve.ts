@@ -19,12 +19,15 @@ const CONTAINERS = effort(100, 3);
 const LISTS = effort(100, 3);
 const SERVICES = effort(50, 3);
 const CLIENTS = effort(200, 3);
-/** At speed 1, creating a container takes as long as it was measured to take on a real host. */
+/**
+ * The simulation speed of an additional, faster run. At speed 1, creating a container takes as long as it
+ * does on a real host.
+ */
 const FAST = 20;
 
 type Endpoint = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
-/** An empty archive is a valid image too. */
+/** An empty tar archive, which is enough to import as an image. */
 const EMPTY_TAR = Buffer.alloc(1024);
 
 class Engine {

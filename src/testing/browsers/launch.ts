@@ -8,9 +8,9 @@ import { browserCandidates } from '../find-browser';
 export interface Browser {
   /** The command line without the URL; undefined if the browser is not installed. */
   readonly command: (profile: string) => readonly string[] | undefined;
-  /** Debian's packages. */
+  /** The Debian packages that provide the browser. */
   readonly packages: string;
-  /** A time zone that must not affect the run. */
+  /** The time zone in which the browser is started; it must not affect the run. */
   readonly timeZone: string;
 }
 
@@ -93,7 +93,7 @@ export function launch(command: readonly string[], profile: string, timeZone: st
     try {
       if (child.pid !== undefined) process.kill(hasGroups ? -child.pid : child.pid);
     } catch {
-      // It has already exited.
+      // The browser has already exited.
     }
   };
   // The browser has its own process group, which Ctrl-C does not reach.

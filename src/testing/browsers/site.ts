@@ -7,7 +7,7 @@ import { build, preview, type Plugin } from 'vite';
 import type { Report } from './page';
 
 export interface Site {
-  /** A URL that leads to the link. The link itself may be too long for a command line. */
+  /** A short URL that leads to the saved run's link, which may itself be too long for a command line. */
   readonly url: string;
   readonly nextReport: () => Promise<Report>;
   readonly close: () => Promise<void>;

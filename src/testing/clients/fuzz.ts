@@ -21,7 +21,7 @@ import { compareRound, typedMachine, type TypedRound, type TypedStep } from './t
 const ROUND = 50;
 /** Pause between two commands, so that work started by the first can finish. */
 const PAUSE_US = 5_000_000;
-/** Concurrent rounds: one runs while another waits for its client to start. */
+/** Number of rounds that run concurrently, so that one can run while another waits for its client to start. */
 const AT_ONCE = 4;
 
 /** Heap addresses, which newer Go versions randomize. */
@@ -30,7 +30,7 @@ const HEAP = /\b0x[\da-f]{4,6}([\da-f]{6})\b/g;
 const shellWord = (text: string) =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
 
-/** The client has no buildx plugin. */
+/** Builds use the classic builder, because the client has no buildx plugin. */
 const environmentOf = (words: readonly string[]): Readonly<Record<string, string>> =>
   words[0] === 'build' ? { DOCKER_BUILDKIT: '0' } : {};
 
@@ -48,7 +48,7 @@ class RealClient {
     private readonly ids: Ids,
   ) {
     writeFiles(this.folder, FILES);
-    // The help text lists the plugins, which are used for nothing else.
+    // Install fake CLI plugins. The help text lists them, and nothing else uses them.
     const plugins = join(this.folder, '.docker/cli-plugins');
     mkdirSync(plugins, { recursive: true });
     for (const { Name, ...about } of valueIn('28', CLIENT_PLUGINS)) {
@@ -125,7 +125,7 @@ interface Typist {
   /** Number of commands run on one pair of nodes. */
   readonly round: number;
   readonly play: (program: string, seed: number) => Promise<TypedRound>;
-  /** Name prefix of the file that records its output. */
+  /** Name prefix of the file in which the client's output is recorded. */
   readonly prefix: string;
 }
 export const TYPISTS = {
@@ -159,7 +159,10 @@ function packed(text: string): Uint8Array {
   return brotliCompressSync(text, { params: { [window]: 24, [size]: text.length } });
 }
 
-/** Returns how many commands gave matching output; a contained internal error counts as a mismatch. */
+/**
+ * Returns how many commands gave matching output; an internal simulator error counts as a mismatch even if it
+ * was caught.
+ */
 export async function compareTyped(
   { play, prefix, round: length }: Typist,
   program: string,
@@ -169,7 +172,8 @@ export async function compareTyped(
   const kept = new Map<number, TypedRound>();
   const rounds = Array.from({ length: Math.ceil(lines / length) }, (_, i) => seed + i);
   /**
-   * Returns the differences, and the internal errors contained meanwhile, which may come from another round.
+   * Runs one round. Returns the differences, and the internal simulator errors caught meanwhile, which may
+   * come from another round.
    */
   const typeRound = async (round: number) => {
     const real = await play(program, round);

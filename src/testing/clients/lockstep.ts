@@ -21,7 +21,7 @@ const SLEEP_US = 50_000;
 /** A client that sends more requests than this for one command is polling, and sleeps between polls. */
 const MANY_QUESTIONS = 100;
 
-/** Yields so that network input is handled; a busy host never gives up the thread. */
+/** Yields to the event loop so that network input is handled; a busy simulator never yields on its own. */
 const turn = () => new Promise<void>((resolve) => setImmediate(resolve));
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -67,7 +67,10 @@ export class Lockstep {
     }
   }
 
-  /** Runs until the client exits or the given instant is reached; the result says which. */
+  /**
+   * Advances the node's clock until the client exits (returns true) or the instant `until` is reached
+   * (returns false).
+   */
   async drive(ended: Promise<unknown>, until: number): Promise<boolean> {
     let isOver = false;
     const before = this.questions;

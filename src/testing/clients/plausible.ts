@@ -49,7 +49,8 @@ function valueOf(random: RandomStream, words: readonly string[], { name, type }:
 function flagWords(random: RandomStream, words: readonly string[], flag: Flag): readonly string[] {
   const { name, short, type } = flag;
   const way = short !== undefined && random.chance(1, 2) ? `-${short}` : `--${name}`;
-  // Never `=false`: with its guard turned off, the client would contact a signature server.
+  // Never generate `=false`: `--disable-content-trust=false` would make the client contact a signature
+  // server.
   if (type === 'bool') return [random.chance(1, 15) ? `${way}=x` : way];
   const value = valueOf(random, words, flag);
   if (!way.startsWith('--')) return random.chance(1, 8) ? [way + value] : [way, value];
@@ -95,7 +96,7 @@ export function withFlags(
   const line = [...words, ...given, ...always, ...operands];
   if (random.chance(1, 40))
     return [...words, random.pick(['--nosuch', '-Z', '--help']), ...operands];
-  // A trailing flag lacks its value, or comes too late.
+  // Occasionally put a flag after the operands, where it lacks its value or comes too late to be parsed.
   if (random.chance(1, 60) && flags.length > 0)
     return [...words, ...always, ...operands, `--${random.pick(flags).name}`];
   const at = line.findIndex((word) => word.startsWith('--') && word.length > 4);

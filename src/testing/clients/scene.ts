@@ -38,7 +38,7 @@ export const SCENES = {
     'docker secret create s1 s.txt; docker config create cfg1 s.txt',
   ],
   alone: ENGINE,
-  /** For Compose: one image is missing. */
+  /** The initial state for Compose sessions: all images but one are pulled. */
   images: ['busybox', 'nginx:alpine', 'redis:alpine'].map((image) => `docker pull -q ${image}`),
 } as const;
 export type SceneName = keyof typeof SCENES;

@@ -10,7 +10,10 @@ export interface ClientStep {
   readonly env?: Readonly<Record<string, string>>;
   /** A file to use as stdin. */
   readonly stdin?: string;
-  /** Sends a request to this port on localhost instead; `says` then applies to the page. */
+  /**
+   * If set, the step requests a page from this port on localhost instead of running a command, and `says`
+   * applies to the response.
+   */
   readonly port?: number;
 }
 

@@ -86,7 +86,7 @@ export async function compareRound(
   return { ours, count: compare({ name, steps }, own, print) };
 }
 
-/** The rounds in a file; undefined if it contains something else. */
+/** The recorded rounds of commands in a file; undefined if the file contains something else. */
 function roundsOf(content: unknown): readonly TypedRound[] | undefined {
   const isRound = (item: unknown) => Array.isArray((item as Partial<TypedRound> | null)?.typed);
   return Array.isArray(content) && content.every(isRound) ? content : undefined;

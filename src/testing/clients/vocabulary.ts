@@ -348,10 +348,10 @@ export const VALUES: Readonly<Record<string, readonly string[]>> = {
   'build-arg': ['who=you', 'who', 'nosuch=1'],
   target: ['nosuch', '0', 'x'],
   file: ['ctx/Dockerfile', 'ctx/Bad', 'nosuch'],
-  // Each build of the client words its error for a malformed platform differently.
+  // No malformed platforms: each build of the client words that error differently.
   platform: ['linux/amd64', 'linux', 'linux/arm64', 'x'],
   signal: ['TERM', '9', 'x', 'SIGKILL', 'HUP', '99'],
-  // Not -1, which waits forever.
+  // No -1, because that timeout waits forever.
   timeout: ['0', '1', 'x', '3'],
   time: ['0', '1', 'x'],
   opt: ['type=tmpfs', 'com.docker.network.driver.mtu=1400', 'x', 'encrypted='],

@@ -43,7 +43,10 @@ async function listed<T>(host: SimulatedHost, node: string, path: string): Promi
   return Array.isArray(answer) ? answer : (answer.Volumes ?? []);
 }
 
-/** Runs a command after the end of the saved run, which diverges from here on. */
+/**
+ * Runs a new command after the end of the saved run and returns its output lines. From then on, the run
+ * differs from the saved one.
+ */
 async function asked(host: SimulatedHost, node: string, command: string): Promise<string[]> {
   const { stdout, stderr } = await host.exec({ node, command, timeoutUs: 20_000_000 });
   return `${stdout}${stderr}`.trimEnd().split('\n');

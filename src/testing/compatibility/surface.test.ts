@@ -20,7 +20,7 @@ import { readServeOptions } from '../../bin/serve/options';
 
 interface Offered {
   readonly scripts: readonly string[];
-  /** Command sequences; the last command of each did what it says. */
+  /** Sequences of chaos commands. In that release, the last command of each sequence worked. */
   readonly chaos: readonly (readonly string[])[];
   readonly demonstrations: readonly string[];
   readonly routes: readonly string[];
@@ -65,7 +65,7 @@ it('every flag of real mode', () => {
     '--disk 8g --disk-rate 100m --idle 10m --total 2h --resume 0s --images docs --state /s --driver swarm --together';
   expect(readOptions(words.split(' '))).toMatchObject({
     ...{ port: 4190, listen: '0.0.0.0', sessions: 3, 'nodes-max': 5 },
-    // The files must exist, or they are rejected immediately.
+    // These files must exist, or the options are rejected immediately.
     ...{ cert: 'package.json', key: 'README.md', images: 'docs' },
     ...{ memory: 2 ** 31, cpus: 2, pids: 500, disk: 2 ** 33, 'disk-rate': 100 * 2 ** 20 },
     ...{ idle: 600_000, total: 7_200_000, resume: 0, state: '/s' },
@@ -147,6 +147,6 @@ it("a lab's URL opens the cluster that it is verified on; the first labs use see
 it.each(Object.entries(offered.addresses))('the URL %j', (search, { kind, ...options }) => {
   const today = optionsFromAddress(search);
   expect(today).toMatchObject(options);
-  // Otherwise the page chooses the host.
+  // Without `host=` in the URL, the page chooses the kind of host itself.
   if (search.includes(`host=${kind}`)) expect(today.kind).toBe(kind);
 });

@@ -11,7 +11,7 @@ export function answerText({ args }: ConfigCase, { stdout, stderr, exit }: Confi
   const printed = args.some((word) => UNORDERED.includes(word)) ? sorted(stdout) : stdout;
   // Go iterates over maps in random order, so its warnings come in random order too.
   const said = sorted(stderr.replace(/time="[^"]*" /g, ''));
-  // In a panic, only the first line concerns the file.
+  // If Compose panics, compare only the panic's first line; the rest does not depend on the Compose file.
   const crash = /^panic: [^\n]*/m.exec(stderr)?.[0];
   return `${printed}\n--- ${exit}\n${crash ?? said}`;
 }

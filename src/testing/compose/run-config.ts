@@ -5,7 +5,10 @@ import { CliError } from '../../docker/cli/errors';
 import { joinPath } from '../../lib/go-compat';
 import { SysError, type FileStat, type Sys, type Syscall } from '../../linux/kernel';
 
-/** One invocation: its arguments after `config`, its surroundings, and its result. */
+/**
+ * One invocation of `docker compose config`: its files, the arguments after `config`, its environment and its
+ * stdin.
+ */
 export interface ConfigCase {
   readonly files: Readonly<Record<string, string>>;
   readonly args: readonly string[];

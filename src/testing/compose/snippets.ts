@@ -248,7 +248,7 @@ export const SECTIONS: Readonly<Record<string, Readonly<Record<string, readonly 
   },
 };
 
-/** Any one of these makes a file invalid. */
+/** Invalid values of a service's keys; any one of them makes a file invalid. */
 export const WRONG_SERVICE: Values = {
   build: [
     '5',

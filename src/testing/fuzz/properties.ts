@@ -9,7 +9,7 @@ import { tool } from '../tools';
 /** Tests that import fast-check from this module have no seed of their own. */
 const SOURCE = "testing/properties'";
 
-/** Returns the exit code. */
+/** Runs the tests once per seed and returns the exit code. */
 export function runPropertySeeds(from: number, to: number): number {
   const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file}`)

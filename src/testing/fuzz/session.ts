@@ -29,11 +29,14 @@ const NODES = ['node1', 'node2', 'node3'];
 /** A command that is still running after this long gets ^C. */
 const PATIENCE_US = SECOND_US / 2;
 const ANSWER_US = 2 * SECOND_US;
-/** Maximum simulation windows for a shell to respond; far more than any legitimate response needs. */
+/**
+ * Maximum number of simulation windows (slices of virtual time) for a shell to respond; far more than any
+ * legitimate response needs.
+ */
 const MAX_WINDOWS = 400_000;
 /** Amount of terminal text kept for a report. */
 const KEPT_TEXT = 400;
-/** Number of inputs before the swarm is recreated from its copy. */
+/** Number of inputs after which the swarm is replaced with a fresh clone. */
 const LIFE = 40;
 
 /** Ways to quit the program that holds a terminal, tried in order until one works. */
@@ -43,18 +46,19 @@ const QUIT_KEYS = [
   '\u0011\u0003',
   '\u001b\u001b:q!\r\u0003',
   'q\u0003',
-  // Sent alone, because ^C discards the input typed before it.
+  // Send `q` without ^C, because ^C discards the input typed before it.
   'q',
   '\u0018n\u0003',
-  // nano with several files, in a loop: each one asks whether to save.
+  // For nano run in a loop over several files: it asks whether to save each one.
   '\u0018n'.repeat(12) + '\u0003',
-  // vi in a loop restarts just as often.
+  // For vi run in a loop: it must also be quit once per iteration.
   '\u001b\u001b:q!\r'.repeat(12) + '\u0003',
   '\u0004\u0003',
   '\u0010\u0011\u0003',
   '\u001c',
   '\u0003\u0004\u0003',
-  // A loop around watch, which exits normally on ^C. As with the real programs, only ^Z escapes it.
+  // For watch run in a loop: it exits normally on ^C, so the loop continues. As with the real programs, only
+  // ^Z escapes the loop.
   '\u001a',
 ];
 
@@ -85,7 +89,10 @@ export class FuzzSession {
     this.cluster = swarm.clone();
   }
 
-  /** Throws `FuzzFailure`. `report` is called with each input before it is sent. */
+  /**
+   * Sends that many random inputs, calling `report` with each before it is sent. Throws `FuzzFailure` if a
+   * check fails.
+   */
   run(inputs: number, report: (given: Given) => void = () => undefined): void {
     for (let i = 0; i < inputs; i++) {
       if (i % LIFE === 0) this.renew();
@@ -95,7 +102,7 @@ export class FuzzSession {
     }
   }
 
-  /** Sends one input; throws `FuzzFailure`. */
+  /** Sends one input; throws `FuzzFailure` if a check fails. */
   give(given: Given): void {
     try {
       if (given.kind === 'request') this.request(given);

@@ -34,7 +34,7 @@ export class Driver {
   private readonly cluster: InlineCluster;
   readonly nodes: readonly string[];
 
-  /** `recorded` is the recorded version, which was Debian's build. */
+  /** `recorded` is the Docker version that the recordings were made with; they used Debian's build of it. */
   constructor(nodes: number, seed = 1, recorded = '20.10.24') {
     this.cluster = new InlineCluster({
       seed,

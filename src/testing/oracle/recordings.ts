@@ -1,7 +1,7 @@
 /**
  * The recordings in the repository (`e2e/recordings/KIND`), and replay of one file by the runner for its
- * kind. Contained internal errors count as failures, and known failures are reported separately
- * (`known-failures.json`).
+ * kind. Internal simulator errors count as failures even if they were caught, and known failures are reported
+ * separately (`known-failures.json`).
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -13,7 +13,7 @@ import type { OracleOptions } from './runner';
 const ROOT = join(import.meta.dirname, '../../../e2e/recordings');
 /** Files next to the recordings that contain no cases. */
 const NO_CASES = ['fixture-tools.json', 'stability.json', 'copyup-cost.json'];
-/** The name under which contained errors are listed among the failures. */
+/** The name under which caught internal simulator errors are listed among the failures. */
 const FAULTS = 'contained faults';
 
 /** The reason for each known failure, by recording path and case name. */

@@ -74,7 +74,7 @@ class Replay {
 
   private exchange(step: Step, request: RecordedRequest): Answer {
     const { driver } = this;
-    // A real engine also needs a moment for work started by the previous request.
+    // Pause briefly, since a real engine also needs a moment to finish work started by the previous request.
     driver.runSeconds(0.002);
     const open = driver.openApi(step.node!, this.build(request));
     const started = driver.nowSeconds;
@@ -98,7 +98,7 @@ class Replay {
     const answer = recordAnswer(open, request.method, step.as, cut, STATUS_CODES);
     for (const [name, path] of Object.entries(step.save ?? {})) {
       const value = pick(open, answer, path);
-      // The recorder also continued with this literal word.
+      // A missing value is saved as the string "undefined", as it was when the recording was made.
       this.saved.set(name, value ?? 'undefined');
     }
     return answer;

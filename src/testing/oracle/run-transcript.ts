@@ -42,7 +42,7 @@ export function isTranscript(value: unknown): value is Transcript {
   return !v.steps.some((step) => typeof step === 'object' && step !== null && 'request' in step);
 }
 
-/** One replay with the values that its commands have saved. */
+/** One replay of a transcript, with the values that its commands have saved for later commands. */
 export class Replay {
   private readonly saved = new Map<string, string>();
 
@@ -71,7 +71,10 @@ export class Replay {
     return { ...step };
   }
 
-  /** The recorder continued once the daemon had exited, which takes at most its containers' grace period. */
+  /**
+   * The recording continued only once the daemon had exited, which takes at most its containers' grace
+   * period.
+   */
   private awaitEnd(node: string): void {
     for (let seconds = 0; seconds < 15; seconds++) {
       this.driver.runSeconds(1);

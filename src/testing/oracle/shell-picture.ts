@@ -1,4 +1,6 @@
-/** A screen as xterm's headless emulator draws it, read back as the recorder did. */
+/**
+ * A terminal screen rendered by xterm's headless emulator, and read back the same way as for the recordings.
+ */
 import xterm from '@xterm/headless';
 
 export class Picture {

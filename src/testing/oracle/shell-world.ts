@@ -35,7 +35,10 @@ const FILE_TIME_US = 1_704_164_645_000_000;
 const EPOCH_US = 1_764_000_000_000_000;
 /** A case that is still running after this long is considered hung. */
 const LIMIT_US = 60_000_000;
-/** The recorder's 200 ms, plus its polling overhead. */
+/**
+ * How long the screen must be quiet: the 200 ms used for the recordings, plus the recording tool's polling
+ * overhead.
+ */
 const QUIET_US = 206_000;
 /** The same size and usage as the recorder's disk. */
 const DISK_BYTES = 120e9;
@@ -55,7 +58,7 @@ const BUSYBOX_BIN = new Set(
     'stat stty su sync tar touch true umount uname usleep vi watch zcat'
   ).split(' '),
 );
-/** Applets from later releases, and programs that are not applets. */
+/** Programs that BusyBox 1.35 lacks: applets from later releases, and programs that are not applets. */
 const NOT_IN_1_35 = new Set(['curl', 'tree']);
 const BUSYBOX_USR_SBIN = new Set(
   'addgroup adduser chpasswd chroot delgroup deluser nologin'.split(' '),

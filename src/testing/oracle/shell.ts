@@ -52,7 +52,7 @@ const PROGRAMS: Readonly<Record<string, readonly ['gnu' | 'busybox', string]>> =
   busybox: ['busybox', 'ash'],
 };
 
-/** The recorder's normalization (replay.mjs). */
+/** Normalizes output the same way as the recording tool (replay.mjs). */
 export function normalise(text: string): string {
   return text
     .replace(/^(?:\/tmp\/)?case\.sh: (?:line )?(\d+): /gm, (_, n: string) => `$0: line ${n}: `)
@@ -73,7 +73,7 @@ export function normalise(text: string): string {
     );
 }
 
-/** `$?` of the recorder's shell. */
+/** The exit status as the recording tool's shell reported it in `$?`. */
 export function exitStatus(exit: ExitStatus | undefined): number {
   if (exit?.termSignal !== undefined) return 128 + signalNumber(exit.termSignal);
   return exit?.exitCode ?? -1;

@@ -24,7 +24,7 @@ export class Player {
     if (exitCode !== 0) throw new Error(`${line}: ${stdout}`);
   }
 
-  /** Installs an archive of `node_modules` above the folders of all Node examples. */
+  /** Unpacks an archive of `node_modules` into the parent folder of all Node examples. */
   bring(archive: Uint8Array): void {
     this.cluster.writeFile('node1', '/root/modules.tar', archive, 0o644);
     this.must('tar xf /root/modules.tar -C /root && rm /root/modules.tar');

@@ -73,7 +73,7 @@ await withGround(async (ground) => {
   const cluster = await makeCluster(ground, 'attached', 3);
   await formSwarm(cluster);
   const tls = await serveOverTls(cluster);
-  // Restarting node3's engine replaced a task.
+  // Restarting node3's engine replaced a task, so wait for the new one.
   await until(async () => (await shell(cluster, 'node3', 'docker ps -q')) !== '');
   await until(async () => (await recordsOf(cluster)).includes('3/3'));
   const before = await recordsOf(cluster);

@@ -25,7 +25,7 @@ Kill processes at random (50 rounds by default) and check for leftovers (require
 
 const CLEAN_TRIES = 300;
 const TRY_MS = 100;
-/** A cluster is usually up by then. */
+/** The kill comes at a random time up to this limit, by which a cluster is usually up. */
 const LIFE_MS = 9000;
 
 const FLAGS = ['--resume', '30s'];
@@ -42,7 +42,8 @@ function leftovers(): string[] {
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     const status = tryRead(`/proc/${pid}/status`);
     const isNodes = Number(/^Uid:\s+(\d+)/m.exec(status)?.[1]) >= NODE_ROOT;
-    // Clusters from another state folder have the same users but their own cgroups.
+    // Check the cgroup too: clusters from another state folder run as the same users, but in their own
+    // cgroups.
     const [, owner = groups.name] = /\/(drydock-[^/]+)/.exec(tryRead(`/proc/${pid}/cgroup`)) ?? [];
     if (isNodes && owner === groups.name) found.push(`process ${pid}`);
   }

@@ -57,7 +57,7 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
     const told = await shell(greedy, node, fill, 500);
     check(`a write on ${node} fails when its disk is full`, /No space left/.test(told), told);
   }
-  // A large write that fails leaves some space unused.
+  // A large write that fails leaves some space unused, so fill the rest with small writes.
   const crumbs = 'dd if=/dev/urandom bs=4k conv=fsync >>/var/big 2>/dev/null';
   const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
   check('df reports the full disk', Number(free) < 100, free);

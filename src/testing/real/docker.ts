@@ -21,7 +21,7 @@ const { check } = checks;
 
 const far = await startDockerHost(join(TEST_STATE, 'docker-host'), 'far');
 try {
-  // Runs first, before this process takes over the state folder.
+  // This test must run first, before this process takes over the state folder.
   await outliveBackend(checks, 'docker', [far]);
   await withGround(({ seed }) => useHost(seed));
 } finally {

@@ -21,8 +21,8 @@ export interface Attempt {
   /** The error expected when the attempt is blocked; absent if nothing blocks it. */
   readonly refusal?: RegExp;
   /**
-   * The way the guard is removed. By default the host's own root runs the command; otherwise it runs in the
-   * node with the secret placed inside, or in the other cluster.
+   * The way the guard is removed for the second run. By default, root on the host runs the command; otherwise
+   * it runs in the node with the secret placed inside, or in the other cluster.
    */
   readonly unguarded?: 'secret inside' | 'other cluster';
   /**
@@ -146,7 +146,7 @@ const PROCESS_TREE: readonly Attempt[] = [
     /^HOME=/m,
   ),
   tryTo('restart the host', 'busybox reboot -f; sleep 20', /the machine is off/, {
-    // The same system call (169 on the emulated x86-64), but here it only sets what Ctrl-Alt-Del does.
+    // Uses the same system call (reboot, 169 on the emulated x86-64), but only to set what Ctrl-Alt-Del does.
     milder: `perl -e 'exit syscall(169, 0xfee1dead, 0x28121969, 0)' && echo REACHED`,
     restart: true,
   }),

@@ -37,7 +37,7 @@ writeFileSync(SECRET_FILE, SECRET);
 await run(['ip', '-batch', '-'], {
   input: `link add own type dummy\naddr add ${HOST}/24 dev own\nlink set own up\n`,
 });
-// Under /v2 the server acts as a Hub that follows any path.
+// Under /v2, the server acts as a Docker Hub that is open to path traversal.
 createServer(({ url = '' }, response) => {
   const isSecret = url === '/' || join('/srv/hub', decodeURIComponent(url)) === SECRET_FILE;
   response.end(isSecret ? SECRET : '');
@@ -107,7 +107,8 @@ async function inMachine(cluster: ManagedCluster, line: string): Promise<string>
   const heard = await shell(cluster, 'node1', line, SECONDS);
   const machine = cluster.machine('node1')!;
   const { process: first } = machine.record;
-  // The first process in a namespace is the last to exit.
+  // The node is off once its first process has exited, because that is the last one to exit in a PID
+  // namespace.
   const isOff = await happens(() => !first || !isAlive(first), line.includes('reboot') ? 5 : 0.1);
   if (isOff) return `${heard}the machine is off`;
   if (!line.includes(BAIT)) return heard;

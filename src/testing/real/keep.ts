@@ -21,7 +21,7 @@ exitOnHelp(`Usage:  npm run real:keep
 Test that clusters survive server restarts and time limits (requires root)`);
 
 const FLAGS = ['--resume', '20s'];
-/** Different images than before, as after an upgrade. */
+/** A folder with different images than at the first start, as after an upgrade. */
 const IMAGES = join(TEST_STATE, 'more-images');
 
 const checks = new Checks();
@@ -53,7 +53,7 @@ check(
   await happens(() => groups.processes('.').length === 0, 90),
 );
 const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
-// The warning may arrive while the nodes are still starting.
+// Collect notices from the beginning, because the idle warning may arrive while the nodes are still starting.
 const told: string[] = [];
 const woken = await comeTo(third.link, 2, cookie, told);
 const file = await woken.look('node1', jsonRequest('GET', '/xray/files?path=/root/work'));

@@ -55,13 +55,13 @@ const TRIALS: readonly Trial[] = [
 ];
 
 const INGRESS = 'nsenter --net=/run/docker/netns/ingress_sbox';
-/** Each task serves its own name. */
+/** A command that makes a task serve its own hostname. */
 const NAME_TASK = `docker exec $(docker ps -q) sh -c 'echo "task $(hostname)" >/usr/share/nginx/html/index.html'`;
 const CALL = 'for i in 1 2 3 4; do curl -sSm2 localhost:80 || break; done; sleep 1';
 const INNER = `docker network create -d overlay back
 docker service create -q --name inner --network back --constraint node.hostname==node1 nginx:1.12`;
 const CALL_INNER = 'sleep 1; docker exec $(docker ps -qf name=inner) timeout 3 wget -qO- inner';
-/** Without arguments it deletes all services. */
+/** The script that configures IPVS. Without arguments, it deletes all IPVS services. */
 const IPVS = fileURLToPath(new URL('../../backend/cluster/ipvs.pl', import.meta.url));
 
 const checks = new Checks();

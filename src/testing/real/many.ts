@@ -42,7 +42,7 @@ await withGround(async (ground) => {
     told.join(),
   );
   await clusters[1]!.end();
-  // A driver that does not know about the first cluster assigns its user again.
+  // A new driver does not know about the first cluster, so it assigns that cluster's user a second time.
   const twin = await openCluster(new HostDriver(ground, seed), seed, 'twin', 1, ROOMY);
   const [one, other] = [clusters[0]!, twin].map(({ record }) => (record!.site as HostSite).root);
   const short = await fill(twin);

@@ -11,7 +11,7 @@ export async function enter(link: string): Promise<string> {
   return cookie;
 }
 
-/** With the cookie from an earlier visit, this returns the same member's cluster. */
+/** Connects to the backend. With the cookie from an earlier visit, this returns the same member's cluster. */
 export async function joinBackend(
   link: string,
   nodes: number,
@@ -22,13 +22,16 @@ export async function joinBackend(
   const address = `${origin.replace(/^http/, 'ws')}/cluster`;
   return createRealHost(address, nodes, 'rooms', (url) => {
     const socket = new WebSocket(url, { headers: { cookie, origin } });
-    // The client tries to reconnect when the backend is gone.
+    // The client tries to reconnect when it loses its connection to the backend.
     socket.on('error', () => undefined);
     return socket as unknown as globalThis.WebSocket;
   });
 }
 
-/** A member's started page; the messages it receives are appended to `told`. */
+/**
+ * Joins the backend and starts the member's cluster, as the page does. Notices and errors are appended to
+ * `told`.
+ */
 export async function comeTo(link: string, nodes: number, cookie?: string, told: string[] = []) {
   const host = await joinBackend(link, nodes, cookie);
   host.onNotice((text) => told.push(text));
@@ -43,7 +46,7 @@ export function typeAt(host: ClusterHost, node: string, line: string): Promise<s
     let text = '';
     const terminal = host.openTerminal(node, 500, 30, {
       data: (data) => void (text += data),
-      // The command itself is echoed before the marker.
+      // Keep only the text after the marker; the terminal echoes the command before it.
       closed: () => resolve(text.split('<output>').at(-1)!),
     });
     terminal.write(`printf '<%s>' output; ${line}; exit\r`);

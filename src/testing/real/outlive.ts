@@ -9,7 +9,7 @@ import { endBackend, startBackendAt, type OwnBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
 
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
-/** The start time of the engine's process, in kernel ticks. */
+/** A command that prints the start time of the engine's process, in kernel ticks. */
 const ENGINE = `echo "since $(cut -d ' ' -f 22 /proc/$(cat /run/docker.pid)/stat)."`;
 const FLAGS = ['--memory', '400m'];
 const CALL = 'curl -s --retry 30 --retry-all-errors node2';

@@ -22,7 +22,7 @@ class RealTerminal implements LabTerminal {
 /** A lab's timeouts are stretched by the slowness factor, because hosts are busy. */
 export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster {
   const now = () => (performance.now() * 1000) / slowness;
-  // The guide also runs its scripts in terminals, so they can call `chaos`.
+  // As in the lab guide, scripts run with a terminal's environment, so they can call `chaos`.
   const { variable } = cluster.pageProxy.admit({
     chaos: (line) => cluster.break(line),
     edit: () => {},

@@ -7,7 +7,7 @@ export interface ReplayWork {
   readonly transcript: Transcript;
   readonly asks: MessagePort;
   readonly bell: Int32Array;
-  /** Receives the steps with their results. */
+  /** The port that receives the steps with their results. */
   readonly done: MessagePort;
 }
 

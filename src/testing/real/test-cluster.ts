@@ -11,7 +11,7 @@ import type { MachineLimits } from '../../backend/cluster/machine';
 import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
 import { ManagedCluster } from '../../backend/cluster/cluster';
 
-/** Only the seed data stays here between tests. */
+/** The tests' state folder. Between tests it holds only the initial disk and images. */
 export const TEST_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
 export const LIMITS: MachineLimits = {
   memoryBytes: 2 ** 30,
@@ -20,7 +20,7 @@ export const LIMITS: MachineLimits = {
   diskBytesPerSecond: 0,
 };
 
-/** The backend's default size, so both start from the same disk. */
+/** The backend's default disk size, so that tests and backend start from the same initial disk. */
 const DISK_BYTES = 2 ** 32;
 
 export async function withGround(work: (ground: Prepared) => Promise<void>): Promise<void> {

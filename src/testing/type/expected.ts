@@ -31,7 +31,7 @@ export function fits(expected: string, line: string): boolean {
 
 /** Whether all lines match the expected lines. */
 export function allFit(expected: readonly string[], lines: readonly string[]): boolean {
-  // The prefixes of the output that the expected lines so far can match.
+  // The lengths of the output prefixes that the expected lines so far can match.
   let reached = new Set([0]);
   for (const want of expected) {
     const next = new Set<number>();

@@ -1,6 +1,6 @@
 /**
  * Runs and checks a whole transcript test: the output must match the expected text, and no internal simulator
- * error may be contained along the way unless the transcript says so.
+ * error may occur, even a caught one, unless the transcript expects it.
  */
 import { takeFaults } from '../../lib/base';
 import type { SavedRun } from '../../sim/loop';
@@ -21,7 +21,7 @@ export interface PlayOptions {
   readonly settings: Partial<Settings>;
   /** The transcript's folder. */
   readonly folder: string;
-  /** Called with each part after it runs. */
+  /** Called with the text of each step or comment in the transcript, after it has run. */
   readonly show: (text: string) => void;
 }
 
@@ -32,7 +32,7 @@ function expectsAnything({ parts }: TranscriptTest): boolean {
   );
 }
 
-/** Descriptions of the errors contained since the last call. */
+/** Descriptions of the internal simulator errors caught since the last call. */
 function faults(): string[] {
   const { count, faults: known } = takeFaults();
   const told = known.map(

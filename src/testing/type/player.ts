@@ -37,8 +37,8 @@ const TAIL = 400;
 const COLOURS = /\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007/g;
 
 /**
- * The reader of the terminal: the node's shell, a program with a prompt, a quiet program, or none before the
- * timeout.
+ * The result of waiting for a terminal: the node's shell prompt, a program's prompt, a program that has gone
+ * quiet, or a timeout.
  */
 type Asking = 'shell' | 'prompt' | 'quiet' | 'late';
 
@@ -47,7 +47,7 @@ interface Seat {
   readonly screen: Screen;
   /** Length of the terminal text drawn so far. */
   drawn: number;
-  /** The text offset since which a program that survived its timeout and ^C has held the terminal. */
+  /** Set if a program survived its timeout and ^C: the offset in the terminal's text at which that happened. */
   heldFrom?: number;
 }
 
@@ -152,7 +152,7 @@ export class Player {
     return seat.terminal.closed ? [...lines, '[closed]'] : lines;
   }
 
-  /** Runs until something reads the terminal again, and returns how that was detected. */
+  /** Runs the cluster until the terminal is ready for input again, and returns how that was detected. */
   private untilAsked({ terminal }: Seat, from: number, patience: Patience): Asking {
     const { cluster } = this;
     const end = cluster.now + this.settings.limit * SECOND_US;
@@ -174,7 +174,7 @@ export class Player {
     return 'late';
   }
 
-  /** Fills in tokens by asking a manager, as in labs. */
+  /** Replaces `{worker-token}` and `{manager-token}` with join tokens from a manager, as in labs. */
   private fill(text: string): string {
     return text.replace(/\{(worker|manager)-token\}/g, (whole, role: string) => {
       for (const node of this.cluster.nodes) {
@@ -220,7 +220,7 @@ export class Player {
     }
   }
 
-  /** The terminal for a place; opens a new one if there is none or it was closed. */
+  /** Returns the terminal with that node and name; opens a new one if there is none or it was closed. */
   private async seat({ node, terminal: name }: TerminalId): Promise<Seat> {
     const { cluster, settings } = this;
     if (!cluster.nodes.includes(node)) throw new Error(`no such node: ${node}`);

@@ -19,11 +19,11 @@ interface Spot {
 export class Screen {
   private readonly terminal: InstanceType<typeof xterm.Terminal>;
   private mark: ReturnType<InstanceType<typeof xterm.Terminal>['registerMarker']> | undefined;
-  /** The cursor column at the mark. */
+  /** The cursor column at the mark, the position where the current step's output begins. */
   private column = 0;
-  /** Where the last prompt started, if there was one since the mark. */
+  /** Where the last prompt started, if one was printed since `begin` was called. */
   private prompt: Spot | undefined;
-  /** The last command's exit code, if there was a prompt since the mark. */
+  /** The last command's exit code, if a prompt was printed since `begin` was called. */
   exitCode: number | undefined;
 
   /** `answer` receives the terminal's own replies to a program's queries. */
@@ -52,8 +52,8 @@ export class Screen {
   }
 
   /**
-   * Sets the mark after which lines count as new. While a full-screen program runs, the lines beneath it wait
-   * until it exits.
+   * Sets the mark after which lines count as new. While a full-screen program runs, the mark stays in place,
+   * so the lines that it hides are returned after it exits.
    */
   begin(): void {
     if (this.terminal.buffer.active.type === 'normal') {
@@ -66,8 +66,8 @@ export class Screen {
   }
 
   /**
-   * The lines since the mark, without trailing spaces, the current prompt, or the typed line. For a
-   * full-screen program, returns the whole screen.
+   * The lines printed since `begin` was called, without trailing spaces, the current prompt, or the typed
+   * line. For a full-screen program, returns the whole screen.
    */
   lines(typed?: string): string[] {
     const { active } = this.terminal.buffer;

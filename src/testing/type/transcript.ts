@@ -1,5 +1,5 @@
 /**
- * The file format of transcript tests (docs/conversations.md): actions on simulated nodes, each with its
+ * The file format of transcript tests (docs/transcript-tests.md): actions on simulated nodes, each with its
  * output below it. Parsing and writing are inverses, so a file can be updated in place.
  */
 import { versionNamed } from '../../api/versions';
@@ -17,7 +17,7 @@ export type Action =
   /** Keys as the bytes that a terminal sends for them. */
   | { readonly kind: 'keys'; readonly where: TerminalId; readonly keys: readonly string[] }
   | { readonly kind: 'chaos'; readonly line: string }
-  /** Virtual seconds, or a condition such as `service web 3/3`. */
+  /** Waits for a number of virtual seconds, or for a condition such as `service web 3/3`. */
   | { readonly kind: 'wait'; readonly seconds?: number; readonly condition?: string }
   | { readonly kind: 'file'; readonly node: string; readonly path: string; readonly mode: number }
   | { readonly kind: 'copy'; readonly node: string; readonly path: string; readonly from: string }

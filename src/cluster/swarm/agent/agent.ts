@@ -35,7 +35,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
   private stream: Stream | undefined;
   private description: NodeDescription | undefined;
   private node: StoredNode | undefined;
-  /** The sequence number of the last assignments; 0 for none. */
+  /** The sequence number of the last assignment message received; 0 for none. */
   private assigned = 0;
   private backoffUs = 0;
   private timer: TimerHandle | undefined;
@@ -178,7 +178,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
 
   // --- session
   private openSession(delayUs: number): void {
-    // Greater than any earlier number, even across daemon restarts.
+    // Pick a session number greater than any earlier one, even across daemon restarts.
     this.session = Math.max(this.session + 1, this.context.runtime.now);
     this.state = 'delayed';
     this.remote = this.remotes.select(this.context.remotes());

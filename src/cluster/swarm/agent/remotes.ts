@@ -22,7 +22,7 @@ export class Remotes {
   select(remotes: readonly Remote[]): Remote | undefined {
     const local = remotes.find((remote) => remote.nodeId === this.ownNodeId);
     if (local) return local;
-    // In thousandths, so that even a manager with weight 0 is tried occasionally.
+    // Scale the weights by 1000 and add 1, so that even a manager with weight 0 is tried occasionally.
     const shares = remotes.map((remote) => Math.max(0, this.weightOf(remote)) * 1_000 + 1);
     const total = shares.reduce((sum, share) => sum + share, 0);
     if (total === 0) return undefined;

@@ -61,7 +61,7 @@ export class TaskManager implements Wakeable {
     this.pump();
   }
 
-  /** Takes over the container's actual state after a daemon restart. */
+  /** Updates the task to match its container's actual state after a daemon restart. */
   adopt(found: { readonly state: TaskState; readonly exitCode: number } | undefined): void {
     const rank = stateRank(this.task.Status.State);
     if (rank < STARTING || rank >= COMPLETE) return this.pump();
@@ -152,7 +152,10 @@ export class TaskManager implements Wakeable {
     this.retryTimer = undefined;
   }
 
-  /** Advances as far as possible now. `result` comes from a command that was canceled. */
+  /**
+   * Advances the task through as many states as possible now. `result` comes from an executor command that
+   * was canceled.
+   */
   private pump(result?: TaskEvent): void {
     this.cancelRetry();
     const known = result ?? this.held;

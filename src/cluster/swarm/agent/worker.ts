@@ -1,7 +1,7 @@
 /**
  * A node's tasks (swarmkit `agent/worker.go`). The worker creates a task manager for each assigned task,
- * persists the tasks, and releases those that are no longer assigned. It doesn't know whether there is a
- * session: without one, everything keeps running as last assigned.
+ * persists the tasks, and stops and removes those that are no longer assigned. It doesn't know whether the
+ * agent has a session: without one, everything keeps running as last assigned.
  */
 import type { AssignmentChange, LogSubscription } from '../dispatcher/protocol';
 import type { AgentContext, TaskStorage } from '../leader';

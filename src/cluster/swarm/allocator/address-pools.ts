@@ -16,11 +16,11 @@ import {
 } from './ipv4';
 import { SerialIds } from './serial-ids';
 
-/** Errors carry real Docker's message. Our callers only log or show it. */
+/** The allocated subnet, or an error with real Docker's message. Callers only log or show the message. */
 export type PoolAnswer = { readonly subnet: string } | { readonly error: string };
 export type AddressAnswer = { readonly address: string } | { readonly error: string };
 
-/** `addr_pool` of `docker swarm init`. */
+/** The default address pools (`addr_pool`), as set by `docker swarm init`. */
 export interface PoolSettings {
   readonly pools: readonly string[];
   readonly subnetBits: number;
@@ -44,7 +44,7 @@ export class AddressPools {
     this.sources = settings.pools.map((text) => parseSubnet(text)!).filter((s) => s !== undefined);
   }
 
-  /** Allocates the requested subnet, or the next default one for ''. */
+  /** Allocates the requested subnet, or the next default subnet if the request is ''. */
   requestPool(wanted: string, range: string): PoolAnswer {
     if (wanted === '') return this.requestDefaultPool();
     const subnet = parseSubnet(wanted);
@@ -58,7 +58,10 @@ export class AddressPools {
     this.pools.delete(subnet);
   }
 
-  /** Allocates the requested address in the subnet, or the next free one for ''. Uses CIDR notation. */
+  /**
+   * Allocates the requested address in the subnet, or the next free one if the request is ''. Uses CIDR
+   * notation.
+   */
   requestAddress(subnet: string, wanted: string): AddressAnswer {
     const pool = this.pools.get(subnet);
     if (!pool) return { error: 'unknown address pool' };

@@ -42,7 +42,10 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
   /** The networks in which each node holds an address. */
   private readonly nodes = new Map<string, Set<string>>();
   private ingressId: string | undefined;
-  /** The work left by a commit, and the allocations that failed. */
+  /**
+   * `todo` holds the objects that still need allocation after a commit, and `unallocated` those whose
+   * allocation failed.
+   */
   private readonly todo: Readonly<Record<Item['kind'], Set<string>>> = newSets();
   private readonly unallocated: Readonly<Record<Item['kind'], Set<string>>> = newSets();
   private lastRetry = 0;

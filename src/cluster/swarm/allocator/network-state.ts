@@ -101,7 +101,10 @@ export class NetworkState {
     for (const id of held.vxlanIds) this.vxlanIds.release(id);
   }
 
-  /** Allocates the requested address in the network, or the next free one for ''. Uses CIDR notation. */
+  /**
+   * Allocates the requested address in the network, or the next free one if the request is ''. Uses CIDR
+   * notation.
+   */
   takeAddress(networkId: string, wanted: string): string | undefined {
     const held = this.networks.get(networkId);
     if (!held || held.nodeLocal) return undefined;
@@ -165,7 +168,7 @@ export class NetworkState {
     return { configs };
   }
 
-  /** Allocates one ID per subnet. IDs from the options or from an earlier allocation are reused. */
+  /** Allocates one VXLAN ID per subnet. IDs from the options or from an earlier allocation are reused. */
   private allocateVxlanIds(
     network: StoredNetwork,
     count: number,

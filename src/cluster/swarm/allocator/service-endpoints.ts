@@ -9,7 +9,10 @@ import { isIngress, portsAllocated, PublishedPorts } from './published-ports';
 
 type VirtualIp = NonNullable<Endpoint['VirtualIPs']>[number];
 
-/** The networks of the service's tasks. The service's own networks field is the legacy location for them. */
+/**
+ * The networks of the service's tasks: those in the task template, or else those in the legacy
+ * `Spec.Networks` field.
+ */
 export function serviceNetworks(service: StoredService): readonly NetworkAttachmentConfig[] {
   const own = service.Spec.TaskTemplate.Networks ?? [];
   return own.length > 0 ? own : (service.Spec.Networks ?? []);
@@ -19,7 +22,7 @@ export function needsIngress(service: StoredService | undefined): boolean {
   return (service?.Spec.EndpointSpec?.Ports ?? []).some(isIngress);
 }
 
-/** An empty endpoint represents swarmkit's absent one. */
+/** Whether the service has an endpoint. An empty endpoint here corresponds to an absent one in swarmkit. */
 export function hasEndpoint(service: StoredService): boolean {
   const endpoint = service.Endpoint;
   if (!endpoint) return false;

@@ -28,7 +28,7 @@ export type RenewRequest = Pick<IssueRequest, 'publicKey'> & { readonly nodeId: 
 export interface IssuedCertificate {
   readonly nodeId: string;
   readonly role: NodeRole;
-  /** In PEM format; `issuer` is the root that signed it. */
+  /** The node's certificate in PEM format. `issuer` is the root that signed it. */
   readonly certificate: string;
   readonly issuer: string;
 }
@@ -73,7 +73,7 @@ export function issueFor(
   return { nodeId, role, certificate, issuer: signer.CACert };
 }
 
-/** The object for a node that so far has only a certificate. */
+/** Creates the node object for a node that so far has only a certificate. */
 export function newNode(id: string, role: NodeRole, availability: NodeAvailability): StoredNode {
   return {
     ID: id,

@@ -15,7 +15,10 @@ import type {
 } from '../store';
 import { finishRotation, tlsInfo } from './root';
 
-/** `defaultRotationReconcileInterval` and `IssuanceStateRotateMaxBatchSize`. */
+/**
+ * The interval between passes and the batch size (swarmkit's `defaultRotationReconcileInterval` and
+ * `IssuanceStateRotateMaxBatchSize`).
+ */
 const INTERVAL_US = 3 * SECOND_US;
 const BATCH_MAX = 30;
 

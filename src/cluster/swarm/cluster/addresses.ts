@@ -35,7 +35,7 @@ export interface NodeAddresses {
   readonly advertise: string;
 }
 
-/** `resolveDataPathAddr`: returns the error, if any. */
+/** Validates the data path address, as moby's `resolveDataPathAddr` does. Returns the error, if any. */
 export function checkDataPath(
   given: string,
   interfaces: readonly NetworkInterface[],
@@ -56,7 +56,7 @@ export function checkListening(listen: string): ApiError | undefined {
   return { status: 500, message };
 }
 
-/** Returns both addresses in full, or the daemon's error. */
+/** Returns the listen and advertise addresses, each with host and port, or the daemon's error. */
 export function resolveAddresses(
   listenAddr: string,
   advertiseAddr: string,

@@ -7,7 +7,7 @@ import type { AgentMessage } from '../dispatcher/protocol';
 import type { StreamFrame } from '../dispatcher/stream';
 import type { AgentRoute } from '../leader';
 
-/** Messages on the channel. `origin` is the LAN address of the agent's node. */
+/** Messages on the 'dispatcher' channel. `origin` is the LAN address of the agent's node. */
 export type AgentWire =
   | {
       readonly way: 'up';
@@ -77,7 +77,10 @@ export class AgentRoutes {
     this.sender.sendAgentWire(origin, 'lost', { way: 'lost', origin, reason });
   }
 
-  /** Ends the sessions forwarded through us, because the leader at that address is gone or no longer leads. */
+  /**
+   * Ends the agent sessions that we forwarded to a leader that has stopped or lost leadership. Sessions
+   * forwarded to the address `stillLeading` are kept.
+   */
   leaderLost(stillLeading: string | undefined, reason: string): void {
     for (const [origin, leader] of [...this.passed]) {
       if (leader === stillLeading) continue;

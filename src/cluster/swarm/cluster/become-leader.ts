@@ -112,7 +112,7 @@ export class BecomeLeader implements Transaction {
   }
 }
 
-/** swarmkit `newIngressNetwork`. */
+/** Builds the default ingress network, as swarmkit's `newIngressNetwork` does. */
 function ingressNetwork(id: string): StoredNetwork {
   return {
     ID: id,

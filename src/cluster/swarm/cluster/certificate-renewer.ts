@@ -68,7 +68,7 @@ export class CertificateRenewer implements Wakeable {
   /** True if the certificate has expired. */
   get isExpired(): boolean {
     const pem = this.owner.identity.certificate?.pem ?? '';
-    // Cached, because this is checked for every dispatcher message.
+    // Cache the parsed expiry time, because it is checked for every dispatcher message.
     if (this.read?.pem !== pem) {
       const [certificate] = readCertificates(pem);
       this.read = { pem, endsAtUs: certificate ? certificate.notAfter * 1000 : Infinity };
@@ -125,7 +125,7 @@ export function certificateFiles(identity: NodeIdentity): Readonly<Record<string
   const text = unlockKey === '' ? certificate.keyPem : encryptedPem(key, unlockKey);
   return {
     'swarm-node.crt': certificate.pem,
-    // The header holds the version of the key-encryption key.
+    // The key's PEM header holds the version of the key-encryption key.
     'swarm-node.key': text.replace('\n', '\nkek-version: 0\n\n'),
     'swarm-root-ca.crt': root.CACert,
   };

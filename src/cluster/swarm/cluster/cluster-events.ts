@@ -13,7 +13,10 @@ export interface ClusterEvent {
 
 const REPORTED_TYPES = ['node', 'service', 'network', 'secret', 'config'];
 
-/** Returns undefined for tasks and the cluster object, which have no events. */
+/**
+ * Converts a store change to a Docker event. Returns undefined for tasks and the cluster object, which have
+ * no events.
+ */
 export function clusterEventOf(event: StoreEvent): ClusterEvent | undefined {
   const { table: type, op: action, object } = event;
   if (!REPORTED_TYPES.includes(type)) return undefined;
@@ -32,7 +35,10 @@ function nameOf(event: StoreEvent): string {
   return event.table === 'node' && name === '' ? event.object.Description.Hostname : name;
 }
 
-/** The attributes `what.old` and `what.new`, if they differ. */
+/**
+ * Returns the event attributes `<what>.old` and `<what>.new` if the value changed, and no attributes
+ * otherwise.
+ */
 function change(what: string, before: string | undefined, after: string | undefined) {
   if (before === after || after === undefined) return {};
   return { ...(before === undefined ? {} : { [`${what}.old`]: before }), [`${what}.new`]: after };

@@ -27,9 +27,9 @@ export interface NodeIdentity {
   remotes: readonly Remote[];
   /** The public part of the root CA, in text form. */
   root: Pick<StoredRootCa, 'CACert' | 'CACertHash' | 'IssuerSubject' | 'IssuerPublicKey'>;
-  /** Undefined until a manager has signed one. */
+  /** The node's certificate; undefined until a manager has signed one. */
   certificate?: NodeCertificate;
-  /** If not empty, the manager's keys are encrypted with it and the node starts locked. */
+  /** The unlock key. If not empty, the manager's keys are encrypted with it and the node starts locked. */
   unlockKey: string;
 }
 

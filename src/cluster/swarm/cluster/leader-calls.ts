@@ -8,7 +8,7 @@ import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import { ERR_DEADLINE, type Failure, type FailureCause, type RpcReply } from '../rpc';
 import { ERR_NOT_LEADER, ERR_NO_LEADER } from './texts';
 
-/** moby `swarmRequestTimeout`. */
+/** The timeout for a call to the leader (moby `swarmRequestTimeout`). */
 export const REQUEST_TIMEOUT_US = 20_000_000;
 /** The retry interval for a broken connection to the leader. */
 const RETRY_US = 500_000;

@@ -46,7 +46,10 @@ interface InitBody {
   readonly SubnetSize?: number;
 }
 
-/** A stopping agent waits this long before it releases its tasks. */
+/**
+ * How long `swarm leave` waits before responding if the node has task containers, which models the time that
+ * the agent takes to shut them down.
+ */
 const LEAVE_US = SECOND_US;
 
 const DEFAULT_POOL = '10.0.0.0/8';
@@ -77,7 +80,7 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   const { listen, advertise } = addresses;
   if (force && canForce(owner)) return forceNewCluster(owner, call, listen, advertise);
   if (owner.life) return call.fail(texts.ERR_SWARM_EXISTS);
-  // Encrypted state left behind by a forced init: this init fails once more, and the state is erased.
+  // An earlier forced init left encrypted state on disk. This init fails too, but erases that state.
   if ((owner.parts.disk.identity?.unlockKey ?? '') !== '') {
     owner.leave();
     return call.fail(texts.ERR_LOCKED);
@@ -145,7 +148,7 @@ function canForce(owner: LocalNode): boolean {
 function forceNewCluster(owner: LocalNode, call: ApiCall, listen: string, advertise: string): void {
   const identity = owner.parts.disk.identity!;
   owner.life?.stop();
-  // The node restarts from disk, and nobody supplies the unlock key.
+  // A forced init restarts the node from disk without the unlock key, so it fails if autolock is on.
   if (identity.unlockKey !== '') {
     owner.life = undefined;
     return call.fail(texts.ERR_LOCKED);
@@ -299,7 +302,7 @@ class UnlockWaiter implements ReadyWaiter {
     this.call.empty(200);
   }
   failed(error: Failure): void {
-    // The daemon stops waiting, and the node continues to start.
+    // A timeout counts as success: the daemon stops waiting, and the node keeps starting in the background.
     if (error === texts.ERR_JOIN_TIMEOUT) this.call.empty(200);
     else this.call.fail(toApiError(error));
   }
@@ -313,7 +316,8 @@ function leaveSwarm(owner: LocalNode, call: ApiCall): void {
   const { manager } = life;
   if (manager && !force) {
     if (!life.isManager) return call.fail(texts.leaveRefusal(false, 0, 0)!);
-    // The leader counts the quorum. Without a leader, only the generic warning is given.
+    // Ask the leader for the node list, to work out whether leaving would break the quorum. Without a leader,
+    // only the generic warning is given.
     const reply = new LeaveReply(call);
     owner.controlCall({ method: 'node.list', params: NO_FILTERS }, reply);
     return;

@@ -69,7 +69,10 @@ function begin(
   owner.controlCall({ method, params }, reply);
 }
 
-/** Clients exit with an error if anything arrives on this stream. */
+/**
+ * The ID of the system error stream in multiplexed output. Clients exit with an error if anything arrives on
+ * it.
+ */
 const SYSTEM_ERROR = 3;
 
 class LogsCall implements RpcReply, LogSink, ApiReceiver {

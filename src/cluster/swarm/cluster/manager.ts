@@ -49,14 +49,14 @@ import { RoleManager } from './role-manager';
 import { ERR_NOT_LEADER } from './texts';
 
 /**
- * Startup delays of a new manager: from being ready until the daemon watches its store, and (as measured)
- * from its first contact with the log until it responds.
+ * Startup delays of a new manager. `WATCH_US` is the time from being ready until the daemon watches its
+ * store. `START_US` is the measured time from its first contact with the Raft log until it responds.
  */
 const WATCH_US = 50 * MILLISECOND_US;
 const START_US = 350_000;
 const LEADER_GONE = 'rpc error: code = Unavailable desc = transport is closing';
 
-/** The node's interface for its manager. */
+/** The interface that a manager uses to access the node that it runs on. */
 export interface ManagerHost extends AgentWireSender {
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
@@ -220,7 +220,7 @@ export class Manager
   }
 
   leaderFailed(_error: RpcError): void {
-    // Leadership was lost before it started.
+    // Leadership was lost before the leader's components started, so there is nothing to undo.
   }
 
   private stopLeading(): void {
@@ -273,7 +273,7 @@ export class Manager
     this.sendAgentWire(to, 'lost', { way: 'lost', origin: wire.origin, reason });
   }
 
-  /** Called when the daemon at that address is gone. */
+  /** Called when the Docker daemon at that address is down, so that connections to it are reset. */
   reset(fromAddress: string): void {
     this.consensus.reset(fromAddress);
     const leader = this.consensus.leader();
@@ -350,7 +350,7 @@ export class Manager
     this.host.hub.cancel(id);
   }
 
-  // --- screen state
+  // --- state shown on the page
 
   raftScreen(): RaftScreen {
     return this.consensus.screen((nodeId) => this.nameOf(nodeId));

@@ -40,7 +40,7 @@ import { Manager, hostOf, type JoinedRaft, type ManagerHost } from './manager';
 import { RoleChanges, type RoleOwner } from './role-changes';
 import { ERR_JOIN_TIMEOUT, ERR_LOCKED } from './texts';
 
-/** moby `swarmConnectTimeout`. */
+/** How long to wait for the node to become ready (moby `swarmConnectTimeout`). */
 const READY_TIMEOUT_US = 20_000_000;
 /** gRPC's error for a TLS handshake that the peer rejects. */
 const TLS_REFUSED =
@@ -52,7 +52,7 @@ export interface SwarmHost {
   /** Hostname, platform, resources and plugins. The certificate fields are added here. */
   describe(): NodeDescription;
   interfaces(): readonly NetworkInterface[];
-  /** Resolves another node's name to its address, or returns the reason that failed. */
+  /** Resolves another node's name to its address, or returns the reason that the lookup failed. */
   resolveName(name: string): { readonly address: string } | { readonly reason: string };
   /** A random name, like those that the engine gives to containers. */
   newName(): string;
@@ -64,7 +64,7 @@ export interface SwarmHost {
   keepCertificates(files: Readonly<Record<string, string>>): void;
   /** Called when the session delivers our node object, with the networks that its addresses belong to. */
   nodeUpdated(node: StoredNode, networks: readonly StoredNetwork[]): void;
-  /** Managers only. */
+  /** Reports an event about a swarm object, for `docker events`. Called only on managers. */
   clusterEvent(event: ClusterEvent): void;
 }
 
@@ -463,7 +463,7 @@ export class NodeLife
     this.parts.host.keepCertificates(certificateFiles(this.identity));
     this.agent?.descriptionChanged();
   }
-  /** Every manager rejects us from now on. */
+  /** Called when the node's certificate expires. Every manager rejects the node from now on. */
   certificateExpired(): void {
     this.agent?.connectionLost(this.address, TLS_REFUSED);
     for (const { address } of this.remotes())

@@ -31,7 +31,10 @@ export interface RoleOwner {
   readonly isExpired: boolean;
   /** A manager other than this node to ask; undefined if none is known. */
   otherManager(): string | undefined;
-  /** The public key for the next certificate, and the certificate that a manager issued for it. */
+  /**
+   * `certificateRequest` returns the public key for the next certificate. `certificateIssued` receives the
+   * certificate that a manager issued for it.
+   */
   certificateRequest(): string;
   certificateIssued(issued: IssuedCertificate): void;
   roleRenewed(role: NodeRole): void;
@@ -109,7 +112,8 @@ export class RoleChanges implements Wakeable {
     this.renewal = undefined;
     const { role } = issued;
     this.owner.certificateIssued(issued);
-    // Still a manager: wait until this can be treated as a new promotion.
+    // The node was removed from Raft but still has the manager role. Wait until this can be treated as a new
+    // promotion.
     if (role === 'manager' && this.removed) return;
     this.removed = false;
     this.owner.runtime.cancelTimer(this.waiting);

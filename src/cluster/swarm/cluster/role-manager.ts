@@ -84,7 +84,7 @@ export class RoleManager implements LeaderComponent, StoreListener, Wakeable, Co
     if (this.removing.has(raftId)) return;
     if (!this.consensus.canRemoveMember(raftId)) return this.retryLater();
     if (nodeId === this.context.nodeId) {
-      // The next leader will remove us.
+      // A leader can't remove itself, so transfer leadership and let the next leader remove this node.
       this.consensus.transferLeadership();
       return this.retryLater();
     }

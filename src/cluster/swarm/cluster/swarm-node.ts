@@ -43,7 +43,7 @@ export interface SwarmNodeDeps {
   readonly epochUs: number;
   /** The node's LAN address. */
   readonly address: string;
-  /** Survives power-off. */
+  /** The swarm state on the node's disk, which survives power-off. */
   readonly disk: SwarmDisk;
   readonly transport: SwarmTransport;
   readonly consensus: ConsensusFactory;
@@ -85,7 +85,7 @@ export class SwarmNode implements LocalNode {
 
   // --- input
 
-  /** Returns true if the call was for the swarm. */
+  /** Handles an API call if it is for a swarm endpoint. Returns whether it was. */
   handle(call: ApiCall): boolean {
     return (
       dispatch(LOCAL_ROUTES, this, call) ||
@@ -174,7 +174,7 @@ export class SwarmNode implements LocalNode {
     this.controlCall({ method: 'swarm.info', params: {} }, request);
   }
 
-  /** The same status, without the fields that only the leader knows. */
+  /** The swarm status for `docker info`, without the fields that only the leader knows. */
   statusNow(): SwarmStatus {
     if (this.life) return this.life.localStatus();
     return {

@@ -90,7 +90,8 @@ function changeCluster(tx: WriteView, params: UpdateParams, context: ControlCont
   const isLocked = params.spec.EncryptionConfig.AutoLockManagers;
   if (!isLocked) UnlockKey = '';
   else if (UnlockKey === '' || params.rotateManagerUnlockKey) UnlockKey = newUnlockKey(random);
-  // Drop both from the spec: the key must not be readable, and the certificate is stored with the root CA.
+  // Drop the signing CA's key and certificate from the spec: the key must not be readable, and the
+  // certificate is stored with the root CA.
   const { SigningCACert: _cert, SigningCAKey: _key, ...CAConfig } = params.spec.CAConfig;
   const cluster: StoredCluster = {
     ...old,

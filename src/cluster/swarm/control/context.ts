@@ -20,7 +20,7 @@ export interface ControlContext {
   readonly consensus: Pick<Consensus, 'members' | 'canRemoveMember'>;
 }
 
-/** A control method. Defined at module level, so that clones share it. */
+/** A control API method. Defined at module level, so that cloned simulations share it. */
 export type ControlMethod = (
   context: ControlContext,
   params: never,

@@ -60,7 +60,10 @@ function withTaskDefaults(task: TaskSpec): TaskSpec {
 
 type Container = NonNullable<TaskSpec['ContainerSpec']>;
 
-/** Keys that Go prints after the two that may be inserted. */
+/**
+ * The keys that Go prints after `StopGracePeriod` and after `DNSConfig`, the two defaults that may be
+ * inserted.
+ */
 const AFTER_GRACE: readonly (keyof Container)[] = ['Healthcheck', 'Hosts'];
 const AFTER_DNS: readonly (keyof Container)[] = [
   'Secrets',

@@ -37,7 +37,7 @@ export function isFound<T extends { readonly ID: string }>(result: T | ApiError)
 /** The name that lists and lookups use for an object. */
 export function nameOf<T extends Findable>(table: T, record: Tables[T]): string {
   if (table === 'node') {
-    // A name set on a node by an update is never used.
+    // Nodes are always identified by hostname, even if an update has set a name in their spec.
     return (record as Tables['node']).Description.Hostname;
   }
   if (table === 'task') return taskName(record as StoredTask);

@@ -16,7 +16,7 @@ import { toApiError, type Failure, type RpcReply } from '../rpc';
 import type { ControlRequest } from './context';
 import type { LogRequest, LogSink } from '../leader';
 
-/** The node's interface for the handlers. */
+/** The interface that the control API's handlers use to access their own node. */
 export interface ControlFrontend {
   /** The reason this node can't serve the request now: 503 unless it is an active manager. */
   managerRefusal(): ApiError | undefined;
@@ -31,7 +31,7 @@ export interface LogStream {
   close(): void;
 }
 
-/** Writes the leader's response. `finish` is a module-level function. */
+/** Writes the leader's response to the API client. `finish` is a module-level function. */
 export class AnswerReply implements RpcReply {
   constructor(
     private readonly call: ApiCall,
@@ -71,7 +71,7 @@ export function ask(
   owner.controlCall({ method, params }, new AnswerReply(call, finish));
 }
 
-/** Returns the body, or undefined if the call has already been answered. */
+/** Decodes the request body. If it is invalid, responds with an error and returns undefined. */
 export function readBody<T>(call: ApiCall, shape: StructShape): T | undefined {
   const decoded = decodeBody(call, shape, 'read-json');
   if (isApiError(decoded)) {
@@ -81,7 +81,7 @@ export function readBody<T>(call: ApiCall, shape: StructShape): T | undefined {
   return (decoded.value ?? {}) as T;
 }
 
-/** Parses `?version=` like Go's `strconv.ParseUint`. The error message depends on the kind. */
+/** Parses `?version=` like Go's `strconv.ParseUint`. The error message depends on the kind of object. */
 export function readVersion(call: ApiCall, kind: string): number | ApiError {
   const text = call.query.get('version') ?? '';
   if (/^[0-9]+$/.test(text)) return Number(text);

@@ -138,7 +138,7 @@ function orphanTasks(tx: WriteView, nodeId: string, timestamp: string): void {
   }
 }
 
-/** The API's availability names. */
+/** The values that the API accepts for a node's availability. */
 export const AVAILABILITIES: readonly NodeAvailability[] = ['active', 'pause', 'drain'];
 
 export const NODE_METHODS: Readonly<Record<string, ControlMethod>> = wordTable({

@@ -75,7 +75,7 @@ function resourcesError(resources: Resources | undefined): RpcError | undefined 
   return undefined;
 }
 
-/** Go's `%g`. */
+/** Formats a number like Go's `%g`. */
 function goFloat(value: number): string {
   if (value !== 0 && Math.abs(value) < 1e-4) {
     const [digits, exponent] = value.toExponential().split('e') as [string, string];

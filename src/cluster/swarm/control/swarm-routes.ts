@@ -55,7 +55,10 @@ function updateSwarm(owner: ControlFrontend, call: ApiCall): void {
   ask(owner, call, 'swarm.update', { version, spec, ...flags }, answerEmpty);
 }
 
-/** Omitted fields become zero, because an update replaces the whole spec. */
+/**
+ * Completes a swarm spec sent by a client. Omitted fields get their zero value, because an update replaces
+ * the whole spec.
+ */
 export function fullSwarmSpec(sent: Partial<SwarmSpec>): SwarmSpec {
   return {
     Name: 'default',

@@ -31,7 +31,7 @@ const UNKNOWN_MESSAGE = 'Node moved to "unknown" state due to leadership change 
 interface Registration {
   readonly route: AgentRoute;
   readonly session: number;
-  /** The session ID that the node keeps; '' if it gets a new one. */
+  /** The existing session ID that the node keeps; '' if it gets a new one. */
   readonly sessionId: string;
 }
 interface SessionStream {

@@ -109,7 +109,7 @@ export class NodeRegistry implements Wakeable {
   }
 
   wake(tag: string, data: unknown): void {
-    // A timeout has no cause, so don't attribute it to the last heartbeat.
+    // No external input triggers a timeout, so don't attribute it to the input behind the last heartbeat.
     this.context.runtime.cause = 0;
     this.listener.nodeExpired(data as string, tag === 'unknown');
   }

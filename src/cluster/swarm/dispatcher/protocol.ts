@@ -22,7 +22,7 @@ export interface StatusUpdate {
   readonly status: TaskStatus;
 }
 
-/** From an agent to the dispatcher. */
+/** Messages from an agent to the dispatcher. */
 export type DispatcherRequest =
   | {
       readonly service: 'dispatcher';
@@ -57,7 +57,7 @@ export interface LogSubscription {
   readonly options: LogOptions;
 }
 
-/** From an agent to the log broker. */
+/** Messages from an agent to the log broker. */
 export type LogBrokerRequest =
   | { readonly service: 'logbroker'; readonly kind: 'listen'; readonly session: number }
   | { readonly service: 'logbroker'; readonly kind: 'close'; readonly session: number }
@@ -85,7 +85,7 @@ export interface AssignmentChange {
     | { readonly kind: 'config'; readonly id: string; readonly config?: StoredConfig };
 }
 
-/** From the leader to an agent. */
+/** Messages from the leader to an agent. */
 export type ManagerMessage =
   | {
       readonly kind: 'session';

@@ -13,7 +13,7 @@ import {
 
 const RETRY_MIN_US = 200 * MILLISECOND_US;
 const RETRY_MAX_US = 2 * SECOND_US;
-/** How long an acknowledgment waits to be piggybacked on a message. */
+/** The time that an acknowledgment waits for an outgoing message to piggyback on. */
 const DELAYED_ACK_US = 40 * MILLISECOND_US;
 /** The peer is considered dead after this long without any traffic. */
 const GIVE_UP_US = 20 * SECOND_US;

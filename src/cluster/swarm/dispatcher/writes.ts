@@ -12,7 +12,7 @@ export interface NodeUpdate {
   readonly nodeId: string;
   readonly state: NodeState;
   readonly message: string;
-  /** '' keeps the known address. */
+  /** The node's new address; '' keeps the known address. */
   readonly address: string;
   readonly description: NodeDescription | undefined;
 }

@@ -65,7 +65,7 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
     const service = this.context.store.get('service', task.ServiceID ?? '');
     return service?.Spec.Mode.GlobalJob ? nodeSlot(task) : numberedSlot(task);
   }
-  /** The reconciliation that follows restarts failed tasks. */
+  /** Nothing to fix here: failed tasks are restarted by the reconciliation that follows. */
   fixTask(): undefined {
     return undefined;
   }

@@ -218,7 +218,8 @@ export function updatableTasks(
 ): readonly StoredTask[] {
   const updatable = slot.filter((task) => stateRank(task.DesiredState) <= RUNNING);
   if (updatable.length > 0 || slot.length === 0) return updatable;
-  // A rollback must not mistake a finished task with the old spec for a converged slot.
+  // During a rollback, ignore finished tasks. Otherwise one that has the old spec would make the slot look
+  // already rolled back.
   if (service.UpdateStatus?.State === 'rollback_started') return [];
   let newest = slot[0]!;
   for (const task of slot) if (taskTimestampUs(newest) < taskTimestampUs(task)) newest = task;

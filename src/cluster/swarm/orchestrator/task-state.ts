@@ -6,7 +6,7 @@ import type { TaskState } from '../../../api';
 
 const RANK: Readonly<Record<TaskState, number>> = {
   new: 0,
-  // Exists only in the API's list of states; no task ever has it.
+  // This state exists only in the API's list of states; no task ever has it.
   allocated: 32,
   pending: 64,
   assigned: 192,
@@ -33,7 +33,7 @@ export function isTaskState(text: string): text is TaskState {
   return Object.hasOwn(RANK, text) && text !== 'allocated';
 }
 
-/** Named bounds, so that comparisons read as in swarmkit. */
+/** The ranks of individual states as constants, so that comparisons read as in swarmkit. */
 export const PENDING = RANK.pending;
 export const ASSIGNED = RANK.assigned;
 export const STARTING = RANK.starting;

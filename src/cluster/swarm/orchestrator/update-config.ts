@@ -6,7 +6,7 @@ import { NANOSECONDS_PER_US } from './tasks';
 const DEFAULT_MONITOR_US = 5 * SECOND_US;
 
 export interface UpdatePlan {
-  /** 0 means all at once. */
+  /** The number of tasks to update at a time; 0 means all at once. */
   readonly parallelism: number;
   readonly delayUs: number;
   readonly monitorUs: number;

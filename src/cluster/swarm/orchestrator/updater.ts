@@ -2,8 +2,8 @@
  * A rolling update of one service (swarmkit `manager/orchestrator/update/updater.go`). Each worker takes a
  * slot, replaces its task, waits for the new task to run, and then waits for the update delay. Failures of
  * new tasks are counted throughout, and for the monitor period after the last slot. The states of `Worker`
- * and `phase` replace swarmkit's goroutines. As in swarmkit, failures are only queued while the last slots
- * are being updated.
+ * and `phase` replace swarmkit's goroutines. As in swarmkit, failures that occur while the last slots are
+ * being updated are queued, and handled when the monitor period starts.
  */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
@@ -272,7 +272,7 @@ export class Updater implements DelayListener, Wakeable, Writer {
     if (startedAt === undefined || this.failedTasks.has(taskId)) return false;
     if (startedAt >= 0 && this.context.runtime.now - startedAt > this.plan.monitorUs) return false;
     this.failedTasks.add(taskId);
-    // Both are 32-bit floats in swarmkit.
+    // The failure ratio and its limit are both 32-bit floats in swarmkit.
     const ratio = Math.fround(this.failedTasks.size / this.dirtyCount);
     if (ratio <= Math.fround(this.plan.maxFailureRatio)) return false;
     const serviceId = this.service.ID;

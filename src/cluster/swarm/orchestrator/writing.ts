@@ -1,6 +1,7 @@
 /**
- * Store transactions for the leader's components. A queued transaction cannot hold a closure because machines
- * are cloned, so, like a timer, it holds its owner, a tag and plain data.
+ * Store transactions for the leader's components. A queued transaction can't hold a closure, because
+ * simulated nodes are cloned and closures can't be. So, like a timer, it holds its owner, a tag and plain
+ * data.
  */
 import type { Batch, RpcError, Transaction, WriteView } from '../store';
 
@@ -33,14 +34,17 @@ export class OwnedTransaction implements Transaction {
 
 /** A component that writes batches of changes. */
 export interface BatchWriter {
-  /** Plans the batch's items when it is this writer's turn. */
+  /** Plans the batch's items once the batch reaches the front of the store's write queue. */
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[];
   /** Writes one item. An item that fails is skipped, as in swarmkit, which logs it. */
   writeItem(tag: string, tx: WriteView, item: unknown): void;
   batchWritten(tag: string, data: unknown, error: RpcError | undefined): void;
 }
 
-/** A batch that is planned from the same state it will change. */
+/**
+ * A batch whose items are planned only when it runs, so that the plan is based on the same store state that
+ * it changes.
+ */
 export class OwnedBatch implements Batch {
   private items: readonly unknown[] | undefined;
   private at = 0;

@@ -12,7 +12,7 @@ export type Failure = RpcError | ApiError;
 
 export type FailureCause = 'answer' | 'timeout' | 'connection';
 
-/** The caller's continuation. */
+/** The caller's callbacks, which receive the response or the failure. */
 export interface RpcReply {
   answered(value: unknown): void;
   failed(error: Failure, why: FailureCause): void;
@@ -27,7 +27,7 @@ export interface RpcResponder {
 export interface RpcHandler {
   /** Whether the port is open: only managers listen. */
   readonly listening: boolean;
-  /** The port it listens on. */
+  /** The port that the server listens on. */
   readonly port: string;
   serve(service: string, fromAddress: string, body: unknown, responder: RpcResponder): void;
 }
@@ -152,7 +152,7 @@ export class RpcHub {
     else if (wire.rpc === 'failure') this.settleFailure(wire.id, wire.error, 'answer');
   }
 
-  /** Fails all pending calls to the daemon at that address, which has gone away. */
+  /** Fails all pending calls to the Docker daemon at that address, because its connections were reset. */
   reset(fromAddress: string): void {
     for (const [id, entry] of [...this.outstanding])
       if (entry.address === fromAddress)

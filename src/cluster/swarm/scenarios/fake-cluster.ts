@@ -53,7 +53,7 @@ class FakeLog implements Proposer, Wakeable {
   }
 }
 
-/** A transaction written as a function; tests are not cloned. */
+/** A transaction written as a closure, which is safe here because test clusters are never cloned. */
 class Write implements Transaction {
   readonly summary = 'test';
   constructor(private readonly change: (tx: WriteView) => RpcError | undefined | void) {}

@@ -23,7 +23,7 @@ interface Container {
 export class FakeEngine implements Executor, Wakeable {
   listener: ExecutorListener | undefined;
   readonly containers = new Map<string, Container>();
-  /** Every start fails. */
+  /** If true, every container start fails. */
   broken = false;
   /** Call log, with entries such as "shutdown ID at 12.5". */
   readonly calls: string[] = [];

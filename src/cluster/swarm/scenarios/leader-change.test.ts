@@ -30,7 +30,7 @@ describe('a new leader', () => {
     expect(cluster.store.get('node', lost.nodeId)!.Status.Message).toBe(
       'heartbeat failure for node in "unknown" state',
     );
-    // Running tasks were not touched.
+    // The leader change did not affect the running tasks.
     expect(cluster.tasks(web).filter((task) => task.Status.State === 'running').length).toBe(3);
   });
 

@@ -32,7 +32,7 @@ describe('rolling updates', () => {
   it('replaces tasks one at a time, then waits for the monitor period', () => {
     const { cluster, web } = started({});
     const seconds = updateTo(cluster, web, 'nginx:1.13');
-    // 1.7 s per task, then 5 s.
+    // The update takes 1.7 s per task, followed by the 5 s monitor period.
     expect(seconds).toBeGreaterThan(13);
     expect(seconds).toBeLessThan(14.5);
     const { StartedAt, CompletedAt, ...status } = cluster.service(web).UpdateStatus!;

@@ -24,7 +24,7 @@ describe('constraints', () => {
     ['node.id==abc', true],
     ['node.id == ABC', true],
     ['node.hostname!=node1', false],
-    // The observed role counts, not the desired role.
+    // A role constraint is matched against the node's observed role, not its desired role.
     ['node.role==worker', true],
     ['Node.Role==Worker', true],
     ['node.labels.disk==ssd', true],

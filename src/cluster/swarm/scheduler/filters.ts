@@ -9,7 +9,7 @@ import { genericAmounts, hostPorts, type NodeInfo } from './node-info';
 
 export interface Filter {
   readonly name: FilterName;
-  /** Whether the filter applies to the task. */
+  /** Whether this filter applies to the given task. */
   enabled(task: StoredTask): boolean;
   check(task: StoredTask, node: NodeInfo): boolean;
   explain(nodes: number): string;
@@ -99,7 +99,7 @@ const pluginFilter: Filter = {
     }
     const log = task.Spec.LogDriver?.Name;
     if (!log || log === 'none') return true;
-    // An engine that lists no log drivers at all is too old to report them.
+    // An engine that lists no log drivers at all is assumed to be too old to report them.
     return hasPlugin(plugins, 'Log', log) || !plugins.some((plugin) => plugin.Type === 'Log');
   },
   explain: onNodes('missing plugin'),
@@ -160,7 +160,7 @@ const maxReplicasFilter: Filter = {
   enabled: (task) => (task.Spec.Placement?.MaxReplicas ?? 0) > 0,
   check: (task, node) =>
     node.tasksOfService(task.ServiceID ?? '') < task.Spec.Placement!.MaxReplicas!,
-  // The misspelling is swarmkit's.
+  // The misspelling in this message is copied from swarmkit.
   explain: () => 'max replicas per node limit exceed',
 };
 
@@ -200,7 +200,7 @@ export class Pipeline {
     this.failures = this.active.map(() => 0);
   }
 
-  /** True if the node passes all filters. Any success resets the counters. */
+  /** Returns true if the node passes all filters, in which case the rejection counters are reset. */
   process(node: NodeInfo): boolean {
     const failed = this.active.findIndex((filter) => !filter.check(this.task, node));
     if (failed < 0) this.failures.fill(0);

@@ -27,7 +27,7 @@ export class NodeInfo {
     this.updateNode(node);
   }
 
-  /** Recomputes the node's resources after it changes. */
+  /** Recomputes the node's available resources after its record changes. */
   updateNode(node: StoredNode): void {
     this.node = node;
     const total = node.Description?.Resources;
@@ -55,7 +55,7 @@ export class NodeInfo {
     return true;
   }
 
-  /** Removes a task. Returns false if it was unknown. */
+  /** Removes a task from the node. Returns whether the node had that task. */
   removeTask(task: StoredTask): boolean {
     const old = this.tasks.get(task.ID);
     if (!old) return false;
@@ -75,7 +75,7 @@ export class NodeInfo {
     const recent = (this.failures.get(key) ?? []).filter((at) => now - at < MONITOR_FAILURES_US);
     recent.push(now);
     this.failures.set(key, recent);
-    // Clean up entries left behind by old specs.
+    // Delete expired failure lists, such as those left behind by old service specs.
     for (const [other, instants] of this.failures)
       if (now - instants.at(-1)! >= MONITOR_FAILURES_US) this.failures.delete(other);
   }

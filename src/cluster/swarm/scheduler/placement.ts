@@ -9,7 +9,7 @@ import { ENGINE_LABEL_PREFIX, label, NODE_LABEL_PREFIX } from './constraint';
 import type { Pipeline } from './filters';
 import { MAX_FAILURES, type NodeInfo } from './node-info';
 
-/** Assigns one task to a node, which counts it from then on. */
+/** Assigns one task to a node. From then on, the task counts toward that node's load. */
 export interface Placer {
   place(task: StoredTask, node: NodeInfo): void;
 }
@@ -80,7 +80,7 @@ export class Placement {
     return root;
   }
 
-  /** Returns how many of the `count` tasks were placed. */
+  /** Places up to `count` tasks and returns how many were placed. */
   private scheduleOnBranch(count: number, branch: Branch): number {
     if (branch.next.size === 0) return this.scheduleOnNodes(count, branch.nodes);
     let scheduled = 0;
@@ -119,7 +119,7 @@ export class Placement {
       this.placer.place(this.group.shift()!, node);
       scheduled++;
       if (scheduled === count) break;
-      // First fill the nodes until they are level, then assign round-robin.
+      // First even out the nodes' task counts, then assign the remaining tasks round-robin.
       if (at + 1 < size) {
         if (this.less(nodes[at + 1]!, node)) at++;
       } else at++;

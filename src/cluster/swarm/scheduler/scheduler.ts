@@ -132,7 +132,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
       this.report(task);
       return;
     }
-    // The task changed in the meantime, so retry with its current version.
+    // The task changed after the decision was made, so schedule it again using its current version.
     if (State === 'assigned') this.nodes.get(task.NodeID ?? '')?.removeTask(task);
     this.allTasks.set(task.ID, current);
     if (!preassigned) this.unassigned.set(task.ID, current);
@@ -195,7 +195,8 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
         this.unassigned.set(task.ID, task);
         return true;
       }
-      // Preassigned tasks do not count as running before they are confirmed.
+      // A task that was created for a specific node does not count as running there until the scheduler
+      // confirms that the node can run it.
       this.preassigned.add(task.ID);
       this.pendingPreassigned.set(task.ID, task);
       return false;
@@ -294,7 +295,10 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
     if (group.length > 0) this.noSuitableNode(group, pipeline.explain());
   }
 
-  /** Leaves a group's unplaced tasks Pending, with the reason, until a node changes. */
+  /**
+   * Leaves a group's unplaced tasks in the Pending state, with the reason as their error, until a node
+   * changes.
+   */
   private noSuitableNode(group: readonly StoredTask[], explanation: string): void {
     for (const task of group) {
       const service = this.context.store.get('service', task.ServiceID ?? '');
@@ -303,7 +307,8 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
       const Timestamp = this.context.clock.timestamp();
       let waits = false;
       if (task.SpecVersion && service.SpecVersion.Index > task.SpecVersion.Index) {
-        // A task from an older spec is shut down only if that is its desired state.
+        // A pending task from an older service spec is marked as shut down only if its desired state is
+        // shutdown or later.
         if (Status.State === 'pending' && stateRank(task.DesiredState) >= SHUTDOWN)
           Status = { ...Status, State: 'shutdown', Err: '' };
       } else {

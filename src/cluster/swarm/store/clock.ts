@@ -1,6 +1,7 @@
 /**
- * Timestamps for swarm records. Real Docker uses the leader's wall clock; here it is virtual time plus the
- * Unix time at which it started. Go prints RFC 3339 with nanoseconds and no trailing zeros.
+ * Timestamps for swarm records. Real Docker uses the leader's wall clock; the simulator uses virtual time
+ * plus the Unix time at which the run started. The format is Go's: RFC 3339 with nanoseconds and no trailing
+ * zeros.
  */
 import { MILLISECOND_US, type Runtime, type RandomStream } from '../../../lib/base';
 
@@ -37,7 +38,7 @@ export function formatTimestamp(unixUs: number): string {
   return `${iso.slice(0, 19)}${digits === '' ? '' : `.${digits}`}Z`;
 }
 
-/** Parses to Unix microseconds; 0 for the zero time and for invalid input. */
+/** Parses a timestamp into Unix microseconds. Returns 0 for Go's zero time and for invalid input. */
 export function parseTimestamp(text: string): number {
   const parts =
     /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:Z|([+-])(\d\d):(\d\d))$/.exec(

@@ -13,14 +13,17 @@ export interface Annotations {
 /** A node's address on a network (the load balancer's endpoint there). */
 export interface NodeAttachment {
   readonly NetworkID: string;
-  /** CIDR notation, one element once allocated. */
+  /** The address in CIDR notation. The list has one element once the address is allocated. */
   readonly Addresses: readonly string[];
 }
 
 export interface StoredNode extends Api.Node {
   /** Observed role; Spec.Role is the desired one, and the one that the API shows. */
   Role: Api.NodeRole;
-  /** The CA's view of the certificate. A promoted node is 'issued' again once it has renewed. */
+  /**
+   * The status of the node's certificate, as the CA sees it. After a promotion, the status returns to
+   * 'issued' once the node has renewed its certificate.
+   */
   Certificate: {
     Status: 'unknown' | 'pending' | 'issued' | 'renew' | 'rotate';
     Role: Api.NodeRole;
@@ -56,7 +59,10 @@ export interface StoredNetwork extends Api.Network {
 export type StoredSecret = Api.Secret;
 export type StoredConfig = Api.Config;
 
-/** A gossip encryption key. It exists for `swarm update` and the key manager, and encrypts nothing. */
+/**
+ * A gossip encryption key. It exists only so that `swarm update` and the key manager have a key to work with;
+ * the simulator encrypts nothing.
+ */
 export interface EncryptionKey {
   readonly Subsystem: string;
   readonly LamportTime: number;
@@ -65,16 +71,16 @@ export interface EncryptionKey {
 }
 
 export interface StoredRootCa {
-  /** PEM-encoded. */
+  /** The root CA certificate, PEM-encoded. */
   readonly CACert: string;
   readonly CAKey: string;
   /** SHA-256 of the certificate as 50 base-36 digits; part of the join tokens. */
   readonly CACertHash: string;
   readonly JoinTokens: { readonly Worker: string; readonly Manager: string };
-  /** Base64-encoded DER, as in the API's `TLSInfo`. */
+  /** The issuer's subject as Base64-encoded DER, as in the API's `TLSInfo`. */
   readonly IssuerSubject: string;
   readonly IssuerPublicKey: string;
-  /** Present while a root CA rotation is in progress. */
+  /** The new root certificate and key; present only while a root CA rotation is in progress. */
   readonly RootRotation?: { readonly CACert: string; readonly CAKey: string };
   readonly LastForcedRotation: number;
 }

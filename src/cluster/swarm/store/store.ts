@@ -84,12 +84,12 @@ export class Store implements ReadView {
     this.update(new BatchTransaction(this, batch));
   }
 
-  /** Continues a batch ahead of any other writer. */
+  /** Queues the next transaction of a batch ahead of all other waiting writers. */
   continueBatch(transaction: Transaction): void {
     this.queue.unshift({ transaction, cause: this.runtime.cause });
   }
 
-  /** The log committed our proposal. */
+  /** Called when the Raft log has committed our proposal. */
   committed(token: number): void {
     const flight = this.inFlight;
     if (!flight || flight.token !== token) return;
@@ -101,7 +101,10 @@ export class Store implements ReadView {
     this.pump();
   }
 
-  /** The log rejected our proposal, or we lost leadership while it was in flight. */
+  /**
+   * Called when the Raft log has rejected our proposal, or when we lost leadership while the proposal was in
+   * flight.
+   */
   refused(token: number, error: RpcError): void {
     const flight = this.inFlight;
     if (!flight || flight.token !== token) return;
@@ -111,7 +114,10 @@ export class Store implements ReadView {
     this.pump();
   }
 
-  /** Applies an entry written by another leader, or one of ours that was abandoned before it committed. */
+  /**
+   * Applies a log entry that another leader wrote, or one that we proposed but stopped waiting for before it
+   * was committed.
+   */
   applyEntry(changes: readonly StoreChange[]): void {
     this.applyChanges(changes);
   }
@@ -131,7 +137,7 @@ export class Store implements ReadView {
     return Object.freeze(made) as StoreSnapshot;
   }
 
-  /** Replaces the contents and notifies listeners of the differences. */
+  /** Replaces the store's contents and notifies listeners of the differences. */
   restore(snapshot: StoreSnapshot): void {
     const old = this.tables;
     this.tables = new StoreTables();
@@ -177,7 +183,7 @@ export class Store implements ReadView {
     if (!wasPumping) this.pump();
   }
 
-  /** Runs queued transactions until one has to wait for the log. */
+  /** Runs queued transactions until one has to wait for the Raft log to commit it. */
   private pump(): void {
     if (this.pumping) return;
     this.pumping = true;

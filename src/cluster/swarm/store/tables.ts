@@ -22,7 +22,7 @@ type AnyRecord = Tables[TableName];
 
 interface Table {
   readonly records: Map<string, AnyRecord>;
-  /** Lower-cased name to id. */
+  /** Maps each lowercased name to the record's ID. */
   readonly names: Map<string, string>;
 }
 
@@ -149,8 +149,8 @@ function removeFrom(
 }
 
 /**
- * One transaction's view of the store, including its writes. At the end they are discarded or become a log
- * entry.
+ * One transaction's view of the store, including the transaction's own writes. When the transaction ends, the
+ * writes are either discarded or turned into a log entry.
  */
 export class TransactionView implements WriteView {
   readonly changes: StoreChange[] = [];

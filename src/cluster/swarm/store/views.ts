@@ -9,7 +9,7 @@ import type { StoredTask, Tables } from './records';
 
 export interface ReadView {
   get<T extends TableName>(table: T, id: string): Tables[T] | undefined;
-  /** Case-insensitive lookup by name. Not for nodes and tasks, which have no unique name. */
+  /** Looks up a record by name, ignoring case. Not available for nodes and tasks, which have no unique name. */
   findByName<T extends TableName>(table: T, name: string): Tables[T] | undefined;
   all<T extends TableName>(table: T): readonly Tables[T][];
   tasksOfService(serviceId: string): readonly StoredTask[];
@@ -20,14 +20,17 @@ export interface ReadView {
 
 /** Reads see earlier writes of the same transaction. Records are frozen, so build new ones to change them. */
 export interface WriteView extends ReadView {
-  /** Fails with ERR_EXIST, ERR_NAME_CONFLICT. `CreatedAt`, `UpdatedAt` and `Version` are filled in. */
+  /**
+   * Creates a record and fills in its `CreatedAt`, `UpdatedAt` and `Version`. Fails with ERR_EXIST or
+   * ERR_NAME_CONFLICT.
+   */
   create<T extends TableName>(table: T, record: Tables[T]): RpcError | undefined;
   /**
-   * Fails with ERR_NOT_EXIST, ERR_SEQUENCE_CONFLICT (record.Version differs from the stored version) or a
-   * name conflict.
+   * Updates a record. Fails with ERR_NOT_EXIST, ERR_SEQUENCE_CONFLICT (record.Version differs from the stored
+   * version) or a name conflict.
    */
   update<T extends TableName>(table: T, record: Tables[T]): RpcError | undefined;
-  /** Fails with ERR_NOT_EXIST. */
+  /** Deletes a record. Fails with ERR_NOT_EXIST if there is no such record. */
   remove(table: TableName, id: string): RpcError | undefined;
   /** Number of changes made so far. */
   readonly changeCount: number;
@@ -74,6 +77,9 @@ export interface Batch {
   readonly summary: string;
   /** Makes the next small change. Returns true while more remain. */
   step(tx: WriteView): boolean;
-  /** Called at the end. If there was an error, all changes before it are in the store. */
+  /**
+   * Called when the batch ends. If it ended with an error, all changes made before the error are in the
+   * store.
+   */
   finished(error: RpcError | undefined): void;
 }

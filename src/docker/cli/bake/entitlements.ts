@@ -58,7 +58,10 @@ function needed(targets: Iterable<Fields>): Rights {
   return rights;
 }
 
-/** The paths that are not allowed, made absolute and trimmed to the part that exists. */
+/**
+ * Returns the paths that have not been allowed, each made absolute and trimmed to the part that exists on
+ * disk.
+ */
 function* missing(paths: Set<string>, allowed: Set<string>, cwd: string): Sys<string[]> {
   if (allowed.has('*')) return [];
   const whole = (path: string) => cleanPath(path.startsWith('/') ? path : `${cwd}/${path}`);
@@ -88,7 +91,7 @@ function relative(path: string, cwd: string): string {
     : path;
 }
 
-/** Prompts for missing entitlements, or fails if it cannot prompt. */
+/** Asks the user to grant any missing entitlements, or fails if prompting is not possible. */
 export function* checkRights(
   targets: Iterable<Fields>,
   allowed: Rights,

@@ -87,7 +87,8 @@ function apply(fields: Fields, { key, of, values, adds }: Override): Fields {
     return merge(fields, new Map([[name, new Map([[of, value]])]]));
   }
   if (kind === 'flag') return set(name, flagOf(key, value));
-  // buildx collects this override as a list but reads it as a single value, so it ends up empty.
+  // buildx collects the `network` override as a list but reads it as a single value, so the field ends up
+  // empty.
   if (name === 'network') return set(name, '');
   if (kind === 'text') return set(name, value);
   const own = kind === 'texts' ? values : values.flatMap((text) => parseEntries(name, text));
@@ -105,7 +106,7 @@ const typeOf = (output: Entry) => output.get('type');
 const pushing = (output: Entry, isWanted: boolean): Entry =>
   typeOf(output) === 'image' ? new Map(output).set('push', String(isWanted)) : output;
 
-/** Sets push on existing image outputs, or adds an image output if there is none. */
+/** Enables pushing on the target's existing image outputs, or adds an image output if there is none. */
 function withPush(outputs: readonly Entry[], isWanted: boolean): Entry[] {
   const changed = outputs
     .filter((output) => isWanted || typeOf(output) !== 'registry')

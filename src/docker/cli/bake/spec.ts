@@ -9,7 +9,7 @@ import { entryText, textOf, type Entry, type FieldName, type Fields } from './ta
 
 const ownPath = (place: string) => cleanPath(place.replace(/^cwd:\/\//, ''));
 
-/** Validates and normalizes the paths. This is the form in which they are printed. */
+/** Validates and normalizes a target's paths. The normalized form is also the one that is printed. */
 export function withPaths(fields: Fields): Fields {
   const context = textOf(fields, 'context');
   if (context === '-') throw new CliError('context from stdin not allowed in bake');

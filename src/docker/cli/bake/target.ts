@@ -3,13 +3,13 @@ import { sortedByBytes, splitCsv } from '../../../lib/go-compat';
 import { CliError } from '../errors';
 import { asText, isList, isMap, type HclValue } from './hcl';
 
-/** `type=local,dest=out` */
+/** A set of key-value pairs, such as `type=local,dest=out`. */
 export type Entry = ReadonlyMap<string, string>;
 export type FieldValue = string | boolean | readonly string[] | Entry | readonly Entry[];
 type Kind = 'text' | 'flag' | 'texts' | 'map' | 'entries';
 interface Field {
   readonly kind: Kind;
-  /** When targets are merged, the values are combined rather than replaced. */
+  /** When targets are merged, this field's values are combined rather than replaced. */
   readonly adds?: true;
 }
 

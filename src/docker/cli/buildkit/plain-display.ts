@@ -1,9 +1,12 @@
-/** `--progress=plain`: blocks of lines, one step at a time (progressui `textMux`). */
+/**
+ * The `--progress=plain` display, which prints blocks of lines for one build step at a time (progressui
+ * `textMux`).
+ */
 import { BUILD_DISPLAY } from '../../../api/versions';
 import { inRelease } from '../release';
 import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace';
 
-/** How long a step that is printing keeps the display to itself. */
+/** How long a build step that is producing output may keep the display before another step is shown. */
 const ANTI_FLICKER_SECONDS = 5;
 const MAX_DELAY_US = 10_000_000;
 const MIN_TIME_US = 5_000_000;
@@ -153,7 +156,7 @@ function logsOf(traced: TracedVertex): string {
     const part = more ? line.slice(traced.shownOffset) : line;
     text += more ? part : `#${index} ${part}`;
     if (i !== logs.length - 1 || !partial) text += '\n';
-    // The rest of a partial line replaces its beginning.
+    // When a partial line is continued, the new text replaces its beginning in the list of recent log lines.
     if (more) lastLogs.pop();
     lastLogs.push(part);
   });

@@ -35,7 +35,10 @@ export class BuildProgress {
     for (const { data } of status.logs) this.notes = withNotes(this.notes, decodeUtf8(data));
   }
 
-  /** For displays that hide the output of steps. */
+  /**
+   * Prints the "not simulated" notes that were found in the build steps' output. Needed by displays that hide
+   * that output.
+   */
   *showNotes(): Sys<void> {
     if (this.notes.length > 0) yield* sys.write(2, `${this.notes.join('\n')}\n`);
     this.notes = [];

@@ -32,7 +32,7 @@ interface Plan {
   readonly remote: string;
   readonly dockerfile: string;
   readonly folders: SessionOffer['folders'];
-  /** An archive on stdin. */
+  /** The build context as an archive, if one was read from stdin. */
   readonly body: Uint8Array | undefined;
   /** Temporary paths created for this build. */
   readonly temporary: readonly string[];
@@ -41,7 +41,7 @@ interface Plan {
 /** Displays build progress. */
 export interface BuildDisplay {
   update(status: BuildStatus, nowUs: number): void;
-  /** `done` is true once the build has finished. */
+  /** Draws the progress. `done` is true once the build has finished. */
   show(done: boolean): Sys<void>;
   showNotes?(): Sys<void>;
 }

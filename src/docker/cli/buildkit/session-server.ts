@@ -49,7 +49,7 @@ const BACKLOG_MAX = 8;
 interface Sending {
   readonly folder: string;
   readonly paths: readonly string[];
-  /** The files that the daemon asked for, as indexes into `paths`, and how many of them are sent. */
+  /** The files that the daemon asked for, as indexes into `paths`, and how many of them have been sent. */
   readonly requested: number[];
   done: number;
   /** The file that is being sent. */
@@ -67,7 +67,7 @@ export class SessionServer {
     private readonly offer: SessionOffer,
   ) {}
 
-  /** Number of files and messages being tracked, as a measure of the cost of cloning. */
+  /** Number of files and messages that the session holds, used to estimate the cost of cloning its state. */
   get entries(): number {
     let count = this.grpc.backlog;
     for (const { paths } of this.sendings.values()) count += paths.length;

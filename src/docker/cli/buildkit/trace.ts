@@ -1,6 +1,6 @@
 /**
- * Build progress so far, shared by both displays (moby/buildkit `util/progress/progressui`: `trace`). Plain
- * data.
+ * The progress of a build so far, shared by the plain and terminal displays (moby/buildkit
+ * `util/progress/progressui`: `trace`). It holds only plain data, so that it can be cloned.
  */
 import type { BuildStatus, BuildVertex, VertexStatus, VertexWarning } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
@@ -14,14 +14,14 @@ export class TracedVertex {
   /** Progress bars that have changed since they were last shown. */
   readonly moved = new Set<string>();
   logs: string[] = [];
-  /** The last log line is incomplete. */
+  /** True if the step's last log line is incomplete. */
   partial = false;
-  /** How much of a partial line has already been shown. */
+  /** The length of the part of an incomplete log line that has already been shown. */
   shownOffset = 0;
-  /** Number of updates since the step was last shown without interruption. */
+  /** Number of updates to this step since the plain display last switched away from it. */
   count = 0;
   lastBlockUs: number | undefined;
-  /** Bytes of output, for the step's inline terminal. */
+  /** Number of bytes that the step has printed, used for the small output area shown below the step. */
   termBytes = 0;
   termCount = 0;
   readonly term: string[] = [];
@@ -139,7 +139,10 @@ export function isCanceled({ error }: BuildVertex): boolean {
   return error.endsWith('context canceled');
 }
 
-/** Like `%.2f` in tonistiigi/units: whole numbers for bytes, otherwise two decimal places. */
+/**
+ * Formats a byte count like `%.2f` in tonistiigi/units: whole numbers for bytes, and two decimal places for
+ * larger units.
+ */
 export function unitBytes(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB'];
   let value = bytes;

@@ -117,7 +117,7 @@ function matchPrefix(pattern: string, path: string): 'no' | 'partial' | 'whole' 
 
 // --- links
 
-/** Resolves symlinks in the requested paths. Undefined means everything is included. */
+/** Returns the requested paths with their symlinks resolved, or undefined if they cover the whole directory. */
 function* followLinks(root: string, { followPaths }: WalkOptions): Sys<string[] | undefined> {
   const resolved = new Set<string>();
   for (const path of followPaths) yield* follow(root, path, resolved, 0);

@@ -15,7 +15,7 @@ import type { Exporter, SolveRequest } from './solve';
 import { findWorker } from './workers';
 
 export interface BuildSpec {
-  /** A directory, a URL, or `-`. */
+  /** The build context: a directory, a URL, or `-` for stdin. */
   readonly context: string;
   readonly dockerfile: string;
   /** Contents of an inline Dockerfile. */
@@ -41,7 +41,10 @@ export interface BuildSpec {
   readonly ulimits: string;
   readonly shmSize: number;
   readonly cgroupParent: string;
-  /** `check`, `outline`, `targets` or `subrequests.describe`; '' for a regular build. */
+  /**
+   * The query to run instead of building: `check`, `outline`, `targets` or `subrequests.describe`; '' for a
+   * regular build.
+   */
   readonly call: string;
 }
 
@@ -63,7 +66,7 @@ export interface PreparedBuild {
   readonly temporary: readonly string[];
   /** The Dockerfile's name as shown to the user. BuildKit only knows its base name. */
   readonly shownFile: string;
-  /** The build's output files go to stdout. */
+  /** True if the build's output files go to stdout. */
   readonly usesStdout: boolean;
   /** Image names to push after the build. */
   readonly pushed: readonly string[];

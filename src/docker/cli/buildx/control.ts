@@ -54,7 +54,10 @@ export class ControlClient {
     return stream;
   }
 
-  /** Returns the events received. No events follow `lost`. */
+  /**
+   * Reads from the connection and returns the gRPC events received. After a `lost` event (the connection
+   * closed), no more events follow.
+   */
   *receive(): Sys<readonly GrpcEvent[]> {
     const bytes = yield* sys.read(this.fd);
     if (bytes.length === 0) return [{ kind: 'lost' }];

@@ -37,7 +37,7 @@ export const isDisplayMode = (text: string): text is DisplayMode =>
   ['auto', 'plain', 'tty', 'quiet', 'rawjson'].includes(text);
 
 export class BuildxDisplay implements BuildDisplay {
-  /** Identifies which of several builds the steps belong to. */
+  /** A prefix for step names that shows which of several builds a step belongs to. */
   prefix = '';
   private readonly progress: BuildProgress;
   private lines = '';
@@ -52,7 +52,7 @@ export class BuildxDisplay implements BuildDisplay {
     this.progress = new BuildProgress(terminal, 2, about);
   }
 
-  /** `builder` is '' when nothing is being built. */
+  /** Creates the display. `builder` is the builder's name, or '' when nothing is being built. */
   static *open(options: DisplayOptions, builder: string): Sys<BuildxDisplay> {
     const terminal = yield* sys.isatty(2);
     if (options.mode === 'tty' && !terminal)
@@ -85,7 +85,7 @@ export class BuildxDisplay implements BuildDisplay {
     if (done) yield* err(this.summary());
   }
 
-  /** Lists all the warnings again. */
+  /** Returns the summary that repeats all warnings at the end of the build. */
   private summary(): string {
     const { warnings } = this.progress;
     if (warnings.length === 0) return '';

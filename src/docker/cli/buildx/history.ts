@@ -10,10 +10,10 @@ import { recallContext } from './local-state';
 export interface PastBuild {
   readonly ref: string;
   readonly attributes: ReadonlyMap<string, string>;
-  /** Unix microseconds. */
+  /** When the build was created, in Unix microseconds. */
   readonly createdAt: number;
   readonly completedAt: number | undefined;
-  /** '' for none. */
+  /** The build's error message; '' if there was no error. */
   readonly error: string;
   /** The build context, known only for builds that this client started. */
   readonly folder: string;

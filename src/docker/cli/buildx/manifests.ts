@@ -32,14 +32,14 @@ export interface ManifestEntry {
 }
 
 export interface FoundManifest {
-  /** Fully qualified, with its tag or digest. */
+  /** The fully qualified image name, with its tag or digest. */
   readonly name: string;
   readonly type: string;
   readonly digest: string;
   readonly text: string;
-  /** Set for a manifest list. */
+  /** The entries of a manifest list; undefined for a single image. */
   readonly entries: readonly ManifestEntry[] | undefined;
-  /** Set for a single image. */
+  /** The platform of a single image; undefined for a manifest list. */
   readonly platform: Platform | undefined;
 }
 

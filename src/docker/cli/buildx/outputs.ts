@@ -7,7 +7,7 @@ import { errnoText } from '../files';
 
 export interface Output {
   readonly type: string;
-  /** '' if there is no destination. */
+  /** The output's destination path; '' if it has none. */
   readonly dest: string;
   readonly attributes: ReadonlyMap<string, string>;
 }

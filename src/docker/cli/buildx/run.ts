@@ -50,7 +50,7 @@ export function* tryToBuild<D extends BuildDisplay>(
   }
 }
 
-/** Adds a prefix to the message of any error from `work`. */
+/** Runs `work` and adds a prefix to the message of any error that it throws. */
 export function* inWords<T>(words: string, work: Sys<T>): Sys<T> {
   try {
     return yield* work;

@@ -47,12 +47,18 @@ export interface SolveRequest {
 }
 
 export interface Solved<D extends BuildDisplay = BuildDisplay> {
-  /** The current display. After the machine is cloned, this is the clone, not the object passed in. */
+  /**
+   * The display to use from now on. If the simulated host was cloned during the build, this is a copy of the
+   * display that was passed in.
+   */
   readonly display: D;
   readonly failure: ControlError | undefined;
   /** The build's ref in the builder's history. */
   readonly ref: string;
-  /** The exporters' response, or the frontend's if it was queried. */
+  /**
+   * The exporters' response, or the Dockerfile frontend's response if the request was a query such as
+   * `--check`.
+   */
   readonly response: Attributes;
 }
 
@@ -116,7 +122,10 @@ function* openSession(id: string, { offer, sharedKey }: SolveRequest): Sys<numbe
   return fd;
 }
 
-/** The calls in progress. Plain data, so that the machine can be cloned during a build. */
+/**
+ * The gRPC calls of a running build. Holds only plain data, so that the simulated host can be cloned during
+ * the build.
+ */
 class Solving<D extends BuildDisplay> {
   response: Attributes = new Map();
   over: GrpcStatus | undefined;
@@ -145,7 +154,8 @@ class Solving<D extends BuildDisplay> {
     const status = new ProtoWriter().text(1, ref).finish();
     this.statusCall = yield* this.control.ask(`${CONTROL}Status`, status);
     if (!asks) return;
-    // A frontend query goes through the gateway, whose response is the result.
+    // A query to the Dockerfile frontend, such as `--check`, goes through BuildKit's gateway service, whose
+    // response contains the result.
     const question = writeMap(new ProtoWriter().text(2, 'dockerfile.v0'), 3, attributes).finish();
     const build = [['buildkit-controlapi-buildid', ref]] as const;
     this.gatewayCall = yield* this.control.ask(`${GATEWAY}Solve`, question, build);

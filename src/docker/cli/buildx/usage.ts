@@ -12,7 +12,7 @@ export interface CacheRecord {
   readonly inUse: boolean;
   readonly shared: boolean;
   readonly size: number;
-  /** Unix microseconds. */
+  /** When the cache record was created, in Unix microseconds. */
   readonly createdAt: number;
   readonly lastUsedAt: number | undefined;
   readonly usageCount: number;

@@ -29,9 +29,9 @@ interface Row<P> {
 
 export interface PayloadKind<P extends Payload> {
   readonly noun: 'config' | 'secret';
-  /** Columns between the name and the times. */
+  /** The table columns shown between the name and the timestamps. */
   readonly columns: Columns<Row<P>>['columns'];
-  /** `inspect --pretty` */
+  /** Formats an item for `inspect --pretty`. */
   readonly pretty: (item: P) => string;
 }
 

@@ -38,11 +38,11 @@ export interface ConfigOptions {
   readonly list?: ConfigList | undefined;
   /** Services for `--hash`; "*" means all. */
   readonly hash?: string;
-  /** '' if not given. */
+  /** The value of `--format`; '' if the flag was not given. */
   readonly format: string;
   readonly steps: LoadSteps;
   readonly locksDigests?: boolean;
-  /** Separator between project and service in a built image's name: `_` as in version 1, or `-`. */
+  /** Separator between project and service in a built image's name: `-`, or `_` as in Compose v1. */
   readonly separator?: string;
   /** `--resolve-image-digests`: adds the digest to an image name. */
   readonly pin?: ((image: string) => Sys<string>) | undefined;
@@ -74,7 +74,7 @@ export function* configText(options: ProjectOptions, request: ConfigOptions): Sy
     yaml: () => projectYaml(project),
     json: () => projectJson(project),
   });
-  // The output must be valid input, so dollar signs are escaped.
+  // The output must itself be a valid Compose file, so dollar signs are escaped.
   return text.replaceAll('$', '$$$$');
 }
 
@@ -106,7 +106,10 @@ function imagesOnly(project: Project): Project {
   return { ...rest, ...none, name: '', services };
 }
 
-/** Prints the raw tree, since variables may appear anywhere in it. */
+/**
+ * Renders the raw YAML tree instead of a typed project, since uninterpolated variables may appear anywhere in
+ * it.
+ */
 function* modelText(options: ProjectOptions, request: ConfigOptions): Sys<string> {
   const tree = yield* loadModel(options, request.steps);
   const services = isDict(tree['services']) ? Object.values(tree['services']).filter(isDict) : [];

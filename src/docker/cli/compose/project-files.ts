@@ -34,7 +34,7 @@ const OVERRIDES = [
 export interface ProjectFiles {
   readonly name: string;
   readonly folder: string;
-  /** "-" is stdin. */
+  /** Paths of the Compose files; "-" means stdin. */
   readonly paths: readonly string[];
   readonly sources: ReadonlyMap<string, SourceText>;
   readonly environment: Readonly<Record<string, string>>;
@@ -82,7 +82,10 @@ class Search {
     return first === undefined ? this.cwd : dirOf(this.absolute(first));
   }
 
-  /** Runs twice, since the Compose files may turn out to be in another directory. */
+  /**
+   * Reads the project's `.env`. This runs twice, since the Compose files may turn out to be in another
+   * directory.
+   */
   *readDotEnv(): Sys<void> {
     yield* this.findDotEnv();
     const variables = { get: (name: string) => this.value(name), warn: this.warn };

@@ -9,7 +9,7 @@ export type Duration = number;
 /** Bytes. */
 export type UnitBytes = number;
 export type Mapping = Readonly<Record<string, string>>;
-/** `KEY` without a value is null. */
+/** A mapping in which a `KEY` written without a value maps to null. */
 export type MappingWithEquals = Readonly<Record<string, string | null>>;
 
 /** `x-...` extension keys, as written in the file. */
@@ -55,7 +55,7 @@ export interface ServiceConfig extends Extended {
   readonly cpus?: number;
   readonly cpuset?: string;
   readonly cpu_shares?: number;
-  /** An empty list clears the image's command. */
+  /** The container's command. An empty list clears the image's command. */
   readonly command?: readonly string[];
   readonly configs?: readonly FileReferenceConfig[];
   readonly container_name?: string;
@@ -69,7 +69,7 @@ export interface ServiceConfig extends Extended {
   readonly dns_search?: readonly string[];
   readonly dockerfile?: string;
   readonly domainname?: string;
-  /** An empty list clears the image's entrypoint. */
+  /** The container's entrypoint. An empty list clears the image's entrypoint. */
   readonly entrypoint?: readonly string[];
   readonly provider?: ServiceProviderConfig;
   readonly environment?: MappingWithEquals;
@@ -101,7 +101,7 @@ export interface ServiceConfig extends Extended {
   readonly models?: Readonly<Record<string, ServiceModelConfig | null>>;
   readonly net?: string;
   readonly network_mode?: string;
-  /** By the network's key in the file. */
+  /** The service's settings for each network, by the network's key in the Compose file. */
   readonly networks?: Readonly<Record<string, ServiceNetworkConfig | null>>;
   readonly oom_kill_disable?: boolean;
   readonly oom_score_adj?: number;
@@ -215,7 +215,7 @@ export interface DeviceMapping extends Extended {
 export interface DeviceRequest {
   readonly capabilities?: readonly string[];
   readonly driver?: string;
-  /** -1 means all. */
+  /** Number of devices requested; -1 means all. */
   readonly count?: number;
   readonly device_ids?: readonly string[];
   readonly options?: Mapping;
@@ -274,7 +274,7 @@ export interface Placement extends Extended {
 }
 
 export interface HealthCheckConfig extends Extended {
-  /** Begins with NONE, CMD or CMD-SHELL. */
+  /** The health check command, which begins with NONE, CMD or CMD-SHELL. */
   readonly test?: readonly string[];
   readonly timeout?: Duration;
   readonly interval?: Duration;
@@ -308,7 +308,7 @@ export interface ServicePortConfig extends Extended {
   readonly mode?: string;
   readonly host_ip?: string;
   readonly target: number;
-  /** One port or a range; if absent, any free port. */
+  /** The host port, or a range of them; if absent, any free port is used. */
   readonly published?: string;
   readonly protocol?: string;
   readonly app_protocol?: string;
@@ -316,7 +316,7 @@ export interface ServicePortConfig extends Extended {
 
 export interface ServiceVolumeConfig extends Extended {
   readonly type: string;
-  /** A path, or the volume's key in the file; if absent, an anonymous volume. */
+  /** The mount's source: a host path, or a volume's key in the Compose file. Absent for an anonymous volume. */
   readonly source?: string;
   readonly target: string;
   readonly read_only?: boolean;
@@ -431,13 +431,16 @@ export interface ServiceModelConfig extends Extended {
 
 /** Project options from the flags of `docker compose` itself and the client's environment. */
 export interface ProjectOptions {
-  /** `-f`. If empty, files are searched for upward from the project directory. "-" is stdin. */
+  /**
+   * The Compose files given with `-f`; "-" means stdin. If the list is empty, the default files are searched
+   * for upward from the project directory.
+   */
   readonly files: readonly string[];
   /** `-p` */
   readonly name?: string;
-  /** `--project-directory` */
+  /** The value of `--project-directory`. */
   readonly directory?: string;
-  /** `--env-file` */
+  /** The files given with `--env-file`. */
   readonly envFiles: readonly string[];
   /** `--profile` */
   readonly profiles: readonly string[];

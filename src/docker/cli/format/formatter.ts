@@ -16,9 +16,9 @@ export interface Columns<T> {
   readonly columns: Readonly<
     Record<string, readonly [header: string | undefined, value: (row: T) => unknown]>
   >;
-  /** Columns that 20.10 did not have. */
+  /** Columns that the 20.10 client does not have. */
   readonly newer?: readonly string[];
-  /** Columns that only 20.10 had. */
+  /** Columns that only the 20.10 client has. */
   readonly older?: readonly string[];
   /** Columns whose JSON value differs from the table's. */
   readonly inJson?: Readonly<Record<string, (row: T) => unknown>>;
@@ -89,7 +89,10 @@ function sourceOf(format: string): string {
 class Header<T> implements GoObject {
   readonly isGoObject = true;
   readonly goType = 'formatter.SubHeaderContext';
-  /** Header functions only work on single titles. Given the whole header, they produce nothing. */
+  /**
+   * The header's text is empty because template functions only work on individual column titles. Applied to
+   * the whole header, they produce nothing.
+   */
   readonly text = '';
   constructor(private readonly spec: Columns<T>) {}
   get(name: string): unknown {

@@ -26,7 +26,7 @@ export function secondsOf(time: string): number {
   return Number.isNaN(whole) ? 0 : whole / 1000 + Number(match[2] ?? 0);
 }
 
-/** "5 minutes ago". */
+/** Formats a past time relative to now, such as "5 minutes ago". */
 export function ago(now: number, seconds: number): string {
   return `${humanDuration(now - seconds)} ago`;
 }

@@ -9,15 +9,15 @@ import { post } from '../client';
 import { ifPossible } from '../errors';
 
 export interface PlannedBuild {
-  /** A directory on this host. */
+  /** The build context, which is a directory on this host. */
   readonly context: string;
-  /** '' for the default Dockerfile in the context. */
+  /** The Dockerfile's path; '' for the default Dockerfile in the context. */
   readonly dockerfile: string;
   readonly args: ReadonlyMap<string, string>;
   readonly target: string;
 }
 
-/** Files that determine what is installed and started. */
+/** Names of the context files that determine what the image installs and starts. */
 const TELLING = /^package\.json$|requirements[\w.-]*\.txt$|\.sh$/;
 const SKIPPED = /^(\.git|node_modules|vendor|\.venv|__pycache__)$/;
 const LEVELS_MAX = 4;
@@ -25,7 +25,10 @@ const FOLDERS_MAX = 200;
 const FILES_MAX = 100;
 const BYTES_MAX = 65_536;
 
-/** Returns undefined if there is no Dockerfile or the daemon cannot answer. */
+/**
+ * Asks the daemon which parts of a build are not simulated. Returns undefined if there is no Dockerfile or
+ * the daemon cannot answer.
+ */
 export function* askBuildLimits({
   context,
   dockerfile,

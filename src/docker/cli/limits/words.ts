@@ -1,7 +1,7 @@
-/** Terminal output for a build's simulation limits. */
+/** Terminal output that lists the parts of a build that are not simulated. */
 import type { BuildLimit } from '../../../api';
 
-/** Returns '' if there are no limits. */
+/** Formats the note about the parts of a build that are not simulated. Returns '' if there are none. */
 export function limitsText(limits: readonly BuildLimit[], dockerfile: string): string {
   if (limits.length === 0) return '';
   const stops = limits.some((limit) => limit.stops);

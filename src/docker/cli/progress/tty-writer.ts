@@ -106,7 +106,7 @@ export class TtyWriter {
     const { startUs, status } = line;
     const endUs = status === 'working' ? nowUs : (line.endUs ?? startUs);
     const text = `${line.id} ${this.childrenOf(line)}${line.text}`;
-    // Real Compose counts bytes here.
+    // Real Compose measures this text in bytes, not characters.
     const length = byteLength(text);
     const longest = width - length - padding - 15;
     const { statusText } = line;
@@ -155,7 +155,10 @@ export class TtyWriter {
   }
 }
 
-/** Width of the ID and text column. Each child line subtracts two. */
+/**
+ * Width of the column that holds each line's ID and text. Every child line reduces the width found so far by
+ * two.
+ */
 function paddingOf(lines: readonly Line[]): number {
   let padding = 0;
   for (const { id, text, parent } of lines) {

@@ -15,7 +15,7 @@ export interface ProgressOptions {
   readonly mode: ProgressMode;
   readonly colors: Palette;
   readonly isDryRun: boolean;
-  /** 2, or 1 if COMPOSE_STATUS_STDOUT is set. */
+  /** The file descriptor for progress output: stderr (2), or stdout (1) if COMPOSE_STATUS_STDOUT is set. */
   readonly fd: number;
 }
 

@@ -28,7 +28,7 @@ export interface ContextMeta {
 
 const NAME = '^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$';
 
-/** `store.ValidateContextName` */
+/** Throws if a context name is invalid (`store.ValidateContextName`). */
 export function checkContextName(name: string): void {
   if (name === '') throw new CliError('context name cannot be empty');
   if (name === 'default') throw new CliError('"default" is a reserved context name');

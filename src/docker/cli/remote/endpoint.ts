@@ -19,7 +19,7 @@ export const DEFAULT_CONTEXT = 'default';
 export interface Endpoint {
   readonly host: string;
   readonly skipTlsVerify: boolean;
-  /** If undefined, TLS is off unless `skipTlsVerify` is set. */
+  /** The endpoint's certificates and key. If undefined, TLS is off unless `skipTlsVerify` is set. */
   readonly tls: TlsMaterial | undefined;
 }
 

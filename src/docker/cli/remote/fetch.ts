@@ -18,7 +18,7 @@ const WORDS: Readonly<Record<string, string>> = wordTable({
 });
 const REDIRECTS_MAX = 10;
 
-/** Throws a CliError with Go's message. */
+/** Downloads a URL, following redirects. On failure, throws a CliError with Go's error message. */
 export function* fetchUrl(url: string, redirects = 0): Sys<Fetched> {
   const [, scheme, host = '', path = ''] = /^(https?):\/\/([^/?#]*)([^#]*)/.exec(url) ?? [];
   const refuse = (reason: string) => new CliError(`Get "${url}": ${reason}`);

@@ -13,7 +13,7 @@ function splitAuthority(text: string): { readonly host: string; readonly port: s
   return { host: bracketed ?? plain ?? text, port: port ?? '' };
 }
 
-/** `ParseTCPAddr` with the client's defaults. */
+/** Parses a `tcp://` address and fills in the client's defaults (`ParseTCPAddr`). */
 function parseTcp(rest: string, whole: string): string {
   if (rest === '') return 'tcp://localhost:2375';
   if (rest.includes('://')) throw new CliError(`Invalid proto, expected tcp: ${rest}`);
@@ -54,7 +54,7 @@ export interface SshTarget {
   readonly port: string;
 }
 
-/** `ssh.ParseURL` */
+/** Parses an `ssh://` URL (`ssh.ParseURL`). */
 export function parseSsh(url: string): SshTarget {
   const bad = (why: string) => new CliError(`ssh host connection is not valid: ${why}`);
   const [, authority = '', path = '', query = '', fragment = ''] =

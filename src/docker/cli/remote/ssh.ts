@@ -33,7 +33,7 @@ export class SshConnection {
     private readonly words: readonly string[],
   ) {}
 
-  /** Returns undefined if ssh is not installed. */
+  /** Opens a connection by starting `ssh`. Returns undefined if ssh is not installed. */
   static *open(url: string, env: Environment): Sys<SshConnection | undefined> {
     const { user, host, port } = parseSsh(url);
     const place = [...(user === '' ? [] : ['-l', user]), ...(port === '' ? [] : ['-p', port])];

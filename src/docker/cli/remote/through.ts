@@ -38,7 +38,7 @@ type ApiSyscall = Extract<Syscall, { call: 'api' }>;
 export class DialError extends Error {
   constructor(
     message: string,
-    /** Reported as "Cannot connect to the Docker daemon". */
+    /** True if the failure is reported as "Cannot connect to the Docker daemon". */
     readonly isNobody: boolean,
   ) {
     super(message);
@@ -217,7 +217,7 @@ const ERRNO_TEXT: Readonly<Partial<Record<Errno, string>>> = {
   ENETUNREACH: 'network is unreachable',
 };
 
-/** Throws a DialError with Go's message. */
+/** Opens a TCP connection. On failure, throws a DialError with Go's error message. */
 export function* dialTcp(name: string, port: number, limitUs: number): Sys<number> {
   let address = name;
   const fd = yield* sys.attemptExcept(function* () {

@@ -1,6 +1,6 @@
 /**
- * A stack file parsed into plain values (docker/cli: cli/compose/loader ParseYAML over go-yaml, whose version
- * changed).
+ * A stack file parsed into plain values (docker/cli: cli/compose/loader ParseYAML). The real client uses
+ * go-yaml, whose version depends on the Docker release.
  */
 import { inRelease } from '../release';
 import { COMPOSE_IS_NO_MAPPING, STACK_YAML } from '../../../api/versions';

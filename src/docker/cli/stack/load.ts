@@ -28,7 +28,7 @@ export interface Compose {
 export type Environment = Readonly<Record<string, string>>;
 
 const SECTIONS = ['services', 'networks', 'volumes', 'secrets', 'configs'] as const;
-/** Service lists and mappings in which later files replace individual entries. */
+/** Keys of a service for which a later file's list is appended to the earlier list instead of replacing it. */
 const BY_TARGET = ['ports', 'volumes', 'secrets', 'configs'];
 
 export function loadCompose(

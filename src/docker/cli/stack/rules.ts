@@ -22,7 +22,7 @@ export interface Rule {
   readonly unique?: true;
   /** For mappings: user-defined keys must be valid names. */
   readonly named?: true;
-  /** The first version that supports it; 33 means 3.3. */
+  /** The first Compose file version that supports the setting; 33 means 3.3. */
   readonly since?: number;
 }
 

@@ -114,7 +114,7 @@ function binary(text: string): string {
   return decodeUtf8(fromBase64(clean) ?? NO_BYTES);
 }
 
-/** Formats like `%#v`. A mapping's keys are plain numbers. */
+/** Formats a value like Go's `%#v`. Numeric mapping keys are passed in as plain JavaScript numbers. */
 function goSyntax(value: YamlValue | number): string {
   if (value === null) return 'interface {}(nil)';
   if (typeof value === 'string') return goQuote(value);

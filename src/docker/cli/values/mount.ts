@@ -21,7 +21,7 @@ function asBool(text: string, key: string): boolean {
 
 type VolumeOptions = NonNullable<Mount['VolumeOptions']>;
 
-/** Handles a field without a value. */
+/** Handles a `--mount` option that is given without a value, such as `readonly`. */
 function setWord(mount: Mount, volume: () => VolumeOptions, key: string, field: string): void {
   if (key === 'readonly' || key === 'ro') mount.ReadOnly = true;
   else if (key === 'volume-nocopy') volume().NoCopy = true;
@@ -31,7 +31,7 @@ function setWord(mount: Mount, volume: () => VolumeOptions, key: string, field: 
 
 export function parseMount(text: string): Mount {
   const mount: Mount = { Type: 'volume' };
-  // The real client's initial value has a driver config with no name.
+  // In the real client, the volume options start out with a driver config that has no name.
   const volume = () => (mount.VolumeOptions ??= { Labels: {}, DriverConfig: {} });
   for (const field of csvFields(text)) {
     const mark = field.indexOf('=');

@@ -60,7 +60,7 @@ function ordered(port: PortConfig): PortConfig {
   };
 }
 
-/** First and last port of `80` or `80-90`, or undefined. */
+/** Parses `80` or `80-90` into the first and last port. Returns undefined for invalid input. */
 export function portRange(text: string): readonly [number, number] | undefined {
   const match = /^(\d+)(?:-(\d+))?$/.exec(text);
   if (!match) return undefined;
@@ -72,13 +72,16 @@ export function portRange(text: string): readonly [number, number] | undefined {
 
 export interface PublishedPort {
   readonly ip: string;
-  /** '' if the engine should choose. */
+  /** The host port; '' if the engine should choose one. */
   readonly host: string;
   readonly container: number;
   readonly protocol: string;
 }
 
-/** `[[IP:]HOST:]CONTAINER[/PROTO]` with ranges (nat.ParsePortSpec). Throws ValueError. */
+/**
+ * Parses `[[IP:]HOST:]CONTAINER[/PROTO]`, where ports may be ranges (nat.ParsePortSpec). Throws ValueError on
+ * invalid input.
+ */
 export function parsePortSpec(spec: string): PublishedPort[] {
   const parts = spec.split(':');
   const rest = parts.pop()!;

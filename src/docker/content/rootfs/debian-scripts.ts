@@ -41,7 +41,10 @@ case " $* " in *" tzdata "*)
 esac
 `;
 
-/** No package is ever upgraded or removed automatically, so marks have no effect. */
+/**
+ * A minimal `apt-mark`. The simulator never upgrades or removes packages automatically, so marks have no
+ * effect.
+ */
 const MARK = `#!/bin/sh
 verb=$1; shift
 case "$verb" in
@@ -57,7 +60,7 @@ export const DEBIAN_SCRIPTS: Readonly<Record<string, string>> = {
   '/usr/bin/update-alternatives': ALTERNATIVES,
   '/usr/sbin/dpkg-reconfigure': RECONFIGURE,
   '/usr/bin/apt-mark': MARK,
-  // No package asks questions.
+  // No simulated package asks configuration questions.
   '/usr/bin/debconf-set-selections': '#!/bin/sh\ncat "$@" > /dev/null\n',
 };
 

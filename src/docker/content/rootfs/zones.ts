@@ -4,7 +4,10 @@
  * that rule, so it has no historical data.
  */
 
-/** A rule, then its zones. `/Name` is in the same directory as the previous zone. */
+/**
+ * Each entry is a POSIX time zone rule followed by the zones that use it. `/Name` is a zone in the same
+ * directory as the previous zone.
+ */
 const ZONES = `
 <+01>-1 Africa/Casablanca /El_Aaiun
 <+0330>-3:30 Asia/Tehran

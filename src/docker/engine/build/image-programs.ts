@@ -7,7 +7,10 @@ import { findIn } from './dockerfile/source';
 
 const HEAD_BYTES = 256;
 const DEFAULT_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-/** Devices are numbered from 1; this filesystem is never mounted. */
+/**
+ * Device number 0 means no device, since real ones are numbered from 1. It is safe here because this
+ * filesystem is never mounted.
+ */
 const NO_DEVICE = 0;
 
 export class ImagePrograms {

@@ -14,9 +14,12 @@ export interface StageAhead {
   readonly lines: readonly [number, number];
   /** Expanded. */
   readonly baseName: string;
-  /** Index of its base stage in the list. */
+  /** Index of this stage's base stage in the list of stages; undefined if it is not based on another stage. */
   readonly base: number | undefined;
-  /** Undefined if the image does not exist, and for `scratch`. */
+  /**
+   * The programs and files of the stage's base image; undefined for `scratch` and for an image that does not
+   * exist.
+   */
   readonly image: ImagePrograms | undefined;
   readonly isScratch: boolean;
   readonly instructions: readonly Instruction[];
@@ -24,7 +27,10 @@ export interface StageAhead {
   readonly sources: ReadonlyMap<Instruction, ImagePrograms>;
 }
 
-/** Undefined for an invalid Dockerfile; the build itself reports that error. */
+/**
+ * Returns the stages that the target needs, or undefined if the Dockerfile is invalid. The build itself
+ * reports that error.
+ */
 export function stagesAhead(
   core: EngineCore,
   text: string,

@@ -1,4 +1,4 @@
-/** `/containers/X/archive`, `/changes`, `/export` and `/commit` of the API. */
+/** The Engine API's `/containers/X/archive`, `/changes`, `/export` and `/commit` routes. */
 import {
   compareVersions,
   decodeBody,

@@ -38,7 +38,7 @@ import { MountFailure } from './kernel-mounts';
 import { mergedFolder } from './mount-points';
 import { bindOwnFiles, mountOne, mountsByDepth } from './rootfs';
 
-/** Bits of Go's `os.FileMode`. */
+/** Bit masks of Go's `os.FileMode`. */
 const GO_TYPE: Readonly<Record<FileStat['type'], number>> = {
   file: 0,
   dir: 2 ** 31,
@@ -54,7 +54,7 @@ export interface FoundPath {
   readonly place: VfsPath;
   readonly name: string;
   readonly stat: FileStat;
-  /** `X-Docker-Container-Path-Stat` */
+  /** The value of the `X-Docker-Container-Path-Stat` response header. */
   readonly header: string;
 }
 
@@ -129,7 +129,7 @@ export function findPath(
   return behindFile(walker, container, path) ?? notFound(path, reference);
 }
 
-/** The error for a path that continues past a file, even if only with a `/`. */
+/** Returns the error for a path that treats a file as a directory, even if only by adding a trailing `/`. */
 function behindFile(walker: Walker, container: Container, path: string): ApiError | undefined {
   const parts = path.replace(/^\/+/, '').split('/');
   for (let count = 1; count < parts.length; count++) {
@@ -164,7 +164,7 @@ function targetOf(walker: Walker, path: string): string {
   return `/${parts.join('/')}`;
 }
 
-/** Follows a namespace's mounts while a tree is traversed. */
+/** Returns a function that lets a directory traversal cross into the namespace's mounts. */
 function coverOf(namespace: MountNamespace, top: VfsPath): Cover {
   const mounts = new Map([[top.inode, top.mount]]);
   return (dir, _name, inode) => {

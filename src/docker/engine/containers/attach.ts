@@ -26,10 +26,10 @@ export interface AttachTarget {
   detached(attachment: Attachment): void;
 }
 
-/** ctrl-p, ctrl-q */
+/** The default detach sequence: ctrl-p, ctrl-q. */
 export const DEFAULT_DETACH_KEYS: readonly number[] = Object.freeze([16, 17]);
 
-/** `term.ToBytes`; undefined if a key is invalid. */
+/** Parses a detach key sequence into bytes (`term.ToBytes`). Returns undefined if a key is invalid. */
 export function parseDetachKeys(text: string): readonly number[] | undefined {
   if (text === '') return DEFAULT_DETACH_KEYS;
   const keys: number[] = [];
@@ -54,7 +54,7 @@ export class Attachment implements ApiReceiver, StreamReader {
     readonly streams: StreamChoice,
     /** Output is sent raw, without frames. */
     private readonly raw: boolean,
-    /** Empty if the process has no TTY. */
+    /** The key sequence that detaches the client; empty if the process has no TTY. */
     private readonly detachKeys: readonly number[],
   ) {}
 

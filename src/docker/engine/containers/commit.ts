@@ -28,8 +28,8 @@ import type { Container } from './container';
 
 interface CommitOptions {
   /**
-   * The image name or its parse error. Names are validated up front, unless the release does that after
-   * creating the image.
+   * The new image's name, or the error from parsing it. Most names are validated up front, but some Docker
+   * releases report the error only after creating the image.
    */
   readonly reference: ImageReference | ApiError | undefined;
   readonly author: string;

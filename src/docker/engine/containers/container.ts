@@ -74,7 +74,7 @@ export interface RunningPart {
   readonly cgroup: Cgroup;
   readonly terminal: Terminal | undefined;
   readonly input: InputPipe | undefined;
-  /** Virtual time. */
+  /** When the container started, in virtual time. */
   readonly startedAt: number;
 }
 
@@ -88,7 +88,7 @@ export interface ContainerExec {
   containerEnded(): void;
 }
 
-/** A waiter for a container's exit. */
+/** A listener that is notified when a container exits. */
 export interface ExitWaiter {
   /** Called when the container exits or will never start (see moby's `StateStatus` with an error). */
   containerExited(container: Container): void;
@@ -105,44 +105,53 @@ export class Container {
   exitCode = 0;
   error = '';
   oomKilled = false;
-  /** Unix microseconds. */
+  /** When the container last started, in Unix microseconds. */
   startedAt: number | undefined;
   finishedAt: number | undefined;
   restartCount = 0;
   /** The container was sent a signal since its last start. */
   hasBeenManuallyStopped = false;
-  /** It was sent its stop signal, so no restart policy applies now. */
+  /** The container was sent its stop signal, so its restart policy no longer applies. */
   restartCanceled = false;
   /** The size of the most recently attached terminal. */
   consoleSize: { readonly rows: number; readonly cols: number } | undefined;
   /** The container has been started at least once, so its files in /var/lib/docker/containers exist. */
   hasBeenStarted = false;
-  /** Its `hostname` file exists. This is the only one of those files that needs a network first. */
+  /**
+   * True once the container's `hostname` file exists. It is the only file in /var/lib/docker/containers that
+   * is not written until the network is set up.
+   */
   hasHostname = false;
-  /** Its command has been looked up at least once, so the log file exists. */
+  /** True once the container's command has been looked up, which is when the log file is created. */
   hasRunLog = false;
   /** Removal is in progress; a second remove is rejected. */
   removing = false;
   running: RunningPart | undefined;
-  /** The external input that caused its creation, for the UI. */
+  /**
+   * ID of the simulator input, such as a typed command, that caused the container to be created. Used by the
+   * UI.
+   */
   cause = 0;
-  /** The settings its client created it from, and those of the container it replaced, for the UI. */
+  /**
+   * The settings from which the client created this container, and those of the container that it replaced.
+   * Used by the UI.
+   */
   settings: string | undefined;
   settingsBefore: string | undefined;
   /** A start is in progress. */
   starting = false;
   health: Health | undefined;
   healthTimer: TimerHandle | undefined;
-  /** Unix microseconds. */
+  /** When the latest health check probe started, in Unix microseconds. */
   probeStartedAt = 0;
   /** Delay before the next restart by policy. */
   restartDelayUs = 0;
   restartTimer: TimerHandle | undefined;
-  /** Secrets and configs. */
+  /** The secrets and configs that are mounted into the container. */
   files: readonly ContainerFile[] = [];
   /** Ports of the current or most recent run. */
   hostPorts: readonly HostPort[] = [];
-  /** Remove its anonymous volumes along with it. */
+  /** Whether removing the container also removes its anonymous volumes. */
   removeVolumes = false;
   /** Input from attached clients, buffered until the container runs. */
   readonly heldInput: Uint8Array[] = [];
@@ -151,7 +160,8 @@ export class Container {
   readonly execs = new Map<string, ContainerExec>();
   readonly exitWaiters = new Set<ExitWaiter>();
   /**
-   * The container whose hostname, hosts and resolv.conf it uses: itself, or the one whose network it shares.
+   * The container whose hostname, hosts and resolv.conf files this container uses: itself, or the container
+   * whose network it shares.
    */
   filesOf: string;
   /** The most recently generated /etc/hosts and /etc/resolv.conf; empty before the first start. */
@@ -161,13 +171,13 @@ export class Container {
   constructor(
     readonly id: string,
     name: string,
-    /** Unix microseconds. */
+    /** When the container was created, in Unix microseconds. */
     readonly createdAt: number,
     readonly path: string,
     readonly args: readonly string[],
     readonly config: ContainerConfig,
     public hostConfig: HostConfig,
-    /** `sha256:...`, '' without an image. */
+    /** The image's ID (`sha256:...`); '' if the container has no image. */
     readonly imageId: string,
     readonly mounts: readonly ContainerMount[],
     readonly fs: UnionFs,

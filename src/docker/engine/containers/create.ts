@@ -51,12 +51,12 @@ import { resourceWarnings } from './validate-resources';
 import type { ServiceBinding } from '../network/contract';
 
 export interface CreateOptions {
-  /** '' for a random name. */
+  /** The requested container name; '' for a random name. */
   readonly name: string;
   readonly platform: string;
-  /** Set for a swarm task's container. */
+  /** The swarm service that the container belongs to; set only for a task's container. */
   readonly service?: ServiceBinding;
-  /** A task's first network. `HostConfig` still says "default". */
+  /** The first network of a swarm task's container. The network mode in `HostConfig` remains "default". */
   readonly networkMode?: string;
 }
 
@@ -263,7 +263,8 @@ function checkReferences(core: EngineCore, host: HostConfig): ApiError | undefin
     if (!/^(ro|rw|z|Z|)$/.test(mode)) return { status: 400, message: `invalid mode: ${mode}` };
     const found = core.container(from.split(':')[0]!);
     if (isApiError(found)) return { status: 400, message: found.message };
-    // A `--mount` tmpfs is looked up as a volume with an empty name.
+    // For `--volumes-from`, real Docker looks up a `--mount` tmpfs as a volume with an empty name, which
+    // fails.
     if (found.mounts.some(({ kind }) => kind === 'tmpfs'))
       return { status: 404, message: 'get: no such volume' };
   }

@@ -66,7 +66,10 @@ function statDevice(kernel: Kernel, path: string): FileStat | ApiError {
   return isDevice ? inode.fs.stat(inode) : refuse('not a device node');
 }
 
-/** Creates a device node, but only under /dev. Elsewhere it would have to be in the container's own layer. */
+/**
+ * Creates a device node in the container's /dev. Paths outside /dev are skipped, because the node would have
+ * to be stored in the container's own layer.
+ */
 function addNode(dev: MemoryFileSystem, path: string, { type, mode, rdev }: FileStat): void {
   const parts = path.split('/').filter((part) => part !== '');
   if (parts.shift() !== 'dev') return;

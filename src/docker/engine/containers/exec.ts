@@ -41,7 +41,7 @@ export interface ExecListener {
   execEnded(exec: Exec): void;
 }
 
-/** Waits until the process has started or failed to start. */
+/** A listener that is notified once the exec's process has started or failed to start. */
 export interface ExecWaiter {
   execReady(exec: Exec): void;
 }

@@ -11,7 +11,10 @@ import { Execs, type Exec, type ExecListener } from './exec';
 const INTERVAL_NS = 30e9;
 const TIMEOUT_NS = 30e9;
 const RETRIES = 3;
-/** `maxLogEntries`, `maxOutputLen` */
+/**
+ * Number of probe results kept, and the maximum length of each one's output (`maxLogEntries`,
+ * `maxOutputLen`).
+ */
 const LOG_MAX = 5;
 const OUTPUT_MAX = 4096;
 
@@ -20,7 +23,10 @@ export interface HealthListener {
   healthChanged(container: Container): void;
 }
 
-/** The code that starts and stops containers, and with them their checks: `lifecycle.ts`. */
+/**
+ * The parts of the engine that the health monitor needs. Implemented by `lifecycle.ts`, which starts and
+ * stops containers along with their health checks.
+ */
 export interface MonitoredEngine {
   readonly core: EngineCore;
   readonly monitor: HealthMonitor;

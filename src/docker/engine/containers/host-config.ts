@@ -89,7 +89,7 @@ export interface HostConfig {
 
 const READONLY_PATHS = ['/proc/bus', '/proc/fs', '/proc/irq', '/proc/sys', '/proc/sysrq-trigger'];
 type HostDefaults = typeof HOST_DEFAULTS extends ByRelease<infer T> ? T : never;
-/** `/dev/shm` of 64 MiB. */
+/** The default size of `/dev/shm`: 64 MiB. */
 const SHM_BYTES = 67108864;
 
 /** Defaults for fields that the client omitted, as inspect shows them. */

@@ -74,7 +74,7 @@ export function namesOf(core: EngineCore, container: Container): string[] {
   return names.sort();
 }
 
-/** `docker rm --link PARENT/ALIAS` */
+/** Removes a link, for `docker rm --link PARENT/ALIAS`. */
 export function removeLink(core: EngineCore, name: string): ApiError | undefined {
   const [parentName = '', alias] = name.replace(/^\//, '').split('/') as [string?, string?];
   if (alias === undefined) {

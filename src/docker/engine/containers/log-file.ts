@@ -16,7 +16,7 @@ import { JsonLines } from './log-json';
 import type { LineVisitor, LogEntry } from './log-lines';
 
 interface Rotation {
-  /** Undefined means a single file with no size limit. */
+  /** The size at which the log file is rotated. If undefined, there is a single file with no size limit. */
   readonly maxBytes: number | undefined;
   readonly maxFiles: number;
 }
@@ -152,7 +152,7 @@ class LogFileWriter implements LineVisitor {
   private readonly json: JsonLines;
   private readonly name: string;
   private size: number;
-  /** Lines were dropped before the next one. */
+  /** True if lines were dropped before the next line to be written, so the file must be truncated first. */
   isCut = false;
 
   constructor(

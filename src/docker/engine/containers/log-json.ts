@@ -12,7 +12,7 @@ const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= 32 && byte < 127 && !ESCAPED.has(byte) ? 1 : 0,
 );
 
-/** Go's encoder escapes these three characters. */
+/** Encodes a value as JSON, escaping `<`, `>` and `&` as Go's encoder does. */
 function jsonText(value: unknown): string {
   return JSON.stringify(value).replace(
     /[<>&]/g,
@@ -24,7 +24,10 @@ export class JsonLines implements LineVisitor {
   private buffer = new Uint8Array(256);
   size = 0;
   count = 0;
-  /** The JSON after the text, which is the same for lines that were written together. */
+  /**
+   * The cached end of a JSON line (everything after the log text), which is the same for lines that were
+   * written together.
+   */
   private end: Uint8Array = new Uint8Array(0);
   private endOf: { readonly stream: string; readonly at: number } | undefined;
 

@@ -6,13 +6,13 @@ import { CLONE } from '../../../lib/base';
 
 export interface LogEntry {
   readonly stream: 'stdout' | 'stderr';
-  /** Unix microseconds. */
+  /** When the line was logged, in Unix microseconds. */
   readonly at: number;
-  /** Includes the trailing newline, if the line had one. */
+  /** The line's bytes, including the trailing newline if it had one. */
   readonly line: Uint8Array;
 }
 
-/** The copier's `defaultBufSize`: the length at which an unterminated line is split. */
+/** The length at which an unterminated line is split (`defaultBufSize` in moby's log copier). */
 export const PIECE_BYTES = 16 * 1024;
 /** Maximum delay between a line being written and being logged. */
 export const LAG_US_MAX = 200;
@@ -67,8 +67,9 @@ class LogBlock {
   }
 
   /**
-   * The insert position for a line: before lines of the other stream that are still waiting for their copier.
-   * Setting the clock back reorders nothing.
+   * Returns the position at which to insert a line. Each stream is logged with a small delay, so the line
+   * goes before lines of the other stream whose delay has not yet passed. Setting the clock back does not
+   * reorder lines.
    */
   private placeFor(flag: number, at: number): number {
     let place = this.count;

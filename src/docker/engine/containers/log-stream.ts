@@ -72,7 +72,7 @@ function formatEntry(entry: LogEntry, format: Format): Uint8Array {
   return format.raw ? line : streamFrame(entry.stream === 'stdout' ? 1 : 2, line);
 }
 
-/** "a=b,tag=x" */
+/** Formats the container's log attributes for `--details`, such as "a=b,tag=x". */
 function detailsOf(container: Container): string {
   const attributes = Object.entries(logAttributes(container));
   return attributes.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join(',');

@@ -14,10 +14,10 @@ export interface LogListener {
 }
 
 /**
- * Time for a copier to process one line. Each stream has its own copier, so stderr output can appear before
- * stdout lines that were written earlier. Real engines vary: of 20 containers that wrote five stdout lines
- * and then one to stderr, 13 had the stderr line before the second line. These timings reproduce the recorded
- * orders.
+ * Time for a copier, which moves a stream's output into the log, to process one line. Each stream has its own
+ * copier, so stderr output can appear before stdout lines that were written earlier. Real engines vary: of 20
+ * containers that wrote five stdout lines and then one to stderr, 13 had the stderr line before the second
+ * line. These timings reproduce the recorded orders.
  */
 const COPIED_US = 20;
 const STDERR_LATER_US = 15;
@@ -54,7 +54,7 @@ export class ContainerLog {
   private added = new LogLines();
 
   constructor(
-    /** With `none`, nothing is kept. */
+    /** The logging driver. With `none`, no lines are kept. */
     readonly driver: string,
   ) {}
 
@@ -160,9 +160,9 @@ export class ContainerLog {
 export interface LogSelection {
   readonly stdout: boolean;
   readonly stderr: boolean;
-  /** Number of lines from the end; -1 for all. */
+  /** Number of log lines to return, counted from the end; -1 for all. */
   readonly tail: number;
-  /** Unix microseconds. */
+  /** The start of the requested time range, in Unix microseconds. */
   readonly since: number | undefined;
   readonly until: number | undefined;
 }

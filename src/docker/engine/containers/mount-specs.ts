@@ -13,7 +13,7 @@ export interface MountSpec {
   /** The mounted subpath of a volume or an image, if not all of it. */
   readonly subpath: string;
   readonly target: string;
-  /** As the API shows it: "ro", "z", ... */
+  /** The mount's mode as the API shows it, such as "ro" or "z". */
   readonly mode: string;
   readonly readOnly: boolean;
   readonly noCopy: boolean;
@@ -78,7 +78,7 @@ export function parseBind(text: string): MountSpec | ApiError {
 function isMode(mode: string): boolean {
   const known = ['', 'ro', 'rw', 'z', 'Z', 'nocopy', 'consistent', 'cached', 'delegated'];
   const words = mode.split(',');
-  // At most one of each kind (linux_parser.go: isModeValid).
+  // A mode may contain at most one option from each of these groups (linux_parser.go: isModeValid).
   const kinds: readonly (readonly string[])[] = [
     ['ro', 'rw'],
     ['z', 'Z'],

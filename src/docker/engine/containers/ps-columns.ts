@@ -171,7 +171,8 @@ export function psTable(args: string): PsTable | { readonly message: string } {
     if (typeof columns === 'string') return { message: `ps: ${columns}` };
     return withPid({ columns, pids });
   }
-  // Forest mode takes no process list, and its default selection excludes processes without a terminal.
+  // In forest mode (`f`), ps accepts no PID list, and its default selection excludes processes without a
+  // terminal.
   if (bsd.includes('f') && !/[ax]/.test(bsd) && !/[eA]/.test(unix))
     return { message: 'ps: exit status 1' };
   const isBsd = bsd !== '' || unix.includes('x');

@@ -1,4 +1,4 @@
-/** `/containers` of the API (moby `api/server/router/container`). */
+/** The Engine API's `/containers` routes (moby `api/server/router/container`). */
 import {
   compareVersions,
   decodeBody,
@@ -42,7 +42,7 @@ import { updateHostConfig } from './update';
 import { inspectContainer, LIST_FILTERS, listContainers, writtenBytes } from './view';
 import { openWait } from './waits';
 
-/** 304 has no body; other errors do. */
+/** A 304 response has no body; other error responses do. */
 class AnswerOrNotModified implements Completion {
   constructor(private readonly call: ApiCall) {}
   done(error: ApiError | undefined): void {
@@ -287,7 +287,10 @@ function inspect(engine: EngineParts, call: ApiCall, container: Container): void
   call.json(200, inspectContainer(engine.core, container, queryBool(call, 'size')));
 }
 
-/** `api/server/router/experimental.go` */
+/**
+ * Declares a route that is rejected because it needs a daemon in experimental mode (moby
+ * `api/server/router/experimental.go`).
+ */
 function experimental(line: string): Route<EngineParts> {
   const message =
     'This experimental feature is disabled by default. Start the Docker daemon in experimental ' +

@@ -3,7 +3,7 @@ import { signalByName, signalNumber, signalOfNumber, type Signal } from '../../.
 
 export interface ParsedSignal {
   readonly number: number;
-  /** Undefined for numbers that the kernel does not have. */
+  /** The signal's name; undefined if the simulated kernel has no signal with this number. */
   readonly name: Signal | undefined;
 }
 
@@ -22,7 +22,7 @@ export function parseSignal(text: string): ParsedSignal | undefined {
 const RTMIN = 34;
 const RTMAX = 64;
 
-/** "RTMIN", "SIGRTMIN+15", "RTMAX-14". */
+/** Parses a real-time signal name such as "RTMIN", "SIGRTMIN+15" or "RTMAX-14" into its number. */
 function realTimeNumber(text: string): number | undefined {
   const match = /^(?:SIG)?(?:RTMIN(?:\+(\d+))?|RTMAX(?:-(\d+))?)$/i.exec(text);
   if (!match) return undefined;

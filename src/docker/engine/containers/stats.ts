@@ -29,7 +29,7 @@ const BLOCK_LISTS = [
 ];
 const UNLIMITED = 9223372036854772000;
 
-/** Undefined fields are omitted from the JSON. */
+/** Removes the name and ID from a stats sample, since undefined fields are omitted from the JSON. */
 const NAMELESS = { name: undefined, id: undefined };
 
 class StatsStream implements Wakeable, ApiReceiver {

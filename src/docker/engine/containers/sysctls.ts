@@ -36,7 +36,10 @@ function refusal({ hostConfig, networkMode }: Container, name: string): string |
   return hostConfig.IpcMode === 'host' ? 'is not allowed in the hosts ipc namespace' : undefined;
 }
 
-/** With `-v /` and `-v ''`, an empty volume hides everything, including /proc. */
+/**
+ * True if a volume is mounted at the container's root, as with `-v /` and `-v ''`. The empty volume then
+ * hides everything, including /proc.
+ */
 function coversRoot({ mounts }: Container): boolean {
   return mounts.some(({ point }) => cleanPath(`/${point.Destination}`) === '/');
 }

@@ -41,7 +41,7 @@ export function updateHostConfig(
       'Memory limit should be smaller than already set memoryswap limit, ' +
         'update the memoryswap at the same time',
     );
-  // runc fails and reports that the kernel did not accept this value.
+  // The kernel does not accept a CPU shares value of 1, so runc fails and reports that.
   if (change.CpuShares === 1 && container.isRunning) {
     const reason = 'the minimum allowed cpu-shares is 2\n: unknown';
     const refused = refuse(
@@ -57,7 +57,8 @@ export function updateHostConfig(
       'Restart policy cannot be updated because AutoRemove is enabled for the container',
     );
   const host = { ...old };
-  // Here 0 is also a change. It means no limit, as does any negative number.
+  // Unlike in the other fields, a `PidsLimit` of 0 counts as a change. It means no limit, as does any
+  // negative number.
   if (typeof change.PidsLimit === 'number') host.PidsLimit = Math.max(0, change.PidsLimit);
   for (const [key, value] of Object.entries(change)) {
     if (key === 'RestartPolicy' || key === 'PidsLimit') continue;

@@ -11,7 +11,7 @@ export interface Hardware {
   readonly memoryBytes: number;
 }
 
-/** 6 MiB: `linuxMinMemory`. */
+/** The lowest memory limit allowed: 6 MiB (`linuxMinMemory`). */
 const MEMORY_MIN_BYTES = 6 * 1024 * 1024;
 
 function bad(message: string): ApiError {

@@ -9,8 +9,8 @@ const volumesOf = (container: Container): string[] =>
   container.mounts.filter(({ kind }) => kind === 'volume').map(({ source }) => source);
 
 /**
- * Whether all ssh servers have responded (the only installable driver mounts directories over ssh). If false,
- * the waiter is notified when to ask again.
+ * Whether the SSH servers of all the container's remote volumes have responded (the only installable volume
+ * driver mounts directories over SSH). If not, the waiter is notified when it should check again.
  */
 export function haveServersAnswered(
   core: EngineCore,

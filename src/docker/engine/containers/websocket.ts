@@ -41,7 +41,10 @@ export class WebSocketLink implements ApiReceiver {
 
   private constructor(private readonly call: ApiCall) {}
 
-  /** Returns undefined if the request is not a WebSocket handshake. The client has then been sent an error. */
+  /**
+   * Accepts a WebSocket connection. If the request is not a valid handshake, sends the client an error and
+   * returns undefined.
+   */
   static open(call: ApiCall): WebSocketLink | undefined {
     const flaw = handshakeFlaw(call);
     if (flaw !== undefined) {
@@ -103,7 +106,7 @@ function lengthOf(length: number): number[] {
 
 interface Frame {
   readonly kind: number;
-  /** Undefined if the payload is too long, or is not masked as required of a client. */
+  /** The frame's payload; undefined if it is too long, or is not masked as a client's frames must be. */
   readonly data: Uint8Array | undefined;
   readonly end: number;
 }

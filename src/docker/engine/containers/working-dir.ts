@@ -2,10 +2,10 @@
 import { resolveIn } from '../build/dockerfile/source';
 import type { UnionFs } from '../files/union-fs';
 
-/** Follows symlinks, including dangling ones. */
+/** Creates the working directory and any missing parents. Follows symlinks, including dangling ones. */
 export function makeWorkingDir(fs: UnionFs, path: string): void {
   const { known, rest } = resolveIn(fs, path);
-  // If it is not a directory, let chdir report the error.
+  // If the path runs into something that is not a directory, let chdir report the error.
   if (known.inode.type !== 'dir') return;
   let at = known.inode;
   for (const name of rest) at = fs.create(at, name, { type: 'dir', mode: 0o755, uid: 0, gid: 0 });

@@ -23,7 +23,10 @@ export function paddingBelow(top: LayerNode | UpperNode): number {
 
 const layers = new WeakMap<LayerNode, number>();
 
-/** Layers never change. */
+/**
+ * Returns the extra disk space that a layer's files take when rounded up to blocks. The result is cached,
+ * because layers never change.
+ */
 export function layerPadding(tree: LayerNode): number {
   const known = layers.get(tree) ?? paddingBelow(tree);
   layers.set(tree, known);

@@ -1,4 +1,4 @@
-/** X-ray reports for each copy-up in a container's filesystem. */
+/** Reports to the UI about each copy-up in a container's filesystem. */
 import type { Runtime } from '../../../lib/base';
 import type { CopyUpRecord } from '../../../api';
 import type { CopyUpWatcher, UnionFs } from './union-fs';

@@ -31,7 +31,7 @@ import { bytesBelow } from './upper-tree';
 /** Maximum number of negative lookups that a directory caches. */
 const MAX_ABSENT = 1024;
 
-/** Notified when a file is copied up, for the X-ray. Must be a class instance, not a closure. */
+/** Notified when a file is copied up, so that the UI can show it. Must be a class instance, not a closure. */
 export interface CopyUpWatcher {
   copiedUp(fs: UnionFs, path: string, type: UnionInode['type'], bytes: number, us: number): void;
 }
@@ -49,7 +49,7 @@ export class UnionFs implements FileSystem {
 
   constructor(
     readonly dev: number,
-    /** Topmost first. */
+    /** The read-only image layers, topmost first. */
     readonly layers: readonly LayerNode[],
     private clock: WallClock,
     private disk: Disk,
@@ -221,7 +221,7 @@ export class UnionFs implements FileSystem {
     this.remove(dir as UnionInode, name, inode);
   }
 
-  /** Whiteouts do not count. */
+  /** Throws ENOTEMPTY unless the directory is empty. Whiteouts do not count as entries. */
   private requireEmpty(dir: UnionInode): void {
     if (this.list(dir, true).length > 0) throw new SysError('ENOTEMPTY');
   }

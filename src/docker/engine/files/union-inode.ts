@@ -63,7 +63,7 @@ export class UnionInode implements Inode {
   upper: UpperNode | undefined;
   /** The visible lower nodes, topmost first. Only directories have more than one. */
   lowers: readonly LayerNode[];
-  /** Undefined once the inode is removed. */
+  /** The directory that contains the inode; undefined once the inode is removed. */
   parent: UnionInode | undefined;
   name: string;
   /** The inode number, which is preserved across copy-up unless the lower file was hard-linked. */

@@ -24,7 +24,7 @@ export interface ImportOptions {
   readonly config: ContainerConfig;
 }
 
-/** Throws ArchiveError. */
+/** Creates a single-layer image from an archive. Throws ArchiveError if the archive is invalid. */
 export function importImage(archive: Uint8Array, options: ImportOptions): Image {
   const layer = untar(plainArchive(archive));
   const comment = options.message === '' ? `Imported from ${options.source}` : options.message;

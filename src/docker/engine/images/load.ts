@@ -33,7 +33,7 @@ export interface LoadedImage {
 /** Layers already present, by chain ID. Their archives don't need to be unpacked. */
 export type KnownLayers = ReadonlyMap<string, Layer>;
 
-/** Throws ArchiveError. */
+/** Reads and validates all images in an archive. Throws ArchiveError if the archive is invalid. */
 export function readImages(files: ArchiveFiles, known: KnownLayers): LoadedImage[] {
   const items = manifestOf(files);
   const layers = new Map(known);

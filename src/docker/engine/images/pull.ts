@@ -28,9 +28,9 @@ import { isHubName, type ImageStore } from './store';
 import { unresolved } from './remote-words';
 
 export interface RegistryState {
-  /** The registry-down fault. */
+  /** True while the registry-down fault is active. */
   down: boolean;
-  /** The registry-limit fault: only logged-in users can pull. */
+  /** True while the registry-limit fault is active, which lets only logged-in users pull. */
   limited: boolean;
 }
 
@@ -96,8 +96,8 @@ export class Puller implements Wakeable {
   }
 
   /**
-   * Whether the registry is the Hub or another one served from its static data. All others are reached over
-   * the network.
+   * Whether the image's registry is served from the simulator's static data, as Docker Hub is. All other
+   * registries are reached over the simulated network.
    */
   isData({ domain }: ImageReference): boolean {
     return this.hub.isRegistry(domain);

@@ -38,7 +38,8 @@ export interface PlannedLayer extends Descriptor {
 }
 
 /**
- * The image to pull. Hub images are fully known up front; for others, the layers still have to be downloaded.
+ * The image to pull. Images on the simulated Docker Hub are fully known up front; for other registries, the
+ * layers still have to be downloaded.
  */
 export interface PullPlan {
   readonly digest: string;

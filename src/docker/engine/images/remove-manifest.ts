@@ -30,7 +30,7 @@ export interface ImageUser {
   readonly running: boolean;
 }
 
-/** The soft conflicts to check for. */
+/** Which of the conflicts that `--force` can override are checked: remaining names, and stopped containers. */
 interface Care {
   readonly names: boolean;
   readonly stopped: boolean;
@@ -89,7 +89,7 @@ export class ManifestRemover {
   }
 }
 
-/** A digest matches every name in its repository. */
+/** Whether `name` refers to `other`. A reference by digest matches every name in its repository. */
 function isSame(name: ImageReference, other: ImageReference): boolean {
   if (familiarName(name) !== familiarName(other)) return false;
   return name.digest !== undefined || name.tag === other.tag;

@@ -92,8 +92,8 @@ export class ImageRemover {
   }
 
   /**
-   * `checkImageDeleteConflict`. Soft conflicts count only without `force`; remaining names are one of them if
-   * `names` is set.
+   * Returns the conflict that prevents deleting an image, if any (`checkImageDeleteConflict`). Soft conflicts
+   * count only without `force`. If `names` is set, an image's remaining names are a soft conflict.
    */
   private conflictOf(image: Image, force: boolean, names = true): Conflict | undefined {
     const mine = this.users.filter(({ imageId }) => imageId === image.id);

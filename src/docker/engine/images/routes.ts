@@ -66,8 +66,8 @@ class PullStream implements PullWatcher {
   }
 
   /**
-   * A single-platform image is accepted for any requested platform. For this warning, 20.10 looks the image
-   * up without its tag.
+   * Warns if the pulled image does not match the requested platform, since a single-platform image is
+   * accepted for any platform. For this check, 20.10 looks the image up without its tag.
    */
   private warnOfPlatform(): void {
     const { call } = this;

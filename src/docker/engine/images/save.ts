@@ -104,7 +104,7 @@ export interface OldImage {
   readonly layer: Layer;
 }
 
-/** Ordered from the bottom layer up. */
+/** Returns the image's layers as pre-1.10 images, bottom layer first. */
 export function oldImagesOf(image: Image): OldImage[] {
   const images: OldImage[] = [];
   chainsOf(image).forEach((chain, i) => {

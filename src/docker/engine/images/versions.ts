@@ -14,7 +14,7 @@ export function summaryFor(call: ApiCall, summary: ImageSummary): Partial<ImageS
   return shown;
 }
 
-/** The list gives placeholder names to images that have neither tags nor digests. */
+/** An item of the image list. Before API 1.43, an image with neither tags nor digests is named `<none>`. */
 export function listedFor(call: ApiCall, summary: ImageSummary): Partial<ImageSummary> {
   const { RepoTags: tags, RepoDigests: digests } = summary;
   const isNameless = tags === null && digests === null;
@@ -28,7 +28,10 @@ export function listedFor(call: ApiCall, summary: ImageSummary): Partial<ImageSu
   };
 }
 
-/** Fields that always appear in an image config, keyed by the first API version that shows no others. */
+/**
+ * Fields that appear in an image config even when empty. API 1.50 and later get only the first group; older
+ * versions get both.
+ */
 const CONFIG_FIELDS = {
   '1.50': {
     ...{ Cmd: null, Entrypoint: null, Env: null, Labels: null, OnBuild: null },

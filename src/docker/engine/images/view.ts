@@ -138,7 +138,10 @@ function matchesReference(pattern: string, name: ImageReference): boolean {
   );
 }
 
-/** False where Go returns `path.ErrBadPattern`: an unterminated character class or a trailing backslash. */
+/**
+ * Whether a glob is well formed. Go returns `path.ErrBadPattern` for an unterminated character class or a
+ * trailing backslash.
+ */
 function isPattern(pattern: string): boolean {
   return /^(?:[^[\\]|\\.|\[\^?(?:[^\]\\]|\\.)+\])*$/s.test(pattern);
 }
@@ -232,7 +235,7 @@ export function imageHistory(store: ImageStore, image: Image): Record<string, un
     };
   });
   lines.reverse();
-  // IDs are shown only as far down as the parent images are known locally.
+  // A history line gets an image ID only while the chain of parent images is available locally.
   let at: Image | undefined = image;
   for (const line of lines) {
     if (!at) break;

@@ -144,7 +144,7 @@ function record(
   };
 }
 
-/** `com.docker.network.driver.mtu` */
+/** The network's MTU: the option `com.docker.network.driver.mtu`, or 1500. */
 export function mtuOf({ options }: NetworkRecord): number {
   return Number(options['com.docker.network.driver.mtu'] ?? 0) || 1500;
 }

@@ -42,8 +42,8 @@ function findState(
 }
 
 /**
- * On a swarm network, a running container first gets its address from the swarm (`findAndAttachNetwork`).
- * Returns false if no request is needed.
+ * Asks the swarm for an address before a running container connects to a swarm network
+ * (`findAndAttachNetwork`). Returns false if no such request is needed.
  */
 export function attachContainer(
   on: ConnectHost,
@@ -169,7 +169,7 @@ export function disconnectContainer(
   state.attachments.delete(network.name);
   if (attachment.granted) on.swarm?.detach(attachment.granted.taskId);
   if (face.running) on.refreshFiles(state);
-  // For a running container this event was already emitted; the real daemon emits it twice.
+  // For a running container, the disconnect event was already emitted; the real daemon also emits it twice.
   on.event('disconnect', network, face.id);
   return undefined;
 }

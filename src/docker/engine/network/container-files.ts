@@ -6,7 +6,10 @@ import type { ContainerState } from './records';
 const LOCALHOST = ['127.0.0.1\tlocalhost', '::1\tlocalhost ip6-localhost ip6-loopback'];
 const MULTICAST = ['ff02::1\tip6-allnodes', 'ff02::2\tip6-allrouters'];
 
-/** Fixed lines, `--add-host`, then one line for each of the container's addresses. */
+/**
+ * Builds a container's /etc/hosts: the fixed lines, the `--add-host` entries, then one line for each of its
+ * addresses.
+ */
 export function hostsFile(
   container: ContainerState,
   links: readonly string[],
@@ -29,8 +32,8 @@ export function hostsFile(
 }
 
 /**
- * Points to the embedded DNS server on user-defined networks; otherwise the host's file with the container's
- * DNS options applied.
+ * Builds a container's /etc/resolv.conf. On user-defined networks it points to the embedded DNS server;
+ * otherwise it is the host's file with the container's DNS options applied.
  */
 export function resolvConf(
   container: ContainerState,

@@ -27,7 +27,7 @@ export interface ContainerFace {
   /** The name without its leading slash. */
   readonly name: string;
   readonly running: boolean;
-  /** "running", "exited", ... */
+  /** The container's state: "running", "exited", ... */
   readonly state?: string;
 }
 
@@ -36,24 +36,24 @@ export interface NetworkEventSink {
   networkEvent(action: string, networkId: string, attributes: Labels): void;
 }
 
-/** The swarm side of /networks; node/ wires it to the swarm subsystem. */
+/** The swarm operations that the /networks routes need; node/ connects them to the swarm subsystem. */
 export interface SwarmNetworks {
   /** Only a 'manager' handles requests for overlay networks; other roles return an error. */
   role(): 'inactive' | 'worker' | 'manager';
   /** The cluster's networks from the store; [] on a worker. */
   networks(): readonly Network[];
-  /** The store's placeholders for each node's `bridge` and `host` networks. */
+  /** The records in the swarm's store that represent every node's local `bridge` and `host` networks. */
   standIns(): readonly Network[];
   /** Handles an entire request that concerns a swarm network (create, delete). */
   handle(call: ApiCall): void;
   /** The error returned by a node that is not a manager. */
   notManager(): ApiError;
   /**
-   * Requests that a standalone container join a swarm network, at the given address unless it is ''.
-   * Completes with an error, or after `updateAttachment`.
+   * Asks the swarm to attach a standalone container to a swarm network, at `address` unless that is ''. `end`
+   * is called with an error, or after `updateAttachment` has delivered the address.
    */
   attach(network: string, containerId: string, address: string, end: AttachEnd): void;
-  /** Called when the container has left; `taskId` is the one passed to `updateAttachment`. */
+  /** Called when the container has left the network; `taskId` is the one passed to `updateAttachment`. */
   detach(taskId: string): void;
   /** Tries to remove each network in turn; those in use are kept. */
   removeUnused(networks: readonly Network[], end: RemovalEnd): void;
@@ -93,7 +93,7 @@ export interface TableEvent {
   readonly table: TableName;
   readonly networkId: string;
   readonly key: string;
-  /** For a delete, the last value. */
+  /** The record's value; for a deletion, the value that it last had. */
   readonly value: unknown;
 }
 
@@ -102,7 +102,7 @@ export interface EndpointRecord {
   readonly name: string;
   readonly serviceName: string;
   readonly serviceId: string;
-  /** '' if there is no virtual IP (dnsrr, standalone containers). */
+  /** The service's virtual IP; '' if there is none (dnsrr mode, standalone containers). */
   readonly virtualIp: string;
   readonly endpointIp: string;
   readonly ingressPorts: readonly PortConfig[];
@@ -110,7 +110,7 @@ export interface EndpointRecord {
   readonly taskAliases: readonly string[];
   /** The endpoint is still known but accepts no new connections. */
   readonly serviceDisabled: boolean;
-  /** The container, for the X-ray views. */
+  /** ID of the container, for the views that visualize network traffic. */
   readonly container: string;
 }
 /** A value in `overlay_peer_table`: maps an address to its node. */
@@ -144,9 +144,9 @@ export interface ContainerNetworking {
   readonly dns: readonly string[];
   readonly dnsSearch: readonly string[];
   readonly dnsOptions: readonly string[];
-  /** "name:address" */
+  /** Additional /etc/hosts entries, each "name:address". */
   readonly extraHosts: readonly string[];
-  /** "container:alias" of `--link` */
+  /** The `--link` options, each "container:alias". */
   readonly links: readonly string[];
   /** For a task: the data that the routing mesh and DNS need. */
   readonly service?: ServiceBinding;
@@ -218,34 +218,37 @@ export interface Networks {
 
   // --- containers
   /**
-   * Called by containers/create. May return an error, but unknown networks and the like are detected only at
-   * start.
+   * Called when a container is created. May return an error, but problems such as unknown networks are
+   * detected only when the container starts.
    */
   addContainer(config: ContainerNetworking): ApiError | undefined;
   /** Called when the container's name changes. */
   renameContainer(containerId: string, name: string): void;
   /**
-   * Called by start: sets up the sandbox, endpoints and ports. On error, nothing stays allocated. The message
-   * is the driver's and must not be wrapped further (start returns it with its status).
+   * Called when a container starts: sets up the sandbox, endpoints and ports. On error, nothing stays
+   * allocated. The error message is the driver's, and the start request returns it unchanged with its status.
    */
   startContainer(containerId: string): StartedSandbox | ApiError;
   /**
-   * Creates only the sandbox; `startContainer` follows. A container that shares another network namespace has
-   * its networks immediately.
+   * Creates only the sandbox; `startContainer` follows. A container that shares an existing network namespace
+   * has that namespace's networks immediately.
    */
   openContainer(containerId: string): StartedSandbox | ApiError;
-  /** Called before start: requests the container's addresses on swarm networks, if it needs any. */
+  /** Called before a container starts: requests its addresses on swarm networks, if it needs any. */
   findAndAttachNetworks(containerId: string, end: AttachEnd): void;
   /**
    * Microseconds until the container's overlay networks are ready on this node. The first container triggers
    * their creation.
    */
   waitForNetworks(containerId: string): number;
-  /** Called when the swarm assigns a standalone container this address (CIDR notation) for one run. */
+  /**
+   * Called when the swarm assigns this address (CIDR notation) to a standalone container, which keeps it
+   * until it stops.
+   */
   updateAttachment(containerId: string, network: Network, address: string, taskId: string): void;
   /** Called when the container's main process has exited: releases its endpoints, ports and namespace. */
   stopContainer(containerId: string): void;
-  /** Called by remove. */
+  /** Called when the container is removed. */
   removeContainer(containerId: string): void;
   /**
    * Implements `docker network connect` and `disconnect`. A container that is only created is connected when
@@ -271,7 +274,10 @@ export interface Networks {
   // --- swarm
   /** Called when gossip starts or stops. On start, publishes this node's records. */
   connectTables(tables: EndpointTables | undefined): void;
-  /** Sets ingress and this node's other networks, on every update from the dispatcher. */
+  /**
+   * Sets the swarm networks that this node is attached to, including ingress. Called on every update from the
+   * dispatcher.
+   */
   setNodeAttachments(attachments: readonly NodeAttachment[]): void;
   /** Registers a task's networks before its container is created. */
   addTaskNetworks(networks: readonly Network[]): void;

@@ -159,7 +159,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     for (const network of this.networks.values()) if (network.pool) removeBridge(this, network);
   }
 
-  /** For networks that are rejected after an ID was assigned. */
+  /** Generates an ID for a network that is rejected after it has been assigned one. */
   nextNetworkId(): string {
     return newId(this.runtime.random('networks'));
   }
@@ -257,8 +257,8 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     };
     this.states.set(config.containerId, state);
     const main = networkOfMode(config.networkMode);
-    // Explicitly listed networks replace the network mode's network. A task always gets the mode's network
-    // first.
+    // Explicitly listed networks replace the one that the network mode names. A swarm task, however, is
+    // always connected to the mode's network first.
     if (main !== undefined && (names.length === 0 || names.includes(main) || config.service))
       this.updateNetworkSettings(state, main);
     if (main !== undefined)
@@ -399,7 +399,10 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     };
   }
 
-  /** Rewrites the container's network files. Once enabled, the embedded DNS server stays in them. */
+  /**
+   * Rewrites the container's /etc/hosts and /etc/resolv.conf. Once resolv.conf names the embedded DNS server,
+   * it is never changed back.
+   */
   refreshFiles(state: ContainerState): void {
     const embedded = hasUserNetwork(this, state);
     const resolv = embedded

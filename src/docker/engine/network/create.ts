@@ -74,7 +74,7 @@ interface CreateBody {
   readonly Name?: string;
 }
 
-/** How long the engine searches for a plugin with the driver's name. */
+/** Time that the engine spends searching for a plugin with the driver's name. */
 const PLUGIN_SEARCH_US = 15 * SECOND_US;
 
 export function createNetwork(on: NetworkHost, call: ApiCall): void {
@@ -285,7 +285,7 @@ function fromConfig(
   };
 }
 
-/** No plugin is ever found, but the engine keeps searching for a while. */
+/** The search for a network driver plugin. None is ever found, but the engine takes a while to give up. */
 class PluginSearch implements Wakeable {
   constructor(
     private readonly call: ApiCall,

@@ -102,7 +102,7 @@ function parentFlaw(
   const mode = modeFlaw(driver, options);
   if (mode) return mode;
   const { parent = '' } = options;
-  // The kernel of the recorded hosts supports neither dummy devices nor VLANs.
+  // Fail as on the real hosts that we recorded, whose kernel supports neither dummy devices nor VLANs.
   if (parent === '') return { status: 500, message: 'operation not supported' };
   if (parent === 'lo') {
     const message = `loopback interface is not a valid ${driver} parent link`;

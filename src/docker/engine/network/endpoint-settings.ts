@@ -18,7 +18,10 @@ const NO_SUBNET =
 const MAC =
   /^(?:[\da-f]{2}([:-])[\da-f]{2}(?:\1[\da-f]{2}){4}(?:(?:\1[\da-f]{2}){2}|(?:\1[\da-f]{2}){14})?|[\da-f]{4}(?:\.[\da-f]{4}){2}(?:\.[\da-f]{4}|(?:\.[\da-f]{4}){7})?)$/i;
 
-/** `isOfAll`: the network is predefined on every node. `network` is undefined if no network has that name. */
+/**
+ * Returns an error message if the endpoint settings are invalid. `isOfAll` means that the network is
+ * predefined on every node. `network` is undefined if no network has the requested name.
+ */
 export function settingsFlaw(
   settings: Partial<EndpointSettings>,
   isOfAll: boolean,

@@ -102,7 +102,7 @@ function isAsked(on: NetworkHost, { Id, Name }: NetworkResource, filters: Filter
   return names.some((name) => name.toLowerCase() === Name.toLowerCase());
 }
 
-/** All networks known to this node, with swarm networks in the managers' version. */
+/** All networks known to this node. Swarm networks are described as the managers store them. */
 export function allViews(on: NetworkHost): NetworkResource[] {
   const cluster = swarmNetworks(on);
   const views = cluster.map((network) => swarmNetworkView(network, on.release));
@@ -170,7 +170,7 @@ function findAny(
   const local = on.findNetwork(reference);
   if (local && (scope === '' || scope === local.scope)) return local;
   if (scope !== '' && scope !== 'swarm') return undefined;
-  // Services can also refer to the placeholders for each node's local networks.
+  // Services can also refer to the swarm's records that represent every node's `bridge` and `host` networks.
   const hidden = scope === 'swarm' && on.swarm?.role() === 'manager' ? on.swarm.standIns() : [];
   const cluster = [...swarmNetworks(on), ...hidden];
   const exact = cluster.find(({ ID, Spec }) => ID === reference || Spec.Name === reference);

@@ -225,7 +225,7 @@ export class Lab implements Wakeable {
     this.runtime.now = end;
   }
 
-  /** Hops since the last call. */
+  /** Returns the routing steps (hops) that connections have reported since the last call. */
   hops(): HopRecord[] {
     return this.runtime
       .takeReports()

@@ -86,7 +86,7 @@ function configFlaws(config: IpamConfig, enableIPv6: boolean): string[] {
   ];
 }
 
-/** Returns undefined if the config is valid. */
+/** Returns an error message that lists all problems in the IPAM config, or undefined if it is valid. */
 export function ipamFlaw(configs: readonly IpamConfig[], enableIPv6: boolean): string | undefined {
   const flaws = configs.flatMap((config) => configFlaws(config, enableIPv6));
   return flaws.length === 0 ? undefined : `invalid network config:\n${joined(flaws)}`;

@@ -70,7 +70,7 @@ export class AddressPool {
     return EXHAUSTED;
   }
 
-  /** Allocates a specific address; returns undefined on success. */
+  /** Allocates a specific address. Returns an error if it is out of range or in use. */
   takeThis(address: string): ApiError | undefined {
     const value = parseAddress(address);
     if (value === undefined || !prefixHas(this.prefix, value)) return OUT_OF_RANGE;
@@ -100,7 +100,9 @@ export class PoolBook {
   /** Where the next search starts. A released pool is not reused until the search wraps around to it. */
   private next = 0;
 
-  /** Takes the subnets that exist outside Docker (the LAN), which predefined pools avoid. */
+  /**
+   * `foreign` lists the subnets that exist outside Docker (the LAN), which predefined pools must not overlap.
+   */
   constructor(private readonly foreign: readonly Prefix[]) {}
 
   /** Allocates a predefined pool, or the given subnet with an optional range. */

@@ -17,7 +17,7 @@ import type { ContainerState, EndpointState, NetworkRecord } from './records';
 
 export interface ServiceHost extends OverlayHost {
   readonly overlays: Overlays;
-  /** All containers. */
+  /** The network state of every container. */
   readonly states: Map<string, ContainerState>;
 }
 
@@ -49,7 +49,7 @@ interface OpenPort {
 const FIRST_MARK = 256;
 
 export class ServiceRegistry {
-  /** "network/service/ports" */
+  /** Load balancers, keyed by "network/service/ports". */
   private readonly balancers = new Map<string, Balancer>();
   /** Records that added DNS names, keyed by "network/endpoint". */
   private readonly named = new Map<string, Named>();
@@ -71,7 +71,10 @@ export class ServiceRegistry {
     });
   }
 
-  /** `full`: the container's endpoints are about to be removed. */
+  /**
+   * Stops sending new connections to a task. `full` also deletes its records, because the container's
+   * endpoints are about to be removed.
+   */
   deactivate(container: ContainerState, full: boolean): void {
     const before = container.serviceState;
     if (before === 'hidden' || (before === 'draining' && !full)) return;

@@ -61,7 +61,7 @@ test('a published port answers on every node, round robin', () => {
   ]);
   expect(ask(one, '127.0.0.1')).toBe('web.2 sees 10.0.0.2');
   expect(ask(one, '127.0.0.1')).toBe('web.1 sees 10.0.0.2');
-  // Through another node and back to a task on the requesting node.
+  // The request goes through another node and comes back to a task on the requesting node.
   expect(ask(two, '192.168.0.11')).toBe('web.2 sees 10.0.0.2');
   expect(ask(two, '192.168.0.11')).toBe('web.1 sees 10.0.0.2');
   expect(ask(two, '127.0.0.1')).toBe('web.1 sees 10.0.0.3');

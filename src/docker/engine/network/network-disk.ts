@@ -8,7 +8,7 @@ import type { ContainerState } from './records';
 export interface SavedNetwork {
   readonly id: string;
   readonly configuration: NetworkConfiguration;
-  /** '' for a network without addresses. */
+  /** The network's subnet; '' for a network without addresses. */
   readonly subnet: string;
   readonly gateway: string;
 }

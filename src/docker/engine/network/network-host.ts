@@ -14,7 +14,7 @@ export interface NetworkHost extends ConnectHost, PruneHost {
   event(action: string, network: NetworkRecord, container?: string): void;
   /** Creates a local network and persists it. */
   addNetwork(configuration: NetworkConfiguration): NetworkRecord | ApiError;
-  /** For networks that are rejected after an ID was assigned. */
+  /** Generates an ID for a network that is rejected after it has been assigned one. */
   nextNetworkId(): string;
   /** The network with its containers and, for an overlay, its peer nodes. */
   view(network: NetworkRecord): NetworkResource;

@@ -36,7 +36,7 @@ export interface OverlayHost extends SandboxHost {
 }
 
 export const VXLAN_IDS = 'com.docker.network.driver.overlay.vxlanid_list';
-/** Time to create the bridge, VXLAN device and load balancer sandbox, as measured on the recorded engines. */
+/** Time to create the bridge, VXLAN device and load balancer sandbox, as measured on real engines. */
 const MAKING_US = SECOND_US;
 const INGRESS_SANDBOX = 'ingress-sbox';
 
@@ -81,8 +81,8 @@ export class Overlays {
   }
 
   /**
-   * How long a container must wait for the network. The first container triggers its creation; those arriving
-   * meanwhile wait too.
+   * Time that a container must wait for the network. The first container triggers its creation; containers
+   * that arrive meanwhile wait too.
    */
   waitFor({ overlay }: NetworkRecord): number {
     if (!overlay) return 0;
@@ -157,7 +157,7 @@ export class Overlays {
     if (!container.config.service) this.on.services.removePlain(network, endpoint);
   }
 
-  /** Publishes this node's records to the tables once they are available. */
+  /** Publishes this node's records to the gossip tables once those are available. */
   announce(): void {
     for (const network of this.on.networks.values()) {
       if (!network.overlay) continue;

@@ -25,9 +25,9 @@ export interface PortRequest {
   readonly key: string;
   readonly protocol: TransportProtocol;
   readonly privatePort: number;
-  /** '' for all addresses. */
+  /** The host address to bind to; '' for all addresses. */
   readonly hostIp: string;
-  /** 0 means any port. Otherwise, the first free port from `first` to `last`. */
+  /** The binding gets the first free host port from `first` to `last`; 0 means any port. */
   readonly first: number;
   readonly last: number;
 }

@@ -10,7 +10,7 @@ import type { NetworkRecord } from './records';
 export interface PruneHost extends BridgeMaker {
   readonly networks: Map<string, NetworkRecord>;
   readonly disk: NetworkDisk;
-  /** Unix microseconds. */
+  /** Returns the current time in Unix microseconds. */
   readonly clock: { now(): number };
   event(action: string, network: NetworkRecord): void;
   prunedEvent(): void;
@@ -30,7 +30,10 @@ export function pruneNetworks(on: PruneHost, filters: Filters): string[] {
   return removed;
 }
 
-/** `created`: Unix microseconds, or a timestamp string for a swarm network. */
+/**
+ * Whether a network matches the prune filters. `created` is in Unix microseconds, or a timestamp string for a
+ * swarm network.
+ */
 export function isChosen(
   labels: Labels | null,
   created: number | string,

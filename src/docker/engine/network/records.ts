@@ -14,7 +14,7 @@ export interface NetworkRecord {
   readonly id: string;
   readonly name: string;
   readonly driver: 'bridge' | 'host' | 'null' | 'overlay' | 'macvlan' | 'ipvlan';
-  /** Unix microseconds; for a swarm network, the store's timestamp string. */
+  /** Creation time in Unix microseconds; for a swarm network, the timestamp string from the swarm's store. */
   readonly created: number | string;
   readonly scope: 'local' | 'swarm';
   readonly internal: boolean;
@@ -30,12 +30,12 @@ export interface NetworkRecord {
   readonly ipamConfig: readonly IpamConfig[];
   /** The user specified the subnet, so containers may request static addresses. */
   readonly userSubnet: boolean;
-  /** Set for networks whose addresses this node allocates. */
+  /** The address pool; set only for networks whose addresses this node allocates. */
   readonly pool: AddressPool | undefined;
   /** Address of the bridge; '' if there is none. */
   readonly gateway: string;
   readonly prefixLength: number;
-  /** Undefined without `EnableIPv6`, even if a subnet is specified. */
+  /** The IPv6 subnet. Undefined without `EnableIPv6`, even if a subnet was specified. */
   readonly six: Subnet6 | undefined;
   readonly bridgeName: string;
   readonly endpoints: Map<string, EndpointState>;
@@ -68,10 +68,10 @@ export interface EndpointState {
   name: string;
   readonly address: string;
   readonly prefixLength: number;
-  /** '' without IPv6. */
+  /** The IPv6 address; '' if the endpoint has none. */
   readonly address6: string;
   readonly mac: string;
-  /** Name and index inside the sandbox. */
+  /** Name and index of the network interface inside the sandbox. */
   readonly device: string;
   readonly deviceIndex: number;
 }
@@ -105,7 +105,7 @@ export interface Attachment {
   /** The requested MAC address, kept permanently. */
   readonly wantedMac: string;
   endpoint: EndpointState | undefined;
-  /** The overlay address that the swarm assigned to a standalone container for one run. */
+  /** The overlay address that the swarm assigned to a standalone container, which keeps it until it stops. */
   granted?: { readonly address: string; readonly taskId: string } | undefined;
 }
 
@@ -115,7 +115,7 @@ export interface ContainerState {
   /** Keyed by network name, in connection order. */
   readonly attachments: Map<string, Attachment>;
   sandbox: SandboxState | undefined;
-  /** Kept after a stop, as in the real engine. */
+  /** The sandbox's ID and key are kept after the container stops, as in the real engine. */
   sandboxId: string;
   sandboxKey: string;
   readonly mappings: PortMapping[];

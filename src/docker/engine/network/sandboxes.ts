@@ -86,7 +86,7 @@ export function joinNetwork(
         status: 403,
         message: `endpoint with name ${container.name} already exists in network ${network.name}`,
       };
-  // The kernel of the recorded hosts doesn't support ipvlan either.
+  // Fail as on the real hosts that we recorded, whose kernel doesn't support ipvlan.
   if (network.driver === 'ipvlan')
     return { status: 500, message: 'failed to create the ipvlan port: operation not supported' };
   if (network.driver === 'bridge' && network.endpoints.size >= BRIDGE_PORTS) {
@@ -299,8 +299,8 @@ export function leaveNetwork(
   else if (isNamed(network)) unnameEndpoint(network, attachment, endpoint);
   unplug(on, sandbox, network, endpoint);
   attachment.endpoint = undefined;
-  // Hosts entries are matched by container name, so those for its other networks are removed too. The default
-  // network keeps no names to match.
+  // Entries in /etc/hosts are matched by container name, so the entries for the container's other networks
+  // are removed too. The default bridge network records no names, so leaving it removes nothing.
   if (network.name !== 'bridge') sandbox.hosts.length = 0;
   const gone = chooseGateway(on, container);
   if (gone) dropMappings(on, container);

@@ -7,7 +7,7 @@ import { sha256Hex } from '../../content';
 
 export interface Plugin {
   readonly id: string;
-  /** "vieux/sshfs:latest" */
+  /** The plugin's name, such as "vieux/sshfs:latest". */
   readonly name: string;
   readonly reference: string;
   enabled: boolean;

@@ -147,7 +147,8 @@ export class SshFileSystem implements FileSystem {
 
   setAttributes(inode: Inode, attributes: Attributes): void {
     const node = remote(inode);
-    // The key omits the attributes, because the time set by `touch` changes each time the call is retried.
+    // The key that identifies this request across retries omits the attributes, because the time set by
+    // `touch` changes with each retry.
     const key = `${this.dev} setstat ${node.path}`;
     const { stat, errno } = askRemote<Answer>(this.kernel, key, (question) =>
       this.server.send({ op: 'setstat', path: node.path, ...attributes }, question),

@@ -65,7 +65,7 @@ export class SshfsLink implements OutputListener {
     this.input.feed(encodeUtf8(`${JSON.stringify(request)}\n`));
   }
 
-  /** Data that was already sent is still delivered. */
+  /** Closes ssh's input. Data that was already sent is still delivered. */
   end(): void {
     this.input.end();
   }

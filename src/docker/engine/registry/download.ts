@@ -11,7 +11,7 @@ import { HttpExchange, type HttpAnswer, type HttpListener } from './http-exchang
 const REDIRECTS_MAX = 10;
 
 export interface DownloadEnd {
-  /** Never called before `begin` returns. */
+  /** Receives the result of the download. Never called before `begin` returns. */
   downloaded(answer: HttpAnswer | ApiError): void;
 }
 

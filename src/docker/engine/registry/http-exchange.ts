@@ -19,7 +19,7 @@ import { goFaultText, readCertificates, TlsClient } from '../../../lib/pki';
 import { listHostFolder, readHostFile } from './host-file';
 
 export interface HttpTarget {
-  /** As in the URL: a hostname or address, with an optional port. */
+  /** The server as written in the URL: a hostname or address, with an optional port. */
   readonly host: string;
   readonly secure: boolean;
   /** Accept any certificate. */
@@ -28,7 +28,7 @@ export interface HttpTarget {
 
 export interface HttpAsk {
   readonly method: string;
-  /** Includes the query string. */
+  /** The request path, including the query string. */
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array;
@@ -41,7 +41,10 @@ export interface HttpAnswer {
   readonly body: Uint8Array;
 }
 
-/** Called once, and never before the exchange's constructor returns. */
+/**
+ * Receives the outcome of an exchange. It is called once, and never before the exchange's constructor
+ * returns.
+ */
 export interface HttpListener {
   httpAnswered(tag: string, answer: HttpAnswer): void;
   /** `reason` is the part of Go's error message after the URL. */
@@ -172,7 +175,7 @@ export class HttpExchange implements Waiter, Wakeable {
     this.wakeUp();
   }
 
-  /** Undefined during the DNS lookup and while connecting. */
+  /** Returns the connected socket, or undefined during the DNS lookup and while connecting. */
   private connected(): StreamSocket | undefined {
     const { name, port } = splitHost(this.target);
     this.lookUp ??= this.net.resolve(this.namespace, {
@@ -206,7 +209,7 @@ export class HttpExchange implements Waiter, Wakeable {
       )?.[1];
       return `dial tcp: lookup ${name} on ${server ?? '127.0.0.1'}:53: no such host`;
     }
-    // Go also tries the name's first address, ::1, and reports that one.
+    // For localhost, Go also tries the first address, ::1, and names that one in the error.
     const shown = name === 'localhost' ? '[::1]' : this.address;
     const peer = `${shown}:${port}`;
     if (this.socket) return `read tcp ${peer}: read: connection reset by peer`;
@@ -280,7 +283,9 @@ function requestBytes(target: HttpTarget, ask: HttpAsk): Uint8Array[] {
   return body && body.length > 0 ? [head, body] : [head];
 }
 
-/** Returns undefined while the response is incomplete. With `closed`, parses whatever has arrived. */
+/**
+ * Parses the response; returns undefined while it is incomplete. With `closed`, parses whatever has arrived.
+ */
 export function parseAnswer(
   bytes: Uint8Array,
   method: string,
@@ -324,7 +329,7 @@ export function headEnd(bytes: Uint8Array): number {
   return -1;
 }
 
-/** Returns undefined until the last chunk arrives. */
+/** Decodes a chunked body; returns undefined until the last chunk arrives. */
 export function chunkedBody(bytes: Uint8Array): Uint8Array | undefined {
   const parts: Uint8Array[] = [];
   for (let at = 0; ;) {

@@ -1,6 +1,6 @@
 /**
- * User content on the simulated Hub: accounts and the images in their repositories. The outside world
- * broadcasts every change, so each node has a full copy.
+ * User content on the simulated Hub: accounts and the images in their repositories. Every change is broadcast
+ * to all nodes from outside them, so each node has a full copy.
  *
  * Known differences: the first login with an unused name creates an account; all repositories are public.
  */
@@ -14,9 +14,9 @@ export type HubRecord =
   | { readonly kind: 'account'; readonly name: string; readonly secret: string }
   | {
       readonly kind: 'image';
-      /** `alice/app` */
+      /** The repository, such as `alice/app`. */
       readonly path: string;
-      /** Undefined if the image is referenced only by digest. */
+      /** The image's tag; undefined if the image is referenced only by digest. */
       readonly tag: string | undefined;
       readonly manifest: Manifest;
     };
@@ -45,7 +45,7 @@ export class HubContents {
     this.repositories.set(path, repository);
   }
 
-  /** Returns undefined if nothing was pushed to the repository. */
+  /** Finds the manifest for a reference; undefined if nothing was pushed to its repository. */
   find(reference: ImageReference): Manifest | HubRefusal | undefined {
     const repository = this.repositories.get(reference.path);
     if (!repository) return undefined;

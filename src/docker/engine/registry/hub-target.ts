@@ -49,7 +49,8 @@ export class HubTarget implements PushTarget, Wakeable {
 
   offer(digest: string, _bytes: Uint8Array, mayExist: boolean, sources: readonly string[]): void {
     const refusal = refusalOf(this.core, this.reference, this.credentials);
-    // Anyone can see that layers pulled from this repository exist there; only the manifest is then denied.
+    // Even without push access, layers that were pulled from this repository are reported as existing; the
+    // push is denied only at the manifest.
     if (refusal !== undefined && mayExist && isHubRepository(this.core.hub, this.reference.path))
       return this.later({ kind: 'offered', digest, offered: 'exists' });
     if (refusal !== undefined)

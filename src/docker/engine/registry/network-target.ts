@@ -10,7 +10,7 @@ import type { Offered, PushSink, PushTarget } from './pusher';
 
 interface Offer {
   readonly bytes: Uint8Array;
-  /** Repositories not yet tried. */
+  /** Repositories to mount the blob from that have not been tried yet. */
   readonly sources: string[];
   mounting: string | undefined;
 }

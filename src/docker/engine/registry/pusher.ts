@@ -101,7 +101,10 @@ export class Push implements PushSink, Wakeable {
     if (active === 0) this.sendConfig();
   }
 
-  /** Whether this repository is known to have the blob, and which other repositories in the registry are. */
+  /**
+   * Whether this repository is known to have the blob, and which other repositories in the registry are known
+   * to have it.
+   */
   private sourcesOf(digest: string): { here: boolean; others: string[] } {
     const { domain, path } = this.reference;
     const all = this.store.sourcesOf(digest).filter((entry) => entry.startsWith(`${domain}/`));

@@ -95,7 +95,10 @@ function vars(core: EngineCore, call: ApiCall): void {
   call.end();
 }
 
-/** Older engines serve these routes only when configured to. */
+/**
+ * The API version from which these routes are always served. Older engines serve them only when configured
+ * to.
+ */
 const SINCE = '1.42';
 
 export const DEBUG_ROUTES: Router<EngineCore> = [

@@ -180,7 +180,7 @@ export interface DiskUsage {
   readonly Containers: readonly unknown[];
   readonly Volumes: readonly unknown[];
   readonly BuildCache: readonly CacheUsage[];
-  /** Shared layers count toward the images. */
+  /** Size of the build cache. Layers that it shares with images count toward the images instead. */
   readonly BuilderSize: number;
 }
 

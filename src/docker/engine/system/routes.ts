@@ -16,7 +16,7 @@ function ping(core: EngineCore, call: ApiCall): void {
   });
 }
 
-/** "active/manager", "inactive" */
+/** The node's swarm status, such as "active/manager" or "inactive". */
 function swarmState({ swarm }: EngineCore): string {
   const { LocalNodeState = 'inactive', ControlAvailable = false } = swarm?.status() ?? {};
   if (LocalNodeState !== 'active') return LocalNodeState;

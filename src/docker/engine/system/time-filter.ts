@@ -5,7 +5,7 @@
 import { filterValues, type Filters } from '../../../api';
 import { parseInstant } from '../../../lib/go-compat';
 
-/** Returns Unix microseconds; undefined if the filter is not set. */
+/** Returns the filter's cutoff time in Unix microseconds, or undefined if the filter is not set. */
 export function untilFilter(
   filters: Filters,
   nowUs: number,

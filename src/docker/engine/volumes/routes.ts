@@ -33,7 +33,7 @@ const CREATE: Shape = {
   },
 };
 
-/** How long the engine searches for a missing plugin. */
+/** Time that the engine spends searching for a missing plugin. */
 const PLUGIN_SEARCH_US = 15 * SECOND_US;
 
 /** Responds with an error once the plugin search times out. */

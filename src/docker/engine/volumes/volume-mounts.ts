@@ -1,7 +1,7 @@
 /**
  * Volumes with `type`, `device` and `o` options. The local driver mounts them while a container uses them, as
- * mount(2) would (moby `volume/local/local_unix.go`). As on the recorded hosts, the kernel has no network
- * filesystems (nfs, cifs) and reports "no such device".
+ * mount(2) would (moby `volume/local/local_unix.go`). As on the real hosts that we recorded, the kernel has
+ * no network filesystems (nfs, cifs) and reports "no such device".
  */
 import type { ApiError, Labels } from '../../../api';
 import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';

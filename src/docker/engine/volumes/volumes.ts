@@ -30,11 +30,11 @@ import { VolumeMounts } from './volume-mounts';
 
 export interface Volume {
   readonly name: string;
-  /** "local", or the name of a plugin. */
+  /** The volume driver: "local", or the name of a plugin. */
   readonly driver: string;
   readonly labels: Labels | null;
   readonly options: Labels | null;
-  /** Unix microseconds. */
+  /** Creation time in Unix microseconds. */
   readonly createdAt: number;
 }
 
@@ -143,7 +143,10 @@ export class Volumes {
     return volume;
   }
 
-  /** The driver stores the options it is given; sshfs requires the server to connect to. */
+  /**
+   * Creates a volume with a plugin's driver, which stores the options as given. sshfs requires an option that
+   * names the server.
+   */
   private createByPlugin(
     name: string,
     driver: string,
@@ -216,7 +219,7 @@ export class Volumes {
     );
   }
 
-  /** Keeps volumes that have options or are in use. Emits one event for all removed volumes. */
+  /** Removes unused volumes, except those that have options. Emits a single event for all of them. */
   prune(
     filters: Filters,
     inUse: ReadonlySet<string>,
@@ -262,7 +265,10 @@ function bytesBelow(top: Inode): number {
   return bytes;
 }
 
-/** With multiple values, true wins. Any other word is rejected. */
+/**
+ * Parses the `dangling` filter. If it has several values, true wins; a value that is not a boolean is
+ * rejected.
+ */
 function readDangling(filters: Filters): boolean | undefined | ApiError {
   const values = filterValues(filters, 'dangling');
   if (values.length === 0) return undefined;

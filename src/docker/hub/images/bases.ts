@@ -154,7 +154,7 @@ const busybox: Family = {
 `,
 };
 
-/** Built with a custom tool that writes a single history line. */
+/** The recipe for busybox. The real image is built with a custom tool that writes a single history line. */
 function busyboxOf(library: string): string {
   return `= BusyBox %V% (${library}\n  rest &root`;
 }

@@ -57,14 +57,15 @@ class OfficialOffer implements Offered {
     const { version, date, endings } = this.official;
     const { family, release, build } = nearest(this.models(), this.official);
     const on = this.baseIn(endings, family.flavours[build.flavour]!.base) ?? build.on;
-    // An image named by date has the same version as the explicitly listed release.
+    // An image whose version is a name and a date (`bookworm-20230612`) reuses the version of the explicitly
+    // listed release.
     const number = /^[a-z]/.test(version) ? release.version : version;
     const day = date < LAST_DAY ? date : LAST_DAY;
     const own = { version: number, date: day, tags: this.tags, values: valuesFor(release, number) };
     return imageOf(family, { ...own, builds: [] }, { ...build, on }, this.tags, this.bases.named);
   }
 
-  /** The value of `%` in the base image name: `bookworm`, `3.19`. */
+  /** Finds the tag suffix that fills in `%` in the base image's name, such as `bookworm` or `3.19`. */
   private baseIn(endings: readonly string[], base: string): string | undefined {
     return endings
       .flatMap((ending) => ending.split('-'))
@@ -73,7 +74,9 @@ class OfficialOffer implements Offered {
   }
 }
 
-/** The table's images other than those in `written`, which come from the recipes' own tables. */
+/**
+ * The official table's images, without the tags in `written`, which the recipes' own tables already provide.
+ */
 export function officialOffers(
   images: readonly OfficialImage[],
   families: readonly Family[],
@@ -82,7 +85,8 @@ export function officialOffers(
 ): OfficialOffer[] {
   let models: readonly Model[] | undefined;
   const modelsOnce = () => (models ??= families.flatMap(modelsOf));
-  // An image named by date requires an explicitly listed release with that name.
+  // An image whose version is a name and a date (`bookworm-20230612`) exists only if an explicitly listed
+  // release has that name as a tag.
   const isKnown = ({ version }: OfficialImage) =>
     !/^[a-z]/.test(version) || written.has(version.replace(/-\d+$/, ''));
   return images.filter(isKnown).flatMap((image) => {
@@ -133,8 +137,8 @@ function difference(one: readonly string[], other: readonly string[]): number {
 }
 
 /**
- * Compares versions component by component. An image named by date is near any release that has its name as a
- * tag.
+ * The distance between two versions, component by component. A version made of a name and a date
+ * (`bookworm-20230612`) is closest to a release that has that name as a tag.
  */
 function distanceOf({ version, tags }: Release, wanted: string): number[] {
   if (/^[a-z]/.test(wanted)) return [tags.includes(wanted.replace(/-\d+$/, '')) ? 0 : 1];

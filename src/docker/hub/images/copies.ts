@@ -6,7 +6,10 @@
  * other architectures.
  */
 
-/** `$1` is the captured group. */
+/**
+ * Patterns for repository names, each with the repository that provides the images. `$1` is the captured
+ * group.
+ */
 const REPOSITORIES: readonly (readonly [RegExp, string])[] = [
   [/^public\.ecr\.aws\/docker\/library\/([^/]+)$/, 'library/$1'],
   [/^mirror\.gcr\.io\/(.+)$/, '$1'],
@@ -34,7 +37,7 @@ export function originalOf(repository: string): string {
   return repository;
 }
 
-/** name: tag=image ... */
+/** Tags that point to other images. Each line is a repository followed by `tag=image` pairs. */
 const TAGS = `
 diamol/apache latest=httpd:2.4.46-alpine
 diamol/dotnet-runtime latest=mcr.microsoft.com/dotnet/runtime:3.0

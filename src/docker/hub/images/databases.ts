@@ -160,7 +160,10 @@ const mysql: Family = {
 `,
 };
 
-/** Ignores the requested checks and only tests whether the server responds. */
+/**
+ * The image's health check script. It ignores the requested checks and only tests whether the server
+ * responds.
+ */
 const HEALTH_CHECK = '#!/bin/sh\nexec mariadb-admin ping > /dev/null 2>&1\n';
 
 /** The MySQL command names were removed in version 11. */

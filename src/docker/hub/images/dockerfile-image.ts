@@ -8,7 +8,7 @@ import { parseDate } from '../../../lib/base';
 import type { CatalogueImage, CatalogueStep } from '../catalogue';
 import { sha256Hex, type ContainerConfig, LayerBuilder } from '../../content';
 
-/** Unpacked size, compressed size, files. */
+/** A layer's unpacked size, its compressed size, and a function that adds its files. */
 export type LayerFacts = readonly [
   size: number,
   blobSize: number,
@@ -31,7 +31,10 @@ export interface DockerfileImage {
   readonly classic: string | undefined;
 }
 
-/** Only BuildKit creates an empty layer for WORKDIR. `= TEXT` is a history line written by another tool. */
+/**
+ * Whether an instruction creates a layer. Only BuildKit creates an (empty) one for WORKDIR. `= TEXT` is our
+ * notation for a history line written by another tool.
+ */
 export function makesLayer(instruction: string, classic: string | undefined): boolean {
   const isFolder = instruction.startsWith('WORKDIR ') && classic === undefined;
   return isFolder || /^(RUN|COPY|ADD|=) /.test(instruction);
@@ -40,7 +43,7 @@ export function makesLayer(instruction: string, classic: string | undefined): bo
 export function dockerfileImage(image: DockerfileImage): CatalogueImage {
   const { repository, tags, created, base, classic } = image;
   const config: Partial<ContainerConfig> = { ...base.config };
-  // The base image in the table may have been rebuilt after this image was created.
+  // Cap the base image's dates at this image's, because the base in our table may have been rebuilt later.
   const baseCreated = (step: CatalogueStep) => {
     const own = step.created ?? base.created;
     return own < created ? own : created;

@@ -122,7 +122,7 @@ class Follower implements Offered {
   }
 }
 
-/** An alias for an image. */
+/** A tag that is an alias for another image. */
 class Copy implements Offered {
   readonly tags: readonly string[];
 

@@ -22,7 +22,7 @@ export const HELLO_SITE = `server {
 }
 `;
 
-/** The author's name replaces the word Docker. */
+/** A static page. When the container starts, `$AUTHOR` replaces the word Docker in it. */
 export const STATIC_SITE = `<!DOCTYPE html>
 <html>
 <head><meta charset="utf-8"><title>Hello</title></head>

@@ -121,7 +121,8 @@ export function familyOf(line: string): Family {
   const [program = '', ...words] = run.split(' ');
   const open = ports.split(' ').filter((port) => /^\d+$/.test(port));
   const isServer = open.length > 0 && !TOOLS.includes(name) && SIMULATED[name] === undefined;
-  // A tool's program may share its name with a simulated one without being the same program.
+  // Don't select a simulated program by its name alone: a tool may have the same name and be a different
+  // program.
   const real = name === 'traefik' ? program : SIMULATED[name];
   const own = real ?? `${program}=${name.replace(/.*\//, '')}-image`;
   const isShell = SHELLS.test(program) && !isServer;

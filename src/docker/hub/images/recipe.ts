@@ -22,9 +22,12 @@ import { linesOf, releasesOf, type Build, type Release } from './releases';
 import { distributionOf, filesOf, type Fills, type Values } from './layer-files';
 import { dockerfileImage, makesLayer, type LayerFacts } from './dockerfile-image';
 
-/** `%` is replaced by the base given in a release's line. */
+/**
+ * A variant of an image, such as Debian or Alpine. `%` in its fields is replaced by the base version given in
+ * a release's line.
+ */
 export interface Flavour {
-  /** `debian:%-slim` */
+  /** The base image, such as `debian:%-slim`. */
   readonly base: string;
   /** Suffixes that the flavor adds to a release's tags. */
   readonly endings: readonly string[];
@@ -32,7 +35,7 @@ export interface Flavour {
 }
 
 export interface Family {
-  /** As on the command line: `nginx`, `traefik/whoami`. */
+  /** The repository name as typed on the command line: `nginx`, `traefik/whoami`. */
   readonly name: string;
   readonly flavours: Readonly<Record<string, Flavour>>;
   readonly releases: string;
@@ -79,7 +82,7 @@ class Offer implements Offered {
     private readonly build: Build,
     private readonly baseOf: BaseFinder,
   ) {
-    // Tags include only the minor version of the base.
+    // Tags include the base's version only up to its minor number.
     const on = build.on.replace(/^(\d+\.\d+)\..*/, '$1');
     const { endings } = family.flavours[build.flavour]!;
     this.tags = tagsWith(
@@ -158,7 +161,7 @@ function stepsOf(lines: readonly string[], version: string, values: Values): Ste
   return steps;
 }
 
-/** Compares only as many components as the limit has. */
+/** Compares a version with a limit, using only as many components as the limit has. */
 function compareVersions(version: string, limit: string): number {
   const own = version.split(/[^\d]+/).map(Number);
   for (const [i, part] of limit.split('.').entries()) {

@@ -24,7 +24,7 @@ export function linesOf(text: string): string[] {
   return text.split('\n').filter((line) => line.trim() !== '');
 }
 
-/** The release on a line, and its earlier patches. */
+/** Parses one line of a table into its release and that release's earlier patch versions. */
 export function releasesOf(line: string): Release[] {
   const [names = '', date = '', ...rest] = line.split(';').map((part) => part.trim());
   const words = names.split(/\s+/);

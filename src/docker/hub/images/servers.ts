@@ -187,7 +187,7 @@ const HAPROXY_ERRORS: Readonly<Record<number, string>> = {
   503: 'Service Unavailable',
   504: 'Gateway Time-out',
 };
-/** Master and workers, in the foreground. */
+/** The entrypoint script, which runs haproxy in master-worker mode in the foreground. */
 const HAPROXY_ENTRYPOINT = `#!/bin/sh
 set -e
 

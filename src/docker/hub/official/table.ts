@@ -72,14 +72,17 @@ function tagOf(name: string, ending: string): string {
   return name === 'latest' ? ending : `${name}-${ending}`;
 }
 
-/** For Java, a series without a suffix means the JDK: `17` and `17-jdk`. */
+/** For Java, a tag without `jdk` or `jre` means the JDK, so `17-jdk` is also tagged `17`. */
 function shortened(endings: readonly string[]): readonly string[] {
   const compilers = endings.filter((ending) => /^jdk\b/.test(ending));
   if (compilers.length === 0) return endings;
   return [...new Set([...endings, ...compilers.map((ending) => ending.slice('jdk-'.length))])];
 }
 
-/** `18.20.4`, `18.20` and `18`; `bookworm-20240110` and `bookworm`; but `17.0.9_9` and `17`. */
+/**
+ * The tags for a version. `18.20.4` also gets `18.20` and `18`; `bookworm-20240110` gets `bookworm`;
+ * `17.0.9_9` gets only `17`.
+ */
 function namesOf(version: string): string[] {
   if (/^[a-z]/.test(version)) return [version, version.slice(0, version.lastIndexOf('-'))];
   if (/[_u]/.test(version)) return [version, String(Number.parseInt(version, 10))];

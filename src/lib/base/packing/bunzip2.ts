@@ -23,7 +23,7 @@ class BitReader {
     public at: number,
   ) {}
 
-  /** Up to 24 bits. */
+  /** Reads up to 24 bits. */
   read(bits: number): number {
     const value = this.peek(bits);
     this.skip(bits);
@@ -123,7 +123,7 @@ function choicesFrom(input: BitReader, tables: number): number[] {
   });
 }
 
-/** The last column of the sorted rotations. */
+/** Decodes a block's Burrows-Wheeler data: the last column of the sorted rotations. */
 function lastColumn(input: BitReader, size: number): Uint8Array {
   const recent = usedBytes(input);
   const end = recent.length + 1;
@@ -211,7 +211,10 @@ function readBlock(input: BitReader, size: number, out: Growing): number {
 export const isBzip2 = (data: Uint8Array): boolean =>
   data[0] === 0x42 && data[1] === 0x5a && data[2] === 0x68 && data[3]! >= 0x31 && data[3]! <= 0x39;
 
-/** Throws PackingError. Ignores trailing data after the last stream, as bzip2 does. */
+/**
+ * Decompresses bzip2 data, or throws a PackingError. Ignores trailing data after the last stream, as bzip2
+ * does.
+ */
 export function bunzip2(data: Uint8Array, bytesMax = Infinity): Uint8Array {
   if (!isBzip2(data)) throw new PackingError('bad magic number');
   const out = new Growing(bytesMax);

@@ -3,7 +3,7 @@
  * so that the same data produces the same file.
  */
 
-/** Each value packs a weight with the tree depth in its low bits. */
+/** Each heap value holds a weight in its high bits and the tree depth in its low eight bits. */
 const DEPTHS = 256;
 
 /** A min-heap of nodes by weight. */

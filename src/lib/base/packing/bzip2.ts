@@ -18,7 +18,7 @@ class BitWriter {
   private held = 0;
   private count = 0;
 
-  /** Up to 24 bits. */
+  /** Writes up to 24 bits. */
   write(value: number, bits: number): void {
     this.held = (this.held << bits) | value;
     this.count += bits;

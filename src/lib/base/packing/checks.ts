@@ -12,7 +12,7 @@ export function crc32(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-/** The low and the high half of each entry. */
+/** The CRC-64 lookup table, with each entry split into its low and high 32 bits. */
 const TABLE_64 = Array.from({ length: 256 }, (_, byte) => {
   let [low, high] = [byte, 0];
   for (let bit = 0; bit < 8; bit++) {

@@ -1,4 +1,4 @@
-/** Git bundles (`gitformat-bundle`): references, and a pack with their objects (`gitformat-pack`). */
+/** Git bundles (`gitformat-bundle`): references, and a packfile with their objects (`gitformat-pack`). */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { inflateSync } from 'fflate';
 import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../bytes';
@@ -19,10 +19,10 @@ const TYPES = ['commit', 'tree', 'blob', 'tag'] as const;
 const OFFSET_DELTA = 6;
 const NAME_DELTA = 7;
 const NAME_BYTES = 20;
-/** No lab has larger files. */
+/** Maximum size of a Git object; no lab has larger files. */
 const OBJECT_MAX = 64 << 20;
 
-/** Throws a PackingError with a readable message. */
+/** Parses a bundle. Throws a PackingError with a readable message if it is invalid. */
 export function readGitBundle(bytes: Uint8Array): GitBundle {
   const pack = indexOf(bytes, encodeUtf8('\n\nPACK'), 0) + 2;
   const head = decodeUtf8(bytes.subarray(0, Math.max(pack, 0))).split('\n');
@@ -74,8 +74,8 @@ function readPack(bytes: Uint8Array, start: number): Map<string, GitObject> {
 }
 
 /**
- * The Adler-32 checksum that ends a zlib stream. Needed because a pack doesn't record the length of its
- * streams.
+ * The Adler-32 checksum that ends a zlib stream. Needed because a Git packfile doesn't record the length of
+ * its streams.
  */
 function checksum(bytes: Uint8Array): Uint8Array {
   let [a, b] = [1, 0];

@@ -68,8 +68,8 @@ export class RangeWriter implements BitCoder {
   private readonly out = new Growing();
   private range = -1 >>> 0;
   /**
-   * May be one bit wider than the range. The last bytes are held back until it is known whether a carry
-   * reaches them.
+   * The low end of the range, which may be one bit wider than the range itself. The last output bytes are
+   * held back until it is known whether a carry reaches them.
    */
   private low = 0;
   private held = 0;

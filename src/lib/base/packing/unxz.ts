@@ -164,7 +164,7 @@ function readIndex(input: ByteReader, from: number, kind: number): void {
   for (const byte of END_MAGIC) if (input.byte() !== byte) throw corrupt();
 }
 
-/** Throws PackingError with xz's error messages. */
+/** Decompresses xz data. Throws a PackingError with xz's error message if it is invalid. */
 export function unxz(data: Uint8Array, bytesMax = Infinity): Uint8Array {
   if (!isXz(data)) throw new PackingError('File format not recognized');
   const out = new Growing(bytesMax);

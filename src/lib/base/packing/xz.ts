@@ -26,7 +26,7 @@ const WINDOW_BYTE = 0x16;
 /** Size limit of an LZMA2 chunk, with a margin because the last step may add a few bytes. */
 const PIECE_PACKED = 65536 - 64;
 const PIECE_PLAIN = 2 ** 21 - LENGTH_MAX;
-/** Maximum number of earlier positions to try. */
+/** Maximum number of earlier positions to try when searching for a match. */
 const TRIES = 48;
 const HASH_BITS = 16;
 

@@ -46,7 +46,7 @@ export class LinearRegExp extends RegExp {
   }
 
   override test(text: string): boolean {
-    // The choice of match matters only if its end position is stored.
+    // Which of several matches is chosen matters only if its end position is stored in `lastIndex`.
     if (!this.global && !this.sticky && this.isQuick(text)) return super.exec(text) !== null;
     return this.exec(text) !== null;
   }
@@ -59,7 +59,7 @@ export class LinearRegExp extends RegExp {
       const first = super.exec(text);
       const end = first ? first.index + first[0].length : 0;
       if (!first || !this.longest || this.plan.oneLength || end === text.length) return first;
-      // The longest match starts at the same position.
+      // The longest match starts where the native match does, so search only from there.
       from = first.index;
       only = true;
     }

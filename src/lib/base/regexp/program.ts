@@ -18,7 +18,10 @@ export interface Step {
     | 'jump'
     /** Saves the current position in the text. */
     | 'keep'
-    /** Fails if nothing was matched since `keep`, because a loop over an empty match would never end. */
+    /**
+     * Fails if no input was consumed since the last `keep` instruction, because a loop over an empty match
+     * would never end.
+     */
     | 'moved'
     /** Backreference to a group's text; `flag`: ignore case. */
     | 'again'
@@ -50,7 +53,7 @@ export interface Program {
   readonly remembers: boolean;
 }
 
-/** Nested repetition can expand to more instructions than fit in memory. */
+/** Maximum number of instructions. Nested repetition could otherwise expand to more than fit in memory. */
 const STEPS_MAX = 50_000;
 
 /** A character class. The native matcher decides membership, and each result is cached. */

@@ -8,7 +8,7 @@ import type { Program, Step } from './program';
 
 /** Maximum forks per search, about one second's worth. */
 const EFFORT_MAX = 1 << 26;
-/** The limit without memoization, a case in which real matchers are slow too. */
+/** Maximum forks per search when memoization is impossible, a case in which real matchers are slow too. */
 const BLIND_EFFORT_MAX = 1 << 23;
 
 /** State shared by one search and all of its lookarounds. */

@@ -13,7 +13,7 @@ import { NO_FIELD, isGoObject, isMap, isTrue, printValue, typeName } from './val
 /** Limits on a template's output and iterations: our own guard against runaway input. */
 const STEPS_MAX = 1_000_000;
 const TEXT_MAX = 1 << 24;
-/** Go's limit is 100,000, which would overflow the host's stack. */
+/** Maximum template call depth. Go's limit is 100,000, which would overflow the JavaScript stack. */
 const DEPTH_MAX = 250;
 
 export interface ExecOptions {
@@ -119,7 +119,7 @@ class Executor {
     const names = statement.pipe.declares;
     const items = rangeItems(value);
     if (!items) this.fail(`range can't iterate over ${printValue(value)}`);
-    // The pipeline declared the variables once; each iteration gets its own.
+    // The pipeline has already declared the variables once, but each iteration gets its own copies.
     const base = this.vars.length;
     for (const [key, item] of items) {
       if (++this.steps > STEPS_MAX) this.fail("exceeded Drydock's step limit");

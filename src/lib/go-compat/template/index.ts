@@ -37,7 +37,10 @@ export class Template {
     this.parsed = parseTree(text, new Set([...FUNCTION_NAMES, ...Object.keys(own)]), name);
   }
 
-  /** `missingKeyIsError`: as `inspect` does on raw maps. */
+  /**
+   * Renders the template. `missingKeyIsError` makes a missing map key an error, as `docker inspect` does on
+   * raw maps.
+   */
   run(data: unknown, missingKeyIsError = false): string {
     const functions = new Map([...FUNCTIONS, ...Object.entries(this.own)]);
     return execute(this.parsed, data, { functions, missingKeyIsError });

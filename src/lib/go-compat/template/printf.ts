@@ -145,7 +145,7 @@ function hexVerb(verb: Verb, value: unknown): string | undefined {
   return verb.letter === 'X' ? text.toUpperCase() : text;
 }
 
-/** The host produces at most this many digits; any further digits are shown as zeros. */
+/** Maximum precision that JavaScript can format; any further digits are shown as zeros. */
 const DIGITS_MAX = 100;
 
 function floatVerb(verb: Verb, value: unknown): string | undefined {

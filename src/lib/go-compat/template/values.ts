@@ -84,7 +84,7 @@ export function isMap(value: unknown): value is Readonly<Record<string, unknown>
 export const NIL_LIST: readonly unknown[] = Object.freeze([]);
 export const NIL_MAP: Readonly<Record<string, unknown>> = Object.freeze({});
 
-/** Go sorts a map's keys whenever it iterates over one here. */
+/** A map's keys in sorted order, which is how Go's templates and `fmt` iterate over them. */
 export function sortedKeys(map: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(map).sort(compareText);
 }

@@ -7,7 +7,10 @@ export interface Mark {
   readonly column: number;
 }
 
-/** A YAML syntax error. Versions of go-yaml differ in which of its two lines they report. */
+/**
+ * A YAML syntax error. It has two line numbers, where the construct started and where the problem is;
+ * versions of go-yaml differ in which one they report.
+ */
 export class YamlError extends Error {
   constructor(
     readonly words: string,

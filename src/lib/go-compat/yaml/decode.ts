@@ -18,7 +18,7 @@ export interface YamlDict {
 const MERGES = 'map merge requires map or sequence of maps as the value';
 const RESOLVED = ['!!bool', '!!int', '!!float', '!!null', '!!timestamp'];
 
-/** Has no prototype, so that any key is safe to look up. */
+/** Creates a mapping without a prototype, so that any key is safe to look up. */
 export function newDict(): YamlDict {
   return Object.create(null) as YamlDict;
 }

@@ -70,7 +70,7 @@ function doubleQuoted(text: string): string {
   return `"${out}"`;
 }
 
-/** The emitter also indents after Unicode-only line breaks. */
+/** Indents the text after each U+2028 or U+2029, which the emitter also treats as line breaks. */
 function indented(text: string, indent: string): string {
   return text.replace(/([\u2028\u2029])(?![\n\u2028\u2029]|$)/g, `$1${indent}`);
 }

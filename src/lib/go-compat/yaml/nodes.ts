@@ -50,7 +50,7 @@ export class YamlDocuments {
     this.scanner = new Scanner(text, version === 3 ? 3 : 1);
   }
 
-  /** Returns undefined after the last document. */
+  /** Parses the next document; returns undefined after the last one. */
   next(): YamlNode | undefined {
     const { scanner } = this;
     if (this.is('stream-start')) scanner.next();

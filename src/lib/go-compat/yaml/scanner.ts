@@ -49,7 +49,7 @@ interface SimpleKey {
   readonly mark: Mark;
 }
 
-/** go-yaml's limit is 10,000, which would overflow the host's stack. */
+/** Maximum nesting depth. go-yaml's limit is 10,000, which would overflow the JavaScript stack. */
 export const YAML_DEPTH_MAX = 250;
 export const YAML_TOO_DEEP = 'exceeded max depth of 10000';
 const KEY_LENGTH_MAX = 1024;
@@ -62,11 +62,11 @@ export class Scanner {
   private readonly cursor: Cursor;
   private readonly tokens: Token[] = [];
   private taken = 0;
-  /** True once no token can be inserted before the first one. */
+  /** True once no token can be inserted before the first queued token. */
   private isCertain = false;
   private indent = -1;
   private readonly indents: number[] = [];
-  /** One for the block context and one for each open flow collection. */
+  /** Candidate simple keys: one for the block context and one for each open flow collection. */
   private readonly keys: SimpleKey[] = [NO_KEY];
   private mayBeKey = true;
 

@@ -15,7 +15,7 @@ export type DeviceName = 'null' | 'zero' | 'full' | 'random' | 'urandom';
 
 /** Maximum size of one read from a random or zero device. */
 const READ_BYTES_MAX = 1 << 20;
-/** Shared by all readers, so that a file of zeros takes no memory. */
+/** A buffer of zeros shared by all readers, so that a file of zeros takes no memory. */
 const ZEROS = new Uint8Array(READ_BYTES_MAX);
 
 /** The device number as `stat` reports it. */

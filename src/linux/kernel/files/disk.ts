@@ -1,14 +1,14 @@
 /** A node's disk: the space that its filesystems share, and the disk-full fault. */
 import { SysError } from '../syscalls';
 
-/** Limit on a node's stored file data, since a page has less memory than a node has disk space. */
+/** Limit on a node's stored file data, since a browser tab has less memory than a node has disk space. */
 export const STORED_BYTES_MAX = 2 ** 30;
 
 export class Disk {
   usedBytes = 0;
-  /** The part of the used space that was written here and is held in memory. */
+  /** The part of the used space that was written on this node and is held in memory. */
   storedBytes = 0;
-  /** The disk-full fault: nothing can be added. */
+  /** True while the disk-full fault is injected, so that nothing can be added. */
   full = false;
 
   /** Time spent on the current call (copy-up) that has not yet been charged to its process. */

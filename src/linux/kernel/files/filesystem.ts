@@ -56,7 +56,10 @@ export interface FileSystem {
   /** A directory's parent. The root is its own parent; a removed directory has none (undefined). */
   parentOf(dir: Inode): Inode | undefined;
   readlink(inode: Inode): string;
-  /** Throws EEXIST if the name is taken (the caller has already checked, but symbolic links count too). */
+  /**
+   * Creates an inode. Throws EEXIST if the name is taken (the caller has already checked, but a symbolic link
+   * also takes a name).
+   */
   create(dir: Inode, name: string, made: NewInode): Inode;
   link(inode: Inode, dir: Inode, name: string): void;
   /** Unlinks anything but a directory. An inode without links survives while it is open. */

@@ -78,7 +78,7 @@ export class MountIds {
 }
 
 export class MountNamespace {
-  /** Oldest first. */
+  /** The namespace's mounts, oldest first. */
   private list: Mount[] = [];
   /** Mounts by the inode that they cover. */
   private readonly covering = new Map<Inode, Mount[]>();
@@ -136,7 +136,7 @@ export class MountNamespace {
     else this.covering.set(point, [mount]);
   }
 
-  /** Throws EBUSY while there are submounts, and EINVAL for the root. */
+  /** Unmounts a filesystem. Throws EBUSY while there are submounts, and EINVAL for the root. */
   unmount(mount: Mount): void {
     const point = mount.mountPoint;
     if (!point) throw new SysError('EINVAL');

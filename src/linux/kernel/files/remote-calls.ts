@@ -21,7 +21,7 @@ export class Question<Answer> {
   }
 }
 
-/** Calls with no side effects before path resolution. Only these can be restarted. */
+/** System calls that have no side effects before they resolve a path. Only these can be restarted. */
 const REPEATABLE: ReadonlySet<Syscall['call']> = new Set([
   ...(['open', 'stat', 'statfs', 'readdir', 'mkdir', 'rmdir', 'unlink', 'rename', 'link'] as const),
   ...(['symlink', 'readlink', 'mknod', 'chmod', 'chown', 'utimes', 'access', 'chdir'] as const),
@@ -29,7 +29,8 @@ const REPEATABLE: ReadonlySet<Syscall['call']> = new Set([
 ]);
 
 /**
- * `send` is called once per key and system call. Callers that cannot block, such as the daemon, get ENOTSUP.
+ * Returns the remote reply for `key`, aborting the current system call until it arrives. `send` is called
+ * only once per key and system call. Callers that cannot block, such as the daemon, get ENOTSUP.
  */
 export function askRemote<Answer>(
   kernel: Kernel,

@@ -23,7 +23,7 @@ export interface Walker {
 
 /** The result of resolving a path. */
 export interface Walked {
-  /** Undefined if `parent` has no entry with that name. */
+  /** The resolved location; undefined if `parent` has no entry with that name. */
   readonly place: VfsPath | undefined;
   /** Directory containing the last component, for creating and removing entries. */
   readonly parent: VfsPath;

@@ -15,7 +15,7 @@ import { SiteConnection } from './site';
 import { StreamSocket, type SegmentCarrier } from './stream-socket';
 import { TrackTable, type Track, type TrackEnd } from './track';
 
-/** The outlet for traffic leaving the node, which the node puts on the simulated LAN. */
+/** The interface for traffic leaving the node, which forwards it to the simulated LAN. */
 export interface LanPort {
   send(envelope: Envelope): void;
   /** Starts or stops receiving the LAN traffic for an address. */
@@ -259,7 +259,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   private refuse(track: Track): void {
     this.toward(track, false, { kind: 'reset', refused: true });
-    // A local endpoint is notified by a timer, which still needs the entry.
+    // Keep the conntrack entry for a local client, because the timer that notifies it still needs the entry.
     if (track.client.kind === 'lan') this.tracks.delete(track.key);
   }
 
@@ -341,7 +341,10 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (segment.kind !== 'accepted') this.deliver(track, false, segment);
   }
 
-  /** Ends an entry that has no local socket when a reset or both FINs pass through. */
+  /**
+   * Ends the conntrack entry of a forwarded connection (one with no local socket) when a reset or both FINs
+   * have passed through.
+   */
   private noteEnd(track: Track, segment: Segment): void {
     if (track.client.kind !== 'lan' || track.server.kind !== 'lan') return;
     const over = segment.kind === 'reset' || (track.clientFin && track.serverFin);
@@ -423,11 +426,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     });
   }
 
-  /** The host at that address is up but has lost all its connection state. */
+  /** Resets all connections with the host at this address, which is up but has lost its connection state. */
   peerReset(address: string): void {
     const reset: Segment = { kind: 'reset', refused: true };
     for (const track of [...this.tracks.values()]) {
-      // VXLAN traffic gets no reply from the node itself.
+      // Connections through VXLAN are not reset, because the peer node itself doesn't reply to that traffic.
       if (leadsTo(track.server, address)) this.deliver(track, false, reset);
       else if (leadsTo(track.client, address)) this.deliver(track, true, reset);
     }

@@ -19,7 +19,10 @@ export class Wire implements Wakeable {
   readonly stacks = new Map<string, NetworkStack>();
   /** Addresses whose traffic is dropped. */
   readonly cut = new Set<string>();
-  /** Addresses whose daemon is gone. */
+  /**
+   * Addresses of hosts that are up but whose Docker daemon and processes have stopped. Traffic to them gets a
+   * connection reset.
+   */
   readonly dead = new Set<string>();
   /** Drops every Nth message. */
   loseEvery = 0;
@@ -76,7 +79,7 @@ class Port implements LanPort {
 export const OWNER = { pid: 100, program: 'test' };
 const NOBODY = undefined as never;
 
-/** Result, errno text, or 'pending'. */
+/** Returns a pending call's result, its errno name if it failed, or 'pending'. */
 export function outcome<R>(pending: PendingCall<R>): R | string {
   const result = attempt(() => pending.result());
   return result instanceof SysError ? result.errno : (result ?? 'pending');

@@ -5,7 +5,7 @@
 
 const GROUPS = 8;
 
-/** Returns undefined if the text is not an IPv6 address. */
+/** Parses an IPv6 address; returns undefined if the text is not one. */
 export function parseAddress6(text: string): bigint | undefined {
   const halves = text.split('::');
   if (halves.length > 2 || !text.includes(':')) return undefined;
@@ -35,7 +35,7 @@ export function formatAddress6(value: bigint): string {
   return `${before}::${text.slice(at + longest.length).replace(/^:/, '')}`;
 }
 
-/** `base` has no host bits. */
+/** An IPv6 prefix. `base` has no host bits. */
 export interface Prefix6 {
   readonly base: bigint;
   readonly length: number;

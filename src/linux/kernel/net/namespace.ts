@@ -41,7 +41,7 @@ export interface BridgePolicy {
 }
 
 export interface Route {
-  /** "default" or CIDR notation. */
+  /** The destination: "default", or a subnet in CIDR notation. */
   readonly destination: string;
   readonly gateway?: string;
   readonly device: string;
@@ -74,7 +74,10 @@ export class NetNamespace implements NetworkNamespace {
   /** The DNS server at 127.0.0.11. */
   nameServer: NameServer | undefined;
   nextPort = 32768;
-  /** For the X-ray: the namespace's owner ("nginx1.2", "ingress-sbox") and the container ID. */
+  /**
+   * The namespace's owner ("nginx1.2", "ingress-sbox") and its container ID, for the views that visualize
+   * network traffic.
+   */
   label: string;
   container: string | undefined;
 

@@ -12,7 +12,7 @@ export type NatRule =
   | {
       readonly kind: 'publish';
       readonly protocol: TransportProtocol;
-      /** '' or 0.0.0.0 for every local address. */
+      /** The host address that the port is published on; '' or 0.0.0.0 for every local address. */
       readonly hostIp: string;
       readonly port: number;
       readonly to: string;
@@ -67,7 +67,7 @@ export class IpvsService {
 
   constructor(
     readonly mark: number,
-    /** For the X-ray. */
+    /** The name shown in the views that visualize network traffic. */
     readonly label: string,
   ) {}
 

@@ -5,7 +5,7 @@ import { printFilterRules } from './filter-rules';
 import type { NetNamespace, Route } from './namespace';
 import { printNatRules } from './nat';
 
-/** Neighbor information from outside the namespace. */
+/** The source of neighbor (ARP) entries that are tracked outside the namespace. */
 export interface NeighbourSource {
   readonly host: NetNamespace;
   knownNeighbours(): readonly string[];

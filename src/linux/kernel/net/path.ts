@@ -15,7 +15,7 @@ import type { Packet } from './segment';
 
 /** Latency added by each namespace or bridge on the path. */
 export const HOP_US = 12;
-/** Longer than any real path; stops routing loops. */
+/** Maximum number of routing steps. It is more than any real path has, and stops routing loops. */
 const HOPS_MAX = 32;
 
 export type Verdict =

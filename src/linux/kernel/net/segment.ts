@@ -15,7 +15,7 @@ export interface Packet {
   dst: string;
   dstPort: number;
   ttl: number;
-  /** Latency accumulated by the hops on this node so far. */
+  /** Latency that the packet has accumulated on this node so far. */
   costUs: number;
   /** Set when one of Docker's DNAT rules matched, so the firewall between bridges does not apply. */
   accepted: boolean;

@@ -43,9 +43,9 @@ export interface StackOptions {
   readonly lan: LanPort;
   /** Inode number of the host's network namespace. */
   readonly hostNamespaceId: number;
-  /** Hostname, for the X-ray. */
+  /** Hostname, for the views that visualize network traffic. */
   readonly name: string;
-  /** CIDR notation: 192.168.0.11/24. */
+  /** The node's LAN address in CIDR notation, such as 192.168.0.11/24. */
   readonly address: string;
   /** The LAN's router, which is not a cluster node. */
   readonly gateway: string | undefined;
@@ -244,7 +244,10 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     this.heardFrom.add(from);
   }
 
-  /** The host at that address is up, but its daemon and processes are gone. */
+  /**
+   * Resets all connections with the host at this address, which is up but whose Docker daemon and processes
+   * have stopped.
+   */
   peerReset(from: string): void {
     this.connections.peerReset(from);
   }

@@ -22,7 +22,7 @@ const RETRANSMIT_US_MIN = 200 * MILLISECOND_US;
 const RETRANSMIT_US_MAX = 120 * SECOND_US;
 const RETRANSMITS_MAX = 15;
 
-/** The transport for segments: the stack, which knows the connection's path. */
+/** Carries a socket's segments. Implemented by the network stack, which knows the connection's path. */
 export interface SegmentCarrier {
   readonly runtime: Runtime;
   /** Sends a segment, or drops it if the connection's path is gone. */
@@ -71,13 +71,13 @@ export class StreamSocket implements OpenFile, Wakeable {
     readonly namespace: NetNamespace,
     readonly inode: number,
     readonly protocol: 'tcp' | 'udp',
-    /** Key of the conntrack entry that routes its segments. */
+    /** Key of the conntrack entry that routes this socket's segments. */
     readonly trackKey: string,
-    /** True on the connecting side. */
+    /** True for the end that initiated the connection. */
     readonly isClient: boolean,
     readonly local: SocketAddress,
     readonly peer: SocketAddress,
-    /** True if the path crosses the LAN. */
+    /** True if the connection's path crosses the LAN. */
     readonly overLan: boolean,
     readonly owner: SocketOwner | undefined,
   ) {
@@ -163,7 +163,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.finishIfOver();
   }
 
-  // --- called by the stack
+  // --- called by the network stack
   /**
    * Sets the retransmission timeout from the handshake's round-trip time, for connections that cross the LAN.
    */
@@ -200,7 +200,7 @@ export class StreamSocket implements OpenFile, Wakeable {
 
   private takeData(segment: SentSegment): void {
     if (this.done) {
-      // This end is done, but the peer may not know that its last segment arrived.
+      // This end has finished, but acknowledge again: the peer may not know that its last segment arrived.
       if (this.overLan && this.error === undefined) this.acknowledge();
       return;
     }
@@ -240,7 +240,8 @@ export class StreamSocket implements OpenFile, Wakeable {
       while (this.flying.length > 0 && endOf(this.flying[0]!) <= ack) this.flying.shift();
       this.carrier.runtime.cancelTimer(this.timer);
       this.timer = undefined;
-      // Segments sent along with the lost one may be lost too.
+      // After a retransmission succeeds, resend the next segment too: those sent along with the lost one may
+      // also be lost.
       if (repaired) this.repeatOldest();
     }
     this.push();
@@ -254,7 +255,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.carrier.carry(this, { kind: 'ack', ack: this.expected, window });
   }
 
-  /** Sends what the window allows. */
+  /** Sends as much buffered data as the peer's window allows. */
   private push(): void {
     while (this.queuedBytes > 0 && this.next < this.peerEdge) {
       const data = this.cut(Math.min(SEGMENT_BYTES_MAX, this.peerEdge - this.next));
@@ -323,7 +324,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     return error;
   }
 
-  /** Finishes once both sides have sent FIN and (over the LAN) ours has been acknowledged. */
+  /** Finishes the connection once both sides have sent FIN and (over the LAN) ours has been acknowledged. */
   private finishIfOver(): void {
     if (this.done || !this.finSent || !this.finReceived || this.openHere) return;
     if (this.flying.length === 0) this.finish();

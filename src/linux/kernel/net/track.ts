@@ -19,7 +19,10 @@ export type TrackEnd =
       readonly kind: 'lan';
       readonly address: string;
       readonly vni: number | undefined;
-      /** The number of this LAN crossing, as the remote node knows it. */
+      /**
+       * Number of LAN crossings between the client and the remote node. Part of the remote node's conntrack
+       * key.
+       */
       readonly leg: number;
     };
 
@@ -27,7 +30,7 @@ export interface Track {
   readonly key: string;
   readonly flow: string;
   readonly leg: number;
-  /** The first packet after this node's rules were applied. */
+  /** The connection's first packet, after this node's rules were applied to it. */
   readonly packet: Packet;
   client: TrackEnd;
   server: TrackEnd;
@@ -35,15 +38,15 @@ export interface Track {
   /** True once data toward the client has been seen. */
   answered: boolean;
   /**
-   * docker-proxy accepted the connection but nothing listens in the container, so it is reset on the first
-   * data.
+   * True if docker-proxy accepted the connection but nothing listens in the container. The connection is then
+   * reset when its first data arrives.
    */
   forsaken?: boolean;
   clientFin: boolean;
   serverFin: boolean;
 }
 
-/** How long entries of finished connections are kept, to handle retransmitted segments (TIME_WAIT). */
+/** Time for which entries of finished connections are kept, to handle retransmitted segments (TIME_WAIT). */
 const LINGER_US = 120 * SECOND_US;
 /** net.netfilter.nf_conntrack_max */
 const TRACKS_MAX = 65536;

@@ -10,7 +10,10 @@ import { SysError } from '../syscalls';
 import type { DirEntry } from '../syscalls';
 import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree';
 
-/** Undefined for the top directory, which only lists the controllers. */
+/**
+ * The cgroup that a file or directory belongs to; undefined for the top directory, which only lists the
+ * controllers.
+ */
 type Group = Cgroup | undefined;
 type Node = TreeNode<Group>;
 

@@ -21,7 +21,7 @@ export class TreeNode<D> implements Inode {
     readonly data: D,
   ) {}
 
-  /** "sys/kernel/hostname" */
+  /** The path relative to the tree's root, such as "sys/kernel/hostname". */
   get path(): string {
     if (!this.parent) return '';
     return this.parent.parent ? `${this.parent.path}/${this.name}` : this.name;
@@ -132,7 +132,7 @@ export class GeneratedTree<D> implements FileSystem {
   rename = refuse;
 
   setAttributes(): void {
-    // Nothing is stored.
+    // Generated files store no attributes, so changes are ignored.
   }
 
   openInode(inode: Inode): Inode {
@@ -153,7 +153,7 @@ export class GeneratedTree<D> implements FileSystem {
   }
 
   truncate(): void {
-    // Control files have no stored length.
+    // Control files have no stored length, so there is nothing to truncate.
   }
 
   usage(): { readonly totalBytes: number; readonly freeBytes: number } {

@@ -43,7 +43,7 @@ function maskOf(bits: number): string {
   return backwards(bytes.join('.'));
 }
 
-/** Traffic is not counted. */
+/** The contents of /proc/net/dev. Traffic is not counted, so all counters are zero. */
 function dev({ interfaces }: NetInfo): string {
   const head =
     'Inter-|   Receive                                                |  Transmit\n' +

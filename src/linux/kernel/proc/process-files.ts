@@ -136,7 +136,7 @@ function cgroupPath(kernel: Kernel, process: Process): string {
   return path.startsWith(`${root}/`) ? path.slice(root.length) : `/../${path.split('/').pop()}`;
 }
 
-/** "rw,relatime" or "ro,..." */
+/** Formats mount options, such as "rw,relatime" or "ro,...". */
 function mountFlags(readOnly: boolean, options: string): string {
   return `${readOnly ? 'ro' : 'rw'}${options === '' ? '' : `,${options}`}`;
 }
@@ -196,7 +196,7 @@ const STATE_WORDS: Readonly<Record<string, string>> = wordTable({
   X: 'X (dead)',
 });
 
-/** 16 hexadecimal digits, signal 1 in the lowest bit. */
+/** Formats a signal mask as 16 hexadecimal digits, with signal 1 in the lowest bit. */
 function signalMask(signals: readonly Signal[]): string {
   let mask = 0;
   for (const signal of signals) mask += 2 ** (signalNumber(signal) - 1);

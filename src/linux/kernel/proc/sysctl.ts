@@ -47,7 +47,7 @@ function readerOf(kernel: Kernel) {
   return kernel.scheduler.current?.namespaces ?? kernel.namespaces;
 }
 
-/** The map that stores a setting for the reader's namespaces. */
+/** The map that stores a setting, chosen by the namespaces of the process that accesses it. */
 function storeOf(kernel: Kernel, name: string): Map<string, string> | undefined {
   const { ipc, net } = readerOf(kernel);
   if (name in IPC) return ipc.settings;
@@ -79,7 +79,7 @@ function setNumbers(store: Map<string, string> | undefined, name: string, value:
   store?.set(name, value.replace(/[ \t]+/g, '\t'));
 }
 
-/** Sets a sysctl of a network or IPC namespace from outside, as runc does. */
+/** Sets a sysctl of a network or IPC namespace from outside that namespace, as runc does. */
 export function presetSysctl(
   { net, ipc }: Pick<Namespaces, 'net' | 'ipc'>,
   name: string,

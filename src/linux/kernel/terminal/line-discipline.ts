@@ -245,7 +245,7 @@ export class LineDiscipline {
   }
 
   configure(settings: Termios): void {
-    // Unread raw-mode input becomes readable as is (n_tty_set_termios).
+    // When switching to canonical mode, unread raw-mode input becomes readable as is (n_tty_set_termios).
     if (settings.icanon && !this.settings.icanon) {
       const rest = concatBytes([this.unread, Uint8Array.from(this.editing)]);
       if (rest.length > 0) this.lines.push(rest);

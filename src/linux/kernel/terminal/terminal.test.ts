@@ -40,7 +40,7 @@ function* jobs(): Sys<number> {
     [0, 0],
     [1, 1],
   ] as const;
-  // An ignored signal would stay ignored in the child.
+  // Catch these signals instead of ignoring them, because an ignored signal would stay ignored in the child.
   for (const signal of ['INT', 'TSTP', 'TTIN'] as const) yield* sys.sigaction(signal, 'catch');
   const pid = yield* sys.spawn({ path: '/bin/spin', argv: ['spin'], env, fds, pgid: 0 });
   yield* sys.tcsetpgrp(0, pid);

@@ -28,7 +28,10 @@ export interface TerminalOptions {
   readonly rows: number;
   /** A label chosen by the terminal's owner. */
   readonly tag?: string;
-  /** The devpts it appears in (a container's /dev/pts). Defaults to the node's own. */
+  /**
+   * The devpts instance that the terminal appears in, such as a container's /dev/pts. Defaults to the node's
+   * own.
+   */
   readonly registry?: TerminalRegistry;
 }
 
@@ -126,7 +129,7 @@ export class Terminal implements LineDriver {
     this.waitQueue.wakeAll();
   }
 
-  /** Makes it the controlling terminal of a session that has none. */
+  /** Makes this terminal the controlling terminal of a session that has none. */
   adopt(session: Session, foreground: ProcessGroup): void {
     if (this.session || session.terminal) return;
     this.session = session;

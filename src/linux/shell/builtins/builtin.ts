@@ -9,7 +9,10 @@ export interface Builtin {
   readonly special?: boolean;
   /** The dialects that have this builtin. Defaults to all. */
   readonly only?: readonly Dialect[];
-  /** `words` is the command as written, for arrays in declarations. */
+  /**
+   * Runs the builtin. `words` is the unexpanded command, which declaration builtins need for array
+   * assignments.
+   */
   run(sh: Shell, argv: readonly string[], words: readonly (Word | Assign)[]): Sys<number>;
 }
 
@@ -26,7 +29,10 @@ export function* invalidOption(sh: Shell, option: string, usage: string): Sys<nu
   return 2;
 }
 
-/** Parses leading single-letter options; undefined if one is not in `letters`. */
+/**
+ * Parses leading single-letter options. Stops at the first one that is not in `letters` and returns it as
+ * `bad`.
+ */
 export function parseShortOptions(
   argv: readonly string[],
   letters: string,

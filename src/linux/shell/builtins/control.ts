@@ -17,7 +17,7 @@ function* evalText(sh: Shell, argv: readonly string[]): Sys<number> {
   return yield* named(sh, 'eval', sh.interp.runText(sh, text));
 }
 
-/** Runs the work with the command name that the ash family uses in error messages. */
+/** Runs `work` with `name` set as the command name that dash and ash show in error messages. */
 function* named(sh: Shell, name: string, work: Sys<number>): Sys<number> {
   const { commandName } = sh;
   sh.traceLevel++;
@@ -158,7 +158,10 @@ function* execCommand(sh: Shell, argv: readonly string[]): Sys<number> {
   throw new ShellExit(yield* reportExecError(sh, name, error));
 }
 
-/** Resets the signals the shell catches to their defaults for the program that replaces it. */
+/**
+ * Resets the signals that the shell catches to their defaults, before `exec` replaces the shell with a
+ * program.
+ */
 function* resetSignals(sh: Shell): Sys<void> {
   if (!sh.interactive) return;
   for (const signal of ['INT', 'TERM', 'QUIT', 'TSTP', 'TTIN', 'TTOU', 'WINCH'] as const) {

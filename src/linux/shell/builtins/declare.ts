@@ -333,7 +333,7 @@ function* unset(sh: Shell, argv: readonly string[]): Sys<number> {
       continue;
     }
     if (!NAME.test(arg)) {
-      // Without -v, bash treats the argument as a function name.
+      // Without -v, bash treats an argument that is not a valid variable name as a function name.
       if (sh.isBash && !flags.has('v')) removeFunction(sh, arg);
       else status = yield* badName(sh, arg);
       continue;

@@ -35,7 +35,7 @@ function* change(sh: Shell, target: string, physical: boolean): Sys<boolean> {
   return true;
 }
 
-/** Searches CDPATH for a directory, and says whether to print the result. */
+/** Searches CDPATH for a directory. `print` in the result is true if `cd` should print the path it found. */
 function* searchPath(sh: Shell, target: string): Sys<{ path: string; print: boolean }> {
   const cdpath = sh.vars.get('CDPATH');
   if (!cdpath || /^\.{0,2}\//.test(target) || target === '.' || target === '..') {

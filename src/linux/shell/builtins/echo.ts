@@ -37,7 +37,7 @@ export function echoEscapes(
     else if (next === 'e' || (next === 'E' && style !== 'dash' && style !== 'ash')) out += '\x1b';
     else if (next === '0' || (/[1-7]/.test(next) && ['ash', 'dash', 'printf'].includes(style))) {
       let digits = /^[0-7]{0,3}/.exec(text.slice(next === '0' ? i + 1 : i))![0];
-      // BusyBox stops before the number overflows a byte.
+      // BusyBox stops reading octal digits before the number overflows a byte.
       if (style === 'ash' && parseInt(digits, 8) > 255) digits = digits.slice(0, 2);
       out += rawByte(parseInt(digits || '0', 8) & 255);
       i += next === '0' ? digits.length : digits.length - 1;

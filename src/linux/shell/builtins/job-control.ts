@@ -221,7 +221,7 @@ function* waitNext(sh: Shell): Sys<number> {
     if (now.state !== 'done') continue;
     removeJob(sh, job.id);
     const status = jobStatus(now);
-    // ash returns 129 for any failure.
+    // ash returns 129 if the job failed, whatever its exit status.
     return sh.isBash || status === 0 ? status : 129;
   }
 }
@@ -392,7 +392,8 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
       yield* reportJobError(sh, arg);
       return sh.isBash ? 1 : 2;
     }
-    // dash always signals the process group, which a job lacks without job control.
+    // dash always signals the job's process group, even though a job has no group of its own without job
+    // control.
     target = job.controlled || sh.dialect === 'dash' ? -job.pgid : job.pids.at(-1)!;
   } else if (/^-?[0-9]+$/.test(arg)) target = Number(arg);
   else {

@@ -22,7 +22,7 @@ export function keywordsOf(sh: Shell): readonly string[] {
   return sh.dialect === 'ash' ? KEYWORDS_ASH : KEYWORDS_ASH.filter((k) => k !== 'function');
 }
 
-/** What a command name can resolve to, in lookup order. */
+/** The kinds of things that a command name can resolve to, in lookup order. */
 type Meaning =
   | { readonly kind: 'alias'; readonly value: string }
   | { readonly kind: 'keyword' }
@@ -89,7 +89,7 @@ function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (bad) return yield* invalidOption(sh, bad, 'type [-afptP] name [name ...]');
   let status = 0;
   if (sh.dialect === 'ash' && rest[0]?.startsWith('-')) {
-    // Any option selects the short form.
+    // In ash, any option makes `type` print its short form.
     for (const name of rest.slice(1)) {
       const meaning = (yield* meanings(sh, name, false))[0];
       if (meaning) yield* sys.write(1, `${terse(sh, name, meaning)}\n`);

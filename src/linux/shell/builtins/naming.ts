@@ -74,7 +74,7 @@ function* listAliases(sh: Shell): Sys<number> {
 }
 
 function* alias(sh: Shell, argv: readonly string[]): Sys<number> {
-  // Only bash accepts options here.
+  // Only bash's `alias` accepts options.
   const { flags, rest, bad } = sh.isBash
     ? parseShortOptions(argv, 'p')
     : { flags: new Set<string>(), rest: argv.slice(1), bad: undefined };

@@ -273,7 +273,10 @@ function* getoptsUsage(sh: Shell): Sys<number> {
   return 2;
 }
 
-/** dash has no OPTERR; in ash it has the same effect as the leading colon. */
+/**
+ * Determines whether getopts prints errors. dash has no OPTERR; in ash, OPTERR=0 has the same effect as a
+ * leading colon in the option string.
+ */
 function silence(sh: Shell, spec: string): { colon: boolean; silent: boolean } {
   const quiet = sh.dialect !== 'dash' && sh.vars.get('OPTERR') === '0';
   const colon = spec.startsWith(':') || (quiet && sh.dialect === 'ash');

@@ -11,7 +11,7 @@ export type PrintfStyle = 'bash' | 'dash' | 'ash' | 'gnu';
 
 export interface PrintfError {
   readonly text: string;
-  /** Length of the output that has been flushed when the error appears. */
+  /** Length of the output that has already been flushed when the error message is printed. */
   readonly after: number;
 }
 
@@ -45,7 +45,7 @@ class Formatter {
   out = '';
   readonly errors: PrintfError[] = [];
   private at = 0;
-  /** The most recently parsed number, in shells with more precision than a double. */
+  /** The exact value of the most recently parsed number, in shells that use more precision than a double. */
   private exact: Fraction | undefined;
   /** True once `\c` has been found. */
   stopped = false;
@@ -66,8 +66,8 @@ class Formatter {
   }
 
   /**
-   * Records an error and its position in the output. dash flushes at the end, bash by line, BusyBox
-   * immediately.
+   * Records an error and its position in the output. dash flushes its output at the end, bash after each
+   * line, and BusyBox immediately.
    */
   private complain(text: string): void {
     const { out, style } = this;
@@ -165,7 +165,7 @@ class Formatter {
     }
     let letter = match[5];
     let end = at + match[0].length;
-    // `%q` looks like the length modifier q.
+    // Check for bash's `%q` separately, because its `q` also matches as a length modifier.
     const isQuote =
       this.style === 'bash' &&
       /^%[-+ #0']*(?:\*|-?\d+)?(?:\.(?:\*|-?\d*))?q/.exec(format.slice(at));
@@ -330,7 +330,7 @@ class Formatter {
     return value;
   }
 
-  /** The code of the character after a leading quote. */
+  /** The numeric value of an argument such as `'A`: the code of the character after the leading quote. */
   private codeOf(text: string): number {
     return (this.isWide ? text.codePointAt(1) : bytesOf(text)[1]) ?? 0;
   }

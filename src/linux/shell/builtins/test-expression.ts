@@ -6,7 +6,7 @@ import { inBytes } from '../raw-bytes';
 import type { Shell } from '../exec/shell';
 import type { PrintfStyle } from './printf-format';
 
-/** An invalid expression. The message follows `test: ` or `[: `. */
+/** An invalid expression. The message is printed after `test: ` or `[: `. */
 export class TestFault extends Error {}
 
 const UNARY = /^-[abcdefghknoprstuvwxzGLNORS]$/;
@@ -39,7 +39,10 @@ class Test {
     private readonly patterns: boolean,
   ) {}
 
-  /** dash and BusyBox parse all but the shortest expressions with their grammar. */
+  /**
+   * True for dash and BusyBox, which parse all but the shortest expressions with their full grammar instead
+   * of by argument count.
+   */
   private get isAlmquist(): boolean {
     return this.style === 'dash' || this.style === 'ash';
   }
@@ -57,7 +60,10 @@ class Test {
     return text !== '-N' || this.style === 'bash' || this.style === 'gnu';
   }
 
-  /** POSIX decides by the number of arguments, up to four. */
+  /**
+   * Evaluates the whole expression. For up to four arguments, POSIX defines the meaning by the number of
+   * arguments.
+   */
   *whole(): Sys<boolean> {
     const { args } = this;
     if (this.isAlmquist && args.length !== 1 && !(args.length === 4 && args[0] === '!')) {

@@ -25,13 +25,13 @@ export class LineEditor {
   private at = 0;
   private readonly screen: Screen;
   private prompt = '';
-  /** Current history index. An index equal to the history's length means the new line. */
+  /** Current history index. An index equal to the history's length means the new line being typed. */
   private place: number;
   /** Edits made to history lines before Return is pressed. */
   private readonly drafts = new Map<number, string>();
   /** The kill buffer, which is passed on to the next line's editor. */
   killed = '';
-  /** The text that M-. just inserted: its history index and length. */
+  /** The history index and length of the text that Meta-. (insert last argument) just inserted. */
   private lastArgument: { place: number; length: number } | undefined;
   /** Set by `stty -echo`: readline shows only its prompt and the final newline. */
   private isSilent = false;
@@ -85,7 +85,7 @@ export class LineEditor {
     yield* this.write(paste + head + this.drawFresh());
   }
 
-  /** Draws for the first time, with no need to move up or clear. */
+  /** Draws the line for the first time, so there is no need to move the cursor up or clear the screen. */
   private drawFresh(): string {
     this.screen.cursor = { row: 0, col: 0 };
     return this.screen.draw(this.line, this.at).replace(/^\r/, '').replace('\x1b[J', '');
@@ -113,7 +113,7 @@ export class LineEditor {
   }
 
   private *resized(): Sys<void> {
-    // readline runs traps while it waits; ash discards the signal.
+    // readline runs traps while it waits for a key; ash discards the signal.
     const { runTraps } = this.onInterrupt ?? {};
     if (!runTraps) yield* sys.sigpending();
     else if (yield* runTraps()) return;
@@ -122,7 +122,7 @@ export class LineEditor {
     yield* this.redraw();
   }
 
-  /** Handles one key. Returning a result ends the line. */
+  /** Handles one key. Returns a result if the key ends the line, or undefined to keep editing. */
   private *take(key: Key): Sys<EditorResult | undefined> {
     if (key.name !== 'tab') this.lastTab = 'none';
     if (!/^meta-[._]$/.test(key.name)) this.lastArgument = undefined;
@@ -406,7 +406,7 @@ export class LineEditor {
       if (key.name === 'ctrl-r') found = search.again(this.at);
       else if (key.name === 'char') found = search.add(this.units(key.text));
       else if (key.name === 'backspace') found = search.shorten();
-      // readline leaves its search on the screen.
+      // On ^C, readline leaves its search prompt on the screen.
       else if (key.name === 'ctrl-c' && this.style === 'readline') return yield* this.interrupt();
       else {
         const isGivenUp = key.name === 'ctrl-g';

@@ -46,7 +46,7 @@ export class HistorySearch {
     this.text = [...this.text].slice(0, -1).join('');
     this.limit = Infinity;
     if (this.style === 'ash') return this.find();
-    // A failed search is not retried.
+    // readline does not retry a failed search when the search text is shortened.
     if (this.failed) return undefined;
     this.from = this.lines.length - 1;
     return this.find();

@@ -127,7 +127,10 @@ export class Screen {
     return wraps && next.col === 0 ? `${text} \r` : text;
   }
 
-  /** Moves the cursor to the end of the line to leave it. `blank` means it is already on an empty new row. */
+  /**
+   * Moves the cursor to the end of the line when editing ends. `blank` in the result is true if that puts the
+   * cursor on an empty new row.
+   */
   leave(line: string, at: number): { out: string; blank: boolean } {
     const text = this.shown(line.slice(at));
     const end = advance(this.cursor, text, this.cols);

@@ -115,7 +115,7 @@ function findGroup(
   return undefined;
 }
 
-/** A longer sequence is treated as literal text. */
+/** Maximum length of a sequence such as `{1..5}`. A longer one is treated as literal text. */
 const SEQUENCE_MAX = 2 ** 31 - 3;
 
 function expandSequence(text: string): string[] | undefined {

@@ -79,8 +79,8 @@ function takeWord(line: string, at: number): Typed {
 }
 
 /**
- * Starts a new word after `=`, and in readline also after `:`. ash completes a command there if the word is
- * in command position.
+ * Starts a new word after `=`, and in readline also after `:`. ash completes the new word as a command name
+ * if the original word is in command position.
  */
 function behindBreak(sh: Shell, typed: Typed, line: string, at: number): Typed {
   const { start, text, quote } = typed;

@@ -78,7 +78,8 @@ function* runSubshell(
   fds: FdMap,
   run: Run,
 ): Sys<number> {
-  // If nothing follows, a subshell process can run the body itself without forking again.
+  // If this is the last command of a subshell process, that process can run the body itself without forking
+  // again.
   sh.line = node.line;
   if (sh.tailProcess && fds.length === 0 && sh.traps.size === 0) return yield* run(sh, node.body);
   const monitor = sh.has('monitor');

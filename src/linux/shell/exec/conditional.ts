@@ -122,7 +122,10 @@ function* statOf(path: string, follow = true): Sys<FileStat | undefined> {
   return result instanceof SysError ? undefined : result;
 }
 
-/** With `both`, a missing file is neither newer nor older (dash, ash). */
+/**
+ * Evaluates a binary file or string test. With `both` (dash, ash), -nt and -ot are false unless both files
+ * exist.
+ */
 export function* testFilesOrText(
   op: string,
   left: string,

@@ -9,7 +9,10 @@ import { addJob, replaceJob } from './jobs';
 import type { Shell } from './shell';
 import { spawnSubshell } from './spawning';
 
-/** bash moves both pipes to the highest free descriptors, then closes the middle two. */
+/**
+ * Moves the shell's two pipe ends to the descriptors that bash uses. bash moves all four pipe ends to the
+ * highest free descriptors, then closes the middle two.
+ */
 function* moveTop(sh: Shell, ends: readonly [number, number]): Sys<[number, number]> {
   const free: number[] = [];
   for (let place = 63; free.length < 4; place--) if (!sh.userFds.has(place)) free.push(place);

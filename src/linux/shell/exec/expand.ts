@@ -27,7 +27,7 @@ export interface Mode {
   /** Within double quotes. */
   readonly quoted: boolean;
   readonly tilde: 'word' | 'assign' | 'none';
-  /** Literal text is split too (the operand of an unquoted `${x:-a b}`). */
+  /** True if literal text is split into fields too, as in the operand of an unquoted `${x:-a b}`. */
   readonly splitLiterals?: boolean;
 }
 
@@ -123,7 +123,7 @@ export function* expandText(sh: Shell, word: Word, assign = false): Sys<string> 
     .join(' ');
 }
 
-/** A pattern in which quoted characters are escaped. */
+/** Expands a word into a glob pattern in which quoted characters are escaped. */
 export function* expandPattern(sh: Shell, word: Word): Sys<string> {
   const fields = new Fields();
   yield* expandParts(sh, word.parts, fields, PLAIN);
@@ -134,7 +134,7 @@ export function* expandPattern(sh: Shell, word: Word): Sys<string> {
   return dialectPattern(sh, pattern);
 }
 
-/** In dash only `!` negates brackets. */
+/** In dash, only `!` negates a bracket expression, so a leading `^` is escaped. */
 function dialectPattern(sh: Shell, pattern: string): string {
   return sh.dialect === 'dash' ? pattern.replaceAll('[^', '[\\^') : pattern;
 }
@@ -240,7 +240,10 @@ function* expandLiteral(
   else out.literal(rest);
 }
 
-/** Expands `~`, `~user`, `~+` or `~-` at the start of `text`. Returns false if there is none. */
+/**
+ * Expands `~`, `~user`, `~+` or `~-` at the start of `text`. Returns false if there is no such prefix to
+ * expand.
+ */
 function* expandTilde(sh: Shell, text: string, last: boolean, out: Fields): Sys<boolean> {
   const match = /^~([^/:]*)/.exec(text);
   if (!match || (match[0].length === text.length && !last)) return false;
@@ -375,7 +378,8 @@ function* readInterruptibly(sh: Shell, fd: number): Sys<Uint8Array> {
     yield* takeSignals(sh);
     const at = sh.pendingSignals.indexOf('INT');
     if (at < 0 || !sh.interactive || sh.subshell) continue;
-    // A background process left by the substitution could hold its pipe open forever.
+    // Stop reading on ^C, because a background process left by the substitution could hold its pipe open
+    // forever.
     sh.pendingSignals.splice(at, 1);
     yield* sys.close(fd);
     yield* abandonLine(sh);
@@ -392,7 +396,7 @@ function* readInterruptibly(sh: Shell, fd: number): Sys<Uint8Array> {
 /** `<(...)`: one end of a pipe, as a path under /dev/fd. */
 function* processSubstitution(sh: Shell, part: Extract<WordPart, { t: 'proc' }>): Sys<string> {
   const [readEnd, writeEnd] = yield* sys.pipe();
-  // bash counts down from 63, ash up from 64.
+  // bash allocates these descriptors downward from 63, ash upward from 64.
   let place = sh.isBash ? 63 : 64;
   while (sh.userFds.has(place)) place += sh.isBash ? -1 : 1;
   const ours = yield* sys.dup2(part.write ? writeEnd : readEnd, place);

@@ -26,7 +26,7 @@ export function noteFunction(sh: Shell, name: string): void {
   if (sh.vars.raw(variableOf(name))) exportFunction(sh, name, sh.functions.has(name));
 }
 
-/** `unset -f`. */
+/** Removes a function (`unset -f`). */
 export function removeFunction(sh: Shell, name: string): void {
   sh.functions.delete(name);
   noteFunction(sh, name);

@@ -100,7 +100,8 @@ export class Fields {
   /** Ends the current field. */
   close(): void {
     if (this.current) {
-      // Bytes of a character that expansions split apart may be adjacent again.
+      // Decode the text again: bytes of a multibyte character that expansions split apart may now be
+      // adjacent.
       this.current.text = textOf(this.current.text);
       this.current.pattern = textOf(this.current.pattern);
       this.done.push(this.current);

@@ -19,7 +19,10 @@ import { parseAll, readInputLine } from './standard-input';
 import { checkSignals, runTrap } from './traps';
 import { reap, takeSignals } from './waiting';
 
-/** `resumed` is true in a clone, which resumes just after the checkpoint. */
+/**
+ * Runs the prompt loop. `resumed` is true in a cloned process, which continues just after its last
+ * checkpoint.
+ */
 export function* runInteractive(sh: Shell, resumed = false): Sys<number> {
   if (!resumed && sh.history.length === 0) yield* loadHistory(sh);
   for (let first = resumed; ; first = false) {

@@ -81,8 +81,8 @@ function* runText(sh: Shell, text: string, line?: number): Sys<number> {
 }
 
 /**
- * The last command of `-c` can replace the shell instead of forking. dash and ash do this wherever the
- * command appears, bash only for a simple command.
+ * True if the last command of `-c` can replace the shell (exec) instead of forking. dash and ash do this
+ * wherever the command appears, bash only for a simple command.
  */
 function endsInProcess(sh: Shell, list: ListNode): boolean {
   const last = list.items.at(-1);
@@ -137,7 +137,7 @@ export function* runScript(sh: Shell, text: string): Sys<number> {
   }
 }
 
-/** Runs words as a command (`command`, `builtin`). */
+/** Runs already expanded words as a command, for the `command` and `builtin` builtins. */
 function* runWords(
   sh: Shell,
   words: readonly string[],

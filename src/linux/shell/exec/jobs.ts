@@ -55,7 +55,7 @@ export function currentJobs(sh: Shell): readonly [Job | undefined, Job | undefin
   return [order[0], order[1]];
 }
 
-/** `%1`, `%+`, `%-`, `%name`, `%?text`. */
+/** Looks up a job by its job spec: `%1`, `%+`, `%-`, `%name` or `%?text`. */
 export function jobBySpec(sh: Shell, spec: string): Job | undefined {
   return ownJobBySpec(sh, spec) ?? parentJobBySpec(sh, spec);
 }
@@ -108,7 +108,7 @@ export function jobLine(sh: Shell, job: Job, withPid = false): string {
       ),
     ].join('\n');
   }
-  // Without job control the commands of a job have no text.
+  // Without job control, dash and ash show no command text for a job.
   const text = sh.has('monitor') ? job.text : job.pids.map(() => '').join(' | ');
   const head = sh.dialect === 'ash' ? `[${job.id}]${mark}  ` : `[${job.id}] ${mark} `;
   if (!withPid) return `${head}${state.padEnd(27)}${text}`;
@@ -156,7 +156,7 @@ export function* waitForeground(sh: Shell, id: number): Sys<number> {
     yield* sys.tcsetattr(sh.terminal, modes);
   }
   if (job.state === 'stopped') {
-    // ash reports this at its next prompt, on the same line as the terminal's ^Z.
+    // ash reports the stopped job at its next prompt, on the same line as the ^Z that the terminal echoed.
     const later = sh.dialect === 'ash' && sh.interactive;
     replaceJob(sh, { ...job, notified: !later, background: false });
     if (!later) yield* sh.stderr(`\n${jobLine(sh, job)}\n`);
@@ -176,7 +176,7 @@ export function* waitForeground(sh: Shell, id: number): Sys<number> {
   return results.at(-1)!;
 }
 
-/** ^C ended the foreground command, so the rest of the line is dropped. ash runs an INT trap first. */
+/** Discards the rest of the command line after ^C ended the foreground command. ash runs an INT trap first. */
 export function* abandonLine(sh: Shell): Sys<never> {
   const action = sh.traps.get('INT');
   yield* giveTerminal(sh, sh.ownPgid);

@@ -5,7 +5,7 @@
 import { inBytes } from '../raw-bytes';
 import type { Shell } from './shell';
 
-/** True if the locale variables select UTF-8. The first non-empty one decides. */
+/** True if the locale variables select UTF-8. The first non-empty one of LC_ALL, LC_CTYPE and LANG decides. */
 export function asksForUtf8(get: (name: string) => string | undefined): boolean {
   const locale = get('LC_ALL') || get('LC_CTYPE') || get('LANG') || 'C';
   return /\.utf-?8$/i.test(locale);

@@ -25,7 +25,7 @@ interface Value {
   readonly kind?: '*' | '@';
 }
 
-/** `$@` and `${a[@]}`: may expand to no field at all, even in quotes. */
+/** True for `$@` and `${a[@]}`, which may expand to no field at all, even in quotes. */
 export function isListParameter(part: ParamPart): boolean {
   if (part.length || part.bad !== undefined) return false;
   if (part.prefix !== undefined) return part.prefix === '@';
@@ -398,7 +398,10 @@ function* textChange(sh: Shell, part: ParamPart, ex: Expansion): Sys<(text: stri
   };
 }
 
-/** The replacement as pieces. The matched text goes between them (`&` in bash 5.2). */
+/**
+ * Splits the replacement text at each `&` (bash 5.2). The matched text is inserted between the resulting
+ * pieces.
+ */
 function* replacementOf(sh: Shell, word: Word, ex: Expansion): Sys<string[]> {
   if (!sh.isBash) return [yield* ex.expandText(sh, word)];
   const pattern = yield* ex.expandPattern(sh, word);

@@ -108,7 +108,7 @@ export function patternSource(pattern: string, extended: boolean, lazy = false, 
           .map((a) => patternSource(a, true, false, depth + 1))
           .join('|');
         if (ch === '!') {
-          // The rest appears twice in the regex, so allow only a few of these in a row.
+          // The rest of the pattern appears twice in the regex, so allow only a few `!(...)` groups in a row.
           const rest = patternSource(pattern.slice(group.end), true, false, depth + 10);
           return `${source}(?!(?:${inner})${rest}$)[\\s\\S]*${rest}`;
         }

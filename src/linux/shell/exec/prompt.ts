@@ -17,7 +17,7 @@ function shortPath(sh: Shell): string {
   return sh.cwd;
 }
 
-/** Protects an escape's result from the expansions that follow. */
+/** Escapes the value of a prompt escape such as `\w`, to protect it from the expansions that follow. */
 function protect(text: string): string {
   return text.replace(/[\\$`"]/g, '\\$&');
 }

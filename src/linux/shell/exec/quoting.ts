@@ -4,7 +4,7 @@
  */
 import { bytesOf } from '../raw-bytes';
 
-/** `'a b'`, always with quotes (`${x@Q}`, `printf %q` differs). */
+/** Always wraps text in single quotes, as `${x@Q}` does: `'a b'`. `printf %q` quotes differently. */
 export function singleQuote(text: string): string {
   return `'${text.replace(/'/g, "'\\''")}'`;
 }
@@ -47,7 +47,7 @@ export function quoteForTrace(text: string, isWide = false): string {
   return quoteIfNeeded(text, isWide);
 }
 
-/** `"..."` as in `declare -p`. */
+/** Wraps text in double quotes, as `declare -p` does. */
 export function doubleQuote(text: string, isWide = false): string {
   if (hasControls(text, isWide)) return ansiC(text, isWide);
   return `"${text.replace(/[\\"$`]/g, '\\$&')}"`;

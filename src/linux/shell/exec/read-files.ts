@@ -2,7 +2,7 @@
 import { readBytes } from '../raw-bytes';
 import { sys, SysError, type Sys } from '../../kernel';
 
-/** bash and dash check the first line before treating a file as a script. */
+/** True if a file looks binary. bash and dash check the first line before treating a file as a script. */
 export function isBinary(head: string): boolean {
   return head.startsWith('\x7fELF') || head.split('\n', 1)[0]!.includes('\0');
 }

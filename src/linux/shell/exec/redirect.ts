@@ -40,7 +40,7 @@ export function* openRedirects(sh: Shell, redirects: readonly Redirect[]): Sys<P
   return { changes: [...draft.map], opened: draft.opened };
 }
 
-/** The lowest descriptor above the first ten and above all those the command names. */
+/** The lowest descriptor number that is above 9 and above all descriptors that the command names. */
 const floorOf = (named: Iterable<number>) => Math.max(9, ...named) + 1;
 
 /** Moves an opened file off a descriptor that the command wants for another file (`exec 10>log`). */
@@ -94,7 +94,7 @@ function* openOne(sh: Shell, redirect: Redirect, draft: Draft): Sys<void> {
 
 interface OpenedFile {
   readonly fd: number;
-  /** True if the shell must close it. */
+  /** True if the shell must close this descriptor afterward. */
   readonly own: boolean;
 }
 
@@ -273,13 +273,13 @@ function openText(sh: Shell, path: string, op: string, error: SysError): string 
   return `${verb} ${path}: ${reason}`;
 }
 
-/** The descriptors to restore after a plan was applied. */
+/** The descriptors to restore after redirections were applied to the shell. */
 export interface Saved {
   readonly fds: ReadonlyMap<number, number>;
   readonly visible: ReadonlySet<number>;
 }
 
-/** Applies a plan to the shell itself; `restore` undoes it. */
+/** Applies prepared redirections to the shell itself; `restore` undoes them. */
 export function* applyPlan(sh: Shell, plan: Plan): Sys<Saved> {
   const saved = new Map<number, number>();
   const floor = floorOf(plan.changes.map(([fd]) => fd));
@@ -313,7 +313,7 @@ export function* restoreSaved(sh: Shell, saved: Saved): Sys<void> {
   }
 }
 
-/** Makes an applied plan permanent (`exec > file`). */
+/** Makes applied redirections permanent (`exec > file`). */
 export function* keepSaved(saved: Saved): Sys<void> {
   for (const copy of saved.fds.values()) if (copy >= 0) yield* closeQuietly(copy);
 }

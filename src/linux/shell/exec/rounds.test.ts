@@ -47,7 +47,7 @@ class World implements OutputListener {
   }
 
   onOutputEnd(): void {
-    // Only the text matters.
+    // The test checks only the output text, so the end of the output is ignored.
   }
 
   run(untilUs: number): void {

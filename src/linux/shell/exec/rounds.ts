@@ -1,12 +1,15 @@
 /**
- * Checkpoints for long-running shell loops. Every few iterations a loop gives the kernel all the state its
- * body can have changed, and the journal of earlier iterations is discarded. A clone of the node resumes from
- * there. Real shells need nothing like this.
+ * Checkpoints for long-running shell loops. Every few iterations, a loop gives the kernel all the state that
+ * its body can have changed, and the kernel discards the journal (recorded system call results) of earlier
+ * iterations. A clone of the node resumes from there. Real shells need nothing like this.
  */
 import { sys, type Sys } from '../../kernel';
 import type { Shell, Snapshot } from './shell';
 
-/** Iterations between checkpoints: few enough to keep the journal short, many enough to be cheap. */
+/**
+ * Iterations between checkpoints: few enough to keep the record of system call results short, but enough that
+ * checkpoints cost little.
+ */
 const ROUNDS_KEPT = 32;
 /** bash's measured time per iteration of a short loop, excluding system calls: 2 to 5 us. */
 const ROUND_US = 4;
@@ -14,7 +17,7 @@ const ROUND_US = 4;
 /** Maximum number of commands, words or word parts in an iteration that counts as short. */
 const SHORT = 16;
 
-/** Charges extra CPU time for a long body. Otherwise `timeout` would never end its loop. */
+/** Charges extra CPU time for a long loop body. Otherwise `timeout` would never end such a loop. */
 export function oweFor(sh: Shell, steps: readonly unknown[], eachUs: number): void {
   if (sh.loopDepth > 0 && steps.length > SHORT) sh.owedUs += Math.floor(steps.length * eachUs);
 }
@@ -44,7 +47,8 @@ export class Rounds {
     this.sh.owedUs = 0;
     const given: Held<T> = { shell: this.sh.snapshot(), rounds: this.rounds, own };
     const held = yield* sys.turn(this.key, given, spentUs);
-    // In the original run this is the value passed in; in a clone it is the state at the last checkpoint.
+    // In the original run, `held` is the value passed in; in a cloned process, it is the state at the last
+    // checkpoint.
     if (held === given) return own;
     this.sh.restore(held.shell);
     this.rounds = held.rounds;

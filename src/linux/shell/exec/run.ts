@@ -33,7 +33,7 @@ import { ReadonlyFault } from './variables';
 /** Maximum command nesting: the depth at which infinite recursion overflows the real shell's stack. */
 const DEPTH_MAX = 8000;
 
-/** Runs any node and returns its status, which is also stored in `$?`. */
+/** Runs any syntax tree node and returns its exit status, which is also stored in `$?`. */
 export function* run(sh: Shell, node: Node): Sys<number> {
   if (sh.depth >= DEPTH_MAX) yield* overflow(sh);
   sh.depth++;
@@ -81,8 +81,8 @@ function* outOfMemory(sh: Shell, error: MemoryExhausted | EndlessMatch): Sys<nev
 }
 
 /**
- * Real shells crash with a stack overflow. That would end a terminal session, so an interactive shell prints
- * an error instead.
+ * Handles excessive recursion. Real shells crash with a stack overflow, but that would end a terminal
+ * session, so an interactive shell prints an error instead.
  */
 function* overflow(sh: Shell): Sys<never> {
   if (!sh.interactive) yield* sys.kill(sh.ownPid, 'SEGV');
@@ -173,7 +173,7 @@ function* runAndOr(sh: Shell, node: Extract<Node, { k: 'and-or' }>): Sys<number>
   return status;
 }
 
-/** Runs a node with `set -e` suspended. */
+/** Runs a syntax tree node with `set -e` suspended. */
 function* untested(sh: Shell, node: Node): Sys<number> {
   sh.noErrExit++;
   try {
@@ -287,7 +287,9 @@ function* runLastHere(sh: Shell, node: PipelineNode): Sys<number> {
   return sh.has('pipefail') && status === 0 ? before : status;
 }
 
-/** Starts the commands of a pipeline; `last` is where the output of the last one goes. */
+/**
+ * Starts the commands of a pipeline. `lastOutput` is the descriptor that receives the last command's output.
+ */
 function* spawnPipeline(
   sh: Shell,
   node: PipelineNode,

@@ -46,7 +46,7 @@ function* begin(dialect: Dialect, start: ProcessStart): Sys<number> {
   return yield* finish(sh, startUp(sh, start));
 }
 
-/** Runs the shell's work, then the EXIT trap. */
+/** Runs the shell's main routine (`work`), then the EXIT trap. */
 function* finish(sh: Shell, work: Sys<number>): Sys<number> {
   const status = yield* sys.attempt(leave(sh, work), 'EPIPE');
   if (status instanceof SysError) return 141;
@@ -134,7 +134,7 @@ function* startUp(sh: Shell, start: ProcessStart): Sys<number> {
   sh.login = args.login;
   if (args.command !== undefined) {
     sh.commandString = true;
-    // `-ic` is the way to use the aliases from a .bashrc.
+    // `bash -ic COMMAND` reads .bashrc, so that the command can use its aliases.
     const hasRc = args.interactive && sh.isBash;
     if (hasRc) sh.shopt.add('expand_aliases');
     if (hasRc && sh.vars.get('PS1') === undefined) sh.vars.set('PS1', '\\s-\\v\\$ ');
@@ -286,7 +286,10 @@ function* badOption(sh: Shell, option: string): Sys<number> {
   return 2;
 }
 
-/** Parses options and operands. Returning a number means exit with that status. */
+/**
+ * Parses options and operands into `args`. Returns an exit status if the shell must exit, or undefined to
+ * continue.
+ */
 function* parseArguments(sh: Shell, start: ProcessStart, args: Arguments): Sys<number | undefined> {
   const { argv } = start;
   let i = 1;
@@ -376,7 +379,7 @@ function* longOption(sh: Shell, arg: string, args: Arguments): Sys<number | unde
 function* runScriptFile(sh: Shell, path: string): Sys<number> {
   const text = yield* readScript(path);
   if (text === undefined) {
-    // The other shells read a directory as an empty script.
+    // dash and ash read a directory as an empty script.
     if (!sh.isBash) return 0;
     yield* sh.stderr(`${path}: ${path}: Is a directory\n`);
     return 126;
@@ -402,8 +405,8 @@ function* runScriptFile(sh: Shell, path: string): Sys<number> {
 }
 
 /**
- * Takes over the terminal: puts its own process group in the foreground and keeps signals from killing the
- * shell.
+ * Takes over the terminal: puts the shell's process group in the foreground and keeps signals from killing
+ * the shell.
  */
 function* beginInteractive(sh: Shell): Sys<void> {
   sh.interactive = true;

@@ -49,9 +49,9 @@ export interface Job {
   readonly signal?: Signal;
   /** Set if ^C killed any of the job's processes, not just the last. Enclosing loops then end too. */
   readonly interrupted?: true;
-  /** Started with `&` (or continued by `bg`). */
+  /** True if the job was started with `&` or continued by `bg`. */
   readonly background: boolean;
-  /** True once the current state has been reported. */
+  /** True once the job's current state has been reported to the user. */
   readonly notified: boolean;
   readonly controlled: boolean;
   /** For a job started by `coproc`: the array that holds the shell's ends of its pipes. */
@@ -79,7 +79,7 @@ export class ShellState {
   /** True for a login shell, which `logout` ends. */
   login = false;
   pipeStatus: readonly number[] = [0];
-  /** Descriptors that commands see. */
+  /** The file descriptors that are visible to commands, as opposed to the shell's internal ones. */
   userFds = new Set<number>([0, 1, 2]);
   dirStack: readonly string[] = [];
   history: string[] = [];
@@ -93,9 +93,9 @@ export class ShellState {
   line = 0;
   /** The last line of the script read so far. ash cites it in expansion errors. */
   readLine = 1;
-  /** The running `eval` or `.` file, which the ash family names in error messages. */
+  /** The name of the running `eval` or sourced file, which dash and ash show in error messages. */
   commandName: string | undefined = undefined;
-  /** The running `.` file, which bash names instead of `$0`. */
+  /** The name of the file being sourced, which bash shows in error messages instead of `$0`. */
   sourceName: string | undefined = undefined;
   /** The parent's traps, which `trap` lists in a subshell until it sets its own. */
   parentTraps: ReadonlyMap<string, string> | undefined = undefined;
@@ -120,7 +120,7 @@ export class ShellState {
   disabled = new Set<string>();
   /** The name BusyBox was invoked as. Applets built into the shell use it in their messages. */
   applet = 'ash';
-  /** True when running a script file, or `-c` with a name. */
+  /** True when running a script file, or `-c` with a name argument for `$0`. */
   named = false;
 }
 

@@ -18,12 +18,15 @@ export interface Snapshot {
   readonly scopes: readonly Scope[];
 }
 
-/** The executor's interface for builtins, which are in a sibling module. */
+/** The interpreter functions that builtins call. An interface, because the builtins are in a sibling module. */
 export interface Interpreter {
   run(sh: Shell, node: Node): Sys<number>;
   runText(sh: Shell, text: string, line?: number): Sys<number>;
   expandWord(sh: Shell, word: import('../syntax').Word): Sys<string>;
-  /** Runs a command by its words, skipping functions if asked (`command`, `builtin`, `exec`). */
+  /**
+   * Runs a command given as a list of words, optionally bypassing shell functions (`command`, `builtin`,
+   * `exec`).
+   */
   runWords(
     sh: Shell,
     words: readonly string[],
@@ -40,15 +43,18 @@ export class Shell extends ShellState {
   loopDepth = 0;
   /** Exit status of a loop ended by `break 0`. */
   brokenStatus = 0;
-  /** Greater than zero where `set -e` does not apply. */
+  /** Greater than zero while running code to which `set -e` does not apply. */
   noErrExit = 0;
-  /** A subshell of another shell, with its traps reset. */
+  /** True if this is a subshell of another shell, with its traps reset. */
   subshell = false;
   /** The terminal descriptor of an interactive shell with job control. */
   terminal: number | undefined;
   ownPgid = 0;
   runningTrap = 0;
-  /** Injected when the shell is created, because the builtin table imports this file. */
+  /**
+   * Looks up a builtin by name. Injected when the shell is created, because the builtin table imports this
+   * file.
+   */
   lookupBuiltin: (name: string) => import('../builtins/builtin').Builtin | undefined = () =>
     undefined;
   builtinNames: () => readonly string[] = () => [];
@@ -60,13 +66,13 @@ export class Shell extends ShellState {
   substitutionStatus: number | undefined;
   /** True once the shell has warned about exiting with stopped jobs. */
   warnedJobs = false;
-  /** Shows the secondary prompt next, even though a new command starts. */
+  /** True if the next prompt must be the secondary one (PS2), even though a new command starts. */
   promptsAgain = false;
-  /** bash exits at the next line after an EOF inside quotes. */
+  /** Set after an EOF inside quotes, which makes bash exit at the next line. */
   leavesNext = false;
   /** Jobs just signaled with `kill`. In real shells they finish only after the next prompt. */
   killedJobs = new Set<number>();
-  /** The running program may be replaced by the last command (in a subshell process). */
+  /** True if the last command may replace this process (exec) instead of forking, as in a subshell. */
   tailProcess = false;
   ownPid = 0;
 
@@ -124,7 +130,10 @@ export class Shell extends ShellState {
     yield* sys.attempt(sys.write(2, text));
   }
 
-  /** Ends the script (or drops the line of an interactive shell) after an error. */
+  /**
+   * Returns the exception that ends the script after an error, or that aborts the current line in an
+   * interactive shell.
+   */
   fatal(status: number): Error {
     return this.interactive && !this.subshell ? new LineAbort(status) : new ShellExit(status);
   }
@@ -142,9 +151,9 @@ export interface SubshellImage {
   readonly kind: 'subshell';
   readonly snapshot: Snapshot;
   readonly node: Node | ListNode;
-  /** Background job without job control: ^C does not reach it. */
+  /** True for a background job without job control, which ^C does not reach. */
   readonly asynchronous: boolean;
-  /** True for `$(...)`, where ash also lists its parent's traps and jobs. */
+  /** True for a `$(...)` subshell, in which ash also lists the parent shell's traps and jobs. */
   readonly substitution: boolean;
   /** True if `jobs` in the subshell lists the parent's jobs. */
   readonly listsJobs: boolean;

@@ -140,7 +140,7 @@ function* isLocked(sh: Shell, name: string): Sys<boolean> {
   return true;
 }
 
-/** Runs with assignments that apply only for the duration of the command. */
+/** Runs a command with variable assignments that apply only while it runs. */
 function* withEnvironment(
   sh: Shell,
   assigns: readonly Assign[],

@@ -19,7 +19,7 @@ export interface Placement {
   readonly pgid?: number;
   readonly asynchronous?: boolean;
   readonly substitution?: boolean;
-  /** Set for part of a pipeline, which lists its parent's jobs. */
+  /** Set for a command in a pipeline, where `jobs` lists the parent shell's jobs. */
   readonly listsJobs?: boolean;
 }
 
@@ -71,7 +71,7 @@ function* fork(sh: Shell, spawning: SpawnOptions): Sys<number> {
   }
 }
 
-/** A process that runs `node` in a copy of this shell. */
+/** Starts a process that runs the syntax tree `node` in a copy of this shell. */
 export function* spawnSubshell(sh: Shell, node: Node | ListNode, place: Placement): Sys<number> {
   deepFreeze(node);
   const asynchronous = place.asynchronous === true;

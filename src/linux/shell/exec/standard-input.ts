@@ -22,7 +22,7 @@ export function* readInputLine(): Sys<string> {
   return decodeUtf8(Uint8Array.from(bytes));
 }
 
-/** `warn` is called for here-documents delimited by EOF. */
+/** Parses all commands in `text`. `warn` is called for here-documents delimited by EOF. */
 export function parseAll(
   sh: Shell,
   text: string,

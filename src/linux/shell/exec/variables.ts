@@ -17,7 +17,10 @@ export interface Variable {
   readonly nameref?: boolean;
 }
 export type VariableTable = ReadonlyMap<string, Variable>;
-/** The variables that a function's locals shadow; undefined if there was none. */
+/**
+ * The variables that a function's locals shadow, by name. An entry is undefined if no variable of that name
+ * existed.
+ */
 export type Scope = Map<string, Variable | undefined>;
 
 /** Assignment to a readonly variable. */
@@ -141,7 +144,7 @@ export class Variables {
     } else if (Number(key) === 0) this.map.delete(target);
   }
 
-  /** Makes a name local to the running function. dash keeps the value, the others hide it. */
+  /** Makes a variable local to the running function. dash keeps the outer value; the other shells hide it. */
   makeLocal(name: string): void {
     const scope = this.scopes.at(-1);
     if (!scope || scope.has(name)) return;

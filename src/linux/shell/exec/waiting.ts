@@ -124,7 +124,7 @@ export function updateJob(job: Job, result: WaitStatus): Job {
   };
 }
 
-/** Blocks until this child ends; other signals only interrupt the wait. */
+/** Blocks until this child ends. Signals that arrive in the meantime are collected, and the wait continues. */
 export function* waitResult(sh: Shell, pid: number, untraced: boolean): Sys<WaitStatus> {
   for (;;) {
     const result = yield* sys.attempt(sys.waitpid(pid, untraced));

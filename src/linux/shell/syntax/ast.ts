@@ -20,7 +20,7 @@ export type WordPart =
   | {
       readonly t: 'quoted';
       readonly s: string;
-      /** The text to use if the locale lacks these characters. */
+      /** The text to use instead in an ASCII-only locale. */
       readonly narrow?: string;
     }
   | { readonly t: 'dq'; readonly parts: readonly WordPart[] }
@@ -38,7 +38,9 @@ export type WordPart =
 
 export interface ParamPart {
   readonly t: 'param';
-  /** Name, digit(s) or one special character; empty when `bad`. */
+  /**
+   * The parameter: a name, digits or one special character. Empty if the expansion is invalid (`bad` is set).
+   */
   readonly name: string;
   /** The `[...]` subscript after an array name. */
   readonly index?: Word;
@@ -50,9 +52,9 @@ export interface ParamPart {
   readonly prefix?: '*' | '@';
   readonly op?: string;
   readonly arg?: Word;
-  /** The replacement for `/`, or the length for `:`. */
+  /** The replacement in `${x/a/b}`, or the length in `${x:1:2}`. */
   readonly arg2?: Word;
-  /** The whole text, if it is not a valid expansion. */
+  /** Set to the whole source text if the expansion is invalid. */
   readonly bad?: string;
   readonly text: string;
 }
@@ -68,7 +70,7 @@ export interface Assign {
 
 export interface Redirect {
   readonly fd?: number;
-  /** `{name}>file` */
+  /** The variable name in `{name}>file`. */
   readonly fdName?: string;
   readonly op: '<' | '>' | '>>' | '>|' | '<>' | '<&' | '>&' | '&>' | '&>>' | '<<' | '<<-' | '<<<';
   readonly target: Word;
@@ -126,7 +128,7 @@ export interface WhileNode extends Compound {
 export interface ForNode extends Compound {
   readonly k: 'for' | 'select';
   readonly name: string;
-  /** Defaults to the positional parameters. */
+  /** The words to iterate over. Defaults to the positional parameters. */
   readonly words?: readonly Word[];
   readonly body: ListNode;
 }

@@ -19,7 +19,7 @@ function fault(token: Token, text: string): SyntaxFault {
     return new SyntaxFault(line, [text.replace('%', 'newline')], unfinished);
   }
   const shown = token.type === 'newline' ? 'newline' : token.text;
-  // The script exits here with its previous status.
+  // After this syntax error, a script exits with the status of its previous command.
   return new SyntaxFault(line, text === '' ? [] : [text.replace('%', shown)], undefined, true);
 }
 

@@ -6,9 +6,11 @@ import type { Dialect } from './ast';
 
 /** The text ends inside a construct: more lines may complete it. */
 export interface Unfinished {
-  /** `quote`: in quotes or an expansion; `structure`: in a command. */
+  /** Where the text ends: inside quotes or an expansion (`quote`), or inside a command (`structure`). */
   readonly kind: 'quote' | 'structure';
-  /** The context the next line starts in, if it disables `!` history expansion. */
+  /**
+   * Set if the next line starts inside a here-document or single quotes, which disable `!` history expansion.
+   */
   readonly within?: 'here-document' | "'";
 }
 

@@ -11,7 +11,7 @@ import { readWord, type ReadWord, type WordMode } from './word-reader';
 
 export interface Token {
   readonly type: 'word' | 'op' | 'redirect' | 'newline' | 'eof';
-  /** Operator or the word as written. */
+  /** The operator or word as written. */
   readonly text: string;
   readonly word?: Word;
   readonly assign?: Assign;
@@ -60,7 +60,10 @@ export class Lexer {
   /** True once bash has supplied the missing newline for the last line. */
   private endedLast = false;
   private lineCache: { pos: number; line: number };
-  /** Aliases being expanded, each with the length of `src` that will remain when it ends. */
+  /**
+   * Aliases being expanded, each with the length of `src` that will remain unread at the end of its
+   * replacement text.
+   */
   private expanding: { name: string; remaining: number }[] = [];
   /** The length of `src` remaining after an alias that ends in a space. The next word may be an alias too. */
   private blankTail: number | undefined;
@@ -70,12 +73,12 @@ export class Lexer {
     readonly dialect: Dialect,
     pos: number,
     line: number,
-    /** May change between commands. */
+    /** The alias table, which may change between commands. */
     public aliases: ReadonlyMap<string, string>,
     readonly parseNested: ParseNested,
     /** True if no more input can come, so EOF ends here-documents. */
     readonly final: boolean,
-    /** Shared with the lexers for text nested in this one. */
+    /** The nesting depth counter, shared with the lexers that read text nested in this lexer's text. */
     nesting?: Nesting,
   ) {
     this.src = src;
@@ -174,7 +177,10 @@ export class Lexer {
     return true;
   }
 
-  /** True for the word directly after an alias that ended in a space. Checked only once. */
+  /**
+   * True for the word directly after an alias that ended in a space. Returns true only once for each such
+   * alias.
+   */
   followsBlankAlias(token: Token): boolean {
     if (this.blankTail === undefined || this.src.length - token.start > this.blankTail)
       return false;

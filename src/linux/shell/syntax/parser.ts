@@ -76,7 +76,7 @@ export class Parser {
     return { k: 'list', items, line };
   }
 
-  /** All commands up to `close`, or to the end of the text. */
+  /** Parses all commands up to `close`, or to the end of the text. */
   nested(close: ')' | undefined): ListNode {
     const { lexer } = this;
     const line = lexer.peek().line;
@@ -255,7 +255,7 @@ export class Parser {
     return redirects.length > 0 ? { ...node, redirects } : node;
   }
 
-  /** A list that ends with a reserved word or a closing operator, which is left in place. */
+  /** Parses a command list that ends at a reserved word or a closing operator, without consuming that token. */
   compoundList(endOps: readonly string[] = []): ListNode {
     const { lexer } = this;
     this.skipNewlines();
@@ -277,7 +277,7 @@ export class Parser {
     return { k: 'list', items, line };
   }
 
-  /** A word before a compound command is the coprocess's name. */
+  /** Parses `coproc`. A word before a compound command is the coprocess's name. */
   private coprocess(): Node {
     const { lexer } = this;
     const { line } = lexer.next();
@@ -407,7 +407,7 @@ export class Parser {
     lexer.next();
     const close = lexer.peek();
     if (close.type !== 'op' || close.text !== ')') {
-      // The ash family does not look for reserved words here.
+      // dash and ash do not recognize reserved words at this position, so they report an ordinary word.
       const found =
         close.type === 'word' && this.dialect !== 'bash' ? { ...close, text: '' } : close;
       throw this.unexpected(found, ')');

@@ -5,8 +5,8 @@
 import type { CompoundNode, CondExpr, ListNode, Node, Redirect, SimpleNode } from './ast';
 
 /**
- * `function`: bash's own layout, one command per line. `job`: the same for loops, but lists stay on one line.
- * `ash`: everything on one line.
+ * The output layout. `function`: bash's own layout, one command per line. `job`: loops are laid out the same
+ * way, but command lists stay on one line. `ash`: everything on one line.
  */
 type Layout = 'function' | 'job' | 'ash';
 

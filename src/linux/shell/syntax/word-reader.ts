@@ -369,7 +369,7 @@ const ANSI_C: Readonly<Record<string, string>> = wordTable({
   '?': '?',
 });
 
-/** `narrow` is the text to use in an ASCII-only locale. */
+/** Reads the contents of `$'...'`. `narrow` in the result is the text to use in an ASCII-only locale. */
 function readAnsiC(lexer: Lexer, at: number): { text: string; narrow: string; end: number } {
   const { src, dialect } = lexer;
   let text = '';

@@ -165,9 +165,9 @@ function* skipBlock(fd: number, size: number): Sys<boolean> {
   return true;
 }
 
-/** A block of this size may need more memory than is available. */
+/** The block size at which dd's buffer may need more memory than is available. */
 const LARGE_BYTES = 2 ** 20;
-/** More memory than any simulated node has. */
+/** Maximum buffer size: more memory than any simulated node has. */
 const BUFFER_BYTES_MAX = 2 ** 36;
 
 const CONVERSIONS = 'notrunc sync noerror fsync fdatasync swab ucase lcase excl nocreat sparse';

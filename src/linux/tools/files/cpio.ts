@@ -35,7 +35,7 @@ function written({ name, mode, mtime, data }: Member, ino: number): Uint8Array {
   return concatBytes([padded(concatBytes([encodeUtf8(`070701${head}`), own])), padded(data)]);
 }
 
-/** Returns undefined if the data is not a cpio archive. */
+/** Parses the members of a cpio archive. Returns undefined if the data is not a cpio archive. */
 function membersOf(bytes: Uint8Array): Member[] | undefined {
   const found: Member[] = [];
   for (let at = 0; at < bytes.length;) {

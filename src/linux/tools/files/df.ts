@@ -13,7 +13,7 @@ interface Filled {
   readonly source: string;
   readonly type: string;
   readonly target: string;
-  /** The file named on the command line; '-' for a row listed as a filesystem. */
+  /** The file named on the command line; '-' if the row was not selected by naming a file. */
   readonly file: string;
   readonly total: number;
   readonly free: number;

@@ -204,7 +204,7 @@ export class ExpressionReader {
         if (!match) return yield* tool.fail(`Invalid argument \`${text}' to -size`);
         const unit = { c: 1, w: 2, b: 512, k: 1024, M: 1 << 20, G: 1 << 30 }[match[2]! || 'b']!;
         const fits = numeric(match[1]!)!;
-        // BusyBox compares bytes.
+        // BusyBox compares exact sizes instead of rounding up to the unit.
         const round = tool.busybox ? (size: number) => size : Math.ceil;
         return plainTest((i) => fits(round(i.stat.size / unit)));
       }

@@ -30,7 +30,7 @@ export function compress(
   return concatBytes([...parts, made.subarray(10)]);
 }
 
-/** Undefined if it is not in gzip format. */
+/** Decompresses gzip data. Returns undefined if the data is not in gzip format. */
 export function decompress(data: Uint8Array): Uint8Array | undefined {
   if (data[0] !== 0x1f || data[1] !== 0x8b) return undefined;
   try {

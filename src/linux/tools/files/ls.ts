@@ -209,7 +209,7 @@ function cells(
   });
 }
 
-/** As many columns as fit, each as wide as its longest name and two spaces. */
+/** Lays out names in as many columns as fit, each as wide as its longest name plus two spaces. */
 function columnLines(
   list: readonly { text: string; width: number }[],
   settings: Settings,
@@ -486,7 +486,8 @@ function* run(tool: Context): Sys<number> {
     const directory = item.stat.type === 'dir' && !flags.has('d');
     (directory ? dirs : files).push(item);
   }
-  // GNU ls aligns the file columns with the directories named on the same command line.
+  // When sizing the columns for file operands, GNU ls also counts the directories named on the same command
+  // line.
   const beside = settings.busybox ? [] : dirs;
   if (files.length > 0) yield* show(tool, files, settings, beside);
   const titled = operands.length > 1 || flags.has('R');

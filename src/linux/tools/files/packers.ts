@@ -25,7 +25,10 @@ interface Packer {
     unnamed(path: string): readonly [string, number];
     broken(path: string, reason: string): string;
   };
-  /** Suffix for the output when its name cannot be derived: `.out`, or empty to skip the file. */
+  /**
+   * Suffix to append when the output name cannot be derived from the input name: `.out`, or '' to skip the
+   * file.
+   */
   readonly guess: string;
 }
 
@@ -112,7 +115,7 @@ function* converted(work: Work, path: string, data: Uint8Array): Sys<Uint8Array 
     return packer.unpack(data);
   } catch (error) {
     if (!(error instanceof PackingError)) throw error;
-    // Act like `cat` for uncompressed input.
+    // With -c and -f, pass uncompressed input through like `cat`.
     const isPlain = /magic|recognized/.test(error.message);
     if (isPlain && flags.has('c') && flags.has('f')) return data;
     const name = path === '-' ? '(stdin)' : path;

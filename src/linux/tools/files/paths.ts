@@ -11,7 +11,7 @@ export const baseName = (path: string) => path.replace(/\/+$/, '').replace(/^.*\
 
 export const joinPath = (dir: string, name: string) => `${dir.replace(/\/$/, '')}/${name}`;
 
-/** Runs an operation on a path and reports a failure in the tool family's wording. */
+/** Runs an operation on a path. On failure, prints an error in GNU's or BusyBox's wording and returns false. */
 export function* attempt(
   tool: Context,
   work: Sys<unknown>,

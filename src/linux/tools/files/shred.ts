@@ -14,7 +14,7 @@ const UNITS: Readonly<Record<string, number>> = wordTable({
   M: 2 ** 20,
 });
 
-/** Each pass waits for the disk. */
+/** Time that each overwrite pass waits for the disk. */
 const SYNC_US = 500;
 
 interface Settings {
@@ -24,7 +24,7 @@ interface Settings {
   readonly isForced: boolean;
   readonly endsWithZeros: boolean;
   readonly isTold: boolean;
-  /** `wipesync` renames a file to shorter and shorter names before removing it. */
+  /** The removal method. `wipesync` renames a file to shorter and shorter names before removing it. */
   readonly removal: string | undefined;
 }
 

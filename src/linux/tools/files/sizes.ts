@@ -12,7 +12,7 @@ export function humanSizeAsh(bytes: number): string {
   return `${(Math.round(value * 10) / 10).toFixed(1)}${'KMGTPE'[unit]!}`;
 }
 
-/** `ls`, `du`, `df`: rounded up with one decimal below ten. */
+/** Formats a size as `ls`, `du` and `df` do: rounded up, with one decimal place for values below ten. */
 export function humanSize(bytes: number): string {
   if (bytes < 1024) return String(bytes);
   const units = 'KMGTPE';

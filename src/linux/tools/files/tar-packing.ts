@@ -12,7 +12,7 @@ export interface TarPacker {
   readonly letter: string;
   is(bytes: Uint8Array): boolean;
   pack(bytes: Uint8Array): Uint8Array;
-  /** Returns undefined or throws PackingError for data it cannot read. */
+  /** Decompresses data. If the data is invalid, returns undefined or throws PackingError. */
   unpack(bytes: Uint8Array): Uint8Array | undefined;
   /** The compressor's error message and exit code for data in another format. */
   readonly complaint: string;

@@ -93,7 +93,7 @@ function* load(job: Job, path: string, unzips = false): Sys<void> {
   if (bytes instanceof SysError) {
     const reason = errnoText(bytes.errno);
     if (unzips && !tool.busybox) {
-      // The gzip child process is the one that opens the file.
+      // In GNU tar, the gzip child process opens the file, so the error message comes from the child.
       yield* tool.say(`tar (child): ${path}: Cannot open: ${reason}\n`);
       yield* tool.say('tar (child): Error is not recoverable: exiting now\n');
       return yield* fatal(tool, 'Child returned status 2');

@@ -18,7 +18,7 @@ interface Entry {
   readonly mode: number;
   /** The modification time in MS-DOS format. */
   readonly stamp: number;
-  /** The offset of its record in the central directory. */
+  /** The offset of this entry's record in the central directory. */
   readonly at: number;
 }
 
@@ -58,7 +58,10 @@ function dosStamp(unixUs: number): number {
   return (date << 16) | (hour << 11) | (minute << 5) | (second >> 1);
 }
 
-/** fflate writes times in the user's time zone, or reads the real clock, so they are overwritten. */
+/**
+ * Builds a zip archive and then overwrites its timestamps, because fflate writes times in the user's time
+ * zone or reads the real clock.
+ */
 function zipWithTimes(files: Zippable, stamps: ReadonlyMap<string, number>): Uint8Array {
   const bytes = zipSync(files, { mtime: Date.UTC(2000, 0) });
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);

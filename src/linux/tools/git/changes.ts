@@ -30,7 +30,7 @@ export function withRenames(changes: readonly Change[]): Renamed[] {
   return result.filter(({ path }) => !moved.has(path));
 }
 
-/** Loads content from the object store, or from a file that is not yet stored. */
+/** Loads a file's content from the object store, or from the working tree if it is not stored yet. */
 export type Content = (path: string, entry: Entry) => Sys<Uint8Array>;
 
 export const objectsOf =

@@ -4,7 +4,7 @@
  */
 import { note } from './go-lessons';
 
-/** Written without Sinatra, which would keep a whole CPU busy with ten workers. */
+/** The hasher service's source. It does not use Sinatra, which would keep a whole CPU busy with ten workers. */
 const HASHER = `require "digest"
 require "socket"
 
@@ -121,7 +121,7 @@ export const containerTraining = {
   files: {
     'README.md': note('container.training'),
     ...below('dockercoins'),
-    // In the real repository this is a symlink.
+    // In the real repository, stacks/dockercoins is a symlink.
     ...below('stacks/dockercoins'),
     'dockercoins/docker-compose.yml': file(
       {

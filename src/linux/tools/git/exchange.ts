@@ -30,7 +30,7 @@ export interface Remote {
   readonly repository?: Repository;
   /** A bundle file created by `git bundle`. */
   readonly bundle?: GitBundle;
-  /** A lesson repository, generated from these files. */
+  /** For a lesson's repository: the files it is generated from. */
   readonly files?: LessonFiles;
   readonly branch?: string;
 }

@@ -3,7 +3,10 @@
  * standard library.
  */
 
-/** The guide looks for these lines to report what is missing before a lab starts (labs/needs.ts). */
+/**
+ * Builds the README of a lesson's repository. The lab guide looks for its "Not in this copy" lines to report
+ * what is missing before a lab starts (labs/needs.ts).
+ */
 export const note = (title: string, ...missing: readonly string[]) =>
   `# ${title}\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n` +
   missing.map((what) => `\nNot in this copy: ${what}\n`).join('');
@@ -31,7 +34,7 @@ func Reverse(text string) (backwards string) {
 }
 `;
 
-/** The example as it was before Go modules. */
+/** The golang/example repository as it was before Go modules. */
 export const goExample = {
   branch: 'master',
   files: {

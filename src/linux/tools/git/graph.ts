@@ -7,7 +7,9 @@ export class Graph {
   /** The commit each column expects next. */
   private columns: string[] = [];
 
-  /** The rows of a commit: its own, and those that lead to the next. */
+  /**
+   * The graph rows for a commit: the commit's own row, then the connecting rows that lead to the next commit.
+   */
   rows({ id, parents }: Commit): string[] {
     if (!this.columns.includes(id)) this.columns.push(id);
     const at = this.columns.indexOf(id);
@@ -23,7 +25,7 @@ export class Graph {
       if (first === i) continue;
       this.columns.splice(i, 1);
       const behind = this.columns.length - i;
-      // The line shifts by one column per row.
+      // A line that joins another column moves left by one column per row.
       for (let step = i; step > first; step--) {
         const before = Array.from({ length: step }, () => '|').join(' ');
         const moved = step === i;

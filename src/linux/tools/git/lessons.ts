@@ -14,7 +14,9 @@ export interface LessonFiles {
   readonly files: Readonly<Record<string, string>>;
   /** Additional branches, by name. */
   readonly branches?: Readonly<Record<string, LessonFiles['files']>>;
-  /** The scripts are not yet executable; that is part of the lesson. */
+  /**
+   * Set if the repository's scripts are not executable, because making them executable is part of the lesson.
+   */
   readonly isPlain?: true;
 }
 
@@ -112,8 +114,8 @@ const votingApp: LessonFiles = {
 };
 
 /**
- * The services publish no ports and are reached through paths on Docker Flow Proxy, whose stack is named
- * proxy.
+ * The voting app behind Docker Flow Proxy. Its services publish no ports and are reached through URL paths on
+ * the proxy, whose stack is named `proxy`.
  */
 const votingBehindProxy: LessonFiles = {
   branch: 'master',
@@ -305,7 +307,7 @@ const labs = (): LessonFiles => {
 const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   ['dockersamples/linux_tweet_app', tweetApp],
   ['dockersamples/example-voting-app', votingApp],
-  // The repository has moved.
+  // The same repository under its other name, since it has moved.
   ['docker/example-voting-app', votingApp],
   ['allamand/example-voting-app', votingBehindProxy],
   ['golang/example', goExample],

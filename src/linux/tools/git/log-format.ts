@@ -29,7 +29,7 @@ const UNITS = [
 
 export function ago(seconds: number, now: number): string {
   const passed = Math.max(0, now - seconds);
-  // A unit is used once at least two of it have passed, except for the smallest.
+  // Use the largest unit that fits into the elapsed time at least twice, or else the smallest unit.
   const [unit, length] = UNITS.find(([, size]) => passed >= 2 * size || size === 1)!;
   const count = Math.floor(passed / length);
   return `${count} ${unit}${count === 1 ? '' : 's'} ago`;

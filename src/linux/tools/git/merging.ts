@@ -15,7 +15,9 @@ interface Region {
   readonly theirs?: readonly string[];
 }
 
-/** The changes of both sides, in the order of the base text. Changes that touch form one region. */
+/**
+ * The changes of both sides, in the order of the base text. Overlapping or adjacent changes form one region.
+ */
 function regionsOf(base: string[], ours: string[], theirs: string[]): Region[] {
   const sides = { ours: differences(base, ours), theirs: differences(base, theirs) };
   const all = [

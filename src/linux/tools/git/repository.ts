@@ -73,7 +73,7 @@ export function* readConfig(path: string): Sys<Setting[]> {
   return settings;
 }
 
-/** Without a value, unsets the setting. */
+/** Writes a setting to a config file, or removes the setting if `value` is omitted. */
 export function* writeConfig(path: string, name: string, value?: string): Sys<boolean> {
   const before = yield* readConfig(path);
   const known = new Map(before);
@@ -97,7 +97,7 @@ export function* setting(tool: Context, name: string, repo?: Repository): Sys<st
   return new Map(all).get(name.toLowerCase());
 }
 
-/** `git -c user.name=Ann commit` */
+/** Parses settings from the command line, as in `git -c user.name=Ann commit`. */
 function typedSettings(args: readonly string[]): Setting[] {
   const settings: Setting[] = [];
   for (let i = 0; args[i]?.startsWith('-'); i++) {

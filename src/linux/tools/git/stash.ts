@@ -23,7 +23,7 @@ import { changesOf, filesNow, replaceFiles, store } from './work-tree';
 
 const LIST = 'logs/refs/stash';
 
-/** `id title`, the newest first. */
+/** Reads the stash list: one `id title` line per stash, newest first. */
 function* readList(repo: Repository): Sys<string[]> {
   const text = yield* sys.attempt(sys.readText(`${repo.gitDir}/${LIST}`));
   return text instanceof SysError ? [] : text.split('\n').filter((line) => line !== '');

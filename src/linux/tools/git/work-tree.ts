@@ -36,8 +36,8 @@ const modeOf = (stat: FileStat) =>
   stat.type === 'symlink' ? '120000' : stat.mode & 0o100 ? '100755' : '100644';
 
 /**
- * The index entry a file would have; undefined if it is missing. The file is read only if it may have
- * changed.
+ * The index entry that a file would have if it were staged; undefined if the file is missing. The file is
+ * read only if it may have changed.
  */
 export function* lookAt(repo: Repository, path: string, known?: Staged): Sys<Staged | undefined> {
   const stat = yield* statOrNone(inTop(repo, path), false);

@@ -62,7 +62,8 @@ export class SystemArchive {
     }
     this.file(at('etc/hosts'), HOSTS);
     this.add({ name: at('etc/mtab'), type: 'symlink', linkname: '/proc/mounts' });
-    // The system's root is read-only, and DHCP needs somewhere to write.
+    // The system's root filesystem is read-only, so resolv.conf links to /run, where the DHCP client can
+    // write it.
     if (folder === '')
       this.add({
         name: 'etc/resolv.conf',

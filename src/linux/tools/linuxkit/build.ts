@@ -120,7 +120,7 @@ export class SystemBuild {
     yield* this.tell(`  Create OCI config for ${container.image}`);
     const source = yield* this.fetch(container.image);
     const oci = ociOrFail(container, source);
-    // Containers that run sequentially do so in name order.
+    // Containers that run one after another start in name order, so prefix each name with its index.
     const order = section === 'services' ? '' : `${String(index).padStart(3, '0')}-`;
     const bundle = `containers/${section}/${order}${container.name}`;
     const isReadOnly = oci.root.readonly === true;
@@ -161,7 +161,7 @@ export class SystemBuild {
     else this.archive.file(name, data, mode);
   }
 
-  /** Returns undefined for an optional file that is missing. */
+  /** Returns a file's contents, or undefined if the file is optional and missing. */
   private *contentsOf(file: ConfigFile, name: string): Sys<string | Uint8Array | undefined> {
     const { contents, source, metadata } = file;
     const given = Object.entries({ Contents: contents, Source: source, Metadata: metadata })

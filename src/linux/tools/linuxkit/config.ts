@@ -98,7 +98,7 @@ const SYSTEM: Shape = {
     init: STRINGS,
     ...all('onboot onshutdown services', { items: CONTAINER }),
     files: { items: FILE },
-    // Present in older files, but ignored.
+    // The `trust` key appears in older YAML files and is ignored.
     trust: { keys: all('image org', STRINGS) },
     volumes: 'left',
   },

@@ -23,7 +23,7 @@ function labelOf({ Labels }: ImageConfig): Settings {
     );
     if (lists.every(isWords)) return label;
   } catch {
-    // Reported below.
+    // Invalid JSON is reported by the error below.
   }
   throw new BuildError(`invalid label ${LABEL}`);
 }

@@ -27,7 +27,7 @@ const LONG = {
 
 /** The result of making a target. */
 interface Made {
-  /** The file's modification time (Unix time); infinity for a target made without a file. */
+  /** The target file's modification time (Unix time); infinity if making the target produced no file. */
   readonly us: number;
   readonly isNew: boolean;
 }

@@ -31,7 +31,7 @@ const FILES_MAX = 1000;
 export class Makefile {
   private files = 0;
   readonly rules: Rule[] = [];
-  /** `target: NAME = value` */
+  /** Target-specific variables (`target: NAME = value`). */
   readonly own = new Map<string, Map<string, string>>();
   private rule: Rule | undefined;
   private readonly conditions: Condition[] = [];
@@ -41,7 +41,7 @@ export class Makefile {
 
   constructor(readonly variables: Variables) {}
 
-  /** Returns false if the file does not exist. */
+  /** Reads and parses a makefile. Returns false if the file does not exist. */
   *read(path: string): Sys<boolean> {
     const text = yield* sys.attempt(sys.readText(path));
     if (text instanceof SysError) return false;

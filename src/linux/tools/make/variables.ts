@@ -8,7 +8,7 @@ import type { Context } from '../tool';
 
 export interface Variable {
   readonly value: string;
-  /** Expanded when it was set (`:=`), not when it is used. */
+  /** True if the value was expanded when the variable was set (`:=`), rather than on each use. */
   readonly isSimple: boolean;
   readonly origin: 'default' | 'environment' | 'file' | 'command line';
 }

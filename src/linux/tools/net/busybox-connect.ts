@@ -103,7 +103,7 @@ function* runTelnet(tool: Context): Sys<number> {
   if (host === undefined) return yield* tool.usage();
   const fd = yield* connectOrDie(tool, yield* addressOf(tool, host), Number(port));
   yield* sys.write(1, `Connected to ${host}\n`);
-  // Exits at EOF on its input, without waiting for a reply.
+  // BusyBox telnet exits at EOF on stdin, without waiting for a reply.
   if (!(yield* relay(fd, { shuts: false, quitUs: 0 }))) return 0;
   yield* tool.say('Connection closed by foreign host\r\n');
   return 1;

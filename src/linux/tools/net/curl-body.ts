@@ -35,7 +35,7 @@ function wayOf(name: string): keyof typeof WORDS | undefined {
 export function* readBody(options: Options): Sys<Body | undefined> {
   const asked = options.all.map(([name]) => wayOf(name)).filter((way) => way !== undefined);
   const ways = [...new Set(asked)];
-  // An upload is ordered after the other methods.
+  // Move an upload (-T) after the other request methods, for the error message about conflicting methods.
   if (ways[0] === 'put') ways.reverse();
   if (ways.length > 1 && !(options.flags.has('G') && !ways.includes('put')))
     yield* twoWays(options, ways[0]!, ways[1]!);
@@ -105,7 +105,7 @@ function joinedLines(bytes: Uint8Array): Uint8Array {
   });
 }
 
-/** `content`, `=content`, `name=content`, `@file` and `name@file`. */
+/** Encodes one `--data-urlencode` argument: `content`, `=content`, `name=content`, `@file` or `name@file`. */
 function* encodedPart(options: Options, value: string): Sys<Uint8Array> {
   const sign = value.includes('=') ? '=' : '@';
   const at = value.indexOf(sign);
@@ -154,7 +154,7 @@ function typeOf(path: string): string | undefined {
   return TYPES.find(([pattern]) => pattern.test(path))?.[1];
 }
 
-/** `multipart/form-data`. */
+/** Builds a `multipart/form-data` body. */
 function* formOf(options: Options): Sys<Body> {
   const noise = yield* sys.random(8);
   const hex = [...noise].map((b) => b.toString(16).padStart(2, '0')).join('');

@@ -44,7 +44,7 @@ export interface Transfer {
   url: Url;
   redirects: number;
   remote: string;
-  /** Cleared after a redirect that must be followed with GET. */
+  /** The request body. Cleared after a redirect that must be followed with GET. */
   body: Body | undefined;
   readonly cookies: CookieJar;
   /** `-C`: the number of bytes already downloaded. */

@@ -118,7 +118,7 @@ export class CookieJar {
           url.path.startsWith(c.path.replace(/\/?$/, '/'))) &&
         (!c.secure || url.secure),
     );
-    // Longer paths first.
+    // Cookies with longer paths are sent first.
     const sorted = fits.toSorted((a, b) => b.path.length - a.path.length);
     return [...sorted.map(({ name, value }) => `${name}=${value}`), this.said]
       .filter((each) => each !== '')

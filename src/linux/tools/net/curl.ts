@@ -308,7 +308,7 @@ function* follow(t: Transfer): Sys<void> {
   ) {
     if (t.redirects >= 50) throw new CurlFault(47, 'Maximum (50) redirects followed');
     const place = t.head.location;
-    // `Curl_follow`: switch to GET and drop the body, except that an upload keeps it unless the status is
+    // As in `Curl_follow`: switch to GET and drop the body. An upload keeps its body unless the status is
     // 303.
     if (t.head.status === 303 || (t.head.status < 303 && t.body?.kind !== 'upload'))
       t.body = undefined;

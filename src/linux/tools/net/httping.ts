@@ -41,7 +41,7 @@ function* ask(address: string, { host, port, path }: Target, method: string): Sy
   }
 }
 
-/** Returns the output line, plus the time if the response was a 200. */
+/** Sends one request. Returns the line to print, plus the response time if the status was 200. */
 function* ping(target: Target, seq: number, flags: ReadonlySet<string>): Sys<[string, number?]> {
   const beganMs = yield* nowMs();
   const found = yield* sys.attemptExcept(sys.resolve(target.host), 'EINTR');

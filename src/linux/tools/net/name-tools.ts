@@ -6,7 +6,7 @@ import { sys, SysError, type Sys } from '../../kernel';
 import { formatTime, append } from '../../shell';
 import type { Context, Tool } from '../tool';
 
-/** Timeout for an unknown name server. */
+/** How long to wait for a name server that does not reply. */
 const SILENCE_US = 5_000_000;
 
 export function* lookup(
@@ -55,14 +55,15 @@ function* answerTo(name: string, type: string): Sys<string | undefined> {
     return host === undefined ? undefined : `${arpa}\tname = ${host}\n`;
   }
   const found = yield* askServer(name);
-  // Docker's DNS server forwards non-address queries upstream, where its names are unknown.
+  // Docker's DNS server forwards non-address queries to the upstream server, which does not know container or
+  // service names.
   if (!found || type === 'any') return undefined;
   const more = type === 'aaaa' ? yield* lookup(name, 'AAAA') : undefined;
   const addresses = (type === 'a' ? found : more)?.addresses ?? [];
   return addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
 }
 
-/** True if there is no server at that address to reply. */
+/** True if nothing replies at the name server's address. */
 function* isSilent(server: string): Sys<boolean> {
   const error = yield* sys.attemptExcept(sys.ping(server, 56, 64, SILENCE_US), 'EINTR');
   return error instanceof SysError;

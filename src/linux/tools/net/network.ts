@@ -77,7 +77,7 @@ function* runPing(tool: Context): Sys<number> {
     return 1;
   }
   yield* checkNumbers(tool, values);
-  // A clone resumes just after its checkpoint.
+  // A cloned process resumes just after its last checkpoint, with the state saved there.
   const before = tool.start.resume as PingResume | undefined;
   let address = before?.address ?? host;
   if (!before && !/^\d+\.\d+\.\d+\.\d+$/.test(host)) {
@@ -141,7 +141,7 @@ function* refusePing(tool: Context): Sys<number> {
   );
 }
 
-/** The state saved at a checkpoint. */
+/** The state that ping saves at a checkpoint, from which a cloned process resumes. */
 interface PingResume {
   readonly address: string;
   readonly begin: number;

@@ -11,7 +11,8 @@ export interface RelayRules {
 }
 
 /**
- * Copies in both directions until the peer closes. Returns true if it did, or false if this side quit first.
+ * Copies data in both directions. Returns true if the peer closed the connection, or false if this side quit
+ * first.
  */
 export function* relay(fd: number, rules: RelayRules): Sys<boolean> {
   let state = { input: true, net: true };

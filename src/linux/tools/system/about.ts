@@ -167,6 +167,6 @@ export const ABOUT_TOOLS: readonly Tool[] = [
   { name: 'lscpu', only: 'gnu', run: runLscpu },
   { name: 'locale', only: 'gnu', run: runLocale },
 ];
-/** Nodes have these. Images get lsb_release only from its package. */
+/** Nodes have lsb_release and hostnamectl. Container images get lsb_release only by installing its package. */
 export const lsbRelease: Tool = { name: 'lsb_release', run: runLsbRelease };
 export const hostnamectl: Tool = { name: 'hostnamectl', run: runHostnamectl };

@@ -292,5 +292,5 @@ export const CRON_TOOLS: readonly Tool[] = [
     run: runCrontab,
   },
 ];
-/** Debian's daemon, installed by its package. */
+/** Debian's cron daemon, which is installed by its own package. */
 export const cron: Tool = { name: 'cron', run: runCrond };

@@ -14,7 +14,7 @@ const STATUS = '/var/lib/dpkg/status';
 const ENGINE = 'docker-ce';
 const CLIENT = 'docker-ce-cli';
 const debVersion = (version: string) => `5:${version}-1~debian.12~bookworm`;
-/** Newest first. */
+/** The available versions of each Docker package, newest first. */
 const VERSIONS: ReadonlyMap<string, readonly string[]> = new Map([
   [ENGINE, PACKAGED_VERSIONS.map(debVersion)],
   [CLIENT, PACKAGED_VERSIONS.map(debVersion)],
@@ -23,7 +23,7 @@ const VERSIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['docker-compose-plugin', ['2.40.3-1~debian.12~bookworm']],
 ]);
 const PACKAGES = [...VERSIONS.keys()];
-/** The apt-get that installs all other packages. */
+/** Path of the apt-get that installs all packages other than Docker's. */
 export const APT_OF_IMAGES = '/usr/lib/apt/apt-get';
 const newest = (name: string) => VERSIONS.get(name)![0]!;
 /** Debian's own packages, installed on a node that runs Debian's Docker version. */
@@ -168,7 +168,10 @@ function* unpack(
   yield* sys.sleep(UNPACK_US);
 }
 
-/** Restarts the engine, and with it every workload that has no other node to run on. */
+/**
+ * Sets up the unpacked packages. This restarts the engine, and with it every workload that has no other node
+ * to run on.
+ */
 function* setUp(tool: Context, changes: readonly Wanted[], before: Installed): Sys<number> {
   const after = new Map(before);
   for (const { name, version } of changes) {

@@ -193,7 +193,7 @@ function* runFile(tool: Context): Sys<number> {
   return 0;
 }
 
-/** `ls` under other names. */
+/** Creates a tool that runs `ls` with fixed options, for `dir` and `vdir`. */
 const listing = (...options: readonly string[]) =>
   function* (tool: Context): Sys<number> {
     return yield* becomeProgram(tool, ['ls', ...options, ...tool.args], tool.env, tool.name);
@@ -214,5 +214,5 @@ export const MACHINE_TOOLS: readonly Tool[] = [
   { name: 'dir', only: 'gnu', run: listing('-C', '-b') },
   { name: 'vdir', only: 'gnu', run: listing('-l', '-b') },
 ];
-/** Installed by its own package. */
+/** The `file` program, which is installed by its own package. */
 export const file: Tool = { name: 'file', run: runFile };

@@ -49,12 +49,12 @@ function* runUnshare(tool: Context): Sys<number> {
   });
   const kinds = kindsOf(options);
   const argv = options.operands.length > 0 ? options.operands : shellOf(tool);
-  // The program gets its own mount namespace, where /proc shows the new PID namespace.
+  // With --mount-proc, the program gets its own mount namespace, where /proc shows the new PID namespace.
   const mountsProc = options.flags.has('proc');
   if (mountsProc && !kinds.includes('mnt')) kinds.push('mnt');
   const mounts = mountsProc ? 'mount -t proc proc /proc && ' : '';
   const status = yield* sys.attempt(function* () {
-    // Only children enter a new PID namespace; -f forks one.
+    // Only child processes enter a new PID namespace, so -f forks a child to run the program.
     if (options.flags.has('f')) {
       yield* tool.flush();
       const pid = yield* sys.spawn({

@@ -59,7 +59,7 @@ class Parser {
       if (word === '--') break;
       if (word.startsWith('--')) this.long(word.slice(2), '--');
       else if (word.startsWith('-') && word !== '-') {
-        // A single letter is the short option, if there is one.
+        // A dash and a single letter is a short option, if a short option with that letter exists.
         const isShort = word.length === 2 && this.wanted.short.includes(word[1]!);
         const isLong =
           this.wanted.isAlternative &&
@@ -151,7 +151,7 @@ const cshQuote = (text: string): string =>
 
 function* runGetopt(tool: Context): Sys<number> {
   const { args } = tool;
-  // Compatibility mode: only the option string and the arguments.
+  // In compatibility mode, getopt takes no options of its own: only the option string and the arguments.
   const isOld = args[0] !== undefined && !args[0].startsWith('-');
   const { flags, values, operands, all } = isOld
     ? { flags: new Set<string>(['u']), values: new Map<string, string>(), operands: args, all: [] }

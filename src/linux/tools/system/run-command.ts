@@ -1,4 +1,4 @@
-/** Running a program once for find or xargs. */
+/** Helper that runs one command for find or xargs. */
 import { sys, type Sys } from '../../kernel';
 import { statusOf } from '../../shell';
 import { cannotRun, findProgram } from './running';

@@ -184,8 +184,8 @@ function* finishTimeout(
 }
 
 /**
- * BusyBox timeout execs the program, and a separate watcher process (`-p` names its target) kills it. As a
- * container's PID 1, the program ignores the signal.
+ * BusyBox timeout execs the program, and a separate watcher process (`-p` names its target) kills it. If the
+ * program is a container's PID 1, it ignores the signal.
  */
 function* becomeWatched(
   tool: Context,

@@ -59,8 +59,8 @@ function* runChroot(tool: Context): Sys<number> {
 }
 
 /**
- * Runs the program and ignores the options, since the kernel lacks these settings. Queries are handled
- * separately.
+ * Runs the program and ignores the options, since the simulated kernel lacks these settings. Options that
+ * query a setting are handled separately.
  */
 function* passOn(
   tool: Context,

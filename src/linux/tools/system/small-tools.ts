@@ -58,7 +58,7 @@ function* runYes(tool: Context): Sys<number> {
   // BusyBox parses no options and prints its arguments as is.
   if (!tool.busybox) yield* tool.options({ short: '' });
   const line = `${tool.args.length > 0 ? tool.args.join(' ') : 'y'}\n`;
-  // A larger buffer than real yes uses, since a large write costs the page no more than a small one.
+  // Use a larger buffer than real yes does, since a large write costs the simulator no more than a small one.
   const block = encodeUtf8(line.repeat(Math.max(1, Math.floor(65_536 / line.length))));
   for (;;) {
     yield* sys.turn('yes', undefined);
@@ -91,8 +91,8 @@ function* runSleep(tool: Context): Sys<number> {
 }
 
 /**
- * Stopping and continuing does not shorten a sleep. An infinite sleep sets no deadline, because time running
- * at full speed would eventually reach it.
+ * Sleeps for the full duration, even if the process is stopped and continued. An infinite sleep sets no
+ * deadline, because virtual time running at full speed would eventually reach it.
  */
 function* sleepFully(us: number): Sys<void> {
   const end = (yield* sys.clock()).monotonicUs + Math.round(us);

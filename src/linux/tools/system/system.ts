@@ -95,7 +95,7 @@ function* runMan(tool: Context): Sys<number> {
   return yield* tool.fail(`no manual entry for '${name!}'`);
 }
 
-/** Polling interval for new output from a demo. */
+/** Polling interval for new output from `chaos demo`. */
 const ASK_AGAIN_US = 100_000;
 
 function* runChaos(tool: Context): Sys<number> {

@@ -156,7 +156,7 @@ interface Shown {
 function* loop(tool: Context, plan: Plan): Sys<number> {
   const resumed = tool.start.resume as Shown | undefined;
   let { lines, previous }: Shown = resumed ?? { lines: [], previous: undefined };
-  // A clone resumes from the checkpoint.
+  // A cloned process has just resumed from the checkpoint, so its first iteration skips saving one.
   for (let first = resumed !== undefined; ; first = false) {
     if (!first) yield* sys.checkpoint({ lines, previous } satisfies Shown);
     const got = yield* sys.attempt(capture(tool, plan), 'EINTR');

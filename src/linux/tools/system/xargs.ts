@@ -137,7 +137,7 @@ function* runXargs(tool: Context): Sys<number> {
   });
   let text = yield* inputOf(tool, values.get('a'));
   const end = values.get('E');
-  // Ignore input from the EOF word on. An empty EOF word has no effect.
+  // Ignore the -E end-of-file word and all input after it. An empty word has no effect.
   if (end) text = text.replace(new RegExp(`(^|\\s)${escapeRegExp(end)}(\\s[^]*)?$`), '');
   const replace = values.get('I');
   let items: string[] | undefined;

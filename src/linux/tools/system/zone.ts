@@ -54,7 +54,7 @@ export function zoneOf(tz: string | undefined, unixUs: number, musl: boolean): Z
   // Without a rule, musl always applies DST.
   const summer = (musl && !tz.includes(',')) || isSummer(tz, unixUs, seconds);
   if (!summer) return { name, seconds };
-  // Ireland's rule treats winter as the exception, one hour back.
+  // Ireland's rule treats summer time as standard, and winter time as a shift of one hour back.
   const shift = tz.startsWith('IST-1GMT0') ? -3600 : 3600;
   return { name: match[4].replace(/[<>]/g, ''), seconds: seconds + shift };
 }

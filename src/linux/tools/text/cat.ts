@@ -7,11 +7,11 @@ interface State {
   line: number;
   atStart: boolean;
   blank: boolean;
-  /** Number of files started, used as the key of each file's loop. */
+  /** Number of files opened so far. Gives each file's read loop a unique checkpoint key. */
   files: number;
 }
 
-/** CPU time per byte inspected, so that endless files use virtual time. */
+/** CPU time per byte inspected, so that virtual time advances while an endless file is read. */
 const DECORATION_US = 0.005;
 const OWN_BYTES = 900 << 10;
 

@@ -20,7 +20,10 @@ interface Tally {
 const plural = (count: number) => (count === 1 ? '' : 's');
 const titleOf = (tool: Context) => tool.tool.name.replace('sum', '').toUpperCase();
 
-/** Parses a line of a list into checksum and filename, in either format. */
+/**
+ * Parses a line of a checksum list into checksum and filename. Accepts both `SUM  name` and `MD5 (name) =
+ * SUM`.
+ */
 function readLine(line: string, digits: number, isBusybox: boolean): [string, string] | undefined {
   const tagged = isBusybox ? null : /^[A-Z0-9-]+ \((.*)\) = ([0-9a-fA-F]+)$/.exec(line);
   const [sum, name] = tagged

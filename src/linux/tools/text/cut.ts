@@ -101,7 +101,7 @@ function* runCut(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** The part of a line that is compared. */
+/** The part of a line that uniq compares. */
 function keyOf(line: string, { flags, values }: Options): string {
   let key = line;
   for (let n = Number(values.get('f') ?? 0); n > 0 && key !== ''; n--)

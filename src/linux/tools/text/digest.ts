@@ -20,7 +20,7 @@ const HASHES: Readonly<Record<string, Hash>> = wordTable({
   b2sum: blake2b,
   sha3sum: sha3_224,
 });
-/** Tools that only one family has. The others are in both. */
+/** Tools that exist only in GNU coreutils or only in BusyBox. All others exist in both. */
 const ONLY: Readonly<Record<string, 'gnu' | 'busybox'>> = wordTable({
   sha224sum: 'gnu',
   sha384sum: 'gnu',

@@ -22,7 +22,10 @@ interface Search {
   readonly after: number;
   readonly max: number;
   readonly options: Options;
-  /** True if no path was given: the current directory is searched but not shown in the output. */
+  /**
+   * True if no path was given. The current directory is then searched, but its name is omitted from the
+   * output.
+   */
   readonly isImplied: boolean;
   titled: boolean;
   found: boolean;
@@ -171,7 +174,10 @@ function spans(search: Search, line: string): [number, number][] {
 /** Maximum line length. A longer line (such as all of /dev/zero) would exceed the node's memory. */
 const LINE_MAX = 1 << 24;
 
-/** Decides how to handle the buffer `pending`, of which `text` was just read. */
+/**
+ * Decides whether to search the buffered lines, read more or stop. `pending` is the buffer, and `text` is the
+ * part of it that was just read.
+ */
 function* begun(
   search: Search,
   name: string,

@@ -79,7 +79,7 @@ function* title(tool: Context, path: string, first: boolean): Sys<void> {
   yield* tool.print(`${first ? '' : '\n'}==> ${path === '-' ? 'standard input' : path} <==\n`);
 }
 
-/** Prints the first part while reading, so that a pipe's writer can be stopped early. */
+/** Prints the start of the input while reading it, so that a pipe's writer can be stopped early. */
 function* headFrom(tool: Context, fd: number, count: Count): Sys<void> {
   if (count.sign === '-') {
     const all = yield* sys.readAll(fd);
@@ -181,7 +181,7 @@ function* runTail(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** The state saved at a checkpoint. */
+/** The state that `tail -f` saves at a checkpoint, from which a cloned process resumes. */
 interface Followed {
   readonly open: readonly { readonly path: string; readonly fd: number }[];
   readonly last: string;

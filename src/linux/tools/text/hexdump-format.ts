@@ -5,7 +5,7 @@
 import { wordTable } from '../../../lib/base';
 import { formatPrintf, checkedLength } from '../../shell';
 
-/** A piece that prints some bytes, an address, or only text. */
+/** One piece of a format string. It prints input bytes, an address or literal text. */
 interface Piece {
   readonly kind: 'text' | 'number' | 'character' | 'string' | 'address' | 'end';
   readonly text: string;
@@ -116,7 +116,7 @@ export class HexdumpFormat {
   ) {
     const lines = sources.map((source) => unitsOf(source, isBusybox));
     this.blockBytes = Math.max(0, ...lines.map(sizeOf));
-    // The last unit of a shorter format repeats to the end of the block.
+    // If a format consumes less than a whole block, its last unit repeats to the end of the block.
     this.lines = lines.map((units) => {
       const last = units.at(-1);
       const left = this.blockBytes - sizeOf(units);

@@ -49,7 +49,7 @@ function* runFold(tool: Context): Sys<number> {
   for (const path of operands.length > 0 ? operands : ['-']) {
     const read = yield* tool.inputText(path);
     if (read === undefined) continue;
-    // BusyBox counts characters here.
+    // BusyBox fold counts characters rather than bytes, unless -b is given.
     const text = tool.busybox && !flags.has('b') ? read : tool.units(read);
     const lines = text.split('\n').map((l) => foldLine(l, width, flags.has('s')).join('\n'));
     yield* tool.print(lines.join('\n'));

@@ -6,7 +6,7 @@ import type { Context } from '../tool';
 
 export interface Line {
   readonly text: string;
-  /** False for a last line without a trailing newline. */
+  /** True if the line ends with a newline, which the last line may lack. */
   readonly ended: boolean;
 }
 

@@ -22,7 +22,10 @@ class View {
   constructor(
     readonly lines: readonly string[],
     readonly name: string,
-    /** BusyBox shows an empty line after the last one, and a line of its own below that. */
+    /**
+     * True for BusyBox less, which shows an empty line after the end of the text, and a line of its own below
+     * that.
+     */
     readonly busybox: boolean,
   ) {}
 
@@ -130,7 +133,7 @@ function* more(tool: Context, text: string): Sys<number> {
       at += shown.length;
       yield* sys.write(1, shown.map((l) => `${l}\n`).join(''));
       if (at >= lines.length) return 0;
-      // BusyBox has read one line and a character ahead.
+      // BusyBox computes the percentage after reading ahead by one line and one character.
       const read = lines.slice(0, tool.busybox ? at + 1 : at).join('\n').length + 1;
       const percent = Math.floor(((read + (tool.busybox ? 1 : 0)) * 100) / size);
       const gnu = `\x1b[7m--More--(${percent}%)\x1b[0m`;
@@ -182,7 +185,7 @@ function* run(tool: Context): Sys<number> {
   let text = '';
   for (const path of paths.length > 0 ? paths : ['-']) {
     const bytes = path === '-' ? yield* sys.readAll(0) : yield* tool.input(path);
-    // The full more(1) prints a header for each file when it is not paging.
+    // util-linux more prints a header for each file when its output is not a terminal.
     const isNamed = tool.name === 'more' && !tool.busybox && path !== '-' && !onTerminal;
     const title = isNamed ? `::::::::::::::\n${path}\n::::::::::::::\n` : '';
     if (bytes !== undefined) text += title + decodeUtf8(bytes);

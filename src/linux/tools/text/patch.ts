@@ -56,8 +56,8 @@ const side = ({ lines }: Hunk, without: '+' | '-') =>
   lines.filter((line) => !line.startsWith(without)).map((line) => line.slice(1));
 
 /**
- * Finds the lines, searching from `start`. A hunk with less trailing than leading context must match at the
- * end of the file.
+ * Finds the position of a hunk's lines in the file, searching from `start`. A hunk with less trailing than
+ * leading context must match at the end of the file.
  */
 function placeOf(
   text: readonly string[],

@@ -136,7 +136,7 @@ function* runPr(tool: Context): Sys<number> {
 function columnsOf(lines: readonly string[], columns: number, width: number): string[] {
   if (columns === 1) return [...lines];
   const [least, more] = [Math.floor(lines.length / columns), lines.length % columns];
-  // The first columns get the remaining lines.
+  // If the lines do not divide evenly, the first columns get one extra line each.
   const startOf = (column: number) => column * least + Math.min(column, more);
   return Array.from({ length: least + (more > 0 ? 1 : 0) }, (_, row) => {
     let text = '';
@@ -265,5 +265,5 @@ export const SHAPE_TOOLS: readonly Tool[] = [
   { name: 'pr', only: 'gnu', authors: 'Pete TerMaat and Roland Huebner', run: runPr },
   { name: 'numfmt', only: 'gnu', authors: 'Assaf Gordon', run: runNumfmt },
 ];
-/** Provided by the gettext-base package. */
+/** envsubst, which is provided by the gettext-base package. */
 export const envsubst: Tool = { name: 'envsubst', run: runEnvsubst };

@@ -54,7 +54,7 @@ function* runWc(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** A directory prints an error and then counts as empty. */
+/** Reads one input of wc. For a directory, prints an error and returns empty content. */
 function* wcInput(tool: Context, path: string): Sys<Uint8Array | undefined> {
   if (path === '-') return yield* tool.input(path);
   const result = yield* sys.attempt(sys.readFile(path));
@@ -63,7 +63,9 @@ function* wcInput(tool: Context, path: string): Sys<Uint8Array | undefined> {
   return result.errno === 'EISDIR' ? new Uint8Array(0) : undefined;
 }
 
-/** GNU wc derives the column width from the total file size; a non-regular file makes it 7. */
+/**
+ * GNU wc derives the column width from the total file size. With a non-regular file, the width is at least 7.
+ */
 function* wcWidth(paths: readonly string[], widest: number): Sys<number> {
   let total = 0;
   let least = 1;
@@ -181,7 +183,7 @@ function* runSeq(tool: Context): Sys<number> {
 }
 
 function* runRev(tool: Context): Sys<number> {
-  // util-linux cannot read characters outside the locale; BusyBox always reads UTF-8.
+  // util-linux rev fails on characters that are invalid in the locale; BusyBox always reads UTF-8.
   const isNarrow = tool.countsBytes && !tool.busybox;
   const reverse = function* (line: string): Sys<void> {
     const text = textOf(line);

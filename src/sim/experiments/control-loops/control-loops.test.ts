@@ -7,7 +7,7 @@ const [swarm, kubernetes, mesos] = ORCHESTRATORS;
 const POWER: Failure = { kind: 'power', healsAtMs: 0 };
 const cut = (seconds: number): Failure => ({ kind: 'cable', healsAtMs: seconds * 1000 });
 
-/** The time in seconds of each stage that was reached. */
+/** The time, in seconds, at which each stage was reached. */
 function stages(orchestrator: Orchestrator, failure: Failure, patience?: number) {
   const course = meetFailure(orchestrator, failure, patience);
   const times = (['lost', 'replaced', 'back', 'stopped'] as const).flatMap((stage) => {
@@ -18,10 +18,10 @@ function stages(orchestrator: Orchestrator, failure: Failure, patience?: number)
 }
 
 test('the replica on a dead node is replaced after the sum of the default timers', () => {
-  // Real swarms: medians of 12.45 s and 18.23 s.
+  // On real swarms, the medians of these two times are 12.45 s and 18.23 s.
   expect(stages(swarm, POWER)).toEqual({ lost: 12.5, replaced: 18 });
   expect(stages(kubernetes, POWER)).toEqual({ lost: 52.5, replaced: 353 });
-  // 75 s after the first unanswered ping.
+  // Mesos declares the agent lost 75 s after the first unanswered ping.
   expect(stages(mesos, POWER)).toEqual({ lost: 82.5, replaced: 84 });
 });
 

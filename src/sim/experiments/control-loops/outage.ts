@@ -7,7 +7,7 @@
 export interface Failure {
   /** `power`: node2 is permanently dead. `cable`: it keeps running but is unreachable. */
   readonly kind: 'power' | 'cable';
-  /** When the cable is plugged back in. */
+  /** The time at which node2's network cable is plugged back in. */
   readonly healsAtMs: number;
 }
 
@@ -20,14 +20,14 @@ export type Stage = 'silent' | 'lost' | 'acts' | 'replaced' | 'back' | 'stopped'
 export interface LoopEvent {
   readonly atMs: number;
   readonly stage: Stage;
-  /** One of the orchestrator's `parts`. */
+  /** The component that acted: one of the orchestrator's `parts`. */
   readonly by: string;
   readonly text: string;
 }
 
 export interface Course {
   readonly events: readonly LoopEvent[];
-  /** The heartbeats that were due. */
+  /** Every heartbeat that was due, and whether it arrived. */
   readonly beats: readonly { readonly atMs: number; readonly isHeard: boolean }[];
 }
 
@@ -57,7 +57,7 @@ export interface Orchestrator {
 export const FROM_MS = -20_000;
 export const UNTIL_MS = 420_000;
 const TICK_MS = 500;
-/** Start time of a container whose image is already pulled, as recorded on real swarms. */
+/** Time needed to start a container whose image is already pulled, as measured on real swarms. */
 const START_MS = 500;
 
 export class Outage {

@@ -4,7 +4,7 @@ export interface Demonstration {
   readonly title: string;
   /** A sentence or two on what to watch while the demo plays. */
   readonly watch: string;
-  /** The view of the page that shows it best. */
+  /** The view of the page that shows the demo best. */
   readonly view: 'topology' | 'raft' | 'services' | 'request';
   /** The swarm that the demo needs; anything missing is created first. */
   readonly managers: number;

@@ -41,7 +41,10 @@ const type = (on: string, command: string, save = 'answer'): RunStep => ({
 const STATE =
   "docker info --format '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}}' 2>/dev/null";
 
-/** Prints the node's state once it is no longer "pending"; a removed node stays pending. */
+/**
+ * A shell command that prints the node's swarm state once it is no longer "pending"; a removed node stays
+ * pending.
+ */
 const SETTLED =
   `for i in $(seq 20); do s=$(${STATE}); ` +
   '[ -n "$s" ] && [ "${s#pending}" = "$s" ] && break; sleep 1; done; echo "$s"';
@@ -64,8 +67,9 @@ export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
 }
 
 /**
- * Prints "yes" once the given number of nodes are ready and no manager is unreachable; times out otherwise.
- * For example, a node that was removed while it was down still thinks it is a member.
+ * A shell command that prints "yes" once the given number of nodes are ready and no manager is unreachable,
+ * and times out otherwise. It times out, for example, if a node was removed while it was down and still
+ * thinks it is a member.
  */
 function wholeness(active: number): string {
   const list = "timeout 5 docker node ls --format '{{.Status}} {{.ManagerStatus}}'";

@@ -20,9 +20,9 @@ export interface RunStep {
   /** Retry every second until the command succeeds. */
   readonly until: boolean;
   readonly waits: boolean;
-  /** The name under which the output is saved. */
+  /** The placeholder name under which the command's output is saved. */
   readonly save?: string;
-  /** A status check: not shown, and not logged as a separate command. */
+  /** Marks the command as a status check, which is neither shown nor logged as a separate command. */
   readonly quiet?: boolean;
   /** The deadline for a command that is retried. */
   readonly giveUpAt?: number;

@@ -88,7 +88,7 @@ export class Stage {
     return this.more(0);
   }
 
-  /** The output from that character offset on, and whether more will follow. */
+  /** Returns the demo's output from character offset `from` on, and whether more will follow. */
   private more(from: number): Spoken {
     const text = this.text.slice(from);
     return { text, exitCode: this.exitCode ?? 0, more: this.demo !== undefined };
@@ -188,7 +188,10 @@ export class Stage {
     return exec.startsWith(PREFIX);
   }
 
-  /** Takes output from a demo program; `soonest` is the earliest time for the step after it exits. */
+  /**
+   * Handles the output or exit of a program that the demo started. If it has exited, the next step runs no
+   * earlier than `soonest`.
+   */
   take(output: ProgramOutput, soonest: number): void {
     if (this.waiting?.exec !== output.exec) return;
     if (output.kind === 'exec-output') this.waiting.output += output.data;
@@ -215,7 +218,7 @@ export class Stage {
     if (exitCode !== 0) this.end(1, `Demo failed: a command exited with code ${exitCode}`);
   }
 
-  /** Takes the response to one of the demo's chaos commands. */
+  /** Handles the response to one of the demo's chaos commands. */
   answered(text: string, exitCode: number): void {
     if (exitCode !== 0) this.end(1, `Demo failed: ${text.trim()}`);
   }

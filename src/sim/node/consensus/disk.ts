@@ -13,7 +13,7 @@ export interface StoredLog {
   entries: Entry[];
 }
 
-/** The state that one Ready needs persisted. */
+/** The state that must be persisted for one Ready (a batch of output from the Raft core). */
 export interface LogWrite {
   readonly hardState: HardState | undefined;
   readonly snapshot: Snapshot | undefined;

@@ -11,7 +11,7 @@ import { aboutChanges } from './about-changes';
 export interface CommandData {
   readonly changes: readonly StoreChange[];
   readonly summary: string;
-  /** Identifies the proposal and the member incarnation that made it. */
+  /** Identifies the proposal and the member that made it; differs after each restart of that member. */
   readonly origin: string;
   readonly cause: number;
 }

@@ -17,7 +17,7 @@ import type { ConsensusPorts, RaftWire } from './ports';
 import { RaftConsensus, newRaftId } from './raft-consensus';
 
 export class RaftConsensusFactory implements ConsensusFactory {
-  /** The most recently created log, for faults that target it. */
+  /** The most recently created Raft log, so that injected faults can reach it. */
   private current: RaftConsensus | undefined;
 
   constructor(

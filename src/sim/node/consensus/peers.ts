@@ -115,7 +115,7 @@ export class Peers {
     return late;
   }
 
-  /** Members at a LAN address (a node that rejoined briefly has two). */
+  /** The Raft IDs of the members at a LAN address. A node that has rejoined has two IDs for a short time. */
   at(lanAddress: string): string[] {
     const found: string[] = [];
     for (const [raftId, { member }] of this.peers)

@@ -68,7 +68,10 @@ export class RaftConsensus implements Consensus, Wakeable {
   private readonly removedIds = new Set<string>();
   private readonly health: HealthChecks;
   private readonly strangers: Strangers;
-  /** Local proposals whose entries are not applied yet; maps origin to the store's token. */
+  /**
+   * Local proposals whose entries are not applied yet; maps each entry's `origin` to the store's token for
+   * the proposal.
+   */
   private readonly proposals = new Map<string, number>();
   private readonly changes = new Map<string, ConsensusReply>();
   private readonly life: string;
@@ -85,7 +88,7 @@ export class RaftConsensus implements Consensus, Wakeable {
   private selfRemoved = false;
   private lastSnapshotIndex: number;
   private timer: TimerHandle | undefined;
-  /** The cause of this member's start; the first election is attributed to it. */
+  /** ID of the input that caused this member to start; the first election is attributed to that input. */
   private startCause = 0;
 
   constructor(
@@ -253,7 +256,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
-  /** Called when the daemon at that address is gone. */
+  /** Called when the connection to that LAN address is reset because no daemon is running there. */
   reset(fromAddress: string): void {
     if (this.stopped) return;
     for (const raftId of this.peers.at(fromAddress)) {

@@ -40,7 +40,7 @@ export function buildLimits(engine: Engine, question: BuildLimitsQuestion): read
   }
   stages.at(-1)?.readStart();
   const found = stages.flatMap((stage) => stage.found);
-  // A limitation that applies to every use of a program is reported once.
+  // A limitation that applies to every use of a program is reported only once.
   const isFirst = ({ text }: BuildLimit, i: number) =>
     found.findIndex((other) => other.text === text) === i;
   return found.filter(isFirst).toSorted((a, b) => a.lines[0] - b.lines[0]);
@@ -180,7 +180,7 @@ class StageReader {
     return text === undefined ? undefined : { text, ofProject: false };
   }
 
-  /** The line of a multiline instruction that contains the word. */
+  /** The line of a multiline instruction that contains the word; all of its lines if none does. */
   private lineWith(word: string, [first, last]: Lines): Lines {
     for (let line = first; line <= last; line++)
       if (this.source[line - 1]?.split(/[^\w.+-]+/).includes(word)) return [line, line];

@@ -24,7 +24,7 @@ function operands(args: readonly string[]): string[] {
   return args.filter((arg, i) => !arg.startsWith('-') && !VALUED.test(args[i - 1] ?? ''));
 }
 
-/** Undefined for a command that installs nothing. */
+/** The packages that a command installs; undefined if it is not an install command. */
 export function installedBy(words: readonly string[], files: Texts): Installed | undefined {
   const [tool = '', ...args] = words;
   const [verb = '', ...names] = operands(args);
@@ -73,7 +73,7 @@ function pythonPackages(args: readonly string[], files: Texts): Installed {
   return {
     unknown: [],
     named: named.map(({ name }) => name),
-    // Their executables are scripts that start a program that does not exist.
+    // A placeholder package's executables are scripts that start a nonexistent program.
     programs: named.flatMap(({ name, programs }) =>
       programs.map((program) => `${program}=${name}-by-name`),
     ),

@@ -4,9 +4,9 @@ import { STAND_INS } from '../../../guests';
 import { programs } from '../programs';
 
 export interface ProgramLimit {
-  /** The rest of a sentence that starts with the program's name. */
+  /** Describes the limitation, as the rest of a sentence that starts with the program's name. */
   readonly text: string;
-  /** True if the program fails; otherwise a placeholder does its work. */
+  /** True if running the program fails; false if a placeholder runs instead. */
   readonly stops: boolean;
 }
 

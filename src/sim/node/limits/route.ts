@@ -24,7 +24,7 @@ function questionOf(text: string): BuildLimitsQuestion | undefined {
   }
 }
 
-/** Returns false for any other request. */
+/** Handles a request to this endpoint; returns false if the request is for any other route. */
 export function answerBuildLimits(engine: Engine, call: ApiCall): boolean {
   if (call.path !== BUILD_LIMITS || call.method !== 'POST') return false;
   const question = questionOf(decodeUtf8(call.body));

@@ -45,7 +45,10 @@ const WHOLE_BYTES_MAX = 2048;
 /** `DefaultMaxHeaderBytes` */
 const HEAD_BYTES_MAX = 1 << 20;
 
-/** The content type that the server sniffs for an untyped body and sends after its own headers. */
+/**
+ * The content type that Go's HTTP server detects for a body without one; it is sent after the server's own
+ * headers.
+ */
 const SNIFFED = 'text/plain; charset=utf-8';
 
 function withoutSniffed(head: ApiHead): ApiHead {
@@ -105,7 +108,7 @@ export class Connection implements Waiter, Wakeable, ApiSink {
     if (failed instanceof SysError) this.abandon();
   }
 
-  /** Called when the daemon or the client is gone. */
+  /** Drops the connection when the daemon has stopped or the client has disconnected. */
   abandon(): void {
     if (this.over) return;
     this.over = true;

@@ -14,13 +14,13 @@ export interface DaemonConfig {
   /** The address that Prometheus scrapes; '' if disabled. */
   readonly metrics: string;
   readonly hosts: readonly string[];
-  /** Undefined means unencrypted TCP connections. */
+  /** The TLS settings; undefined if TCP connections are unencrypted. */
   readonly tls: TlsFiles | undefined;
 }
 
 export interface TlsFiles {
   readonly ca: string;
-  /** '' means the certificate in ~/.docker, if there is one. */
+  /** Path of the certificate; '' means the one in ~/.docker, if it exists. */
   readonly cert: string;
   readonly key: string;
   /** Clients must present a certificate signed by `ca`. */
@@ -115,7 +115,7 @@ const SHORT: Readonly<Record<string, string>> = wordTable({
   p: 'pidfile',
   s: 'storage-driver',
 });
-/** Flags whose list in daemon.json has a different name. */
+/** Repeatable flags whose key in daemon.json differs from the flag's name. */
 const FILE_NAMES: Readonly<Record<string, string>> = wordTable({
   'add-runtime': 'runtimes',
   'authorization-plugin': 'authorization-plugins',
@@ -178,7 +178,7 @@ function problem(flags: DaemonFlags, file: Readonly<Record<string, unknown>>): s
   const flagOf = new Map(Object.keys(FLAGS).map((name) => [FILE_NAMES[name] ?? name, name]));
   const strange = Object.keys(file).filter((key) => !flagOf.has(key) && !FILE_ONLY.has(key));
   if (strange.length > 0) {
-    // Maps are flattened before their keys are checked.
+    // As in dockerd, nested objects are flattened before their keys are checked.
     const names = strange.flatMap((key) => {
       const value = file[key];
       return jsonKind(value) === 'object' ? Object.keys(value as object) : [key];

@@ -10,7 +10,7 @@ function isThere(kernel: Kernel, path: string): boolean {
 
 const missing = (path: string) => `open ${path}: no such file or directory`;
 
-/** Returns an error message if the files are invalid. */
+/** Loads the TLS files, or returns an error message if they are invalid. */
 export function loadTls(kernel: Kernel, files: TlsFiles): ServerTls | string {
   const own = (path: string, name: string) =>
     path === '' && isThere(kernel, `/root/.docker/${name}`) ? `/root/.docker/${name}` : path;

@@ -26,7 +26,7 @@ const RULES: readonly Rule[] = [
   [/(-run-\w+ \w+ \d+) \w{7}\b/g, (_all, before = '') => before],
   // redis timestamps its log lines.
   [/\b\d\d:\d\d:\d\d\.\d{3}\b/g, () => 'TIME'],
-  // The column's width depends on the names of the containers that have logged so far.
+  // The width of the name column in logs depends on the containers that have logged so far.
   [/^(\S+) +\| /gm, (_all, name = '') => `${name} | `],
   [/(?<=^Going to remove ).*/gm, (names = '') => sorted(names, ', ')],
   [/(?<= on endpoint )\S+/g, () => 'ONE'],
@@ -42,7 +42,7 @@ const OWN: readonly (readonly [command: RegExp, ...rules: readonly Rule[]])[] = 
     [/(?<= \()\w.*(?=\)$)/gm, (attributes = '') => sorted(attributes, ', ')],
     [/^(.*\n)(?=(?:.*\n)*\1)/gm, () => ''],
   ],
-  // A list of objects, one per line.
+  // Split a JSON list into one object per line.
   [/\bjson\b/, [/\},\{/g, () => '}\n{'], [/^\[|\]$/gm, () => '']],
   [/\blogs\b/, [/\b\d\d:\d\d:\d\d\b/g, () => 'TIME']],
   // When several services share an image, any one of them may pull it.

@@ -39,7 +39,7 @@ docker images --format '{{.Repository}}:{{.Tag}}' | sort
 const shellWord = (text: string) =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
 
-/** The installable version differs slightly from the simulated one. */
+/** Rewrites the real program's version to the simulated one: the installable version differs slightly. */
 const asSimulated = (text: string) =>
   text
     .replace(/(?<=^Docker Compose version |"version":")(?=2)/g, 'v')
@@ -126,7 +126,7 @@ export async function typeSession(
       const cmd = [typist, ...words.map(shellWord)].join(' ');
       const file = typist === 'docker-compose' ? program : typist;
       const call = { program: file, words, folder: place.folder, env };
-      // Files that both sides must see exist twice, so the command also runs on the node.
+      // This computer and the node each have a copy of the files, so commands other than Compose run on both.
       if (typist !== 'docker-compose') await inMachine(cmd)();
       await keep(cmd, (at) => callClient(call, at, lockstep));
       const answer = typed.at(-1)!;

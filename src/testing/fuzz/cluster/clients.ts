@@ -1,7 +1,8 @@
 /**
  * Clients that call the Engine API of random managers during faults and record each request, its time and its
- * response: the history that `linearizable.ts` checks. Their cells are a label on a service and on a node,
- * changed by compare-and-swap on the version, and secrets that are created and removed by name.
+ * response: the history that `linearizable.ts` checks. The shared values ("cells") that they read and write
+ * are a service label and a node label, changed by compare-and-swap on the version, and secrets that are
+ * created and removed by name.
  *
  * An error response is inconclusive: a manager that loses its leader during a call retries with the next one,
  * as real Docker does, and then reports the version conflict caused by the first attempt. Such an operation
@@ -27,7 +28,9 @@ interface Pending {
   readonly perhaps: Effect | undefined;
 }
 
-/** A client's last read of a cell, with the record that a swap sends back. */
+/**
+ * The shared value that a client last read, with the version and spec that a compare-and-swap must send back.
+ */
 interface Seen {
   readonly value: Cell;
   readonly version: number;

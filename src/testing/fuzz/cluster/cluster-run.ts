@@ -139,7 +139,7 @@ export class ClusterRun {
     } catch (error) {
       if (error instanceof Violation) violation = error;
       else violation = new Violation('crash', error instanceof Error ? (error.stack ?? '') : '?');
-      // Any other contained errors are part of this violation.
+      // Discard any other internal errors that were caught; they count as part of this violation.
       takeFaults();
     }
     const terms = leaderOf(this.cluster)?.consensus.node.core.term ?? 0;
@@ -218,7 +218,7 @@ export class ClusterRun {
     healAll(this.cluster);
     this.say('healed');
     this.pass(30 * SECOND_US);
-    // A node that was still shutting down is off by now.
+    // Heal again, to start any node that was still shutting down the first time.
     healAll(this.cluster);
     for (const client of this.clients) client.stop();
     this.commands.stop();
@@ -263,7 +263,7 @@ export class ClusterRun {
     return answer;
   }
 
-  /** Reads every cell once more, now that the cluster is quiet. */
+  /** Has the client read every shared value once more, now that the cluster is quiet. */
   private finalReads(client: Client): void {
     for (let i = 0; i < 8; i++) {
       client.turn();

@@ -82,8 +82,8 @@ export interface TaskContainer {
 }
 
 /**
- * Reads the engine's records directly: building a full screen per node per second costs more than the cluster
- * itself.
+ * Lists a node's task containers from the engine's records directly. Building the page's full view of every
+ * node each second would cost more than simulating the cluster.
  */
 export function taskContainersOf(cluster: InlineCluster, node: string): TaskContainer[] {
   const found: TaskContainer[] = [];

@@ -22,7 +22,7 @@ export class RaftProperties {
 
   constructor(private readonly cluster: InlineCluster) {}
 
-  /** Throws `Violation`. */
+  /** Checks the managers' current state; throws `Violation` if a safety property is broken. */
   look(): void {
     let stale = false;
     for (const name of this.cluster.nodes) {
@@ -30,7 +30,8 @@ export class RaftProperties {
       if (!manager) continue;
       this.safety.look(viewOf(name, manager));
       const { role, term } = manager.consensus.node.core;
-      // The later leader may already be gone, but the old one still lacks what it committed.
+      // A leader from an earlier term is stale even if its successor has since gone down, because it still
+      // lacks the successor's commits.
       stale ||= role === 'leader' && term < this.safety.latestReign;
     }
     if (stale) this.noteStaleReign();

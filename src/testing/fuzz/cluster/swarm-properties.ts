@@ -16,7 +16,7 @@ import { Violation } from './violation';
 const STATES = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 const isLive = (state: string) => STATES.includes(state) || state === 'running';
 
-/** One node's processes, namespaces and similar resources, for comparison. */
+/** Counts of one node's processes, namespaces and containers, for detecting leftovers. */
 interface Footprint {
   readonly processes: number;
   readonly namespaces: number;

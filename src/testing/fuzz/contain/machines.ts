@@ -29,8 +29,8 @@ const CONTAINERS = [
 ] as const;
 
 /**
- * Runs the reader on each file, with the timeout inside the container, because killing the client leaves the
- * program running.
+ * Builds a command that runs `reader` on each input file in a container. The timeout runs inside the
+ * container, because killing the Docker client would leave the program running.
  */
 const inside = (name: string, reader: string, after = '') =>
   `docker exec ${name} sh -c 'for f in ${FOLDER}/*; do timeout ${PATIENCE_S} sh -c "${reader.replace(/"/g, '\\$&')}"; ${after} done'`;
@@ -67,12 +67,12 @@ const FOREGROUND = [
   ...['docker exec -it postgres psql -U postgres', 'docker run -it --rm redis redis-cli -h x'],
 ];
 
-/** Requests whose purpose is to stop something else. */
+/** Requests that are meant to stop something, and so could legitimately affect other containers. */
 const ENDS_OTHERS = /\/nodes\/|\/swarm\/leave/;
 
-/** A failure: an internal simulator error, or an effect on a bystander. */
+/** A fuzzer finding: an internal simulator error, or an effect on something unrelated to the input. */
 export interface Finding {
-  /** Identical for findings with the same cause. */
+  /** A key that is identical for findings with the same root cause. */
   readonly cause: string;
   readonly details: string;
 }
@@ -96,7 +96,7 @@ export function formMachines(): InlineCluster {
     run(cluster, NODE, `docker run -d --name ${name} -v ${FOLDER}:${FOLDER} ${image}`);
   // The marker is in memory, so it disappears if the container restarts.
   run(cluster, NODE, "docker exec bystander sh -c 'echo since the beginning > /dev/shm/mark'");
-  // The databases create their files first.
+  // Give the databases time to create their files.
   cluster.runFor(20 * SECOND_US);
   return cluster;
 }
@@ -177,7 +177,7 @@ export class Machines {
   }
 }
 
-/** Lists the problems with everything that the inputs were not meant for. */
+/** Checks everything that the inputs should not have affected, and lists the problems found. */
 export function bystanders(cluster: InlineCluster): string[] {
   const wrong: string[] = [];
   for (const node of cluster.nodes) {
@@ -185,7 +185,7 @@ export function bystanders(cluster: InlineCluster): string[] {
     else if (cluster.exec(node, 'echo fine').stdout !== 'fine\n')
       wrong.push(`${node} does not answer`);
   }
-  // Nodes that are off or unresponsive would explain any further problems.
+  // Stop here: nodes that are off or unresponsive would explain any further problems.
   if (wrong.length > 0) return wrong;
   const ask = (node: string, line: string, want: string, what: string) => {
     const { stdout, stderr } = cluster.exec(node, line);

@@ -13,7 +13,7 @@ import { formMachines, Machines } from './machines';
 import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds';
 
 const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
-/** Tests run without tsx. */
+/** Whether this process was started with tsx; unit tests run without it. */
 const IS_TSX = process.execArgv.some((word) => word.includes('tsx'));
 /**
  * CPU time after which a batch counts as a hang, and the limit for a single input while searching for the
@@ -48,7 +48,7 @@ export type Report =
   | { readonly kind: 'found'; readonly found: Found }
   | { readonly kind: 'done' };
 
-/** Runs in the child. */
+/** Runs a job; called in the child process. */
 export function carryOut(order: Order, tell: (told: Report) => void): void {
   const machines = new Machines(formMachines());
   const known = new Set<string>();
@@ -68,7 +68,7 @@ export function carryOut(order: Order, tell: (told: Report) => void): void {
 }
 
 interface End {
-  /** The child's position if it exited before finishing. */
+  /** How far the child process had gotten, if it exited before finishing. */
   readonly at?: Position;
   readonly why?: string;
 }

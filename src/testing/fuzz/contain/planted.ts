@@ -17,10 +17,10 @@ const COLUMNS = 13;
 
 interface Plant {
   readonly scope: 'program' | 'request' | 'machine';
-  /** Makes the code path that `meet` takes fail; the returned function restores it. */
+  /** Injects the fault into the code that `meet` will run; the returned function removes it. */
   readonly plant: () => () => void;
   readonly meet: (cluster: InlineCluster) => void;
-  /** The effects that the neighbors should notice after the fault. */
+  /** The expected effects of the fault on the rest of the cluster, such as a node being off. */
   readonly noticed: readonly string[];
 }
 

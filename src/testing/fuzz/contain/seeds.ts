@@ -20,7 +20,7 @@ export interface Batch {
 export interface Found extends Finding {
   readonly seed: number;
   readonly kind: Kind;
-  /** Several inputs if no single one reproduces it. */
+  /** The inputs that reproduce the finding: usually one, or several if no single input does. */
   readonly texts: readonly string[];
 }
 

@@ -7,7 +7,10 @@ import { randomKeys } from '../keys';
 import { textsOf, type Kind } from './corpus';
 import { deepText } from './deep';
 
-/** Words that are special in the languages that the programs are written in. */
+/**
+ * Troublesome tokens, such as words that are special in the languages that the simulated programs are written
+ * in.
+ */
 const EVIL = [
   ...['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'undefined', 'NaN', 'null', 'None'],
   ...['0', '-1', '1e309', '-0', '0x', '9007199254740993', '99999999999999999999999', '1_0', '.5.'],

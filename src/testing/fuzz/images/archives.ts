@@ -23,7 +23,10 @@ const FLAGS = '01234567xgLKSVD\u0000';
 
 const pick = <T>(random: RandomStream, list: readonly T[]): T => list[random.below(list.length)]!;
 
-/** Names that mark a whiteout in an archive cannot appear in a layer; `plain` omits them. */
+/**
+ * A random file tree. With `plain`, it omits the names that mark whiteouts in an archive, since those cannot
+ * appear in a layer.
+ */
 export function randomTree(random: RandomStream, plain = false, depth = 0): LayerNode {
   const own = {
     mode: random.below(0o10000),

@@ -57,7 +57,7 @@ function operate(random: RandomStream, fs: UnionFs): void {
       return;
     default:
       if (found?.type === 'file') fs.truncate(found, random.below(200));
-      // No call changes the mode of a symbolic link.
+      // Skip symbolic links: no system call changes their mode.
       else if (found && found.type !== 'symlink')
         fs.setAttributes(found, { ...owner, mtimeUs: random.below(1e9) });
   }

@@ -85,7 +85,9 @@ class Side {
     for (const m of JSON.stringify(rec).matchAll(/\b(?:[a-z0-9]{25}|[0-9a-f]{64})\b/g))
       this.known.add(m[0].slice(0, 12));
   }
-  /** The text with placeholders, and the values they replaced: [template, [[kind, value]...]] */
+  /**
+   * Replaces volatile values in the text with placeholders. Returns [template, [[kind, replaced value]...]].
+   */
   norm(s, f) {
     const found = [];
     const ph = (k, v) => {
@@ -97,7 +99,7 @@ class Side {
       (_, h) => ({ 'registry-1': '⟨HUB⟩', auth: '⟨HUBAUTH⟩', index: '⟨HUBINDEX⟩' })[h],
     );
     t = t
-      // Replace this first, before its last group is mistaken for an ID.
+      // Replace the engine ID first, or its last group of digits would be mistaken for another ID.
       .replace(RE.engine, '⟨ENGINE⟩')
       .replace(RE.token, (_, a, b) => `SWMTKN-1-${ph('CA', a)}-${ph('SECRET', b)}`)
       .replace(RE.key, (v) => ph('KEY', v))
@@ -301,7 +303,7 @@ export class Comparer {
   }
   shape(a, b, p) {
     // Compare only keys and value types. List lengths and values are ignored, and null, [] and {} match
-    // filled ones.
+    // nonempty values.
     const soft = (v) => (v === null ? 'null' : Array.isArray(v) ? 'list' : typeof v);
     if (this.ig.some((r) => r.test(p))) return;
     if (soft(a) !== soft(b) && !(a === null || b === null)) return this.bad(p, a, b);

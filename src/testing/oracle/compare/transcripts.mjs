@@ -129,7 +129,7 @@ export class Normaliser {
         for (const m of (t || '').matchAll(/\b(?:[a-z0-9]{25}|[0-9a-f]{64})\b/g))
           this.known.add(m[0].slice(0, 12));
     for (const s of transcript.steps) {
-      // the ID column of tables
+      // Collect the IDs in a table's IMAGE ID column.
       const l = (s.stdout || '').split('\n');
       const at = l.findIndex((x) => x.includes(' IMAGE ID '));
       if (at >= 0)
@@ -163,7 +163,7 @@ export class Normaliser {
     t = t.replace(RE.ids, (v, at) => {
       const k = v.slice(0, 12);
       if (t[at + 12] === '@' && /\.\d+\.$/.test(t.slice(Math.max(0, at - 8), at)))
-        return ph('ID', k); // service logs prefix
+        return ph('ID', k); // a task ID in the line prefix of `docker service logs`
       // A value after an arrow is an ID, even if it is all digits.
       const told = this.known.has(k) || t.slice(Math.max(0, at - 6), at) === ' ---> ';
       if (v.length === 12 && !told && !(/\d/.test(v) && /[a-z]/.test(v))) return v;
@@ -194,7 +194,7 @@ export class Normaliser {
     t = t.replace(/⟨([A-Z0-9]+)#(\d+)⟩/g, (_, k, i) => {
       if (!blank) this.seen.push(found[i]);
       return `⟨${k}⟩`;
-    }); // in reading order
+    }); // records the values in the order in which they appear
     if (VARIABLE.test(t))
       t = t
         .split('\n')

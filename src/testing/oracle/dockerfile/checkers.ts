@@ -132,7 +132,7 @@ export const checkCache: Checker = (world, kase) => {
   const flaws: string[] = [];
   const numbers = new Map<string, string>();
   kase.steps!.forEach((step, i) => {
-    // Skip a BuildKit build in between; the two builders share nothing.
+    // Skip steps that were built with BuildKit; it shares no cache with the classic builder.
     if (step.classic.steps.some(([text]) => text.startsWith('['))) {
       numbers.set(`build ${i + 1}`, step.classic.image ?? '');
       return;

@@ -8,7 +8,7 @@ export function screenOf(
 ): { readonly screen: string; readonly exit: number } {
   const { text, exit } = world.runOnTerminal(command);
   const terminal = new headless.Terminal({ cols: 120, rows: 40, allowProposedApi: true });
-  // Without a page there is nothing to wait for, so write synchronously.
+  // The terminal is headless, so there is no rendering to wait for: write synchronously.
   (terminal as unknown as { _core: { writeSync(data: string): void } })._core.writeSync(text);
   const { active } = terminal.buffer;
   const lines: string[] = [];

@@ -74,7 +74,10 @@ export class DockerfileWorld {
     return 'id' in found ? found : undefined;
   }
 
-  /** `docker import` of a busybox root, with and without `/version`. */
+  /**
+   * Creates the base images by `docker import` of a busybox root file system: one with a `/version` file and
+   * one without.
+   */
   private addBases(): void {
     const path = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
     const change = `-c 'ENV PATH=${path}' -c 'CMD ["sh"]'`;

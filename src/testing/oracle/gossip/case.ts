@@ -6,7 +6,7 @@ export interface GossipCase {
   readonly run: () => readonly string[];
 }
 
-/** The recordings' own rule: means agree within 5 % or three standard errors. */
+/** The tolerance that the recordings specify: means must agree within 5 % or three standard errors. */
 const SHARE = 0.05;
 const ERRORS = 3;
 
@@ -33,7 +33,8 @@ export function checkMean(
 ): readonly string[] {
   const value = mean(ours);
   const error = Math.sqrt(variance(ours) * (1 / trials + 1 / ours.length));
-  // A sample with no variance says little about what one more trial would have shown.
+  // Always allow at least `1 / trials`: a sample with no variance says little about what one more trial would
+  // have shown.
   const room = Math.max(SHARE * recorded, ERRORS * error, 1 / trials);
   if (Math.abs(value - recorded) <= room) return [];
   return [`${what}: ${value.toFixed(4)}, recorded ${recorded} (within ${room.toFixed(4)})`];

@@ -51,7 +51,10 @@ class ProbedCrowd extends Crowd {
   }
 }
 
-/** Periods from random instants until any member pinged a random member. */
+/**
+ * Samples the number of probe periods from a random instant until a randomly chosen member is pinged by any
+ * other.
+ */
 function firstProbes(n: number): number[] {
   const crowd = new ProbedCrowd({ members: n, seed: n });
   const periods = Math.max(60, Math.min(SAMPLES, Math.round(40_000 / n)));
@@ -59,7 +62,7 @@ function firstProbes(n: number): number[] {
   const chance = new RandomStream(n, 'victims');
   const found: number[] = [];
   for (let i = 0; i < SAMPLES; i++) {
-    // The last twenty periods are reserved for waiting.
+    // Never start in the last twenty periods, so that there is time left to wait for a ping.
     const start = chance.below(periods - 20);
     const next = crowd.pings.get(chance.below(n))?.find((period) => period > start);
     if (next !== undefined) found.push(next - start);
@@ -110,7 +113,10 @@ class Observer implements GossipTransport, MemberDelegate {
   onBulkSync(): void {}
 }
 
-/** Periods from random instants until one observer probed a random member, and the longest such wait. */
+/**
+ * Samples the number of probe periods from a random instant until one observer probes a randomly chosen
+ * member; also returns the longest such wait.
+ */
 function probesByOne(n: number): { readonly found: number[]; readonly longest: number } {
   const observer = new Observer(n);
   const cycles = 60;
@@ -181,12 +187,16 @@ export function detectionCases(records: readonly DetectionRecord[]): GossipCase[
   });
 }
 
-/** The same probabilities, measured on members with packet loss. */
+/**
+ * Cases that measure the probability of a failed probe on simulated members with packet loss, instead of
+ * computing it from a formula.
+ */
 export function lossyCrowdCases(records: readonly LossRecord[]): GossipCase[] {
   return records.map(({ n, loss }) => ({
     name: `simulated.lossArithmetic.n=${n}.loss=${loss}.probes`,
     run: () => {
-      // The member count does not affect the result, as long as three helpers are always available.
+      // The member count does not affect the result, as long as three members are always available for
+      // indirect probes.
       const members = Math.max(20, Math.min(n, 100));
       const config = { ...LAN_CONFIG, tcpPings: false };
       const crowd = new Crowd({ members, seed: n, loss, config });

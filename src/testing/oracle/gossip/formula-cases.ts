@@ -74,7 +74,10 @@ export interface LossRecord {
   readonly [figure: string]: number;
 }
 
-/** Computes a packet loss statistic from its name, which includes the number of helpers. */
+/**
+ * Computes the packet loss statistic with this name. The name may include the number of members that probe
+ * indirectly.
+ */
 export function lossFigure(name: string, { n, loss }: LossRecord): number | undefined {
   if (name === 'directProbeFails') return predictFailedProbe(loss, 0);
   if (name === 'oneIndirectFails') return predictBrokenChain(loss, 4);

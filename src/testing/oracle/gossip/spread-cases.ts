@@ -28,7 +28,7 @@ const NEVER_US = 1e15;
 const ROUNDS_MAX = 60;
 /** The precision with which fractions are recorded. */
 const DIGIT = 1e-4;
-/** The time budget, as members times trials. */
+/** The work budget for a case: the number of members times the number of trials. */
 const WORK = 60_000;
 
 function configOf({ n, fanout, transmitLimit }: SpreadRecord): GossipConfig {
@@ -91,7 +91,7 @@ function checkSpread(record: SpreadRecord): readonly string[] {
       [0.05, p5],
       [0.95, p95],
     ] as const) {
-      // It may be one round early or late.
+      // Allow the recorded value to be one round early or late.
       const low = percentile(after(Math.max(0, round - 1)), rank);
       const high = percentile(after(round + 1), rank);
       if (value < low - DIGIT || value > high + DIGIT)

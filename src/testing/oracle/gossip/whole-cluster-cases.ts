@@ -25,7 +25,7 @@ export interface LoopbackRecord {
   readonly [time: `${string}_s`]: Times;
 }
 
-/** Seconds after which the first, half and all of the others had noticed. */
+/** Seconds until the first, half and all of the other members had noticed an event. */
 type Noticed = Readonly<Record<'First' | 'P50' | 'Last' | 'Max', number>>;
 
 function noticed(crowd: Crowd, what: CrowdEvent['what'], about: number, since: number): Noticed {
@@ -38,7 +38,7 @@ function noticed(crowd: Crowd, what: CrowdEvent['what'], about: number, since: n
   return { First: times[0] ?? Infinity, P50: percentile(times, 0.5), Last: last, Max: last };
 }
 
-/** Runs one cluster from first contact to the death of a member, as the recorder did. */
+/** Runs one cluster from first contact to the death of a member, as was done for the recordings. */
 function liveOnce(members: number, seed: number): Record<string, number> {
   const crowd = new Crowd({ members: members + 1, seed, acquainted: false, delayUs: 100 });
   const newcomer = members;

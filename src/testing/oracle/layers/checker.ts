@@ -141,7 +141,7 @@ function compareImage(
     Size: number;
     Comment: string;
   }[];
-  // The base image was made by another tool.
+  // Skip the base image's history row, because that image was made by another tool.
   const steps = <T>(rows: readonly T[]) => rows.slice(0, -1);
   check(
     `${name} history`,

@@ -31,7 +31,10 @@ export type Context = Readonly<Record<string, ContextEntry>>;
 
 /** Modification time of the files in build contexts. */
 const CONTEXT_TIME = 1_300_000_000;
-/** Modification time inside the contexts' own archives, and their record size. */
+/**
+ * The modification time of the entries in archives that a build context contains, and the tar record size of
+ * those archives.
+ */
 const PACKED_TIME = 1_000_000_000;
 const RECORD_BYTES = 10_240;
 const FOLDER = '/root/layers';
@@ -99,7 +102,7 @@ function withoutIgnored(entries: TarEntry[], ignore: ContextEntry | undefined): 
 
 function packed(entries: readonly Partial<RecordedEntry>[], gz: boolean): Uint8Array {
   const bare = archiveOf(entries.map((entry) => ({ mtime: PACKED_TIME, ...entry })));
-  // In records of twenty blocks, as tar writes them.
+  // Pad to whole records of twenty blocks, as tar does.
   const tar = new Uint8Array(Math.ceil(bare.length / RECORD_BYTES) * RECORD_BYTES);
   tar.set(bare);
   return gz ? new Uint8Array(gzipSync(tar)) : tar;

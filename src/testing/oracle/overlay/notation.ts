@@ -1,4 +1,4 @@
-/** The notation for contents and modes in a trace. */
+/** The notation for file contents and modes in a recorded overlayfs trace. */
 import { createHash } from 'node:crypto';
 
 /** Contents up to this many bytes are written in full; longer ones as a digest. */

@@ -165,7 +165,10 @@ const HANDLE_FLAGS: Readonly<Record<string, Parameters<typeof sys.open>[1]>> = {
   rwt: { read: true, write: true, truncate: true },
 };
 
-/** The recorder opens with O_NONBLOCK, so a FIFO with no reader returns immediately. */
+/**
+ * Fails with ENXIO if the path is a FIFO. The recordings were made with O_NONBLOCK, so opening a FIFO with no
+ * reader fails immediately.
+ */
 function* refuseFifo(path: string): Sys<void> {
   let stat: FileStat;
   try {

@@ -62,7 +62,7 @@ export interface Trace {
   readonly checkpoints: readonly Checkpoint[];
 }
 
-/** Decodes contents given as text with one byte per character, or as a repetition. */
+/** Decodes file contents, given either as text with one byte per character or as a fill pattern and a count. */
 export function bytesOf(given: {
   data?: string | undefined;
   content?: string | undefined;

@@ -1,8 +1,8 @@
 /**
- * The pass criteria for each kind of measurement. A timer's median over at least 20 seeds must lie between
- * the measured minimum and maximum, with a 20 % margin on each side. If the real system was measured fewer
- * than five times, the wider range implied by its constants applies. A load was limited by the recording
- * host, so we may be faster. A fact is a count.
+ * The pass criteria for each kind of measurement. For a duration set by timers, the median over at least 20
+ * seeds must lie between the real minimum and maximum, with a 20 % margin on each side. If the real system
+ * was measured fewer than five times, the wider range implied by its constants applies. For a load test, the
+ * recording host was the bottleneck, so we may be faster. A "fact" is a count rather than a time.
  */
 export interface Measurement {
   readonly name: string;
@@ -20,16 +20,18 @@ const FEW = 5;
 const MARGIN = 0.2;
 /** The margin on each side for measurements with few repetitions and no known constant. */
 const WIDE_MARGIN = 0.4;
-/** Polling error on either side. */
+/** The error that polling adds to a measurement, allowed on either side of the range. */
 const POLL_SECONDS = 0.05;
 
 /** Ranges in seconds that the constants imply: heartbeats, election ticks, grace periods. */
 const BANDS: readonly (readonly [RegExp, number, number])[] = [
-  // Three periods of 4.5 to 5.5 s after the last heartbeat, which is up to one period old.
+  // A node is marked Down three heartbeat periods (4.5 to 5.5 s each) after its last heartbeat, which is up
+  // to one period old when the fault occurs.
   [/^(3|10)\..*\.down$|follower_kill\.down$/, 8, 16.6],
-  // Ten to nineteen one-second ticks, the first already in progress; a split vote takes a second round.
+  // An election timeout is ten to nineteen one-second ticks, the first already in progress; a split vote
+  // takes a second round.
   [/raft_(new_leader|first_candidate)$|new_leader_first$|old_leader_unreachable$/, 9, 21],
-  // An election, then twice three periods.
+  // The old leader is marked Down after an election plus twice the usual three heartbeat periods.
   [/old_leader_down$/, 36, 54],
   [/raft_old_leader_steps_down$/, 9, 21],
   [/last_normal_answer_started$/, 9, 20],
@@ -37,7 +39,7 @@ const BANDS: readonly (readonly [RegExp, number, number])[] = [
   [/recovery_node_ls$|recovered_after$/, 5, 35],
   // The fastest and slowest observed times for each stage of a start.
   [/^(2|9)\..*\.all_running$/, 0.44, 2.9],
-  // The same as without the delay, which is never reached.
+  // The same range as without `--update-delay`, because the update pauses before the delay applies.
   [/fail\.pause\.delay3/, 2, 10],
   [/recovery_all_running$/, 5, 60],
 ];

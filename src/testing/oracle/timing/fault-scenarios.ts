@@ -1,4 +1,4 @@
-/** Sections 3, 6, 7 and 12 of the timings: lost nodes, leaders, quorum. */
+/** Scenarios for sections 3, 6, 7 and 12 of the recorded timings: lost nodes, leaders, quorum. */
 import type { Task } from '../../../api';
 import type { ExecRun } from '../../../host/inline';
 import { FIVE_MANAGERS, named, ONE_MANAGER, THREE_MANAGERS } from './scenario';
@@ -70,7 +70,8 @@ const heartbeats: Scenario = {
       }
       return times;
     };
-    // Run an unharmed clone of the swarm to learn the last announced heartbeat period.
+    // Run a clone of the swarm without the fault, to learn the last heartbeat period that the manager
+    // announces.
     const unharmed = world.clone();
     const times = beats(unharmed, 20);
     const [last = NaN, next = NaN] = times.slice(1);

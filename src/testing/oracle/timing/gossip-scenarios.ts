@@ -1,7 +1,7 @@
 /**
- * Section 10 of the timings: overlay networks, what a service name resolves to on another node, and how soon
- * gossip detects a lost node. Names are queried at 127.0.0.11 in a container on node4, as the recorder did,
- * excluding the run time of a resolver program.
+ * Scenarios for section 10 of the recorded timings: overlay networks, what a service name resolves to on
+ * another node, and how soon gossip detects a lost node. As in the recordings, names are queried at
+ * 127.0.0.11 in a container on node4. The run time of a resolver program is excluded.
  */
 import type { Task } from '../../../api';
 import type { Flight } from '../../../sim/loop';
@@ -12,7 +12,10 @@ import type { Figures, World } from './world';
 const FOUR: Base = { managers: 1, workers: 3 };
 const OVERLAY = 'docker network create -d overlay --attachable';
 const OBSERVER = 'node4';
-/** Four packets per second, plus the excess at the ends of a capture that starts and ends on a packet. */
+/**
+ * Length of a packet capture. The measured rate is four packets per second, plus a small excess because a
+ * capture starts and ends on a packet.
+ */
 const CAPTURE_SECONDS = 60;
 
 /** A service on the network `app`, kept off the observer's node. */
@@ -83,7 +86,7 @@ const appearing: Scenario = {
       '10.dns.vip_resolves_after_create': vip,
       '10.dns.both_task_records_after_create': both,
       '10.overlay_service_create_2.all_running': running,
-      // A record that exists before the status is reported counts as no delay.
+      // A DNS record that exists before the task's status is reported counts as no delay.
       '10.dns.vip_after_first_task_running_status': Math.max(0, vip - Math.min(...times)),
       '10.dns.task_records_after_last_running_status': Math.max(0, both - Math.max(...times)),
     };
@@ -147,7 +150,7 @@ function nodeLost(way: FailureMode): Scenario {
     gives: [`10.dns.node_${way}.`, `10.gossip.node_${way}.`],
     base: FOUR,
     run(world) {
-      // Differs from seed to seed.
+      // An offset within the gossip interval, which differs from seed to seed.
       const phase = world.seconds % 0.2;
       observe(world);
       world.run('node1', service('--constraint node.hostname==node3'));
@@ -196,7 +199,7 @@ function listen(world: World, seconds: number): Flight[] {
 /** Median interval in seconds between such messages from one node. */
 function interval(flights: readonly Flight[]): number {
   const times = flights.map(({ sentAt }) => sentAt / 1e6).sort((a, b) => a - b);
-  // Several networks are synced at one instant.
+  // Ignore tiny gaps, because several networks are synced at the same instant.
   const gaps = times
     .slice(1)
     .map((time, i) => time - times[i]!)
@@ -245,7 +248,7 @@ function packetRate(world: World, heard: readonly Flight[]): number {
   return rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
 }
 
-/** Messages that are not responses to one received just before. */
+/** The sent messages that start an exchange, rather than respond to a message received just before. */
 function starters(sent: readonly Flight[], came: readonly Flight[]): Flight[] {
   const isAnswer = (flight: Flight) =>
     came.some((c) => {

@@ -1,4 +1,4 @@
-/** Section 7 of the timings: a swarm that loses its quorum and regains it. */
+/** Scenarios for section 7 of the recorded timings: a swarm that loses its quorum and regains it. */
 import type { ExecRun } from '../../../host/inline';
 import { named, THREE_MANAGERS, type Scenario } from './scenario';
 import type { Figures, World } from './world';

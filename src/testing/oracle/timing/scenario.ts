@@ -8,10 +8,10 @@ export interface Base {
 }
 
 export interface Scenario {
-  /** The names of its measurements, or their prefixes. */
+  /** The names, or name prefixes, of the measurements that the scenario returns. */
   readonly gives: readonly string[];
   readonly base: Base;
-  /** Number of seeds, for a load or a count, which needs fewer than a timer does. */
+  /** Number of seeds to run. Load tests and counts need fewer seeds than durations set by timers. */
   readonly seeds?: number;
   /** Starts from the base swarm, or from hosts in no swarm if the base has no managers. */
   run(world: World): Figures;

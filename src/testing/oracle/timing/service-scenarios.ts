@@ -1,4 +1,7 @@
-/** Sections 1, 2, 4, 5 and 9 of the timings: forming a swarm, services, crashes, updates, availability. */
+/**
+ * Scenarios for sections 1, 2, 4, 5 and 9 of the recorded timings: forming a swarm, services, crashes,
+ * updates, availability.
+ */
 import { named, ONE_MANAGER, type Scenario } from './scenario';
 import type { Figures, World } from './world';
 

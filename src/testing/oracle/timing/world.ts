@@ -1,6 +1,6 @@
 /**
- * A cluster set up like the timing recorder's: images on every node, the registry unreachable, managers
- * first, polled every 50 ms. Measurements count from the last `mark`.
+ * A cluster set up like the one on which the real timings were recorded: images on every node, the registry
+ * unreachable, managers first, polled every 50 ms. Times are measured from the last call to `mark`.
  */
 import type { NodeScreen, Node, Service, Task } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
@@ -97,7 +97,7 @@ export class World {
     this.markedAt = this.cluster.now;
   }
 
-  /** Seconds since the last mark. */
+  /** Seconds since the last call to `mark`. */
   elapsed(): number {
     return (this.cluster.now - this.markedAt) / SECOND_US;
   }
@@ -147,7 +147,10 @@ export class World {
 
   // --- looking
 
-  /** Conditions checked at the same instant share one screen, because screens are expensive. */
+  /**
+   * A snapshot of the node's state. Conditions checked at the same instant share one snapshot, because
+   * building it is expensive.
+   */
   screen(node: string): NodeScreen {
     const { now } = this.cluster;
     if (this.seenAt !== now) this.seen.clear();

@@ -13,20 +13,20 @@ export interface Surroundings {
   readonly env: Readonly<Record<string, string>>;
   /** Built-in variables, available in every file. */
   readonly builtIn: Readonly<Record<string, string>>;
-  /** For `timestamp()`. */
+  /** The current time, which the `timestamp()` function returns. */
   readonly now: string;
 }
 
 export interface Variable {
   readonly name: string;
   readonly type: string;
-  /** undefined represents null. */
+  /** The variable's value as text; undefined if the value is null. */
   readonly value: string | undefined;
   readonly description: string;
 }
 
 const DEPTH_MAX = 300;
-/** Step limit, since nested loops could otherwise run practically forever. */
+/** Maximum number of evaluation steps, since nested loops could otherwise run practically forever. */
 const STEPS_MAX = 1_000_000;
 const literal = (body: Body, name: string): Expression | undefined =>
   body.attributes.get(name)?.value;
@@ -333,7 +333,7 @@ export class Evaluation {
   }
 }
 
-/** `list(string)` is a "list of string". */
+/** Describes a type in words: `list(string)` becomes "list of string". */
 function typeText(type: Expression): string {
   if (type.kind === 'name') return type.name === 'any' ? 'dynamic' : type.name;
   if (type.kind === 'value') return asText(type.value) ?? '';

@@ -16,7 +16,7 @@ import { baseOf, compareText, dirOf, sprintf } from '../../../../lib/go-compat';
 import type { HclValue } from './syntax';
 import { asBoolean, asNumber, asText, fromJson, isEqual, isList, isMap, toJson } from './values';
 
-/** An error from a function, with that function's message. */
+/** An error raised by an HCL function, carrying that function's message. */
 export class FunctionFault extends Error {}
 
 type Args = readonly HclValue[];

@@ -50,7 +50,10 @@ class HclParser {
 
   constructor(
     private readonly source: SourceText,
-    /** The span to report for every position when the source is not the file's own text. */
+    /**
+     * If the text being parsed is not the file's own source text, this span is reported as the location of
+     * everything in it.
+     */
     private readonly whole?: Span,
   ) {}
 

@@ -48,7 +48,7 @@ export type Expression = { readonly span: Span } & (
       /** Loop variables: the item, or the key and the item. */
       readonly names: readonly string[];
       readonly of: Expression;
-      /** Set if the loop produces an object. */
+      /** The expression for each key; set only if the loop produces an object. */
       readonly key: Expression | undefined;
       readonly item: Expression;
       readonly test: Expression | undefined;

@@ -226,7 +226,7 @@ function attestOf(type: string, value: string): string[] {
   return [`type=${type},${['false', '0'].includes(value) ? 'disabled=true' : value}`];
 }
 
-/** A name without a value takes its value from the client's environment, if set. */
+/** A variable given without a value takes its value from the client's environment, if it is set there. */
 function pairs(
   items: readonly string[],
   env?: Readonly<Record<string, string>>,

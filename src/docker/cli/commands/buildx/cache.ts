@@ -14,7 +14,7 @@ interface Row {
   readonly isTable: boolean;
 }
 
-/** `time.Time.String` */
+/** Formats a time as Go's `time.Time.String` does. */
 const spelled = (us: number) => formatTime(us).replace('T', ' ').replace('Z', ' +0000 UTC');
 
 const lastUsed = ({ record, now }: Row) =>
@@ -65,7 +65,7 @@ Type:         {{ .Type }}
 {{- end }}
 `;
 
-/** `tabwriter.NewWriter(w, 1, 8, 1, '\\t', 0)` */
+/** Aligns columns like Go's `tabwriter.NewWriter(w, 1, 8, 1, '\\t', 0)`. */
 const tabbed = (text: string) => tabulate(text, 1, 1, 8);
 
 export const buildxDu = buildxCommand({

@@ -11,7 +11,7 @@ const BUILDER: Flag = {
 };
 export const GROUP_FLAGS: readonly Flag[] = [BUILDER, DEBUG];
 
-/** Declares a command with the common flags. A few commands take no builder. */
+/** Declares a buildx command with the common flags. A few commands do not accept a builder. */
 export function buildxCommand(
   command: Omit<Command, 'kind'>,
   hasBuilder: 'with builder' | 'without builder' = 'with builder',

@@ -7,7 +7,7 @@ import { buildxCommand } from './flags';
 
 interface Row {
   readonly name: string;
-  /** The driver for a builder, or the endpoint for a node. */
+  /** The driver name in a builder's row, or the endpoint in a node's row. */
   readonly endpoint: string;
   readonly status: string;
   readonly version: string;

@@ -65,7 +65,8 @@ export const composeConfig = composeCommand({
       pin: isPinned ? (image) => pinned(image, env) : undefined,
     });
     const path = flags.text('output');
-    // Lists are printed through a different code path, which `--quiet` does not suppress.
+    // Real Compose prints lists such as `--services` through a different code path, which `--quiet` does not
+    // suppress.
     if (flags.bool('quiet') && (list === undefined || list === 'environment')) return;
     if (path === '' || list !== undefined) yield* out(text);
     else yield* save(path, text);

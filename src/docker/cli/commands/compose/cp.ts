@@ -77,7 +77,10 @@ export const composeCp = composeCommand({
   },
 });
 
-/** Checks that the path exists. Real Compose checks no path at all when copying into a container. */
+/**
+ * Checks that a path exists in the container, for a dry run. Real Compose does not check any path when it
+ * copies into a container.
+ */
 function* lookOnly(id: string, path: string): Sys<void> {
   const stat = open('HEAD', `/containers/${id}/archive`, { query: { path } });
   const opened = yield* ifPossible(stat);

@@ -87,7 +87,9 @@ const asJson = ({ container, repository, tag, image }: Row) => ({
   LastTagTime: tagged(image),
 });
 
-/** The last tag time. A pulled image was never tagged, so its creation time is used. */
+/**
+ * The time at which the image was last tagged. A pulled image was never tagged, so its creation time is used.
+ */
 function tagged({ Metadata, Created }: Inspected): string {
   const time = Metadata?.LastTagTime ?? '';
   return time === '' || time.startsWith('0001-') ? Created : time;

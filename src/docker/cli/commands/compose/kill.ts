@@ -36,7 +36,7 @@ export const composeKill = composeCommand({
   },
 });
 
-/** `all` includes containers that are not running, for callers that cannot wait to check. */
+/** Kills the containers of the given services. With `all`, containers that are not running are included too. */
 export function* killContainers(
   session: Session,
   name: string,

@@ -4,7 +4,7 @@ import type { Sys } from '../../../../linux/kernel';
 import { CliError } from '../../errors';
 import { line, out } from '../../invocation';
 
-/** The first row is the table header. */
+/** Prints `items` as JSON, or `rows` as a table whose first row is the header. */
 export function* printList(
   given: string,
   items: readonly unknown[] | null,

@@ -126,7 +126,8 @@ export const composeRun = composeCommand({
       }
       const words = flags.bool('interactive') ? ['--interactive'] : [];
       const code = yield* typed(session, containerStart, ['--attach', ...words, id]);
-      // The error for a failed container has an empty message.
+      // When the container fails, Compose prints an error with an empty message, which appears as a blank
+      // line.
       if (code) yield* err('\n');
       return code;
     };
@@ -267,7 +268,10 @@ function labelsOf(items: readonly string[]): Record<string, string> {
   );
 }
 
-/** `-e` takes precedence over files. A name without a value takes the project's value. */
+/**
+ * `-e` takes precedence over env files. A variable given without a value takes its value from the project's
+ * environment.
+ */
 function* environmentOf({ flags }: Session, { environment }: Project): Sys<Record<string, string>> {
   const found: Record<string, string> = {};
   const add = (text: string) => {

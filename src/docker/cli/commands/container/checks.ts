@@ -47,7 +47,7 @@ export function checkStorageOptions(flags: FlagSet): void {
       throw new CliError('invalid storage option');
 }
 
-/** 6, 8 or 20 bytes with colons, hyphens or dots (net.ParseMAC). */
+/** True for a valid MAC address: 6, 8 or 20 bytes, separated by colons, hyphens or dots (net.ParseMAC). */
 export function isMac(text: string): boolean {
   return (
     /^[0-9a-f]{2}([:-])([0-9a-f]{2}\1){4}([0-9a-f]{2}|([0-9a-f]{2}\1){2}[0-9a-f]{2})$/i.test(
@@ -98,7 +98,7 @@ export interface DeviceMapping {
   readonly CgroupPermissions: string;
 }
 
-/** `HOST[:CONTAINER][:rwm]` (validateLinuxPath and parseLinuxDevice). */
+/** Parses a `--device` value: `HOST[:CONTAINER][:rwm]` (validateLinuxPath and parseLinuxDevice). */
 export function parseDevice(text: string): DeviceMapping {
   const parts = text.split(':');
   const isMode = (mode: string) => /^[rwm]+$/.test(mode) && new Set(mode).size === mode.length;

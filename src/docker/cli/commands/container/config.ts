@@ -55,7 +55,7 @@ export interface Ports {
 
 const listOrNull = (list: readonly string[]) => (list.length > 0 ? list : null);
 
-/** `detach`: nothing is attached. */
+/** Builds the body of the create request. With `detach`, none of the container's streams are attached. */
 export function* createBody(c: Invocation, detach: boolean): Sys<CreateBody> {
   const { flags, args } = c;
   const [image, ...command] = args as [string, ...string[]];
@@ -188,8 +188,8 @@ function spec(text: string) {
 }
 
 /**
- * Whether there is a source before a colon (`loader.ParseVolume`). A single letter is read as a Windows
- * drive, so `v:/data` is an anonymous volume at that odd path.
+ * Whether a `-v` value has a source before a colon (`loader.ParseVolume`). A single letter is read as a
+ * Windows drive, so `v:/data` is an anonymous volume mounted at the path `v:/data`.
  */
 function hasSource(text: string): boolean {
   return text.length > 2 && text.indexOf(':', /^\p{L}:/u.test(text) ? 2 : 0) > 0;
@@ -264,7 +264,7 @@ function endpoints(flags: FlagSet): Record<string, object> {
     if (all.length > 0 && !own(network.target))
       throw new CliError('network-scoped aliases are only supported for user-defined networks');
     const { settings } = network;
-    // Standalone endpoint flags apply to the first `--network`.
+    // Endpoint settings given as separate flags apply to the first `--network`.
     const request = (name: string) => settings[name] ?? (first ? flags.text(name) : '');
     const { 'link-local-ip': ownLocal } = settings;
     const linkLocal =

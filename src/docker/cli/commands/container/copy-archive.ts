@@ -22,7 +22,7 @@ export interface CopyInfo {
   readonly path: string;
   readonly exists: boolean;
   readonly isDir: boolean;
-  /** The name the user gave, applied to a symlink's target. */
+  /** The name that the user gave for a symlink. The link's target is copied under this name. */
   readonly rebaseName: string;
 }
 

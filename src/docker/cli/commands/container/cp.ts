@@ -80,7 +80,7 @@ function* localPath(path: string): Sys<string> {
 }
 
 interface PathStat {
-  /** Bits of Go's `os.FileMode`. */
+  /** Bit masks of Go's `os.FileMode`. */
   readonly mode: number;
   readonly linkTarget: string;
 }
@@ -104,7 +104,7 @@ function request(container: string, path: string) {
   return { query: { path }, missing };
 }
 
-/** Returns undefined if the daemon reports an error. */
+/** Returns the stat data of a path in a container, or undefined if the daemon reports an error. */
 function* statPath(container: string, path: string): Sys<PathStat | undefined> {
   try {
     const opened = yield* open(
@@ -153,7 +153,7 @@ function* copyOut(container: string, given: string, to: string, follow: boolean)
   yield* unpack(rebase(entries, place.from, place.to, isLink), joinPath('/', place.dir));
 }
 
-/** `CopyInfoDestinationPath`: symlinks are followed. */
+/** Describes the destination of a copy, following symlinks (`CopyInfoDestinationPath`). */
 function* localTarget(given: string): Sys<CopyInfo> {
   let path = given;
   for (let links = 0; ; links++) {
@@ -215,7 +215,10 @@ function* copyIn(
   yield* sys.close(opened.fd);
 }
 
-/** `CopyInfoSourcePath`. Without -L, a symlink in the last path component is copied as a symlink. */
+/**
+ * Describes the source of a copy (`CopyInfoSourcePath`). Without -L, a symlink in the last path component is
+ * copied as a symlink.
+ */
 function* localSource(given: string, follow: boolean): Sys<CopyInfo> {
   let path = given;
   let rebaseName = '';

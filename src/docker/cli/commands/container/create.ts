@@ -113,7 +113,10 @@ function isPlatform(text: string): boolean {
   return word.includes('/') || SYSTEMS.test(word) || MACHINES.test(word) || word === 'macos';
 }
 
-/** An error of `run` or `create`. `started` means the container was created and only its start failed. */
+/**
+ * An error from `run` or `create`. `started` means that the container was created, and the error occurred
+ * while starting it.
+ */
 export function runError(verb: string, message: string, started = false, code = 125): CliError {
   return new CliError(inRelease(NOT_RUN)(verb, message, started), code);
 }

@@ -40,7 +40,7 @@ export const containerFormats = (size: boolean): ListFormats => ({
 function names({ container, trunc }: ContainerRow): string {
   const all = container.Names.map((name) => name.replace(/^\//, ''));
   if (!trunc) return all.join(',');
-  // Link names contain extra slashes; the container's own name has none.
+  // Names that come from `--link` contain extra slashes; the container's own name does not.
   return (all.find((name) => !name.includes('/')) ?? all.join(',')) || '';
 }
 
@@ -86,7 +86,8 @@ export function displayPorts(ports: readonly PortSummary[]): string {
     else {
       if (group) done.push(text(group));
       const next = { ip, type: port.Type, first: current, last: current };
-      // An existing key keeps its original position among the groups.
+      // Setting an existing key does not change its position in the map, so the new port range takes the old
+      // one's place.
       groups.set(key, next);
     }
   }

@@ -19,7 +19,7 @@ export interface RestartPolicyConfig {
   readonly MaximumRetryCount: number;
 }
 
-/** `on-failure:3` (opts.ParseRestartPolicy). */
+/** Parses a restart policy such as `on-failure:3` (opts.ParseRestartPolicy). */
 export function restartPolicy(text: string): RestartPolicyConfig {
   if (text === '') return { Name: '', MaximumRetryCount: 0 };
   const flaw = inRelease(BAD_RESTART_POLICY)(text);

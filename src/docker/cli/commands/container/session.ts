@@ -33,7 +33,7 @@ export class Session {
 
   constructor(
     private readonly fd: number,
-    /** `/containers/ID` or `/exec/ID`: where resizes and signals go. */
+    /** The API path for resize and signal requests: `/containers/ID` or `/exec/ID`. */
     private readonly path: string,
     private readonly options: SessionOptions,
   ) {
@@ -60,8 +60,8 @@ export class Session {
   }
 
   /**
-   * A program on a container's terminal redraws only when the terminal size changes. Growing it by one, which
-   * `run` then undoes, makes the prompt appear for clients that attach later.
+   * Makes the container's prompt appear for a client that attaches late. A program on a terminal redraws only
+   * when the terminal size changes, so this increases the size by one, and `run` then restores it.
    */
   *nudge(): Sys<void> {
     if (this.options.tty && (yield* sys.isatty(1))) yield* this.resize(1);
@@ -109,7 +109,7 @@ export class Session {
     else yield* show(this.frames.feed(piece));
   }
 
-  /** True when the detach keys were typed. */
+  /** Forwards the next chunk of stdin to the container. Returns true if the user typed the detach keys. */
   private *input(): Sys<boolean> {
     const piece = yield* sys.read(0);
     if (piece.length === 0) {
@@ -157,14 +157,17 @@ export class Session {
   }
 }
 
-/** Upgrade headers, including our terminal size for the process being started. */
+/**
+ * The headers that request a connection upgrade, including the client's terminal size for the process being
+ * started.
+ */
 function* upgradeHeaders({ tty }: SessionOptions): Sys<Record<string, string>> {
   if (!tty || !(yield* sys.isatty(1))) return UPGRADE;
   const { cols, rows } = yield* sys.winsize(1);
   return cols > 0 ? { ...UPGRADE, 'console-size': `${rows}x${cols}` } : UPGRADE;
 }
 
-/** The error that `attach` and `exec` (but not `run` and `start`) print after the detach keys. */
+/** The error that `attach` and `exec` (but not `run` and `start`) print when the user types the detach keys. */
 export function detachedError(): CliError {
   return new CliError('read escape sequence');
 }

@@ -7,7 +7,7 @@ import { ContextStore, type ContextMeta, type TlsMaterial } from '../../remote/c
 import { TypedStruct, type Shapes } from '../../typed';
 import { contextNamed } from './create';
 
-/** In a template, `Metadata` is the embedded struct, which also has a field of that name. */
+/** In a template, `.Metadata` refers to the embedded Go struct, which itself has a field named `Metadata`. */
 const SHAPES: Shapes = {
   Context: { Name: 's', Metadata: 'any', Endpoints: 'any', TLSMaterial: 'm', Storage: 'any' },
 };

@@ -55,7 +55,8 @@ export const imageBuild: Command = {
     if (!quiet && context.announced !== true)
       yield* out(`Sending build context to Docker daemon ${size(context.archive)}\r\r\n`);
     const imageId = yield* send(c, context);
-    // In quiet mode, the client writes the line it printed, including the newline.
+    // In quiet mode, the real client writes the line that it printed to the image ID file, including the
+    // newline.
     if (file !== '') yield* writeIdFile(file, quiet ? `${imageId}\n` : imageId);
   },
 };
@@ -85,9 +86,12 @@ const size = (bytes: Uint8Array) => humanSize(bytes.length).padStart(8);
 
 interface Context {
   readonly archive: Uint8Array;
-  /** The context came from stdin. */
+  /** True if the context was supplied as a ready-made archive, which is sent unchanged. */
   readonly asGiven?: true;
-  /** The download progress was shown in place of the upload progress. */
+  /**
+   * True if the context's download progress was shown, in which case the "Sending build context" line is not
+   * printed.
+   */
   readonly announced?: boolean;
   readonly dockerfile: string;
 }
@@ -111,7 +115,7 @@ function* readContext({ name, flags }: Invocation): Sys<Context> {
   throw new CliError(`unable to prepare context: path ${goQuote(name)} not found`);
 }
 
-/** Adds the prefix to any error from preparing the context. */
+/** Runs `work` and prefixes any error with "unable to prepare context". */
 function* prepared<T>(work: Sys<T>): Sys<T> {
   try {
     return yield* work;
@@ -183,7 +187,7 @@ function* withDockerfile(entries: readonly TarEntry[], data: Uint8Array): Sys<Co
   const kept = entries.map((entry) => (entry === old ? { ...old, data: ignore } : entry));
   const added = [plainFile(name, 0o600, data, unixUs)];
   if (!old) added.push(plainFile('.dockerignore', 0o600, ignore, unixUs));
-  // The real client does not close its tar writer here.
+  // The real client does not close its tar writer here, so the archive has no trailer.
   const archive = writeTar([...kept, ...added]);
   return { archive: withoutEnd(archive, added.at(-1)!.data ?? NO_BYTES), dockerfile: name };
 }
@@ -236,7 +240,7 @@ function* openBuild(context: Context, query: Query, quiet: boolean): Sys<number>
   }
 }
 
-/** Buffers the output until it is known whether the build produced an image ID or an error. */
+/** Buffers the output of a quiet build until it is known whether the build produced an image ID or an error. */
 class QuietDisplay implements MessageSink {
   text = '';
   // eslint-disable-next-line require-yield
@@ -283,7 +287,10 @@ export function buildQuery(
   };
 }
 
-/** A name without a value takes its value from the client's environment, or null if unset. */
+/**
+ * A build argument given without a value takes its value from the client's environment, or null if it is not
+ * set there.
+ */
 function buildArguments(
   items: readonly string[],
   env: Readonly<Record<string, string>>,

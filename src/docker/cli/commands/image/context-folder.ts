@@ -25,7 +25,7 @@ import { readEntries, type ListedEntry } from '../../read-entries';
 
 export interface FolderContext {
   readonly folder: string;
-  /** Relative to the context directory; may begin with `..`. */
+  /** The Dockerfile's path, relative to the context directory; may begin with `..`. */
   readonly dockerfile: string;
 }
 

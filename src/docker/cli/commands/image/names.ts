@@ -3,7 +3,7 @@ import { fullName as fullNameOf, isReferenceError, parseReference } from '../../
 import { CliError } from '../../errors';
 import { inRelease } from '../../release';
 
-/** The error message for an invalid reference, or undefined. */
+/** Returns the error message for an invalid image reference, or undefined for a valid one. */
 export function referenceError(name: string): string | undefined {
   const reference = parseReference(name, { inRelease });
   return isReferenceError(reference) ? reference.referenceError : undefined;

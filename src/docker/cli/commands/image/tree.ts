@@ -121,7 +121,7 @@ class TreeView {
     this.columns = columns;
     const labels = entries.flatMap(({ names, children }) => [
       ...names.map((name) => name.length),
-      // The tree branch drawn before a platform is measured in bytes.
+      // The real client counts the tree branch drawn before each platform in bytes (7), not in characters.
       ...children.map(({ name }) => name.length + 7),
     ]);
     this.first = Math.min(room, Math.max('Image'.length, ...labels));

@@ -38,7 +38,7 @@ export function parseName(text: string): ImageReference {
   return withDefaultTag(reference);
 }
 
-/** The full name, with tag and digest. */
+/** Returns an image's fully qualified name, including any tag and digest. */
 export function nameOf(reference: ImageReference): string {
   const { tag, digest } = reference;
   const tagged = tag === undefined ? '' : `:${tag}`;

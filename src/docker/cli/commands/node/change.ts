@@ -4,7 +4,10 @@ import type { Sys } from '../../../../linux/kernel';
 import { post } from '../../client';
 import { inspectNode } from './reference';
 
-/** `change` returns false when there is nothing to do. `done` is called for each changed node. */
+/**
+ * Applies `change` to each node's spec. `change` returns false if the node needs no update. `done` is called
+ * for each updated node.
+ */
 export function* changeNodes(
   names: readonly string[],
   change: (spec: NodeSpec, node: Node) => Sys<boolean>,

@@ -53,7 +53,7 @@ export const nodeColumns: Columns<NodeRow> = {
   },
 };
 
-/** `YYYY-MM-DD hh:mm:ss.n +0000 utc`, as the client prints times here. */
+/** Formats a time as `YYYY-MM-DD hh:mm:ss.n +0000 utc`, as the real client does in its node output. */
 export const lowerTime = (time: string | undefined) =>
   goTimeText(time ?? '0001-01-01T00:00:00Z').toLowerCase();
 

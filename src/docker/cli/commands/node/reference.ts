@@ -8,7 +8,8 @@ export function* nodeReference(name: string): Sys<string> {
   if (name !== 'self') return name;
   const info = yield* get<{ Swarm: SwarmStatus }>('/info');
   if (info.Swarm.NodeID !== '') return info.Swarm.NodeID;
-  // Not in a swarm. Listing the nodes produces the daemon's own error message for that.
+  // This host is not in a swarm. Request the node list so that the daemon returns its own error message for
+  // that.
   yield* get('/nodes');
   throw new CliError('node ID not found in /info');
 }

@@ -9,8 +9,8 @@ import type { FlagSet } from '../../flags';
 const SECOND_NS = 1e9;
 
 /**
- * Swarmkit's defaults (api/defaults/service.go), which the client fills in once any flag of the group is
- * given.
+ * Swarmkit's default update settings (api/defaults/service.go). The client fills them in as soon as any one
+ * of the related flags is given.
  */
 const defaultUpdateConfig = (): UpdateConfig => ({
   Parallelism: 1,

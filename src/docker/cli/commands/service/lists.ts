@@ -11,7 +11,10 @@ import type { UlimitFlag } from '../../values/ulimit';
 import { compareText } from '../../../../lib/go-compat';
 import { readEnvironment } from '../container/environment';
 
-/** The values to add: from `env` on create, or from `env-add` (the counterpart of `env-rm`) on update. */
+/**
+ * Yields the values that a list flag adds: from a flag such as `--env` on create, or from `--env-add` on
+ * update.
+ */
 function* additions<T = string>(flags: FlagSet, creating: boolean, name: string): Iterable<T> {
   yield* flags.list<T>(creating ? name : `${name}-add`);
 }
@@ -86,7 +89,10 @@ export function* applyLists(
   applyCapabilities(container, flags);
 }
 
-/** The client's own environment (`own`) fills in `--env NAME` without a value; files come first. */
+/**
+ * Applies the environment flags, env files first. `--env NAME` without a value takes its value from `own`,
+ * the client's environment.
+ */
 function* environment(
   container: ContainerSpec,
   flags: FlagSet,
@@ -96,7 +102,8 @@ function* environment(
   if (!given(flags, 'env') && !flags.changed('env-file')) return;
   const items = [...additions(flags, creating, 'env')];
   const lines = yield* readEnvironment(flags.list('env-file'), items, own);
-  // A variable that is both removed and added is kept, as with labels. In the other lists it is removed.
+  // A variable that is both removed and added is kept, and so is a label. In the other lists, such an item is
+  // removed.
   const kept = changeList(container.Env, [], removals(flags, 'env'), keyOf);
   const env = changeList(kept, lines, new Set(), keyOf);
   if (env) container.Env = env;

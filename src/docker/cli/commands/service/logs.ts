@@ -54,7 +54,8 @@ export const serviceLogs: Command = {
       timestamps: flags.bool('timestamps') ? 1 : undefined,
       follow: flags.bool('follow') ? 1 : undefined,
       tail: flags.text('tail'),
-      // The details carry the task and node. `--raw` shows them only on request.
+      // The log details identify each line's task and node. With `--raw`, they are requested only if
+      // `--details` is also given.
       details: !raw || flags.bool('details') ? 1 : undefined,
     };
     if (tty && !raw) throw new CliError('tty service logs only supported with --raw');
@@ -77,7 +78,10 @@ export const serviceLogs: Command = {
   },
 };
 
-/** Looks up a service by name, or else a task by ID. `width` is the number of digits in the highest slot. */
+/**
+ * Looks up a service by name, or else a task by ID. `width` is the number of digits in the highest slot
+ * number.
+ */
 function* target(name: string): Sys<{ path: string; tty: boolean; width: number }> {
   try {
     const service = yield* get<Service>(`/services/${name}`, { query: { insertDefaults: false } });

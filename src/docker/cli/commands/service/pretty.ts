@@ -3,7 +3,7 @@ import { type Resources, type Service, type UpdateConfig } from '../../../../api
 import { bytesSize, formatDuration, humanDuration, sortedKeys } from '../../../../lib/go-compat';
 import { secondsOf } from '../../format/text';
 
-/** `networks` holds the names for the network IDs in the spec. */
+/** Formats a service for `inspect --pretty`. `networks` holds the names for the network IDs in the spec. */
 export function prettyService(
   service: Service,
   networks: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Service progress rendering for each service mode (progress.go: the progressUpdater types). Bars show the
- * numbered state of each task; they used to run backward during a rollback.
+ * Service progress rendering for each service mode (progress.go: the progressUpdater types). Each task's bar
+ * shows how far its state has advanced toward running. In 20.10, the bars run backward during a rollback.
  */
 import { ROLLBACK_BARS_EMPTY } from '../../../../api/versions';
 import { inRelease } from '../../release';
@@ -9,7 +9,7 @@ import type { Sys } from '../../../../linux/kernel';
 import { CliError } from '../../errors';
 import type { Message } from '../../message-display';
 
-/** Where messages are drawn: a `MessageDisplay`, or nowhere. */
+/** The destination of progress messages: a `MessageDisplay`, or a sink that discards them. */
 export interface Screen {
   show(message: Message): Sys<void>;
 }
@@ -39,7 +39,10 @@ const ORDER: readonly TaskState[] = [
   'failed',
   'rejected',
 ];
-/** From 1 for new to 9 for running; 0 for states the progress display does not know. */
+/**
+ * A task state's position on the progress bar, from 1 for new to 9 for running; 0 for states that the
+ * progress display does not know.
+ */
 const numberOf = (state: TaskState) => ORDER.indexOf(state) + 1;
 const RUNNING = numberOf('running');
 const BARS_MAX = 20;

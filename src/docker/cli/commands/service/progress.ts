@@ -17,7 +17,7 @@ const MONITOR_DEFAULT_NS = 5e9;
 /** Rollback state, derived from the service's update status. */
 interface Rollback {
   active: boolean;
-  /** Printed after "Service converged". */
+  /** The rollback status message, which is printed after "Service converged". */
   message: Message | undefined;
 }
 
@@ -36,7 +36,7 @@ interface Watch {
   monitorUs: number;
 }
 
-/** `name` is the name the command uses for the service. */
+/** Shows a service's progress until it converges. `name` is the name that the command uses for the service. */
 export function* waitOnService(id: string, quiet: boolean, name = id): Sys<void> {
   const screen = quiet ? new NoDisplay() : yield* MessageDisplay.onStdout();
   const before = yield* sys.sigaction('INT', 'catch');
@@ -108,7 +108,7 @@ function* poll(id: string, w: Watch): Sys<boolean> {
   }
   const at = (yield* sys.clock()).monotonicUs;
   w.convergedAtUs ??= at;
-  // A real clock always advances slightly between two reads.
+  // Subtract a microsecond, because a real clock always advances slightly between two reads.
   const wait = w.monitorUs - (at - w.convergedAtUs) - 1;
   if (wait >= 0) {
     const seconds = Math.trunc(wait / 1e6) + 1;
@@ -126,7 +126,10 @@ function* pause(): Sys<boolean> {
   return (yield* sys.sigpending()).includes('INT');
 }
 
-/** True when there is nothing more to watch. A paused update is an error. */
+/**
+ * Checks the service's update status. Returns true when there is nothing more to watch, and throws if the
+ * update is paused.
+ */
 function* readStatus(
   service: Service,
   converged: boolean,

@@ -61,7 +61,7 @@ export const serviceUpdate: Command = {
           throw new CliError('replicas can only be used with replicated mode');
         spec.Mode.Replicated.Replicas = flags.number('replicas');
       }
-      // The client accepts --max-concurrent but ignores it.
+      // The real client accepts --max-concurrent on an update but ignores it.
       const auth = flags.bool('with-registry-auth')
         ? yield* registryAuth(env, flags.text('image') || spec.TaskTemplate.ContainerSpec?.Image)
         : undefined;

@@ -69,7 +69,7 @@ function* partsOf(name: string): Sys<Part[]> {
   ];
 }
 
-/** Returns true on failure, after printing the reason to stderr. */
+/** Returns true if the removal failed, after printing the reason to stderr. */
 function* removePart({ kind, path, name }: Part): Sys<boolean> {
   yield* line(`Removing ${kind} ${name}`);
   try {

@@ -134,7 +134,7 @@ function* rotation(quiet: boolean): Sys<void> {
     const isOver = issued === nodes.length && !swarm.RootRotationInProgress;
     yield* show(DIGEST, `sha256:${toHex(sha256(encodeUtf8(TrustRoot)))}`, 0);
     yield* show(CERTIFICATES, '', issued, nodes.length);
-    // No node trusts only the new root until all certificates have been issued.
+    // Until all certificates have been issued, no node counts as trusting only the new root CA.
     yield* show(ROOTS, ' ', isOver ? trusting : 0, nodes.length);
     done = isOver && trusting === nodes.length;
     yield* sys.sleep(200_000);

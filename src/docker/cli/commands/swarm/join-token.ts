@@ -35,7 +35,7 @@ export const swarmJoinToken: Command = {
       });
       if (!quiet) yield* out(`Successfully rotated ${role} join token.\n\n`);
     }
-    // Always make this request, so that errors come from it.
+    // Make this request in every case, so that any error message is the daemon's response to it.
     const swarm = yield* get<SwarmInfo>('/swarm');
     if (quiet) {
       yield* line(worker ? swarm.JoinTokens.Worker : swarm.JoinTokens.Manager);

@@ -136,7 +136,7 @@ export const systemDf: Command = {
   },
 };
 
-/** One row per image, under its first name. */
+/** One row per image, labeled with the image's first name. */
 function onePerImage({ Images: images }: DiskUsage, trunc: boolean, now: number): ImageRow[] {
   return (images ?? []).map((image) => {
     const RepoTags = (image.RepoTags ?? []).slice(0, 1);
@@ -188,7 +188,7 @@ function* verbose(usage: DiskUsage): Sys<void> {
   const containers = renderRows(
     containerColumns,
     (usage.Containers ?? []).map((container) => ({
-      // The size of the underlying image is not counted here.
+      // This table's size column excludes the size of the container's image.
       container: { ...container, SizeRootFs: 0 },
       trunc: true,
       now,

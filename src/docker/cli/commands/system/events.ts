@@ -23,10 +23,10 @@ interface EventMessage {
   readonly timeNano: number;
 }
 
-/** `2026-11-23T21:33:51.786712354Z`, always with nine fractional digits. */
+/** Formats an event's time as `2026-11-23T21:33:51.786712354Z`, always with nine fractional digits. */
 function stamp(event: EventMessage, text: string): string {
   const seconds = new Date(event.time * 1000).toISOString().slice(0, 19);
-  // The value exceeds a JavaScript number's precision, so read it from the raw text.
+  // `timeNano` exceeds a JavaScript number's precision, so read it from the raw JSON text.
   const nanos = /"timeNano":(\d+)/.exec(text)?.[1] ?? '';
   return `${seconds}.${nanos.slice(-9).padStart(9, '0')}Z`;
 }

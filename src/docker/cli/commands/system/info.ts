@@ -24,7 +24,7 @@ import { LooseStruct } from '../../typed';
 import { swarmObject } from '../../swarm-shapes';
 import { serverInfoText, type Info } from './info-text';
 
-/** Lists that may be nil or omitted from the response. */
+/** Fields of the `/info` response whose lists may be nil or omitted. */
 const LISTS = ['Warnings', 'DefaultAddressPools'];
 type ClientInfo = ReturnType<typeof clientInfo>;
 
@@ -69,7 +69,8 @@ class InfoObject implements GoObject {
       : found;
   }
   toJson(): unknown {
-    // Struct fields keep their order.
+    // The real client encodes a Go struct here, so the keys keep their declared order instead of being
+    // sorted.
     return { ...(this.loose.toJson() as object), ClientInfo: this.client };
   }
   values(): readonly unknown[] {

@@ -18,6 +18,6 @@ export const checkpoint: Command = {
     return `${path} is only supported ${needs}`;
   },
   *run() {
-    // Never reached: the command is rejected earlier.
+    // Never called, because the command is rejected before it can run.
   },
 };

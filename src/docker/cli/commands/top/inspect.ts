@@ -65,7 +65,7 @@ const FINDERS: readonly (readonly [type: string, find: Find, inSwarm: boolean])[
 
 const finders = () => FINDERS.filter(([kind]) => kind !== 'config' || inRelease(INSPECTS_CONFIGS));
 
-/** True if another object type may still match the name. */
+/** True if this lookup error means that the next object type should be tried. */
 const mayGoOn = (error: CliError) =>
   error.status === 404 || /not supported|invalid reference format/.test(error.message);
 

@@ -151,7 +151,10 @@ export const version: Command = {
   },
 };
 
-/** Rewrites a template error, because this template has a name in the real client. */
+/**
+ * Rewrites a template error to match the real client's, whose template is named "version" and uses different
+ * Go type names.
+ */
 function named(message: string): string {
   return message
     .replace('in type types.Server', 'in type *types.Version')

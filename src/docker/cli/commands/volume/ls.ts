@@ -28,7 +28,7 @@ export const volumeColumns: Columns<VolumeRow> = {
     Labels: ['LABELS', (volume) => labelText(volume.Labels)],
     Label: [undefined, (volume) => (key: string) => volume.Labels?.[key] ?? ''],
     Links: ['LINKS', ({ UsageData }) => (UsageData ? String(UsageData.RefCount) : 'N/A')],
-    // Only cluster volumes have these fields.
+    // Only cluster volumes have a group, an availability and a status.
     Group: ['GROUP', () => 'N/A'],
     Availability: ['AVAILABILITY', () => 'N/A'],
     Status: ['STATUS', () => 'N/A'],

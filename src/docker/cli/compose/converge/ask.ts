@@ -10,7 +10,7 @@ export function* ask(question: string): Sys<boolean> {
     const [word] = (yield* readLine(0)).trim().split(/\s/);
     return isTrue(word);
   }
-  // AlecAivazis/survey's `Confirm`.
+  // Prompt in the style of `Confirm` from the Go library AlecAivazis/survey.
   yield* out(`? ${question} (y/N) `);
   return /^y(es)?$/i.test((yield* readLine(0)).trim());
 }

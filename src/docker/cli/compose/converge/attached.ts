@@ -25,7 +25,7 @@ export interface AttachOptions {
   /** The services named on the command line. */
   readonly services: readonly string[];
   readonly exitCodeFrom: string;
-  /** The effect of one container's exit on the others. */
+  /** What happens to the other containers when one of them exits. */
   readonly cascade: 'ignore' | 'stop' | 'fail';
   readonly hasColors: boolean;
   readonly hasPrefix: boolean;
@@ -36,17 +36,17 @@ export interface AttachOptions {
 
 const CTRL_C = 3;
 
-/** The mutable state of the run; plain data. */
+/** The mutable state of a foreground `up`. Holds only plain data, so that it can be cloned. */
 interface Board {
   readonly follower: Follower;
   readonly menu: Menu | undefined;
   readonly watcher: Watcher | undefined;
   exitCode: number;
-  /** The exit code has been determined. */
+  /** True once the command's exit code has been determined. */
   hasCode: boolean;
   /** The reason for stopping all services. */
   stop: 'no' | 'asked' | 'cascade';
-  /** The stop came from an actual signal, not a keypress. */
+  /** True if the stop was triggered by an actual signal rather than by a keypress. */
   isKilled: boolean;
 }
 
@@ -172,7 +172,7 @@ class Pump {
     }
   }
 
-  /** Stops the pump after it finishes its current work. */
+  /** Stops the thread that shows the logs, once it has finished its current work. */
   *end(thread: Thread<void>): Sys<void> {
     this.isEnding = true;
     if (this.isIdle) thread.cancel(new CliError(''));
@@ -280,7 +280,10 @@ function* killAll(project: string, services: readonly string[]): Sys<void> {
     }
 }
 
-/** A progress writer for use among the logs. On a terminal, each event gets its own line. */
+/**
+ * A progress writer whose output is interleaved with the container logs. On a terminal, each event gets its
+ * own line.
+ */
 function* writerBeside(session: Session, printer: LogPrinter): Sys<Writer> {
   const { mode, fd, colors } = session.progress;
   if (mode !== 'auto' || !(yield* sys.isatty(fd))) return new PlainWriter(fd, '');

@@ -17,7 +17,8 @@ export const buildsBefore = ({ service }: BakeTarget): string[] =>
 export function specOfTarget(session: Session, project: Project, target: BakeTarget): BuildSpec {
   const { build } = target.service;
   const { context = '.', platforms = [] } = build;
-  // An image that was just built is available from the engine by name.
+  // A `service:NAME` build context refers to an image that was just built, which the engine can supply by
+  // name.
   const place = (path: string) =>
     path.startsWith(SERVICE)
       ? `docker-image://${imageOf(project.services[path.slice(SERVICE.length)]!, project, session)}`

@@ -31,7 +31,7 @@ export interface BuildOptions {
   readonly print: boolean;
   readonly args: MappingWithEquals;
   readonly ssh?: string;
-  /** Receives the progress lines instead of the screen. */
+  /** If set, progress lines go to this function instead of the screen. */
   readonly log?: (line: string) => Sys<void>;
 }
 
@@ -40,7 +40,10 @@ export const BUILD: BuildOptions = {
   ...{ quiet: false, print: false, args: {} },
 };
 
-/** Returns the IDs of the built images, by name. Local images are not rebuilt unless the policy requires it. */
+/**
+ * Builds the services' images and returns their IDs by image name. Existing local images are not rebuilt
+ * unless the service's pull policy requires it.
+ */
 export function* buildServices(
   session: Session,
   whole: Project,

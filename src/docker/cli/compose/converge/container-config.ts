@@ -19,7 +19,7 @@ export interface CreateOptions {
   readonly attachStdin?: boolean;
   readonly useAliases: boolean;
   readonly labels: Mapping;
-  /** ID of the container it replaces. */
+  /** ID of the container that the new one replaces. */
   readonly replaces?: string;
 }
 
@@ -208,7 +208,9 @@ function networkSettings(choice: EndpointChoice, version: string) {
   return { mode, endpoints, later: isNew ? [] : rest };
 }
 
-/** The container's link names for other containers, as Compose v1 assigned them (`getLinks`). */
+/**
+ * Returns the container's links to other containers, with the aliases that Compose v1 assigned (`getLinks`).
+ */
 function* linksOf(
   session: Session,
   project: Project,
@@ -244,7 +246,7 @@ function* linksOf(
 
 interface Security {
   readonly options: readonly string[];
-  /** No paths in /proc and /sys are masked. */
+  /** True for `systempaths=unconfined`, which leaves all paths in /proc and /sys unmasked. */
   readonly isUnconfined: boolean;
 }
 

@@ -69,7 +69,9 @@ export function nameOf({ Id, Names }: Pick<Container, 'Id' | 'Names'>): string {
   return (Names.find((name) => name.lastIndexOf('/') === 0) ?? Names[0]!).replace(/^\//, '');
 }
 
-/** The name used in logs and progress output. A default name loses its project prefix. */
+/**
+ * A container's name as shown in logs and progress output. The project prefix is removed from default names.
+ */
 export function shortName(c: Container, separator: string): string {
   return withoutProject(nameOf(c), c.Labels, separator);
 }
@@ -86,5 +88,5 @@ export function withoutProject(
 
 export const byName = (a: Container, b: Container) => compareText(nameOf(a), nameOf(b));
 
-/** `Container NAME`, the ID of the container's progress line. */
+/** Returns `Container NAME`, which identifies the container's line in the progress output. */
 export const lineOf = (c: Container) => `Container ${nameOf(c)}`;

@@ -1,6 +1,6 @@
 /**
  * Convergence of a project's containers with its Compose file (docker/compose: pkg/compose/convergence.go).
- * Creates, replaces and removes containers, but starts none that was not running.
+ * Creates, replaces and removes containers, but does not start any container that was not already running.
  */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
@@ -112,7 +112,7 @@ interface Seen {
 
 class Convergence {
   private readonly observed = new Map<string, readonly Container[]>();
-  /** Environment variables from providers, keyed by the service that receives them. */
+  /** Environment variables set by provider services, keyed by the service that receives them. */
   private readonly provided = new Map<string, Readonly<Record<string, string>>>();
 
   constructor(
@@ -190,9 +190,9 @@ class Convergence {
   }
 
   /**
-   * Sorts the containers to keep first: up-to-date ones with low numbers. Real Compose's comparator puts each
-   * outdated container before any other, so outdated ones end up in whatever order its insertion sort
-   * produces.
+   * Sorts a service's containers so that the ones to keep (up to date, with low numbers) come first. Real
+   * Compose's comparator puts each outdated container before any other, so outdated ones end up in whatever
+   * order its insertion sort produces.
    */
   private ranked(service: ServiceConfig, recreate: Recreate): Container[] {
     const ranked: Container[] = [];
@@ -213,7 +213,10 @@ class Convergence {
     return divergence(service, actual, { ...this.seen, image }) !== undefined;
   }
 
-  /** Stops the dependents that restart with this service. They are started again after it. */
+  /**
+   * Stops the dependent services that are set to restart with this service. They are started again after this
+   * service.
+   */
   private *stopDependents({ name }: ServiceConfig): Sys<void> {
     const dependents = Object.values(this.project.services)
       .filter(({ depends_on = {} }) => depends_on[name]?.restart)

@@ -22,7 +22,7 @@ import { removed, removeVolume } from './volumes';
 export interface DownOptions {
   readonly removeOrphans: boolean;
   readonly volumes: boolean;
-  /** '' keeps the images; `local` removes those without a custom name. */
+  /** The value of `--rmi`: '' keeps all images, and `local` removes those without a custom name. */
   readonly images: string;
   readonly services: readonly string[];
   readonly timeout?: number | undefined;

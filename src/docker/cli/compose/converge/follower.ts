@@ -1,7 +1,7 @@
 /**
- * Follower of a project's container output and events, in one loop over all their connections
- * (docker/compose: pkg/compose/monitor.go, attach.go). Plain data, because a program keeps it for as long as
- * the containers run.
+ * Streaming of a project's container output and events, using one poll loop over all the connections
+ * (docker/compose: pkg/compose/monitor.go, attach.go). The state is plain data that can be cloned, because
+ * the command keeps it for as long as the containers run.
  */
 import { SysError, sys, type PollEntry, type Sys } from '../../../../linux/kernel';
 import { encodeFilters, get, open } from '../../client';
@@ -33,7 +33,7 @@ interface LogStream {
   readonly err: LineSplitter;
 }
 
-/** Query of `GET /containers/ID/logs`. */
+/** The query parameters of `GET /containers/ID/logs`. */
 export type LogQuery = Readonly<Record<string, string | number | undefined>>;
 
 /** A container event. */
@@ -65,10 +65,13 @@ export class Follower {
   constructor(
     readonly printer: LogPrinter,
     private readonly project: string,
-    /** The services to follow; empty means all. Other services may belong to another command. */
+    /**
+     * The services to follow; empty means all. The project's other services may have been started by another
+     * command.
+     */
     private readonly services: readonly string[],
     private readonly separator: string,
-    /** Log query for containers that start later. */
+    /** The query parameters for reading the logs of containers that start later. */
     private readonly query: LogQuery,
   ) {}
 
@@ -123,7 +126,7 @@ export class Follower {
     this.streams.push({ fd, source, tty, isLog, frames: new FrameReader(fd), ...splitters });
   }
 
-  /** Poll entries for all the connections being followed. */
+  /** Returns a poll entry for each connection being followed. */
   entries(): PollEntry[] {
     const fds = this.streams.map(({ fd }) => fd);
     if (this.events) fds.push(this.events.fd);

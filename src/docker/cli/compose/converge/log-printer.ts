@@ -1,6 +1,7 @@
 /**
  * Log printer for several containers: each line is prefixed with its container's name in a distinct color
- * (docker/compose: cmd/formatter/logs.go, colors.go). Plain data, because a program keeps it for a long time.
+ * (docker/compose: cmd/formatter/logs.go, colors.go). Its state is plain data that can be cloned, because a
+ * command may keep it for a long time.
  */
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Menu } from './menu';
@@ -28,7 +29,7 @@ export class LogPrinter {
     private readonly hasColors: boolean,
     private readonly hasPrefix: boolean,
     private readonly hasTimes: boolean,
-    /** The menu shown below the logs, which moves to make space for them. */
+    /** The keyboard shortcut menu, which is shown below the logs and moves down as new lines are printed. */
     private readonly menu?: Menu,
   ) {}
 

@@ -1,6 +1,6 @@
 /**
  * The keyboard shortcut menu below the logs of `up` on a terminal (docker/compose:
- * cmd/formatter/shortcut.go). Plain data.
+ * cmd/formatter/shortcut.go). Its state is plain data, so that it can be cloned.
  */
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 

@@ -19,7 +19,10 @@ interface Network {
   readonly Containers?: Readonly<Record<string, unknown>> | null;
 }
 
-/** Network IDs by key. `swarm` is a placeholder for a network that is not visible until something uses it. */
+/**
+ * Network IDs, by the network's key in the Compose file. The placeholder ID `swarm` is used for an external
+ * swarm network that is not visible on this node until something uses it.
+ */
 export type NetworkIds = Readonly<Record<string, string>>;
 
 export function* ensureNetworks(session: Session, project: Project): Sys<NetworkIds> {
@@ -127,7 +130,10 @@ function* createNetwork(
   return id;
 }
 
-/** Stops the network's users so that it can be recreated. Returns the containers that were attached. */
+/**
+ * Stops the services that use a network, so that the network can be recreated. Returns the containers that
+ * were attached to it.
+ */
 function* removeChanged(
   session: Session,
   project: Project,

@@ -152,7 +152,7 @@ export function serviceNamed(project: Project, name: string): ServiceConfig {
   throw new CliError(`no such service: ${name}: ${why}`);
 }
 
-/** Throws for an unknown service, in the cases where real Compose gives no reason. */
+/** Throws "no such service" for an unknown service. Used where real Compose adds no reason to that error. */
 export function checkServices({ services }: Project, names: readonly string[]): void {
   const other = names.find((name) => !services[name]);
   if (other !== undefined) throw new CliError(`no such service: ${other}`);

@@ -1,6 +1,6 @@
 /**
- * Container origin that Compose reports to the UI's X-ray: the image, and the settings behind the config
- * digest.
+ * The origin of a container, which Compose passes to the engine for display in the UI: the image, and the
+ * service settings from which the config hash is computed.
  */
 import type { ContainerOrigin } from '../../../../api';
 import { recordOf } from '../../../../lib/base';
@@ -23,7 +23,10 @@ export function originOf(
 export const settingsOf = (service: ServiceConfig): Settings['service'] =>
   recordOf(JSON.parse(serviceSettings(service)));
 
-/** Undefined for a container created by another client. */
+/**
+ * Parses the settings that Compose stored with a container. Returns undefined for a container created by
+ * another client.
+ */
 export function readOrigin(settings: string | undefined): Settings | undefined {
   return settings === undefined ? undefined : (JSON.parse(settings) as Settings);
 }

@@ -61,7 +61,10 @@ const mountsOf = ({ container, trunc }: PsRow) =>
     .map((name) => (trunc ? ellipsis(name, 15) : name))
     .join(',');
 
-/** A Go struct, so its fields are not sorted. */
+/**
+ * A published port in `ps` output. It models a Go struct, so its fields keep their order instead of being
+ * sorted.
+ */
 class Publisher implements GoObject {
   readonly goType = 'api.PortPublisher';
   readonly isGoObject = true;

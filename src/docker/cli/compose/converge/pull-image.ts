@@ -12,7 +12,7 @@ import type { Session } from './session';
 const FINISHED: readonly string[] = ['Download complete', 'Already exists', 'Pull complete'];
 const COUNTED: readonly string[] = ['Downloading', 'Extracting', 'Verifying Checksum'];
 
-/** Returns the image ID. */
+/** Pulls a service's image and returns the image ID. */
 export function* pullImage(
   session: Session,
   project: Project,

@@ -39,7 +39,7 @@ function fromContainers(name: string, containers: readonly Container[]): Project
   return { ...NO_PROJECT, name, services };
 }
 
-/** Fails if there are no containers. */
+/** Reconstructs a project from its containers. Throws if the project has none. */
 export function* projectFromContainers(name: string): Sys<Project> {
   const containers = yield* projectContainers(name, { all: true });
   if (containers.length === 0)

@@ -37,10 +37,10 @@ export class Session {
   /** The flags of `docker compose` itself. */
   readonly root: FlagSet;
   readonly isDryRun: boolean;
-  /** Separator between name parts: `_` as in version 1, or `-`. */
+  /** Separator between the parts of generated names: `-`, or `_` as in Compose v1. */
   readonly separator: '-' | '_';
   private writer: Writer = SILENT;
-  /** `run --quiet` shows no progress while it prepares. */
+  /** True while progress output is suppressed, as when `run --quiet` prepares its container. */
   isHushed = false;
   readonly progress: ProgressOptions;
   private threads: Threads | undefined;
@@ -132,7 +132,7 @@ export class Session {
     return given?.toLowerCase() || (yield* this.project()).name;
   }
 
-  // --- the progress
+  // --- progress output
 
   *event(event: Event): Sys<void> {
     yield* this.writer.event(event);
@@ -276,7 +276,7 @@ function* displayOf(
     yield* err("option '--no-ansi' is DEPRECATED ! Please use '--ansi' instead.\n");
   }
   if (env['COMPOSE_ANSI'] !== undefined && !root.changed('ansi')) ansi = env['COMPOSE_ANSI'];
-  // `build` has its own --progress flag, which is treated like the global one.
+  // `build` has its own --progress flag, which is treated like the global flag of that name.
   const teller = own.changed('progress') ? own : root;
   const given = teller.changed('progress')
     ? teller.text('progress')

@@ -1,4 +1,7 @@
-/** Container startup for services, each once its dependencies meet their conditions (pkg/compose/start.go). */
+/**
+ * Startup of services' containers. Each service starts once its dependencies meet their conditions
+ * (pkg/compose/start.go).
+ */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
 import { post } from '../../client';
@@ -40,7 +43,10 @@ export function* startServices(
   if (isLate) throw new CliError(`application not healthy after ${durationText(waitTimeout)}`);
 }
 
-/** A service that others wait on to complete is not expected to keep running. */
+/**
+ * Returns the condition to wait for. A service whose successful completion other services depend on is not
+ * expected to keep running.
+ */
 function conditionFor({ services }: Project, name: string): Condition {
   const isJob = Object.values(services).some(
     ({ depends_on = {} }) => depends_on[name]?.condition === 'service_completed_successfully',

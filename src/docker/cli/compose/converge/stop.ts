@@ -11,7 +11,7 @@ import type { Session } from './session';
 
 export interface StopOptions {
   readonly services?: readonly string[];
-  /** In seconds; defaults to the container's own stop timeout. */
+  /** The stop timeout in seconds; defaults to the container's own stop timeout. */
   readonly timeout?: number | undefined;
   /** Receives the hooks' output. */
   readonly log?: HookLog | undefined;

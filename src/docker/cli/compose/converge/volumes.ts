@@ -18,7 +18,7 @@ interface Volume {
   readonly Labels: Readonly<Record<string, string>> | null;
 }
 
-/** Engine volume names by key. */
+/** The volumes' names in the engine, by their keys in the Compose file. */
 export type VolumeNames = Readonly<Record<string, string>>;
 
 export function* ensureVolumes(

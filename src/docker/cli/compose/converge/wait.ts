@@ -40,7 +40,10 @@ function isWaitedFor(project: Project, name: string, condition: Condition): bool
   return scaleOf(service) > 0 && !service.provider;
 }
 
-/** Returns true if the timeout (in seconds, 0 for none) expired first. */
+/**
+ * Waits for the dependencies. Returns true if the timeout (in seconds, 0 for none) expired before they were
+ * ready.
+ */
 export function* waitForAll(
   session: Session,
   project: Project,

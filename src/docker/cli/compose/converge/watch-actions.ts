@@ -95,7 +95,7 @@ function* sync(
   }
 }
 
-/** Returns undefined for a deleted file. */
+/** Returns the tar entry for a changed file, or undefined if the file was deleted or is not a regular file. */
 function* entryOf(path: string, name: string): Sys<TarEntry | undefined> {
   const stat = yield* sys.attempt(sys.stat(path));
   if (stat instanceof SysError || stat.type !== 'file') return undefined;

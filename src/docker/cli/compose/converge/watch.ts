@@ -1,7 +1,7 @@
 /**
  * File watcher for `develop.watch`, which syncs edits into running services (docker/compose:
- * pkg/compose/watch.go). Plain data. The simulator has no change notifications, so directories are polled
- * twice a second.
+ * pkg/compose/watch.go). Its state is plain data, so that it can be cloned. Directories are polled twice a
+ * second, without using change notifications.
  */
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
@@ -45,7 +45,7 @@ export class Watcher {
     readonly prune: boolean,
   ) {}
 
-  /** Returns undefined if no service has anything to watch. */
+  /** Creates a watcher for the project, or returns undefined if no service has watch rules. */
   static of(project: Project, prune = true): Watcher | undefined {
     const rules = Object.values(project.services).flatMap((service) =>
       (service.develop?.watch ?? []).map((trigger) => ({ service: service.name, trigger })),

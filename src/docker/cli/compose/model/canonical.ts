@@ -17,7 +17,7 @@ import {
 import { parseVolumeSpec } from './volume-spec';
 
 interface Context {
-  /** Variables are not interpolated, so short syntax may not be parseable yet. */
+  /** True if variables have not been interpolated, in which case short syntax may not be parseable yet. */
   readonly isLenient: boolean;
   warn(text: string): void;
 }
@@ -177,7 +177,8 @@ const included: Transform = (value, path) => {
 /** `external: {name: ...}` is the legacy way to set a name. */
 const maybeExternal: Transform = (value, path, context) => {
   if (value === null) return value;
-  // The schema skips entries with invalid names, and Compose panics on their values.
+  // Schema validation skips entries with invalid names, and real Compose then panics if such an entry is not
+  // a mapping.
   if (!isDict(value))
     throw new CliError(
       `panic: interface conversion: interface {} is ${goType(value)}, not map[string]interface {}`,

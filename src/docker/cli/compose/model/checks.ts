@@ -61,7 +61,7 @@ const CHECKS = placesOf<Visit>({
   'services.*.gpus.*': checkDevices,
 });
 
-/** Walks the tree without descending into matched nodes. */
+/** Walks the tree and runs the handler of each node that has one, without descending into those nodes. */
 function visit(value: Tree, path: TreePath<Visit>): void {
   const own = path.item;
   if (own) {

@@ -8,7 +8,7 @@ import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tre
 /** The key under which extensions are stored. */
 export const EXTENSIONS = '#extensions';
 
-/** Paths whose keys are user-defined names, regardless of prefix. */
+/** Paths whose keys are user-defined names, and so are not extensions even if they begin with `x-`. */
 const NAMES = placesOf<true>({
   services: true,
   'services.*.depends_on': true,

@@ -42,7 +42,8 @@ export function* readYaml(path: string): Sys<string> {
 }
 
 /**
- * Reads `.env` files; later files override earlier ones. In expansions, the given variables take precedence.
+ * Reads `.env` files; later files override earlier ones. When a value refers to a variable, the variables
+ * passed in take precedence over those in the files.
  */
 export function* readEnvFiles(
   paths: readonly string[],

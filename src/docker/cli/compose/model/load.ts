@@ -69,7 +69,7 @@ class FileLoader {
     private readonly trail: readonly string[],
   ) {}
 
-  /** Merges the file over `before`. */
+  /** Merges the file over `before`, the tree loaded from the earlier files. */
   *load(source: SourceText, before: TreeDict): Sys<LoadedFile> {
     let dict = before;
     let last = new Resets();

@@ -29,7 +29,7 @@ export class Resets {
 
   /** Returns the node with reset values removed and aliases expanded. */
   resolve(node: YamlNode, given: TreePath = []): YamlNode | undefined {
-    // A merge key is not part of the path.
+    // A YAML merge key (`<<`) is not part of a value's path.
     const merge = given.indexOf('<<', 1);
     const path = merge < 0 ? given : given.toSpliced(merge, 1);
     if (this.aliasDepth > 0 && ++this.aliased > ALIASED_MAX)
@@ -86,7 +86,7 @@ export class Resets {
     this.visited.set(node, [...before, path]);
   }
 
-  /** Removes the reset paths from a tree. */
+  /** Removes the values at the paths tagged `!reset` or `!override` from a tree. */
   apply(tree: Tree): void {
     if (this.places.length === 0) return;
     const isReset = (path: TreePath) =>

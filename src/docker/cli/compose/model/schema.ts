@@ -8,7 +8,7 @@ export interface Rule {
   readonly fields?: Readonly<Record<string, Rule>>;
   /** Rules for user-defined keys. A key may match several patterns. */
   readonly patterns?: readonly (readonly [RegExp, Rule])[];
-  /** Other keys are rejected. */
+  /** Keys that the rule does not describe are rejected. */
   readonly isClosed?: true;
   readonly required?: readonly string[];
   readonly items?: Rule;
@@ -44,7 +44,7 @@ const NAME = /^[a-zA-Z0-9._-]+$/;
 const SOME = /.+/;
 
 type Fields = Readonly<Record<string, Rule>>;
-/** A mapping with these keys, plus `x-` extensions. */
+/** A rule for a mapping with the given keys, plus `x-` extensions. */
 const struct = (fields: Fields, ...required: string[]): Rule => ({
   types: ['object'],
   fields,
@@ -52,7 +52,7 @@ const struct = (fields: Fields, ...required: string[]): Rule => ({
   isClosed: true,
   ...(required.length > 0 ? { required } : {}),
 });
-/** A mapping without `x-` keys. */
+/** A rule for a mapping that does not allow `x-` extension keys. */
 const strict = (fields: Fields, ...required: string[]): Rule => ({
   types: ['object'],
   fields,
@@ -64,7 +64,7 @@ const map = (key: RegExp, value: Rule): Rule => ({
   patterns: [[key, value]],
   isClosed: true,
 });
-/** A mapping that ignores keys not matching the pattern. */
+/** A rule for a mapping that ignores keys not matching the pattern. */
 const open = (key: RegExp, value: Rule): Rule => ({ types: ['object'], patterns: [[key, value]] });
 const orNull = (rule: Rule): Rule => ({ ...rule, types: [...rule.types!, 'null'] });
 
@@ -340,7 +340,10 @@ const service = struct({
 
 const EXTERNAL_TYPES: readonly JsonType[] = ['boolean', 'string', 'object'];
 const external: Rule = { ...struct({ name: S }), types: EXTERNAL_TYPES };
-/** The external setting of secrets and configs, whose other keys are not validated. */
+/**
+ * The rule for `external` in secrets and configs. If it is a mapping, keys other than `name` are not
+ * validated.
+ */
 const looseExternal: Rule = { types: EXTERNAL_TYPES, fields: { name: S } };
 
 const pool = struct({

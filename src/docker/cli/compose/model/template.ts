@@ -12,7 +12,7 @@ export interface Variables {
   warn(this: void, text: string): void;
 }
 
-/** `${` that is not followed by a valid name. */
+/** The error for a `${` that is not followed by a valid variable name. */
 export class InvalidTemplate extends ValueError {
   constructor(readonly template: string) {
     super(`Invalid template: ${goQuote(template)}`);
@@ -43,7 +43,7 @@ function closingBrace(text: string): number {
 
 const OPERATORS = [':?', '?', ':-', '-', ':+', '+'] as const;
 
-/** The first operator in the text, even if it is inside a default value. */
+/** Returns the first substitution operator (such as `:-`) in the text, even if it is inside a default value. */
 function operatorOf(text: string): string {
   let found: string = OPERATORS[0];
   let first = Infinity;
@@ -69,7 +69,8 @@ class Substitution {
     let from = 0;
     for (let match = pattern.exec(template); match; match = pattern.exec(template)) {
       result += template.slice(from, match.index);
-      // A match extends to the last brace on its line, but only its first variable applies.
+      // The regex match extends to the last closing brace on the line, but only its first variable is
+      // substituted here.
       const end = closingBrace(match[0]);
       const own = end < 0 ? match[0] : match[0].slice(0, end + 1);
       from = match.index + own.length;

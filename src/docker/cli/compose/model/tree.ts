@@ -14,7 +14,10 @@ interface Step<T> {
   readonly keys: Map<string, Step<T>>;
 }
 
-/** A path in a tree, and the lookup table's entry for it. */
+/**
+ * A path in a Compose tree, together with the item that a table of path patterns (see `placesOf`) holds for
+ * it.
+ */
 export class TreePath<T = unknown> {
   constructor(
     private readonly step: Step<T> | undefined,
@@ -40,7 +43,7 @@ export class TreePath<T = unknown> {
     return new TreePath(keys?.get(key) ?? keys?.get('*'), this, key);
   }
 
-  /** `services.web.ports` */
+  /** The path in dotted form, such as `services.web.ports`. */
   get text(): string {
     const { above } = this;
     if (!above) return '';
@@ -99,7 +102,7 @@ export function goText(value: Tree | undefined): string {
   return `map[${parts.join(' ')}]`;
 }
 
-/** Formats like Go's `%s`, which flags any value that is not a string. */
+/** Formats a value like Go's `%s` verb, which prints an error marker for any value that is not a string. */
 export function goWord(value: Tree | undefined): string {
   if (typeof value === 'string') return value;
   if (value === null || value === undefined) return '%!s(<nil>)';

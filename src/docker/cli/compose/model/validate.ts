@@ -7,7 +7,10 @@ import { TreePath, goType, isDict, type Tree, type TreeDict } from './tree';
 interface Problem {
   readonly path: TreePath;
   readonly text: string;
-  /** Unknown keys count as one level deeper. */
+  /**
+   * How deep in the tree the error is. An error about an unknown key counts as one level deeper than its
+   * mapping.
+   */
   readonly depth: number;
 }
 

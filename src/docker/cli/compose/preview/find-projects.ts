@@ -16,7 +16,7 @@ const isSkipped = (name: string) => name.startsWith('.') || name === 'node_modul
 const listOf = (text = '') => text.split(',').filter((part) => part !== '');
 
 export function* allProjects(): Sys<ProjectLocation[]> {
-  // Without a daemon, only directories are found.
+  // If the daemon is unreachable, projects are found only by searching directories.
   const containers = (yield* ifPossible(listContainers([['label', LABEL.project]], true))) ?? [];
   const known = new Map<string, ProjectLocation>();
   // The newest container is listed first, and its labels give the files' current location.

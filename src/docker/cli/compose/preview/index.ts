@@ -22,7 +22,8 @@ export function* lookAtProjects(
   const projects = yield* allProjects();
   const place =
     projects.find((project) => project.name === name && project.folder === folder) ??
-    // Match by directory alone, because a project's real name comes from its containers once it has any.
+    // Otherwise match by directory alone, because a project's name can change: once it has containers, the
+    // name is taken from them.
     projects.find((project) => project.folder === folder) ??
     projects[0];
   if (!place) return { projects };

@@ -43,9 +43,9 @@ import { differences } from './settings';
 /** Container data that the engine keeps but does not expose in its API. */
 export interface Origin {
   readonly settings: string | undefined;
-  /** Settings of the container it replaced. */
+  /** The settings of the container that this one replaced. */
   readonly settingsBefore: string | undefined;
-  /** The external input that caused its creation. */
+  /** ID of the simulator input, such as a typed command, that caused the container to be created. */
   readonly cause: number;
 }
 
@@ -241,7 +241,10 @@ class Preview {
     return previews;
   }
 
-  /** Resolves the service's shared namespaces to containers, where those exist. */
+  /**
+   * Replaces `service:NAME` references in the service's settings with the containers they refer to, if those
+   * exist.
+   */
   private resolved(declared: ServiceConfig): ServiceConfig {
     try {
       return withReferences(declared, this.byService);

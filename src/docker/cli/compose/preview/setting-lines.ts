@@ -1,6 +1,6 @@
 /**
- * Source locations of service settings. Searches wherever Compose takes a setting from: the last file first,
- * extended services, anchors and env files.
+ * Source locations of service settings. The search covers every place that Compose takes a setting from: the
+ * Compose files (last one first), extended services, YAML anchors and env files.
  */
 import type { FileLocation } from '../../../../api';
 import {
@@ -24,7 +24,7 @@ interface ProjectFile {
 
 interface Found extends FileLocation {
   readonly node: YamlNode;
-  /** Number of the path's keys that matched. */
+  /** Number of keys in the setting's path that were found in the file. */
   readonly depth: number;
 }
 
@@ -77,7 +77,7 @@ const textsIn = (node: YamlNode | undefined): string[] => {
   return kind === 'scalar' ? [value] : kind === 'sequence' ? content.flatMap(textsIn) : [];
 };
 
-/** Returns no lines if Compose would reject the text. */
+/** Splits a file into lines. Returns an empty list if Compose would reject the file's encoding. */
 function linesOf(bytes: Uint8Array): readonly string[] {
   try {
     return yamlText(bytes).split('\n');
@@ -87,7 +87,10 @@ function linesOf(bytes: Uint8Array): readonly string[] {
   }
 }
 
-/** Only for files that Compose has loaded successfully, so no anchor contains itself. */
+/**
+ * Finds the source lines of settings. Use it only on files that Compose has loaded successfully, because it
+ * assumes that no YAML anchor contains itself.
+ */
 export class SettingLines {
   private readonly files: ProjectFile[] = [];
   private readonly texts = new Map<string, readonly string[]>();
@@ -136,7 +139,7 @@ export class SettingLines {
     return file;
   }
 
-  /** The closest location for a setting: its own, or else its parent's. */
+  /** Returns the location of a setting, or that of its parent if the setting itself is not found. */
   *find(service: string, path: readonly string[]): Sys<Found | undefined> {
     let best: Found | undefined;
     let name = service;

@@ -7,7 +7,7 @@ import { ValueError } from '../../value-error';
 import { toBoolean } from '../model/interpolate';
 import { goText, goType, type Tree } from '../model/tree';
 
-/** Decoding errors, each formatted as "'PLACE' WORDS". */
+/** The errors collected while decoding. Each is the value's path in single quotes, followed by the message. */
 export interface Flaws {
   readonly found: string[];
   warn(text: string): void;
@@ -17,7 +17,10 @@ export interface Codec<T = unknown> {
   /** The zero value, used when the tree has none. If undefined, the field stays absent. */
   readonly zero?: T;
   decode(value: Tree, place: string, flaws: Flaws): T | undefined;
-  /** Whether Go omits the value from YAML where allowed. For JSON, this applies only to non-struct values. */
+  /**
+   * Whether Go considers the value empty, and so omits it from YAML unless the field is always printed. In
+   * JSON, only non-struct values are omitted this way.
+   */
   isZero(value: T): boolean;
   yaml(value: T): GoOutput;
   json(value: T): GoOutput;

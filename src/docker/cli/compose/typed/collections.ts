@@ -61,9 +61,9 @@ export interface Field {
   readonly codec: AnyCodec;
   /** A pointer in Go: any value that is set is printed, including `false` and 0. */
   readonly isPointer?: true;
-  /** Always printed. */
+  /** The field is printed even when it is empty or unset. */
   readonly isAlways?: true;
-  /** JSON prints `null`. */
+  /** JSON output always includes the field, as `null` if it is unset. */
   readonly isNullInJson?: true;
   /** A nested struct, which JSON never omits. */
   readonly isStruct?: true;

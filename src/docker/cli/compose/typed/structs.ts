@@ -88,7 +88,7 @@ const develop = struct<P.DevelopConfig>({
   ),
 });
 
-/** For fields that have no name tag in Go. */
+/** Declares a field that has no name tag in Go, and so appears in JSON under its Go name. */
 const named = <T>(jsonName: string, codec: Codec<T>): Field => ({ ...always(codec), jsonName });
 const throttles = listOf(
   struct<P.ThrottleDevice>({ path: named('Path', text), rate: named('Rate', bytes) }),

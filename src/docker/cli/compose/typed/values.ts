@@ -107,7 +107,10 @@ export const numberList: Codec<readonly string[]> = {
   },
 };
 
-/** Only an unset command is omitted, because an empty list clears the image's. */
+/**
+ * Codec for a command. Only an unset command is omitted from the output, because an empty list is meaningful:
+ * it clears the image's command.
+ */
 export const command: Codec<readonly string[]> = {
   ...strings,
   isZero: () => false,

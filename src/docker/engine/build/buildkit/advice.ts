@@ -14,7 +14,7 @@ import type { RunningBuild } from './running-build';
 import { environmentOf, metaArgsOf } from './stages';
 
 export class Advice {
-  /** Undefined for a frontend without a linter. */
+  /** The linter for this Dockerfile; undefined if the frontend has none. */
   readonly linter: Linter | undefined;
   private stages: Stages | undefined;
 

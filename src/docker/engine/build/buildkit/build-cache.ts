@@ -11,11 +11,11 @@ export interface CacheRecord {
   readonly id: string;
   readonly kind: 'regular' | 'source.local' | 'exec.cachemount';
   readonly description: string;
-  /** Unix microseconds. */
+  /** When the record was created, in Unix microseconds. */
   readonly createdAt: number;
   lastUsedAt: number | undefined;
   usageCount: number;
-  /** The record of the layer below; '' for none. */
+  /** ID of the cache record for the layer below; '' if there is none. */
   readonly parent: string;
   readonly mutable: boolean;
   /** For a step result: all its layers, lowest first. */
@@ -36,9 +36,12 @@ export class BuildCache {
   private readonly results = new Map<string, string>();
   /** Maps equivalent keys to the canonical key, from which later steps' keys are derived. */
   private readonly canonical = new Map<string, string>();
-  /** Operations already run on given inputs, ignoring slow (content-based) keys. */
+  /**
+   * Keys of the operations that have already run, each computed from the operation and its inputs but not
+   * from file contents.
+   */
   private readonly seen = new Set<string>();
-  /** Build contexts by shared key. */
+  /** Cached build contexts, by the shared key with which a client identifies its context across builds. */
   readonly contexts = new Map<string, SyncedFiles>();
   /** Cache mounts by mount ID. */
   readonly mounts = new Map<string, UnionFs>();

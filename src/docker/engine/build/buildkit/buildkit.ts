@@ -73,7 +73,7 @@ export class BuildKit implements BuildBeginner {
     this.uploads.delete(id);
   }
 
-  /** `POST /build/cancel` */
+  /** Handles `POST /build/cancel`. */
   cancel(call: ApiCall): void {
     const id = call.query.get('id') ?? '';
     if (id === '') return call.fail({ status: 400, message: 'build ID not provided' });

@@ -11,7 +11,7 @@ import {
   type Header,
 } from '../../../../api';
 
-/** The initiator of a call to the client. */
+/** The code that made a call to the client and receives the response. */
 export interface SessionCaller {
   /** Receives a response message. */
   answered(stream: number, data: Uint8Array): void;
@@ -19,7 +19,7 @@ export interface SessionCaller {
   ended(stream: number, status: GrpcStatus): void;
 }
 
-/** A party waiting for a client to open its session. */
+/** A listener that is notified when a client opens its session. */
 export interface SessionWaiter {
   sessionOpened(): void;
 }

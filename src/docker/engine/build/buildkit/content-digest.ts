@@ -14,7 +14,7 @@ export interface HashedFiles {
   readonly fs: FileSystem;
   /** Collects each file's digest. */
   readonly looked?: Map<string, string>;
-  /** Directory modes to hash instead of the actual ones, by path without the slash. */
+  /** Directory modes to hash instead of the actual ones, keyed by path without the leading slash. */
   readonly modes: ReadonlyMap<string, number>;
 }
 

@@ -31,7 +31,8 @@ export function dispatchCopy(
     excludes: instruction.excludes,
     dest: destination(state, given),
     owner,
-    // Go stores the bits above the permission bits elsewhere, so they are lost.
+    // Go's file mode keeps the setuid, setgid and sticky bits in different positions, so BuildKit loses them
+    // here.
     mode: /^[0-7]+$/.test(instruction.chmod) ? parseInt(instruction.chmod, 8) & 0o777 : undefined,
   } as const;
   const name = shownName(state, instruction.original, { env: words.env, escape: options.escape });

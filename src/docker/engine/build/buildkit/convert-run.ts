@@ -140,7 +140,10 @@ function makeMount(
 
 const OWNED_FOLDER = '/cache';
 
-/** `setCacheUIDGID`: the files of a cache begin with a folder that is as the mount asks for. */
+/**
+ * Creates the initial contents of a cache mount: a directory with the owner and mode that the mount requests
+ * (`setCacheUIDGID`).
+ */
 function ownedFolder(below: LlbNode | undefined, spec: MountSpec): LlbNode {
   const { uid = 0, gid = 0, mode = 0o755 } = spec;
   const folder = { kind: 'mkdir', path: OWNED_FOLDER, mode, owner: `${uid}:${gid}` } as const;

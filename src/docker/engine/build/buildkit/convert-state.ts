@@ -13,17 +13,20 @@ const HISTORY_COMMENT = 'buildkit.dockerfile.v0';
 export interface ConvertOptions {
   readonly buildArgs: ReadonlyMap<string, string>;
   readonly labels: ReadonlyMap<string, string>;
-  /** '' for the host's platform. */
+  /** The target platform; '' for the host's platform. */
   readonly platform: string;
   readonly escape: string;
   readonly forcePull: boolean;
   readonly network: string;
-  /** "name:address" */
+  /** Extra /etc/hosts entries, each as "name:address". */
   readonly extraHosts: readonly string[];
   readonly plan: StagesPlan;
-  /** The build context's node, which is created once all its paths are known. */
+  /**
+   * The build graph node for the build context. The final node is created once all paths needed from the
+   * context are known.
+   */
   readonly context: LlbNode;
-  /** Returns the node for a named context other than the main one. */
+  /** Returns the build graph node for a named context other than the main one. */
   readonly folder: (context: NamedContext) => LlbNode;
   /** Receives style warnings. */
   readonly linter: Linter | undefined;
@@ -31,7 +34,7 @@ export interface ConvertOptions {
   readonly inRelease: <T>(difference: ByRelease<T>) => T;
 }
 
-/** Setting an existing name moves it to the end (`EnvList.AddOrReplace`). */
+/** Sets an environment variable. An existing variable moves to the end of the list (`EnvList.AddOrReplace`). */
 export function addEnvironment(state: StagePlan, name: string, value: string): void {
   state.env = state.env.filter((entry) => entry.split('=')[0] !== name);
   state.env.push(`${name}=${value}`);
@@ -66,7 +69,10 @@ export class Words {
   }
 }
 
-/** A step's key for the X-ray: its stage and position. ONBUILD triggers have none. */
+/**
+ * Returns the key that identifies a step in the UI's build reports: its stage index and its position in the
+ * stage. ONBUILD triggers get ''.
+ */
 export function stepOf(state: StagePlan, instruction: Instruction): string {
   const at = state.stage.instructions.indexOf(instruction);
   return at < 0 ? '' : `${state.index}/${at}`;

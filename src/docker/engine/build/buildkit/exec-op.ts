@@ -39,7 +39,7 @@ const START_US = 260 * MILLISECOND_US;
 const COMMIT_US = 60 * MILLISECOND_US;
 const HOSTNAME = 'buildkitsandbox';
 
-/** `makeHostsFile`: the same for all networks. */
+/** Generates /etc/hosts for a RUN step (`makeHostsFile`). The contents are the same in every network mode. */
 function hostsFile(extra: readonly string[]): string {
   const own = `127.0.0.1\tlocalhost ${HOSTNAME}\n::1\tlocalhost ip6-localhost ip6-loopback\n`;
   return own + extra.map((line) => `${line.replace(/^([^:]*):(.*)$/, '$2\t$1')}\n`).join('');

@@ -125,7 +125,7 @@ function copyOne(target: Target, action: CopyAction, source: FileSystem, path: s
   const { dest, mode } = action;
   const slash = dest.lastIndexOf('/');
   const folder = dest.slice(0, slash);
-  // The directory before the last slash is always created.
+  // The destination's directory, up to the last slash, is always created, even if the source is missing.
   if (folder !== '') target.makeFolder(folder);
   if (!found) {
     const shown = `${target.rootName}${joinPath('/', path)}`;

@@ -376,7 +376,10 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     });
   }
 
-  /** Next, loads the ignore patterns if they have not been read yet. */
+  /**
+   * Called once the base images are known. Loads the ignore patterns if they have not been read yet, then
+   * finishes the build definition.
+   */
   private imagesKnown(): void {
     if (this.ignoreDone) this.finish();
     else this.fetchIgnore();

@@ -23,7 +23,7 @@ const SMALL_US = 60 * MILLISECOND_US;
 
 export interface FoundImage {
   readonly image: Image;
-  /** Undefined for a local image. */
+  /** The manifest from the registry; undefined for a local image. */
   readonly manifest: Manifest | undefined;
 }
 

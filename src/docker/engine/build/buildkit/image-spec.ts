@@ -19,7 +19,7 @@ export interface ImageSpec {
   author: string;
   architecture: string;
   os: string;
-  /** `created` is '' if it is not known yet. */
+  /** The image's history. An entry's `created` is '' until its time is known. */
   history: HistoryEntry[];
 }
 

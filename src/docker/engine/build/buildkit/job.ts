@@ -96,7 +96,10 @@ export class BuildJob implements RunningBuild, ApiReceiver {
       for (const cached of this.heldBack.splice(0)) this.changed(cached);
   }
 
-  /** While a context is being transferred, cache hits are not reported until it arrives. */
+  /**
+   * Whether to delay reporting a cache hit. In some releases, hits are not reported while a build context is
+   * still being transferred.
+   */
   private isHeldBack(vertex: Vertex): boolean {
     if (!vertex.cached || vertex.phase !== 'done' || !vertex.node.op.kind.match(/^(exec|file)$/))
       return false;

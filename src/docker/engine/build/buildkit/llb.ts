@@ -8,14 +8,14 @@ import type { LineRange } from '../dockerfile/failure';
 
 export interface CopyAction {
   readonly kind: 'copy';
-  /** Index into the node's inputs; -1 for none. */
+  /** The input to copy from, as an index into the node's inputs; -1 for none. */
   readonly from: number;
   readonly src: string;
   readonly dest: string;
   /** The `--chown` value; '' means root. */
   readonly owner: string;
   readonly mode: number | undefined;
-  /** False for a file downloaded from a URL. */
+  /** Whether `src` may contain wildcards. False for a file downloaded from a URL. */
   readonly wildcard: boolean;
   readonly unpack: boolean;
   /** Exclude patterns. */
@@ -40,9 +40,9 @@ export type FileAction = CopyAction | MkdirAction | MkfileAction;
 export interface ExecMount {
   readonly kind: 'bind' | 'cache' | 'tmpfs' | 'secret' | 'ssh';
   readonly target: string;
-  /** Index into the node's inputs; -1 for none. */
+  /** The input to mount, as an index into the node's inputs; -1 for none. */
   readonly from: number;
-  /** Path within that input. */
+  /** The path to mount, within the input that `from` selects. */
   readonly source: string;
   readonly readOnly: boolean;
   /** The cache or secret ID. */
@@ -57,7 +57,7 @@ export interface ExecMount {
 export type Operation =
   | {
       readonly kind: 'image';
-      /** Fully qualified, with tag or digest. */
+      /** The fully qualified image name, with its tag or digest. */
       readonly reference: string;
       readonly forcePull: boolean;
     }
@@ -66,7 +66,7 @@ export type Operation =
       readonly name: string;
       readonly session: string;
       readonly sharedKeyHint: string;
-      /** Undefined means the whole context. */
+      /** The paths to transfer from the client; undefined means the whole context. */
       readonly followPaths: readonly string[] | undefined;
       readonly excludes: readonly string[];
     }
@@ -87,10 +87,10 @@ export type Operation =
       readonly cwd: string;
       readonly user: string;
       readonly network: string;
-      /** "name:address" */
+      /** Extra /etc/hosts entries, each as "name:address". */
       readonly extraHosts: readonly string[];
       readonly mounts: readonly ExecMount[];
-      /** Set if it differs from the host's platform. */
+      /** The platform to run on; set only if it differs from the host's platform. */
       readonly platform?: string;
       /** Proxy variables, which the program sees but the cache key ignores. */
       readonly proxy: readonly string[];
@@ -100,13 +100,16 @@ export type ExecOperation = Extract<Operation, { kind: 'exec' }>;
 
 export interface LlbNode {
   readonly op: Operation;
-  /** For exec and file operations, the first input is the root filesystem. Undefined means an empty one. */
+  /**
+   * The nodes that this operation reads. For exec and file operations, the first input is the root
+   * filesystem. An undefined input is an empty filesystem.
+   */
   readonly inputs: readonly (LlbNode | undefined)[];
   /** The display name. */
   readonly name: string;
   readonly ignoreCache: boolean;
   readonly digest: string;
-  /** The Dockerfile stage and instruction, for the X-ray. */
+  /** Identifies the Dockerfile stage and instruction that this node came from, for the UI's build reports. */
   readonly step: string;
   readonly lines: LineRange | undefined;
 }
@@ -128,7 +131,10 @@ export function llbNode(
   return { op, inputs, name, ignoreCache, digest, step, lines };
 }
 
-/** Names are metadata and not part of the digest, except for local sources, which can be shown twice. */
+/**
+ * Returns the part of a node's display name that goes into its digest. Only a local source's name does, so
+ * that the same source can be shown as two steps under different names.
+ */
 function shownPart(op: Operation, name: string): string {
   return op.kind === 'local' ? name : '';
 }

@@ -10,10 +10,12 @@ import {
 import { parseDuration } from '../../../../lib/go-compat';
 
 const FIELDS = ['id', 'parent', 'type', 'description', 'inuse', 'shared', 'private'];
-/** The second is the old name for the first. */
+/** Filters on how long a record has been unused. `unused-for` is the old name for `until`. */
 const UNUSED = ['until', 'unused-for'];
 
-/** Accepted so that `system prune` can pass them on, but never matched against records. */
+/**
+ * These filters are accepted so that `system prune` can pass them on, but are never matched against records.
+ */
 const IGNORED = ['label', 'label!'];
 
 /** An entry of the API's `BuildCache`. */
@@ -38,7 +40,7 @@ export interface SpaceLimits {
 }
 
 export interface PruneRule {
-  /** Unix microseconds. Records used since then are kept. */
+  /** The cutoff time in Unix microseconds. Records used since then are kept. */
   readonly before: number | undefined;
   readonly matches: (record: CacheUsage) => boolean;
 }

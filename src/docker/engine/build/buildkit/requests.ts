@@ -47,7 +47,7 @@ function filled(record: Readonly<Record<string, unknown>>): Record<string, unkno
   return Object.fromEntries(Object.entries(record).filter(([, value]) => !isEmpty(value)));
 }
 
-/** `tabwriter.NewWriter(w, 0, 0, padding, ' ', 0)` */
+/** Formats rows as a table, like Go's `tabwriter.NewWriter(w, 0, 0, padding, ' ', 0)`. */
 const table = (rows: readonly (readonly string[])[], padding: number) =>
   tabulate(rows.map((row) => `${row.join('\t')}\n`).join(''), 0, padding);
 

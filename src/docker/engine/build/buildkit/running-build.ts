@@ -13,7 +13,7 @@ import type { BuildWatcher } from './vertex';
 
 /** The frontend's output for a Dockerfile. */
 export interface Definition {
-  /** Undefined if there is nothing to do (only `FROM scratch`). */
+  /** The graph node of the build's result; undefined if there is nothing to do (only `FROM scratch`). */
   readonly target: LlbNode | undefined;
   readonly image: ImageSpec;
   readonly plan: StagesPlan;

@@ -5,7 +5,7 @@ import type { StagePlan } from './stages';
 export interface NameWords {
   readonly env: readonly string[];
   readonly escape: string;
-  /** Set for RUN, which keeps quotes and unset variables. */
+  /** If true, quotes and unset variables are shown as written. Set for RUN. */
   readonly raw?: boolean;
 }
 

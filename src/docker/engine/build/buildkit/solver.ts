@@ -91,8 +91,8 @@ export class Solver implements StepHost {
   }
 
   /**
-   * Completes local base image steps once it is known whether any step needs more than their key. A base that
-   * an earlier build also needed is shown as "CACHED".
+   * Completes the step for each local base image, once it is known whether any later step needs the image's
+   * files or only its cache key. A base whose files an earlier build also needed is shown as "CACHED".
    */
   private takeBases(all = false): void {
     for (const vertex of this.active.values()) {
@@ -118,7 +118,7 @@ export class Solver implements StepHost {
       this.cache.store(
         {
           ...{ id, kind: 'regular', createdAt: unixUs, parent: '' },
-          // With containerd, the record does not describe its origin.
+          // With the containerd image store, the cache record has no description.
           description: this.core.disk.usesSnapshots ? '' : 'from local ',
           ...{ lastUsedAt: unixUs, usageCount: 1, mutable: false, name },
           layers: layers.map(snapshotOf),
@@ -129,7 +129,7 @@ export class Solver implements StepHost {
     return id;
   }
 
-  /** True if a step on this base is waiting for a context before it can check the cache. */
+  /** True if a step built on this base image must wait for a build context before it can check the cache. */
   private isUndecided(base: Vertex): boolean {
     for (const vertex of this.active.values())
       if (vertex.phase === 'new' && vertex.inputs.includes(base)) return true;
@@ -232,7 +232,10 @@ export class Solver implements StepHost {
     }
   }
 
-  /** Starts a step once its inputs are ready, unless their contents still produce a cache hit. */
+  /**
+   * Starts a step once its inputs are ready, unless hashing the inputs' contents produces a cache hit after
+   * all.
+   */
   private tryToStart(vertex: Vertex): void {
     if (vertex.inputs.some((input) => input && !input.result)) return;
     const looked = this.lookIntoStages(vertex);
@@ -250,15 +253,15 @@ export class Solver implements StepHost {
   }
 
   /**
-   * The content-based key from other stages' files. Undefined if there is nothing to hash, or no cache entry
-   * could match.
+   * Returns the cache key computed from the contents of the files that a step takes from other stages.
+   * Returns undefined if there is nothing to hash or no cache entry could match.
    */
   private lookIntoStages(vertex: Vertex): string | undefined {
     const slow = slowInputs(vertex.node);
     const stages = [...slow].filter(([i]) => vertex.inputs[i] && !this.isContext(vertex.inputs[i]));
     const known = this.cache.mayMatch(vertex.baseKey);
-    // Files copied from another stage must exist to compute the key; those from the same stage only for the
-    // copy itself.
+    // Files copied from another stage must already exist when the cache key is computed. Files from the same
+    // stage need to exist only when the copy runs.
     const others = stages.some(([i]) => vertex.inputs[i] !== vertex.inputs[0]);
     if (!known && !others) return undefined;
     try {

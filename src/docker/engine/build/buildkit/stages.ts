@@ -10,18 +10,21 @@ import { normalised, refusePlatform } from '../dockerfile/platform';
 import { emptySpec, type ImageSpec } from './image-spec';
 import type { LlbNode } from './llb';
 
-/** `NAME` and its value, which is undefined if unset. */
+/** A build argument's name and value. The value is undefined if the argument is unset. */
 export type BuildArg = readonly [name: string, value: string | undefined];
 
 /** One stage, or an image that a COPY or a mount names (`dispatchState`). */
 export class StagePlan {
   base: StagePlan | undefined;
-  /** The stage's name in step titles; '' for a single stage and for a plain image. */
+  /**
+   * The stage's name in step titles; '' if the Dockerfile has only one stage, or if this is an external image
+   * rather than a stage.
+   */
   shownName: string;
   /** Number of steps to display, and how many have been displayed so far. */
   total = 0;
   shown = 0;
-  /** The stages it takes files from, by instruction and mount. */
+  /** The stages that this stage takes files from: for each instruction, one entry per COPY source or mount. */
   readonly sources = new Map<Instruction, readonly (StagePlan | undefined)[]>();
   readonly needs = new Set<StagePlan>();
   image: ImageSpec = emptySpec();
@@ -37,16 +40,21 @@ export class StagePlan {
   /** The current steps are ONBUILD triggers from the base image, and are labeled as such. */
   isTriggered = false;
   readonly contextPaths = new Set<string>();
-  /** The registry digest of its image; '' for a local image. */
+  /** The registry digest of the stage's base image; '' for a local image. */
   digest = '';
-  /** The named context that the client substituted for its base or for the whole stage. */
+  /**
+   * The named build context that the client substituted for this stage's base image, or for the whole stage.
+   */
   context: NamedContext | undefined;
 
   constructor(
     readonly stage: Stage,
     /** Expanded. */
     readonly baseName: string,
-    /** Undefined for a plain image, which is not a stage of the file. */
+    /**
+     * The stage's position in the Dockerfile; undefined for an external image, which is not a stage of the
+     * file.
+     */
     readonly index: number | undefined,
     readonly ignoreCache: boolean,
     /** The `--platform` value; '' for none. */
@@ -55,7 +63,7 @@ export class StagePlan {
     this.shownName = index === undefined ? '' : stage.name || `stage-${index}`;
   }
 
-  /** True if its base is an image that has to be looked up. */
+  /** True if the stage is based on an image that has to be looked up. */
   get isOnImage(): boolean {
     return !this.base && !this.isScratch && this.context?.folder === undefined;
   }
@@ -100,7 +108,7 @@ function namedContext(
 export interface PlanOptions {
   readonly buildArgs: ReadonlyMap<string, string>;
   readonly target: string;
-  /** '' for the host's platform. */
+  /** The target platform; '' for the host's platform. */
   readonly platform?: string;
   /** Also process stages that the target does not need. */
   readonly wantsAll?: boolean;

@@ -29,7 +29,7 @@ export interface StepHost {
   /** Completes a step with the files it wrote, if any. */
   completeWritten(vertex: Vertex, snapshot: Snapshot): void;
   completeSource(vertex: Vertex, result: StepResult): void;
-  /** `before` is the prefix that the client sees on the message. */
+  /** Fails a step. `before` is a prefix for the error message that the client sees. */
   fail(vertex: Vertex, message: string, before?: string): void;
 
   /** Advances every step that can make progress. */

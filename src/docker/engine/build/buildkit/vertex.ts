@@ -9,7 +9,7 @@ import type { Snapshot } from './snapshot';
 export interface StepResult {
   /** The cache record's ID; '' if there is none. */
   readonly record: string;
-  /** Lowest first. */
+  /** The result's layers, bottom layer first. */
   readonly layers: readonly Snapshot[];
   readonly tree: LayerNode | undefined;
   /** Directory modes that the cache key uses instead of the actual ones. */
@@ -51,7 +51,7 @@ export interface BuildWatcher {
 export type VertexPhase =
   /** The cache key is not known yet. */
   | 'new'
-  /** Cache miss: the inputs' results are needed. */
+  /** The step missed the cache, so it needs the results of its inputs. */
   | 'missed'
   | 'running'
   | 'done'
@@ -66,7 +66,7 @@ export class Vertex {
   /** All keys that identify this result, the canonical one first. */
   keys: readonly string[] = [];
   result: StepResult | undefined;
-  /** The result is needed, not just the key. */
+  /** True if the step's result is needed, not just its cache key. */
   wanted = false;
   work: StepWork | undefined;
   /** The image that a FROM names, if it is local. */

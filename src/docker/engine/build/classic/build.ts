@@ -252,7 +252,10 @@ export class Build
     else this.takeBase(findBase(this.core, name, this.options.pull), 'base');
   }
 
-  /** Looks up an image made by this build. It has the host's platform, regardless of the one requested. */
+  /**
+   * Looks up an image made by this build. Such an image always has the host's platform, so this throws if
+   * another platform was requested.
+   */
   ownImage(id: string, platform: string): Image | undefined {
     const image = imageById(this.core.disk.images, id);
     // An image that was already used as a base is not checked again.

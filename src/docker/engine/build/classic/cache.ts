@@ -117,7 +117,7 @@ function restore(
   return restored;
 }
 
-/** `runconfig.Compare` */
+/** Whether two container configs are equal for caching purposes (`runconfig.Compare`). */
 export function sameConfig(a: ContainerConfig, b: ContainerConfig): boolean {
   return (
     a.AttachStdout === b.AttachStdout &&

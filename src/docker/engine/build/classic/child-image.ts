@@ -18,10 +18,10 @@ export interface ChildImage {
   readonly containerId: string;
   readonly config: ContainerConfig;
   readonly containerConfig: ContainerConfig;
-  /** Undefined if no files changed. */
+  /** The layer that the step added; undefined if no files changed. */
   readonly layer: Layer | undefined;
   readonly dockerVersion: string;
-  /** Used when the container's config is unknown. */
+  /** The command to record in the history entry. Used when the container's config is unknown. */
   readonly createdBy?: string;
 }
 

@@ -33,7 +33,7 @@ export const UNNAMED = '__unnamed__';
 /** One source of the instruction. */
 export interface CopyInfo {
   readonly path: string;
-  /** `file:...` or `dir:...` */
+  /** The source's content hash, prefixed with `file:` or `dir:`. */
   readonly hash: string;
   /** The source's filesystem if it differs from the others', as for a file downloaded from a URL. */
   readonly fs?: FileSystem;
@@ -41,7 +41,7 @@ export interface CopyInfo {
 
 export interface CopySource {
   readonly fs: FileSystem;
-  /** True for the build context, whose errors mention it. */
+  /** True if the source is the build context, which error messages then mention. */
   readonly isContext: boolean;
   /** User and group names from the archive, by path. */
   readonly owners: ReadonlyMap<string, string>;
@@ -145,9 +145,11 @@ export interface CopyJob {
   readonly infos: readonly CopyInfo[];
   readonly destination: string;
   readonly workingDir: string;
-  /** If undefined, ownership is preserved (COPY --from without --chown). */
+  /**
+   * The owner of the copied files. If undefined, their ownership is preserved (COPY --from without --chown).
+   */
   readonly owner: Owner | undefined;
-  /** ADD unpacks archives. */
+  /** Whether source archives are unpacked, as ADD does. */
   readonly unpack: boolean;
   /** The root's path as shown in error messages. */
   readonly rootName: string;
@@ -163,7 +165,8 @@ export function copyInto(fs: FileSystem, job: CopyJob): void {
       for (const info of job.infos) copyOne(fs, job, info, destination);
     });
     if (!(failed instanceof SysError)) return;
-    // If a file is in the way, the error names the path component just below it.
+    // If the destination path runs through a file, the error shows the path up to the component after that
+    // file.
     const { known, rest } = resolveIn(fs, destination);
     const below = known.inode.type !== 'dir' && rest.length > 0;
     const path = below ? `/${known.path}/${rest[0]!}` : cleanPath(destination);

@@ -47,7 +47,8 @@ export class BuildOutput {
   }
 
   fail(failure: BuildFailure): void {
-    // The buffered output already contains the notes.
+    // Discard the collected "not simulated" notes, because the buffered output that is sent next already
+    // contains them.
     this.notes = [];
     for (const value of this.held.splice(0)) this.send(value);
     const { code, status } = failure;

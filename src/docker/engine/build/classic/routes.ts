@@ -1,4 +1,4 @@
-/** `/build` of the API (moby `api/server/router/build`). */
+/** The Engine API's `/build` routes (moby `api/server/router/build`). */
 import {
   ignoreRules,
   isApiError,

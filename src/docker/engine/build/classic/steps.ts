@@ -58,8 +58,8 @@ interface Commit {
 
 type Copy = Extract<Instruction, { kind: 'add' | 'copy' }>;
 /**
- * A prerequisite that a step is waiting for. The build provides it, then calls the method named for each
- * case.
+ * Something that a step must wait for. The build performs it, then calls the method that each case below
+ * names.
  */
 export type StepNeed =
   /** Pull the image of a `COPY --from`, then call `sourcePulled`. */
@@ -84,7 +84,10 @@ export interface StepBuild {
   readonly finished: FinishedStages;
   readonly state: StageState;
   readonly escape: string;
-  /** Looks up an image made by this build. It has the host's platform, regardless of the one requested. */
+  /**
+   * Looks up an image made by this build. Such an image always has the host's platform, so this throws if
+   * another platform was requested.
+   */
   ownImage(id: string, platform: string): Image | undefined;
 }
 

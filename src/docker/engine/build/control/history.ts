@@ -9,10 +9,10 @@ export interface BuildRecord {
   readonly ref: string;
   readonly attributes: ReadonlyMap<string, string>;
   readonly exporters: readonly string[];
-  /** Unix microseconds, here and below. */
+  /** When the build was created. This and the following time are in Unix microseconds. */
   readonly createdAt: number;
   completedAt: number | undefined;
-  /** '' for none. */
+  /** The build's error message; '' if there was no error. */
   error: string;
   /** The build's status updates, as they were sent. */
   readonly told: Uint8Array[];

@@ -8,7 +8,10 @@ import { SECOND_US } from '../../../../lib/base';
 export interface SolveMessage {
   readonly ref: string;
   readonly session: string;
-  /** '' if the client requests the frontend itself, through the gateway. */
+  /**
+   * The name of the frontend to run; '' if the client requests the frontend separately, through the gateway
+   * service.
+   */
   readonly frontend: string;
   readonly attributes: ReadonlyMap<string, string>;
   readonly exporters: readonly ExporterMessage[];
@@ -36,7 +39,7 @@ function readEntry(data: Uint8Array, into: Map<string, string>): void {
   into.set(key, value);
 }
 
-/** `moby.buildkit.v1.SolveRequest` */
+/** Decodes a `moby.buildkit.v1.SolveRequest`. */
 export function readSolve(data: Uint8Array): SolveMessage {
   let [ref, session, frontend, oldType] = ['', '', '', ''];
   let hasDefinition = false;
@@ -69,7 +72,7 @@ function readExporter(data: Uint8Array): ExporterMessage {
   return { type, attributes };
 }
 
-/** `moby.buildkit.v1.frontend.SolveRequest` */
+/** Decodes a `moby.buildkit.v1.frontend.SolveRequest`. */
 export function readGatewaySolve(
   data: Uint8Array,
 ): Pick<SolveMessage, 'frontend' | 'attributes' | 'hasDefinition'> {

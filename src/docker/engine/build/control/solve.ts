@@ -54,7 +54,7 @@ type GatewayPart = Pick<SolveMessage, 'frontend' | 'attributes' | 'hasDefinition
 export class Solve implements ApiSink, UploadTaker {
   private request: SolveMessage | undefined;
   private part: GatewayPart | undefined;
-  /** The client has finished its part. */
+  /** True once the client has finished its gateway calls by sending `Return`. */
   private isReturned = false;
   /** The call waiting for a subrequest's result. */
   private asked: OpenAnswer | undefined;
@@ -82,7 +82,7 @@ export class Solve implements ApiSink, UploadTaker {
     else this.goOn();
   }
 
-  /** `Control.Status` */
+  /** Handles `Control.Status`. */
   watch(watcher: OpenAnswer): void {
     const past = this.request ? undefined : this.ref && this.builder.history.find(this.ref);
     if (past && past.completedAt !== undefined) {

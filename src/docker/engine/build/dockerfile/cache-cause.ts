@@ -3,7 +3,7 @@ import type { CacheMissCause, ChangedFile } from '../../../../api';
 
 export interface StepFacts {
   readonly text: string;
-  /** The step's parent: an image or a key. */
+  /** What the step builds on: the parent image or the parent step's cache key. */
   readonly parent: string;
   /** The environment variables and arguments that the step sees. */
   readonly variables: ReadonlyMap<string, string>;
@@ -13,7 +13,10 @@ export interface StepFacts {
 
 const FILES_MAX = 20;
 
-/** Reports the step's own changes first. Otherwise it reports that the step only depends on a changed one. */
+/**
+ * Explains a cache miss. Changes to the step itself are reported first; if there are none, the cause is an
+ * earlier step that changed.
+ */
 export function explain(
   before: StepFacts | undefined,
   now: StepFacts,

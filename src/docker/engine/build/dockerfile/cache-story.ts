@@ -1,6 +1,6 @@
 /**
- * Live X-ray reports of a build, including the reason for each cache hit or miss. Each step is compared with
- * the same step in the previous build of the same name. Both builders report through this module.
+ * Live reports of a build for the UI, including the reason for each cache hit or miss. Each step is compared
+ * with the same step in the previous build of the same name. Both builders report through this module.
  */
 import type {
   BuildRecord,
@@ -14,7 +14,10 @@ import type { Runtime } from '../../../../lib/base';
 import { explain, type StepFacts } from './cache-cause';
 import { reorderHints, type StepStory } from './reorder';
 
-/** Step facts of previous builds by name, stored on disk so that they outlive the daemon. */
+/**
+ * The inputs of each step in previous builds, by build name. They are stored on the node's disk so that they
+ * survive a daemon restart.
+ */
 export class BuildMemory {
   count = 0;
   private readonly builds = new Map<string, ReadonlyMap<string, StepFacts>>();
@@ -43,7 +46,7 @@ export interface BuildSummary {
   readonly stages: readonly BuildStage[];
 }
 
-/** A step's facts other than its text. */
+/** A step's inputs (parent, variables and files), without its instruction text. */
 export type KnownFacts = Omit<StepFacts, 'text'>;
 
 export class CacheStory {

@@ -14,7 +14,7 @@ export interface Line {
   readonly command: string;
   readonly flags: readonly string[];
   readonly args: readonly string[];
-  /** The arguments were a JSON array. */
+  /** True if the arguments were written as a JSON array. */
   readonly json: boolean;
   /** The source text, with continuation lines joined. */
   readonly original: string;
@@ -37,7 +37,7 @@ export interface ParsedDockerfile {
   readonly emptyContinuations: readonly number[];
 }
 
-/** `bufio.MaxScanTokenSize` */
+/** The maximum length of a line, from Go's `bufio.MaxScanTokenSize`. */
 const LINE_BYTES_MAX = 65_536;
 
 /** `escape` and `syntax` are directives. The first line that is neither ends the directive section. */

@@ -5,7 +5,7 @@ import { BuildFailure } from './failure';
 import { parseFlags, type ParsedFlags } from './flags';
 import type { Line } from './dockerfile';
 
-/** `container.MinimumDuration` */
+/** The shortest duration that HEALTHCHECK accepts (`container.MinimumDuration`). */
 const SMALLEST_NS = 1_000_000;
 const FLAGS = ['interval', 'timeout', 'start-period', 'retries'];
 

@@ -33,7 +33,7 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
   | { readonly kind: 'maintainer'; readonly text: string }
   | {
       readonly kind: 'add' | 'copy';
-      /** Sources, then the destination. */
+      /** The source paths, followed by the destination. */
       readonly paths: readonly string[];
       readonly chown: string;
       readonly chmod: string;
@@ -54,7 +54,7 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
       readonly flags: readonly string[];
       /** Values of `--mount`, which only BuildKit supports. */
       readonly mounts: readonly MountSpec[];
-      /** '' for the build's network. */
+      /** The value of `RUN --network`; '' to use the build's network. */
       readonly network: string;
       readonly security: string;
       /** The script, if the heredoc is the whole command. */
@@ -74,7 +74,7 @@ export interface Stage {
   readonly description?: string;
   readonly base: string;
   readonly platform: string;
-  /** '' for a stage without a name. */
+  /** The stage's name; '' if it has none. */
   readonly name: string;
   readonly instructions: readonly Instruction[];
 }
@@ -85,7 +85,7 @@ export interface Stages {
   readonly metaArgs: readonly Extract<Instruction, { kind: 'arg' }>[];
 }
 
-/** `instructions.Parse` */
+/** Parses instruction lines into stages (`instructions.Parse`). */
 export function parseStages(lines: readonly Line[]): Stages {
   const metaArgs: Extract<Instruction, { kind: 'arg' }>[] = [];
   const stages: { head: Omit<Stage, 'instructions'>; instructions: Instruction[] }[] = [];
@@ -217,7 +217,7 @@ function parseCopy(line: Line, kind: 'add' | 'copy', original: string): Instruct
     throw new BuildFailure(`${kind.toUpperCase()} ${what}. Destination could not be determined`);
   }
   const names = kind === 'add' ? ['chown', 'chmod'] : ['chown', 'from', 'chmod'];
-  // --link changes no files, only what the cache can keep.
+  // --link does not change the resulting files. It only affects what the cache can reuse.
   const { text, list } = parseFlags(line, {
     text: names,
     modern: {
@@ -256,7 +256,8 @@ function commandOf(line: Line): CommandLine {
   if (heredocs.length > 0) {
     const text = line.args.join(' ');
     const [first] = heredocs;
-    // A heredoc on its own is the script. After a command, the shell reads it.
+    // A heredoc on its own is the script to run. A heredoc that follows a command is left for the shell to
+    // read.
     if (heredocs.length === 1 && text === first!.word)
       return { words: [first!.content], shell: true };
     const bodies = heredocs.map(({ content, name }) => `${content}${name}\n`).join('');

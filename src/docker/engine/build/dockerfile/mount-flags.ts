@@ -10,7 +10,7 @@ type Sharing = (typeof SHARINGS)[number];
 
 export interface MountSpec {
   readonly type: MountType;
-  /** Stage or image; '' for none. */
+  /** The stage or image to mount from; '' for none. */
   readonly from: string;
   readonly source: string;
   readonly target: string;

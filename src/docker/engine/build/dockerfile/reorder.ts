@@ -8,7 +8,7 @@ export interface StepStory {
   readonly step: string;
   readonly startedAt: number;
   endedAt: number | undefined;
-  /** The cause, if the step missed the cache. */
+  /** Why the step missed the cache; undefined if it did not. */
   cause: CacheMissCause | undefined;
   hit: boolean;
 }

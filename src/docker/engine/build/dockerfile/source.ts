@@ -15,7 +15,10 @@ export interface Found {
 
 const LINKS_MAX = 255;
 
-/** `FollowSymlinkInScope` and `Stat`: undefined if the path does not exist. */
+/**
+ * Looks up a path, resolving symlinks within the filesystem (`FollowSymlinkInScope` and `Stat`). Returns
+ * undefined if the path does not exist.
+ */
 export function findIn(fs: FileSystem, path: string): Found | undefined {
   const { known, rest } = resolveIn(fs, path);
   return rest.length === 0 ? known : undefined;

@@ -11,9 +11,9 @@ const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);
 export class StageState {
   config: ContainerConfig = emptyConfig();
   maintainer = '';
-  /** This stage has a CMD. */
+  /** True if this stage has a CMD. */
   commandSet = false;
-  /** '' for scratch. */
+  /** ID of the stage's current image; '' for scratch. */
   imageId = '';
   /** The base image's ONBUILD triggers that have not run yet. */
   triggers: string[] = [];

@@ -6,7 +6,7 @@ import { RULES, pageOf, type RuleName } from './rules';
 export interface Warning {
   readonly rule: RuleName;
   readonly why: string;
-  /** '' if there is no URL. */
+  /** The URL of the rule's documentation; '' if there is none. */
   readonly url: string;
   readonly text: string;
   readonly lines: LineRange | undefined;

@@ -13,7 +13,7 @@ interface StageNow {
   readonly env: readonly string[];
   /** Names of the stage's ARGs so far. */
   readonly args: readonly string[];
-  /** The stage has its own SHELL. */
+  /** True if the stage has its own SHELL instruction. */
   readonly hasShell: boolean;
   /** The stage or one of its base stages has had a WORKDIR. */
   readonly hasWorkdir: boolean;

@@ -37,7 +37,7 @@ export function* x509(tool: Context): Sys<number> {
     yield* tool.print(`Certificate will ${ends ? '' : 'not '}expire\n`);
     return ends ? 1 : 0;
   }
-  // Print in command-line order.
+  // Print the requested fields in the order of their options on the command line.
   for (const flag of args.flags) yield* tool.print(printed(certificate, flag, args.flags));
   if (!args.flags.has('noout')) yield* store(args, tool, certificatePem(certificate.bytes));
   return 0;

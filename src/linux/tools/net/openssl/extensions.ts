@@ -17,7 +17,7 @@ import {
 import type { Context } from '../../tool';
 import { fail } from './arguments';
 
-/** The sections of a file; '' holds anything before the first. */
+/** The sections of a configuration file by name. The key '' holds the settings before the first section. */
 export type Sections = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 export function readSections(text: string): Sections {

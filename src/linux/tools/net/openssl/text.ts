@@ -15,7 +15,7 @@ import {
   type PublicKey,
 } from '../../../../lib/pki';
 
-/** "O = b, CN = a" */
+/** Formats a distinguished name, such as "O = b, CN = a". */
 export function nameText(name: Name): string {
   const quote = (text: string) => (/[,+"\\<>;]/.test(text) ? JSON.stringify(text) : text);
   return name.map(([key, value]) => `${key} = ${quote(value)}`).join(', ');

@@ -21,7 +21,7 @@ export interface SshRequest {
   readonly command?: string;
   readonly tty?: { readonly cols: number; readonly rows: number };
   readonly term: string;
-  /** True if the client is on a node, whose key the other nodes trust. */
+  /** True if the client runs directly on a node. Nodes trust each other's keys. */
   readonly isTrusted: boolean;
   /** The user's public keys, in authorized_keys format. */
   readonly keys?: readonly string[];
@@ -84,7 +84,7 @@ export class FrameReader {
   }
 }
 
-/** Parses an `open` frame. Anything else that a client sends is not a request. */
+/** Parses the request in an `open` frame. Returns undefined if the body is not a valid request. */
 export function requestOf(body: Uint8Array): SshRequest | undefined {
   const record = recordOf(decodeGoJson(decodeUtf8(body)));
   const { user, command, term, tty, isTrusted, keys, password, subsystem } = record;

@@ -6,20 +6,23 @@ import type { Context, Options, Tool } from '../../tool';
 import { frame, nextFrame, type Frame, type SshRequest } from './frames';
 
 const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
-/** Passes the password through the environment. Real sshpass types it into its own terminal. */
+/**
+ * The environment variable in which sshpass passes the password to ssh. Real sshpass types it into its own
+ * terminal instead.
+ */
 const GIVEN_PASSWORD = 'SSHPASS_PASSWORD';
 /** NumberOfPasswordPrompts */
 const PROMPTS = 3;
 
 /**
- * True on a node, which has a host key that the others trust. A key made by ssh-keygen differs in having a
- * public key file next to it.
+ * True when running on a node, which has a host key that the other nodes trust. Unlike a key made by
+ * ssh-keygen, that key has no public key file next to it.
  */
 export function* isMachine(): Sys<boolean> {
   return (yield* sys.exists(HOST_KEY)) && !(yield* sys.exists(`${HOST_KEY}.pub`));
 }
 
-/** Offset of the public key's length in a key without a passphrase (`PROTOCOL.key`). */
+/** Offset of the public key's length field in a private key file without a passphrase (`PROTOCOL.key`). */
 const PUBLIC_AT = 39;
 
 function* publicHalves(paths: readonly string[]): Sys<string[]> {
@@ -35,7 +38,7 @@ function* publicHalves(paths: readonly string[]): Sys<string[]> {
   return keys;
 }
 
-/** Returns undefined if there is no terminal. */
+/** Prompts for a password on the terminal. Returns undefined if there is no terminal. */
 function* askPassword(prompt: string): Sys<string | undefined> {
   const fd = yield* sys.attemptExcept(sys.open('/dev/tty', { read: true, write: true }), 'EINTR');
   if (fd instanceof SysError) return undefined;

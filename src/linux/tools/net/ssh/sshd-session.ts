@@ -57,7 +57,10 @@ export function* becomeUser({ account, request }: Login): Sys<number> {
   return yield* sys.exec(shell, argv, request.tty ? { ...env, TERM: request.term } : env);
 }
 
-/** The server's ends of the user's streams. With a terminal, all of them are its master. */
+/**
+ * The server's ends of the user's stdin, stdout and stderr. With a terminal, all of them are the terminal's
+ * master end.
+ */
 interface Streams {
   input: number | undefined;
   outputs: (readonly [fd: number, kind: 'out' | 'err'])[];

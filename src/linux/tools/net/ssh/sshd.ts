@@ -16,7 +16,7 @@ interface Settings {
   readonly logs: boolean;
 }
 
-/** The task that a child process is started for. */
+/** The startup data of an sshd child process: a login to run, or the server's settings. */
 type Image = { login: Login } | (Settings & { peer?: SocketAddress });
 
 /** Unsupported settings that restrict access, and so must not be silently ignored. */

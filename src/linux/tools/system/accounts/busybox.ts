@@ -107,7 +107,10 @@ function* runAdduser(tool: Context): Sys<number> {
   return yield* setPassword(named(tool, 'passwd'), user.name);
 }
 
-/** The same process under the name of the applet that does the rest. */
+/**
+ * Copies the tool's context under another applet's name, so that the same process can continue as that
+ * applet.
+ */
 function named(tool: Context, name: string): Context {
   return Object.assign(Object.create(Object.getPrototypeOf(tool) as object) as Context, tool, {
     name,

@@ -46,7 +46,8 @@ export function sha512Crypt(password: string, salt: string): string {
     digest = sha512(concatBytes(block));
   }
   let text = '';
-  // Bytes 0, 21, 42, then each group rotated by one.
+  // Encode the digest three bytes at a time, starting with bytes 0, 21 and 42. Each later group adds one to
+  // these indexes and rotates them.
   for (let i = 0, at = [0, 21, 42]; i < 21; i++, at = [at[1]! + 1, at[2]! + 1, at[0]! + 1])
     text += letters((digest[at[0]!]! << 16) | (digest[at[1]!]! << 8) | digest[at[2]!]!, 4);
   return `$6$${salt}$${text}${letters(digest[SIZE - 1]!, 2)}`;

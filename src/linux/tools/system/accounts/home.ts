@@ -22,8 +22,8 @@ export interface HomeOptions {
 }
 
 /**
- * Creates the home directory. Returns the reason for a failure, or undefined on success; `existed` means it
- * was already there.
+ * Creates the home directory. Returns undefined on success, 'existed' if the directory was already there, or
+ * the error on failure.
  */
 export function* makeHome(
   user: User,

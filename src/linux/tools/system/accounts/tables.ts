@@ -81,7 +81,10 @@ export class Accounts {
     this.tables.set(table, next);
   }
 
-  /** Without a shadow file, the password goes in the passwd table itself, unless `mark` is given. */
+  /**
+   * Adds a user. `mark` is the password field in /etc/passwd: by default `x`, or the password itself if there
+   * is no shadow file.
+   */
   addUser(user: User, password = '!', mark = this.tables.has('shadow') ? 'x' : password): void {
     this.changeUser(user.name, user, mark);
     this.put('shadow', user.name, [
@@ -148,7 +151,7 @@ export class Accounts {
       ]);
   }
 
-  /** `own` marks a group that useradd creates along with its user. */
+  /** Adds a group. `own` is true for a group that useradd creates along with its user. */
   addGroup(name: string, gid: number, own = false): void {
     const mark = own && !this.tables.has('gshadow') ? '!' : 'x';
     this.put('group', name, [name, mark, String(gid), '']);
@@ -184,7 +187,7 @@ export class Accounts {
     if (!isSystem) return largest(used, from - 1) + 1;
     let id = to;
     for (const taken of used) if (taken <= id) id = taken - 1;
-    // If the range is exhausted, use a free ID in between.
+    // If that ID is below the allowed range, use the highest free ID instead.
     if (id < from) for (id = to; used.has(id); id--);
     return id;
   }

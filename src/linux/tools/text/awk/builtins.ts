@@ -179,7 +179,10 @@ function* length(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
   return m.text(yield* m.evaluate(first)).length;
 }
 
-/** Positions start at 1. A start before that does not shorten the length; mawk even adds the distance to it. */
+/**
+ * awk's substr. Positions start at 1. An earlier start does not shorten the result, and mawk even lengthens
+ * it by the distance that the start is below 0.
+ */
 function substring(text: string, start: number, length: number | undefined, wide: boolean): string {
   if (!wide) {
     const first = Math.trunc(start);
@@ -196,7 +199,7 @@ function substring(text: string, start: number, length: number | undefined, wide
 
 function* split(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
   const text = m.text(yield* m.evaluate(args[0]!));
-  // In the worst case, every character becomes an element.
+  // Check the array size limit for the worst case, in which every character becomes an element.
   checkItems(text.length);
   const array = args[1]!;
   const by = args[2];

@@ -32,7 +32,7 @@ const CALLS_MAX = 5000;
 const FIELDS_MAX = 1_000_000;
 const LONG_VALUE = 4096;
 
-/** Expressions that can chain on their left operand to any length. */
+/** Expressions whose left operands can nest to any depth, as in `1 + 2 + 3`. */
 type Hanging = Extract<Expr, { kind: 'binary' | 'match' | 'in' | 'getline' }>;
 const hangs = (e: Expr): e is Hanging =>
   e.kind === 'binary' || e.kind === 'match' || e.kind === 'in' || e.kind === 'getline';
@@ -149,7 +149,7 @@ export abstract class AwkEvaluator {
     else this.cell(name).value = value;
   }
 
-  /** Called in loops. */
+  /** Counts one loop iteration and periodically charges CPU time. */
   protected *turn(): Sys<void> {
     if (this.effort.step()) yield* this.effort.pay();
   }
@@ -367,7 +367,7 @@ export abstract class AwkEvaluator {
     return flow === 'return' ? this.result : undefined;
   }
 
-  /** `source` names the command or the file. */
+  /** Runs getline. `source` is the command or the file to read from. */
   private *getline(node: Extract<Expr, { kind: 'getline' }>, source: Value): Sys<Value> {
     let line: string | undefined;
     if (node.from === 'input') line = yield* this.nextRecord();

@@ -121,8 +121,8 @@ class ProgramReader extends ExpressionReader {
     const test = this.condition();
     const yes = this.bodyStatement();
     while (this.token.kind === 'newline' || this.is(';')) {
-      // These separators belong to the statement only if an `else` follows, but skipping extra ones is
-      // harmless.
+      // These newlines and semicolons belong to the `if` statement only if an `else` follows, but skipping
+      // them is harmless otherwise.
       this.advance();
     }
     const no = this.accept('else') ? this.bodyStatement() : undefined;
@@ -216,7 +216,7 @@ class ProgramReader extends ExpressionReader {
   }
 }
 
-/** Throws AwkFault. */
+/** Parses an awk program. Throws AwkFault on a syntax error. */
 export function parseAwk(text: string, wide: boolean): AwkProgram {
   return new ProgramReader(text, wide).program();
 }

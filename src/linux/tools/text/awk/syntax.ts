@@ -81,7 +81,7 @@ export interface AwkRule {
   readonly kind: 'begin' | 'end' | 'pattern' | 'range';
   readonly from: Expr | undefined;
   readonly to: Expr | undefined;
-  /** Undefined means print the record. */
+  /** The rule's action. If undefined, the rule prints the record. */
   readonly body: Statement | undefined;
 }
 

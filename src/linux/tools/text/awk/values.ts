@@ -10,7 +10,7 @@ export class LooksNumeric {
   ) {}
 }
 
-/** Undefined is a variable that has never been set. */
+/** An awk value. `undefined` is the value of a variable that has never been set. */
 export type Value = number | string | LooksNumeric | undefined;
 
 /** A variable: a scalar, or an array once it is first used as one. */

@@ -22,7 +22,10 @@ const isTrue = (v: Json) => v !== null && v !== false;
 
 /** Maximum function call depth. */
 const CALLS_MAX = 10_000;
-/** Number of nested calls that share one JavaScript stack. */
+/**
+ * Number of nested jq function calls that run on one JavaScript stack before evaluation moves to a separate
+ * one.
+ */
 const CALLS_TOGETHER = 3;
 
 export function* evaluate(f: Filter, scope: Scope, input: Result): Results {
@@ -84,7 +87,10 @@ export function* evaluate(f: Filter, scope: Scope, input: Result): Results {
   }
 }
 
-/** Flat-maps `visit` over a filter's results. If there is only one result, no generator is left open. */
+/**
+ * Flat-maps `visit` over a filter's results. If the filter has only one result, its generator is not kept
+ * open while `visit` runs.
+ */
 function* onward(
   f: Filter,
   scope: Scope,
@@ -264,7 +270,10 @@ function call(name: string, args: readonly Filter[], scope: Scope, input: Result
   return closure ? apply(closure, args, scope, input) : builtIn(key, args, scope, input);
 }
 
-/** An argument that only names a function resolves to that function, however often it is passed on. */
+/**
+ * Creates the closure for a function argument. An argument that only names a function resolves directly to
+ * that function, however often it is passed on.
+ */
 function argumentOf(filter: Filter, scope: Scope): Closure {
   const isName = filter.kind === 'call' && filter.args.length === 0;
   const named = isName ? scope.closure(`${filter.name}/0`) : undefined;

@@ -33,7 +33,7 @@ const LONG: Readonly<Record<string, string>> = wordTable({
   tab: 'tab',
 });
 
-/** A value on the command line. */
+/** Parses a JSON value given on the command line. If it is invalid, prints `problem` and exits. */
 function* given(text: string, problem: string): Sys<Json> {
   try {
     return new JsonReader(text).next() ?? null;

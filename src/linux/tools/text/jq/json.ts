@@ -39,7 +39,7 @@ export class JsonReader {
     while (' \t\r\n\ufeff'.includes(this.text[this.at] ?? 'x')) this.at++;
   }
 
-  /** Returns undefined at the end of the input. */
+  /** Parses the next value. Returns undefined at the end of the input. */
   next(): Json | undefined {
     this.blanks();
     return this.at >= this.text.length ? undefined : this.value();
@@ -58,7 +58,10 @@ export class JsonReader {
     return new JqError(`${text}${isEnd ? ' at EOF' : ''} at line ${line}, column ${column}`);
   }
 
-  /** jq validates a word only after reading the character that follows it. */
+  /**
+   * Creates the error for an invalid literal. jq validates a literal only after reading the character that
+   * follows it.
+   */
   private badWord(): JqError {
     const isEnd = this.at >= this.text.length;
     const behind = this.text.slice(0, this.at + 1);
@@ -176,7 +179,7 @@ function quote(text: string): string {
 }
 
 export interface Style {
-  /** Undefined prints everything on one line. */
+  /** The indentation per level. If undefined, everything is printed on one line. */
   readonly indent: string | undefined;
   readonly sorted: boolean;
 }

@@ -20,13 +20,13 @@ export interface Closure {
 
 /** Progress counters for a whole run. */
 export interface Pace {
-  /** Filters applied since the last pause. */
+  /** Number of filters applied since evaluation last paused. */
   steps: number;
   /** Results held in lists that are still being built. */
   gathered: number;
 }
 
-/** Number of filters applied between pauses. */
+/** Number of filters applied before evaluation pauses, so that the run can be interrupted. */
 export const PATIENCE = 500;
 
 /** Name bindings. Inner scopes shadow outer ones. */

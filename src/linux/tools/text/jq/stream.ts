@@ -60,7 +60,7 @@ export class Outlet<T> {
 
   constructor(private readonly stream: Stream<T>) {}
 
-  /** A result, `PAUSED`, or undefined at the end. */
+  /** Returns the next result, `PAUSED` if evaluation paused, or undefined at the end. */
   next(): { readonly value: T } | typeof PAUSED | undefined {
     for (;;) {
       const pull = this.pulls.at(-1);

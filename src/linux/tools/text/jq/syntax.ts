@@ -578,7 +578,7 @@ function read<T extends object>(text: string, work: (reader: Reader) => T): T {
   return tree;
 }
 
-/** Throws JqSyntaxError. */
+/** Parses a jq program. Throws JqSyntaxError if it is invalid. */
 export function parseJq(text: string): Filter {
   return read(text, (reader) => reader.whole());
 }

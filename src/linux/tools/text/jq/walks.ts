@@ -6,7 +6,10 @@ import { PATH_MAX } from './operations';
 import type { Path, Result, Results, Scope } from './scope';
 import { Wait, type Stream, type Waiting } from './stream';
 
-/** The paths into a deep value take memory quadratic in its depth. */
+/**
+ * Appends a key to a path. The length is limited, because the paths into a deep value take memory quadratic
+ * in its depth.
+ */
 export function extend(path: Path | undefined, key: Json): Path | undefined {
   if (path && path.length >= PATH_MAX) throw new MemoryExhausted(path.length);
   return path && [...path, key];
@@ -57,7 +60,8 @@ export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
       if (item instanceof Wait) yield item;
       else {
         checkItems(all.push(item), 16);
-        // A large value counts as many results, and as the steps needed to build it.
+        // Count a large value as many results for memory accounting, and also charge the steps needed to
+        // build it.
         const more = ownBytes(item) >> 6;
         units += 1 + more;
         pace.gathered += 1 + more;

@@ -23,7 +23,7 @@ export class SedInput {
     return (yield* this.isOver()) ? undefined : yield* this.reader!.next();
   }
 
-  /** Whether the input is exhausted. Reads ahead only when this is called. */
+  /** Whether the input is exhausted. Input is read ahead only when this method is called. */
   *isOver(): Sys<boolean> {
     for (;;) {
       if (!this.reader && !(yield* this.open())) return true;

@@ -8,7 +8,7 @@ import type { SedInput } from './input';
 import { SedFault, type Address, type Command, type Substitution } from './script';
 import { replaceIn } from './replacement';
 
-/** Approximate number of characters searched per step. */
+/** Approximate number of characters searched per step of CPU accounting. */
 const CHARACTERS_A_STEP = 100;
 
 export interface SedSettings {
@@ -45,7 +45,10 @@ export class SedMachine {
     private readonly print: (text: string) => Sys<void>,
   ) {}
 
-  /** Returns true if the script quit sed. */
+  /**
+   * Runs the script on each input line. Returns true if the script told sed to quit, or false at the end of
+   * the input.
+   */
   *run(input: SedInput): Sys<boolean> {
     this.line = 0;
     let flow: Flow = 'next';
@@ -282,7 +285,7 @@ export class SedMachine {
       case 'F':
         return yield* this.put(`${input.name}\n`);
       case 'l':
-        // BusyBox accepts the command and ignores it.
+        // BusyBox accepts the `l` command but ignores it.
         if (this.tool.busybox) return;
         return yield* this.put(`${visible(this.space, Number(c.text || this.settings.width))}\n`);
       case 'w':

@@ -3,7 +3,7 @@ import { checkedLength } from '../../../shell';
 import type { LinearRegExp } from '../../../../lib/base';
 import type { Substitution } from './script';
 
-/** Returns undefined if nothing was replaced. */
+/** Applies a substitution and returns the new text, or undefined if nothing was replaced. */
 export function replaceIn(
   text: string,
   regex: LinearRegExp,

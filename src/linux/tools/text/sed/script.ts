@@ -8,7 +8,7 @@ import { behindBracket, compileRegex, RegexFault, largest } from '../../../shell
 export type Address =
   | { readonly kind: 'line'; readonly line: number }
   | { readonly kind: 'last' }
-  /** An undefined regex means the most recently used one. */
+  /** A regex address. If `regex` is undefined, the most recently used regex applies. */
   | { readonly kind: 'regex'; readonly regex: LinearRegExp | undefined }
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'plus' | 'multiple'; readonly count: number };
@@ -27,7 +27,7 @@ export interface Command {
   readonly from: Address | undefined;
   readonly to: Address | undefined;
   readonly negate: boolean;
-  /** Text to add, a label, a file name or a number. */
+  /** The command's argument: text to add, a label, a filename or a number. */
   readonly text: string;
   readonly substitution?: Substitution;
   /** For y: the replacement for each character. */
@@ -132,7 +132,7 @@ export class ScriptReader {
     if (counted !== '') return { kind, count: Number(counted.slice(1)) };
     const to = this.address();
     if (to) return to;
-    // GNU sed has already consumed the character that is not an address.
+    // GNU sed consumes the invalid character before reporting the error, which affects the reported position.
     if (!this.busybox) this.nonBlank();
     throw this.fault("unexpected `,'", 'no address after comma');
   }
