@@ -77,6 +77,8 @@ export type HopStep =
       /** The source address that the server sees; '' if a real kernel doesn't expose it. */
       readonly from: string;
       readonly container: string | undefined;
+      /** The container's image; reported only for the requests of `chaos traffic`. */
+      readonly image?: string | undefined;
     }
   | {
       readonly step: 'refused';

@@ -9,6 +9,7 @@ import type {
   LookAnswer,
   MessageKind,
   NodeScreen,
+  RequestReport,
   XrayRecord,
 } from '../api';
 import type { Fault, SavedRun } from '../sim/loop';
@@ -125,6 +126,8 @@ export interface ClusterUpdate {
   readonly inputs: readonly LoggedInput[];
   /** Number of LAN messages on each channel since the last update. */
   readonly traffic: Readonly<Record<Channel, number>>;
+  /** The results of `chaos traffic` so far. Undefined if there are none, as in runs of older releases. */
+  readonly requests?: RequestReport | undefined;
   /** After seeking back: how far the recorded run extends, in virtual microseconds. */
   readonly knownUntil: number | undefined;
 }

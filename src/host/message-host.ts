@@ -397,7 +397,8 @@ export class MessageHost implements SimulatedHost {
     this.screens.keepOnly(new Set(names));
     const changed = new Set(patches.map((patch) => patch.node));
     const screens = this.screens.screens(names.filter((name) => changed.has(name)));
-    const update = { ...rest, screens, links: links ?? this.last?.links ?? [] };
+    const requests = rest.requests === 'unchanged' ? this.last?.requests : rest.requests;
+    const update = { ...rest, screens, requests, links: links ?? this.last?.links ?? [] };
     this.last = update;
     this.inputs = [...this.inputs, ...rest.inputs].slice(-MAX_INPUTS);
     for (const listener of this.listeners) listener(update);

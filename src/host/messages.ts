@@ -74,10 +74,11 @@ export type ToCluster =
   | { readonly kind: 'api-hang-up'; readonly node: string; readonly call: string };
 
 /** An update that carries patches to the nodes' displayed state, before the page has applied them. */
-export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links'> {
+export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links' | 'requests'> {
   readonly patches: readonly ScreenPatch[];
   /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
+  readonly requests?: ClusterUpdate['requests'] | 'unchanged';
 }
 
 /** From the cluster to the page. */

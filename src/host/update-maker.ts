@@ -8,6 +8,7 @@ import {
   type NodeEntry,
   type OutsideAction,
 } from '../sim/loop';
+import type { RequestReport } from '../api';
 import type { ClockState, LinkState, LoggedInput, XrayEvent } from './cluster-host';
 import type { Fleet } from './fleet';
 import type { RawUpdate } from './messages';
@@ -26,6 +27,7 @@ export class UpdateMaker {
   private xray: XrayEvent[] = [];
   private inputsSent = 0;
   private linksSent = -1;
+  private requestsSent: RequestReport | undefined;
   private lastMs = -Infinity;
   private stateSent = '';
   private whole = true;
@@ -60,6 +62,7 @@ export class UpdateMaker {
     for (const { index, steps } of changed) this.stepsSent.set(index, steps);
     const links = this.takeLinks(whole);
     const inputs = this.takeInputs(whole);
+    const requests = this.takeRequests(whole);
     const { flights, counts } = loop.lan.traffic.take();
     const { xray } = this;
     this.xray = [];
@@ -74,7 +77,7 @@ export class UpdateMaker {
             changed.map((node) => node.index),
             whole,
           );
-    return { clock, nodes, links, patches, flights, xray, inputs, traffic: counts };
+    return { clock, nodes, links, patches, flights, xray, inputs, requests, traffic: counts };
   }
 
   private somethingNew(clock: ClockState): boolean {
@@ -84,6 +87,7 @@ export class UpdateMaker {
       this.xray.length > 0 ||
       this.inputsSent < loop.inputs().length ||
       this.linksSent !== loop.lan.network.version ||
+      this.requestsSent !== loop.clients.report() ||
       this.stateSent !== stateOf(clock, loop) ||
       loop.nodes.some((node) => this.hasStepped(node))
     );
@@ -105,6 +109,12 @@ export class UpdateMaker {
       const { cut, delayUs, lossPermille } = network.settings(from, to);
       return { from, to, cut, delayUs, lossPermille };
     });
+  }
+
+  private takeRequests(whole: boolean): RawUpdate['requests'] {
+    const before = this.requestsSent;
+    this.requestsSent = this.loop.clients.report();
+    return !whole && before && before === this.requestsSent ? 'unchanged' : this.requestsSent;
   }
 
   private takeInputs(whole: boolean): LoggedInput[] {

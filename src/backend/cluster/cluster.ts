@@ -61,6 +61,7 @@ interface Answer {
 
 /** The simulator's `chaos` subcommands that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
+  traffic: 'its clients are simulated; run curl in a loop instead',
   drop: `individual packets can't be dropped; use "loss" or "cut"`,
   skew: "all nodes share the host's clock",
   oom: 'the kernel decides what to kill; run a container with a low --memory limit instead',

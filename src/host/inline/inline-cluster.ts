@@ -6,6 +6,7 @@
  */
 import { assert, encodeUtf8 } from '../../lib/base';
 import type { ApiRequest, MachineConfig, Machine, MachineFault, NodeScreen } from '../../api';
+import type { RequestReport } from '../../api';
 import { createMachine as createRealMachine } from '../../sim/node';
 import { DEFAULT_SCENARIO, LocalCluster, type Computer } from '../../sim/loop';
 import type { Flight, SavedRun, Scenario } from '../../sim/loop';
@@ -289,6 +290,11 @@ export class InlineCluster {
 
   machine(node: string): Machine {
     return this.local.machine(node);
+  }
+
+  /** The results of `chaos traffic` so far. */
+  requests(): RequestReport | undefined {
+    return this.local.loop.clients.report();
   }
 
   /** Returns the internal events (X-ray records) that nodes have reported since the last call. */

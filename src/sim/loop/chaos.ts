@@ -8,6 +8,8 @@ import type { Control } from './entry';
 import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
 import { CHAOS_VERBS, HEALTHY, type Change, type Condition } from './chaos-verbs';
 import type { Deliveries } from './agenda';
+import type { Clients } from './clients/clients';
+import { TRAFFIC_HELP, TRAFFIC_ROW, trafficCommand } from './clients/command';
 import { Stage } from './demos/stage';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import type { Network } from './network';
@@ -64,6 +66,8 @@ export class Chaos {
     private readonly network: Network,
     private readonly deliveries: Deliveries,
     private readonly nodes: readonly ChaosNode[],
+    /** Only a simulated cluster has them. */
+    private readonly clients?: Clients,
   ) {}
 
   /**
@@ -73,6 +77,8 @@ export class Chaos {
     const [verb = 'help', ...rest] = splitWords(line);
     try {
       if (verb === 'demo') return { ...this.stage.command(rest, cause), entries: [] };
+      if (verb === 'traffic' && this.clients)
+        return say(trafficCommand(this.clients, rest, this.names(), cause));
       if (verb === 'help' || verb === '--help' || verb === '-h') return say(helpText(rest[0]));
       if (verb === 'list' || verb === 'undo' || verb === 'mend') {
         new Words(rest, this.names(), `usage: chaos ${verb}`).end();
@@ -347,12 +353,14 @@ function describeLink(settings: LinkSettings): string {
 }
 
 function helpText(verb: string | undefined): string {
+  if (verb === 'traffic') return TRAFFIC_HELP;
   const found = verb === undefined ? undefined : CHAOS_VERBS.get(verb);
   if (verb !== undefined && !found) {
     throw new ChaosError(`"${verb}" is not a chaos command; see "chaos help"`);
   }
   if (found) return `usage: chaos ${found.usage}\n\n${found.summary}\n`;
   const rows = [...CHAOS_VERBS.values()].map(({ usage, summary }) => [usage, summary] as const);
+  rows.push(TRAFFIC_ROW);
   rows.push(['demo [NAME]', 'run a failure demo step by step, or list the demos']);
   rows.push(['mend', 'restore all nodes, links, disks, clocks and the registry']);
   rows.push(['list', 'list the active faults']);

@@ -11,6 +11,7 @@ import { Fingerprint, TimeQueue, assert } from '../../lib/base';
 import type { Input, MachineConfig } from '../../api';
 import { InputLog, type Delivery } from './agenda';
 import { Chaos, type ChaosEffect, type Fault } from './chaos';
+import { Clients } from './clients/clients';
 import type { Entry, Exported, NodeResult, NodeWork, TimedOutput } from './entry';
 import { Lan } from './lan';
 import { machineConfig, nodeAddress, nodeName } from './scenario';
@@ -70,6 +71,8 @@ export class SimulationLoop {
   now = 0;
   readonly nodes: NodeEntry[] = [];
   readonly lan: Lan;
+  /** The clients of `chaos traffic`. */
+  readonly clients: Clients;
   readonly log = new InputLog();
   private readonly chaos: Chaos;
   /**
@@ -94,7 +97,8 @@ export class SimulationLoop {
 
   constructor(readonly scenario: Scenario) {
     this.lan = new Lan(scenario.seed);
-    this.chaos = new Chaos(this.lan.network, this.lan.deliveries, this.nodes);
+    this.clients = new Clients(this, this.lan.deliveries);
+    this.chaos = new Chaos(this.lan.network, this.lan.deliveries, this.nodes, this.clients);
     for (let number = 1; number <= scenario.nodes; number++) this.toAdd.push(number);
     this.nextNumber = scenario.nodes + 1;
   }
@@ -157,7 +161,8 @@ export class SimulationLoop {
       const bound = Math.min(limit, this.log.nextAt(), this.typedAt());
       const earliest = this.earliestEvent();
       if (earliest < bound) {
-        const until = Math.min(bound, earliest + this.lan.network.minDelayUs());
+        const lookahead = Math.min(this.lan.network.minDelayUs(), this.clients.minDelayUs());
+        const until = Math.min(bound, earliest + lookahead);
         return { until, work: this.share(until), single: false };
       }
       if (bound === Infinity) return undefined;
@@ -280,9 +285,9 @@ export class SimulationLoop {
 
   // --- within
 
-  /** When the next typed chaos command or demo step takes effect. */
+  /** When the next typed chaos command, demo step or client event takes effect. */
   private typedAt(): number {
-    return Math.min(this.typed.nextAt(), this.chaos.stage.dueAt);
+    return Math.min(this.typed.nextAt(), this.chaos.stage.dueAt, this.clients.nextAt());
   }
 
   private earliestEvent(): number {
@@ -383,6 +388,10 @@ export class SimulationLoop {
   private applyTyped(): Plan {
     this.typedDoneAt = this.now;
     if (this.chaos.stage.dueAt <= this.now) return this.playOn();
+    if (this.typed.nextAt() > this.now) {
+      this.clients.run();
+      return this.runNow([], 0);
+    }
     const { node, chaos, line, cause } = this.typed.take()!;
     const effect = this.chaos.apply(line, cause);
     const targets = this.targets(effect);
@@ -444,6 +453,7 @@ export class SimulationLoop {
   }
 
   private takeOutput(node: NodeEntry, { at, seq, output }: TimedOutput): void {
+    if (this.clients.take(node, at, output)) return;
     switch (output.kind) {
       case 'send': {
         const { to, channel, label, kind, bytes, payload } = output.envelope;

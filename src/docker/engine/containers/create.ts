@@ -456,6 +456,7 @@ function networkingOf(container: Container, request: CreateRequest, options: Cre
   const { config, hostConfig } = container;
   return {
     containerId: container.id,
+    image: config.Image,
     name: container.name,
     hostname: config.Hostname,
     domainname: config.Domainname,

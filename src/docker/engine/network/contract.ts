@@ -129,6 +129,8 @@ export type PortBindings = Readonly<
 /** The network settings of a `containers/create` request. */
 export interface ContainerNetworking {
   readonly containerId: string;
+  /** `Config.Image`, for the X-ray. Build steps have none. */
+  readonly image?: string;
   readonly name: string;
   readonly hostname: string;
   readonly domainname: string;

@@ -45,6 +45,7 @@ export interface SandboxHost extends NameSource {
 /** Creates a sandbox with only the lo interface. */
 export function openSandbox(on: SandboxHost, container: ContainerState): SandboxState {
   const ns = on.stack.makeNamespace(shownName(container.name), container.config.containerId);
+  ns.image = container.config.image;
   const id = newId(on.runtime.random('sandboxes'));
   container.sandboxId = id;
   container.sandboxKey = `/var/run/docker/netns/${id.slice(0, 12)}`;

@@ -249,9 +249,10 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       listener.owner,
     );
     track.server = { kind: 'socket', socket };
-    const { label, container } = listener.namespace;
+    const { label, container, image } = listener.namespace;
     const { dst: to, dstPort: port, src: from } = packet;
-    this.on.hop(track.flow, { step: 'accept', in: label, to, port, from, container });
+    const version = packet.reportsImage && { image };
+    this.on.hop(track.flow, { step: 'accept', in: label, to, port, from, container, ...version });
     if (listener.proxyTo) track.forsaken = true;
     else if (!listener.offer(socket)) return socket.abort();
     this.toward(track, false, { kind: 'accepted' });

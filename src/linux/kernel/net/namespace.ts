@@ -80,6 +80,8 @@ export class NetNamespace implements NetworkNamespace {
    */
   label: string;
   container: string | undefined;
+  /** The container's image, as it was named when the container was created. */
+  image: string | undefined;
 
   constructor(
     readonly id: number,

@@ -1,0 +1,40 @@
+/** The results of `chaos traffic`, as the page, lab checks and `startSwarm` read them. */
+
+/** `reset` includes a connection that closed before the response was complete. `invalid` is not HTTP. */
+export type FailureReason = 'refused' | 'timeout' | 'reset' | '5xx' | 'invalid';
+
+export interface RequestCounts {
+  /** Answered requests, by the image of the container that answered. */
+  readonly answered: Readonly<Record<string, number>>;
+  readonly failed: Readonly<Partial<Record<FailureReason, number>>>;
+}
+
+export interface RequestFailure {
+  /** When the client saw the failure, in virtual microseconds. */
+  readonly at: number;
+  readonly reason: FailureReason;
+  /** The task, container or node where the request failed. */
+  readonly where: string;
+  /** A sentence that explains the failure. */
+  readonly why: string;
+}
+
+/** The finished requests among those that were sent in one second of virtual time. */
+export interface RequestSecond extends RequestCounts {
+  /** Seconds since the run began. */
+  readonly second: number;
+  readonly firstFailure?: RequestFailure;
+}
+
+/** The counts are totals since the traffic started or was reset. */
+export interface RequestReport extends RequestCounts {
+  readonly port: number;
+  /** Requests per second; 0 after the traffic has stopped. */
+  readonly rate: number;
+  /** The most recent seconds that had requests, oldest first. */
+  readonly seconds: readonly RequestSecond[];
+}
+
+export function sumOfCounts(counts: Readonly<Record<string, number>> = {}): number {
+  return Object.values(counts).reduce((sum, count) => sum + count, 0);
+}

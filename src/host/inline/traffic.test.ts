@@ -1,0 +1,160 @@
+/** `chaos traffic` on whole clusters. */
+import { beforeAll, describe, expect, test } from 'vitest';
+import { sumOfCounts } from '../../api';
+import { SECOND_US } from '../../lib/base';
+import { InlineCluster } from './inline-cluster';
+
+const SLOW_START = `--args "sh -c 'sleep 3; exec nginx -g \\"daemon off;\\"'"`;
+const HEALTH_CHECK =
+  '--health-cmd "test -s /var/run/nginx.pid" --health-interval 1s --health-start-period 10s';
+
+/** Three nodes, each with one task of a service on port 80. Tests use clones. */
+let swarm: InlineCluster;
+
+function run(cluster: InlineCluster, command: string, node = 'node1'): string {
+  const { stdout, stderr, exitCode } = cluster.exec(node, command);
+  expect(exitCode, stderr).toBe(0);
+  return stdout;
+}
+
+function withTraffic(line: string, seconds: number, cluster = swarm.clone()): InlineCluster {
+  expect(cluster.chaos(`traffic ${line}`).exitCode).toBe(0);
+  cluster.runFor(seconds * SECOND_US);
+  return cluster;
+}
+
+const failures = (cluster: InlineCluster) =>
+  cluster.requests()!.seconds.flatMap(({ firstFailure }) => firstFailure ?? []);
+const whys = (cluster: InlineCluster) => failures(cluster).map(({ why }) => why);
+
+beforeAll(() => {
+  swarm = new InlineCluster({ seed: 1, nodes: 3, hub: 'real' });
+  run(swarm, 'docker swarm init');
+  const token = run(swarm, 'docker swarm join-token -q worker').trim();
+  for (const node of ['node2', 'node3'])
+    run(swarm, `docker swarm join --token ${token} 192.168.0.11:2377`, node);
+  run(swarm, 'docker service create --name web --replicas 3 -p 80:80 nginx:1.24');
+}, 60_000);
+
+test('requests reach the tasks through the routing mesh, and close their connections', () => {
+  const cluster = withTraffic('80 10', 3);
+  expect(run(cluster, 'chaos traffic stop')).toMatch(/^traffic to port 80 is stopped\nanswered: /);
+  cluster.runFor(SECOND_US);
+  const { answered, failed, rate, seconds } = cluster.requests()!;
+  const log = run(cluster, 'docker service logs web 2>&1');
+  const logged = log.split('\n').filter((line) => line.includes('chaos-traffic'));
+  expect({ answered, failed, rate }).toEqual({
+    answered: { 'nginx:1.24': logged.length },
+    failed: {},
+    rate: 0,
+  });
+  expect(new Set(logged.map((line) => line.slice(0, 5))).size).toBe(3);
+  expect(seconds[1]!.answered).toEqual({ 'nginx:1.24': 10 });
+  expect(run(cluster, 'docker exec $(docker ps -q) cat /proc/net/tcp').trim()).not.toMatch(/ 01 /);
+  expect(cluster.takeXray().filter(({ record }) => record.kind === 'hop')).toEqual([]);
+  cluster.chaos('traffic reset');
+  expect(cluster.requests()).toBeUndefined();
+});
+
+describe('a rolling update to a version that starts slowly', () => {
+  const update = (flags: string) => {
+    const cluster = withTraffic('80 5', 2);
+    run(cluster, `docker service update --image nginx:1.25 ${SLOW_START} ${flags} web`);
+    expect(Object.keys(cluster.requests()!.answered)).toEqual(['nginx:1.24', 'nginx:1.25']);
+    return cluster;
+  };
+
+  test('fails requests at each new task without a health check', () => {
+    const cluster = update('');
+    const refused = failures(cluster).filter(({ reason }) => reason === 'refused');
+    expect(new Set(refused.map(({ where }) => where))).toEqual(
+      new Set(['web.1', 'web.2', 'web.3']),
+    );
+    expect(refused[0]!.why).toMatch(/^web\.\d on node\d got .* not listening on port 80\.$/);
+  });
+
+  test('fails none with a health check', () => {
+    expect(whys(update(HEALTH_CHECK))).toEqual([]);
+  });
+});
+
+describe('a crashed node', () => {
+  test('fails requests until the load balancer and the routing mesh have dropped it', () => {
+    const cluster = withTraffic('80 10', 2);
+    cluster.chaos('crash node3');
+    cluster.runFor(30 * SECOND_US);
+    expect(Object.keys(cluster.requests()!.failed).toSorted()).toEqual(['refused', 'timeout']);
+    expect(whys(cluster)).toContain('The request went to node3, which is down.');
+    expect(whys(cluster).join()).toMatch(/sent the request to a task on node3, but no response/);
+    cluster.chaos('traffic reset');
+    cluster.runFor(3 * SECOND_US);
+    expect(cluster.requests()).toMatchObject({ answered: { 'nginx:1.24': 30 } });
+    expect(cluster.requests()!.failed).toEqual({});
+  });
+
+  test('fails every request of clients that know only its address', () => {
+    const cluster = swarm.clone();
+    cluster.chaos('crash node3');
+    const { answered, failed } = withTraffic('80 2 on node3', 10, cluster).requests()!;
+    expect({ answered, failed }).toEqual({ answered: {}, failed: { refused: 20 } });
+  });
+});
+
+test('a frozen node times out, and a port that nobody publishes is refused', () => {
+  const frozen = swarm.clone();
+  frozen.chaos('freeze node2');
+  expect(whys(withTraffic('80 1 on node2', 3, frozen))).toEqual(['node2 did not respond.']);
+  expect(whys(withTraffic('81 1', 1))).toEqual(['node1 does not publish port 81.']);
+});
+
+test('the load balancer finds the node of a container, and 5xx responses fail', () => {
+  const cluster = swarm.clone();
+  const config = 'server { location / { return 200; } location /bad { return 503; } }';
+  cluster.writeFile('node2', '/root/site.conf', config);
+  const mount = '-v /root/site.conf:/etc/nginx/conf.d/default.conf';
+  run(cluster, `docker run -d --name site -p 8080:80 ${mount} nginx:1.24; sleep 1`, 'node2');
+  expect(withTraffic('8080 5', 2, cluster).requests()!.answered).toEqual({ 'nginx:1.24': 10 });
+  expect(withTraffic('8080 5 /bad', 1, cluster).chaos('traffic').text).toBe(
+    [
+      'sending 5 requests per second to /bad on port 8080 through a load balancer',
+      ...['answered: 10', '  nginx:1.24: 10', 'failed: 5', '  5xx: 5'],
+      'recent failure: site on node2 responded with HTTP status 503.\n',
+    ].join('\n'),
+  );
+});
+
+test('a clone, a replay and single steps give the same run, also on slow and lossy links', () => {
+  const cluster = swarm.clone();
+  cluster.chaos('delay all 20ms');
+  cluster.chaos('loss all 10%');
+  withTraffic('80 20', 1, cluster);
+  const [clone, stepped] = [cluster.clone(), cluster.clone()];
+  const end = cluster.now + 3 * SECOND_US;
+  for (let step = 0; step < 500; step++) stepped.stepEvent();
+  for (const each of [cluster, clone, stepped]) each.runTo(end);
+  expect(sumOfCounts(cluster.requests()!.answered)).toBeGreaterThan(50);
+  for (const other of [clone, stepped, InlineCluster.replay(cluster.save(), {})]) {
+    expect(other.traceHash()).toBe(cluster.traceHash());
+    expect(other.requests()).toEqual(cluster.requests());
+  }
+});
+
+test('only the most recent seconds are kept, but the totals cover all', () => {
+  const cluster = withTraffic('80 1', 400, new InlineCluster({ nodes: 1 }));
+  expect(cluster.requests()!.failed).toEqual({ refused: 400 });
+  expect(cluster.requests()!.seconds).toHaveLength(300);
+});
+
+test.each([
+  ['80 101', 'RATE (requests per second) must be a whole number from 1 to 100, not "101"'],
+  ['80 0', 'from 1 to 100, not "0"'],
+  ['http 10', 'PORT must be a whole number from 1 to 65535, not "http"'],
+  ['80', 'RATE'],
+  ['80 10 on node9', 'node9'],
+  ['stop now', '"now"'],
+])('"chaos traffic %s" is refused', (line, message) => {
+  const { text, exitCode } = swarm.chaos(`traffic ${line}`);
+  expect(text).toContain(message);
+  expect(exitCode).not.toBe(0);
+  expect(swarm.requests()).toBeUndefined();
+});

@@ -1,0 +1,255 @@
+/**
+ * The clients of `chaos traffic`. They are outside the cluster, behind the LAN's router, so no fault stops them.
+ * Their packets take the same path through a node as any other, and their links never fail.
+ *
+ * By default they reach the cluster through a load balancer, as Docker recommends for the routing mesh. It sends
+ * requests round-robin to the nodes that recently passed a health check, and it doesn't retry. Its check only
+ * asks whether the node publishes the port, while HAProxy's would connect to a task.
+ */
+import { MILLISECOND_US, SECOND_US, TimeQueue, encodeUtf8 } from '../../../lib/base';
+import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
+import type { Deliveries } from '../agenda';
+import type { NodeOutput } from '../entry';
+import type { NodeEntry } from '../simulation-loop';
+import { Request, type Wire } from './request';
+import { Tally } from './tally';
+import { Trail } from './trail';
+
+export const CHECK_EVERY_US = 2 * SECOND_US;
+/** A node that misses two checks in a row gets no more requests. */
+const HEALTHY_FOR_US = 2 * CHECK_EVERY_US + 100 * MILLISECOND_US;
+/** The first request waits for the results of the first check. */
+const FIRST_REQUEST_US = 10 * MILLISECOND_US;
+/** One-way delay between the clients and a node. */
+const DELAY_US = 200;
+const ROUTER = '192.168.0.1';
+/** From the range that RFC 5737 reserves for examples. */
+const CLIENT_ADDRESS = '203.0.113.10';
+const FIRST_PORT = 32768;
+const PORTS = 28232;
+/** Prefixes of flow IDs. The flows of nodes start with the node's name. */
+const FLOWS = 'client/';
+const CHECKS = `${FLOWS}check/`;
+/** The clients' place among senders, when simultaneous deliveries are sorted. */
+const SENDER = -1;
+
+export interface TrafficPlan {
+  readonly port: number;
+  readonly rate: number;
+  readonly path: string;
+  /** Entry nodes that get requests in turn, whatever their state. If empty, the load balancer chooses. */
+  readonly nodes: readonly string[];
+}
+
+type ClientEvent =
+  | { readonly kind: 'wake'; readonly flow: string }
+  | { readonly kind: 'down'; readonly node: number }
+  | {
+      readonly kind: 'segment';
+      readonly node: number;
+      readonly flow: string;
+      readonly segment: Segment;
+    };
+
+export class Clients implements Wire {
+  /** The most recent plan; its rate is 0 after a stop. */
+  plan: TrafficPlan | undefined;
+  private tally = new Tally();
+  private readonly open = new Map<string, Request>();
+  private readonly events = new TimeQueue<ClientEvent>();
+  /** When each node last passed a health check. */
+  private readonly passedAt = new Map<NodeEntry, number>();
+  private cause = 0;
+  private firstAt = 0;
+  private sent = 0;
+  private requestAt = Infinity;
+  private checkAt = Infinity;
+  private lastFlow = 0;
+  private lastSeq = 0;
+  private lastReport: RequestReport | undefined;
+
+  constructor(
+    private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] },
+    private readonly deliveries: Deliveries,
+  ) {}
+
+  get now(): number {
+    return this.cluster.now;
+  }
+
+  // --- commands
+
+  /** Replaces the current plan. The counts continue if the port is the same. */
+  start(plan: TrafficPlan, cause: number): void {
+    if (plan.port !== this.plan?.port) {
+      this.reset();
+      this.passedAt.clear();
+    }
+    this.plan = plan;
+    this.cause = cause;
+    this.sent = 0;
+    this.firstAt = this.requestAt = this.now + FIRST_REQUEST_US;
+    this.checkAt = plan.nodes.length === 0 ? this.now : Infinity;
+  }
+
+  /** Requests in flight still finish and count. */
+  stop(): void {
+    this.plan &&= { ...this.plan, rate: 0 };
+    this.requestAt = this.checkAt = Infinity;
+  }
+
+  /** Clears the counts. Requests in flight don't count anymore. */
+  reset(): void {
+    this.tally = new Tally();
+    this.lastReport = undefined;
+  }
+
+  /** Returns the same object until something changes. Undefined if there is nothing to report. */
+  report(): RequestReport | undefined {
+    const { plan, tally, lastReport: last } = this;
+    if (!plan || (plan.rate === 0 && tally.seconds.length === 0)) return undefined;
+    const { port, rate } = plan;
+    const { answered, failed } = tally.totals;
+    if (last?.rate === rate && last.answered === answered && last.failed === failed) return last;
+    const seconds = Object.freeze([...tally.seconds]);
+    return (this.lastReport = Object.freeze({ port, rate, answered, failed, seconds }));
+  }
+
+  // --- for the simulation loop
+
+  /** No output of a node reaches the clients sooner than this. */
+  minDelayUs(): number {
+    return this.plan ? DELAY_US : Infinity;
+  }
+
+  nextAt(): number {
+    return Math.min(this.events.nextAt(), this.requestAt, this.checkAt);
+  }
+
+  /** Does everything that is due now. */
+  run(): void {
+    while (this.events.nextAt() <= this.now) this.handle(this.events.take()!);
+    if (this.checkAt <= this.now) this.check(this.plan!);
+    if (this.requestAt <= this.now) this.request(this.plan!);
+  }
+
+  /** Inspects an output of a node. Returns true if it is meant only for the clients. */
+  take(node: NodeEntry, at: number, output: NodeOutput): boolean {
+    if (!this.plan) return false;
+    if (output.kind === 'reset-peer' && (output.to === '' || output.to === ROUTER)) {
+      this.events.push(at + DELAY_US, { kind: 'down', node: node.index });
+    } else if (output.kind === 'send' && output.envelope.channel === 'request') {
+      const payload = output.envelope.payload as NetPayload;
+      if (output.envelope.to !== ROUTER || payload.net !== 'segment') return false;
+      const { flow, segment } = payload;
+      if (!flow.startsWith(FLOWS)) return false;
+      this.events.push(at + DELAY_US, { kind: 'segment', node: node.index, flow, segment });
+      return true;
+    } else if (output.kind === 'xray' && output.record.kind === 'hop') {
+      // These hops aren't exported: they would crowd out the hops of the user's own requests.
+      if (!output.record.flow.startsWith(FLOWS)) return false;
+      this.noteHop(node, at, output.record);
+      return true;
+    }
+    return false;
+  }
+
+  // --- for requests
+
+  connect(node: number, packet: NetPacket): void {
+    this.deliver(node, { net: 'connect', leg: 1, vni: undefined, packet });
+  }
+
+  send(node: number, flow: string, segment: Segment): void {
+    this.deliver(node, { net: 'segment', flow, leg: 1, toServer: true, segment });
+  }
+
+  wakeAt(at: number, flow: string): void {
+    this.events.push(at, { kind: 'wake', flow });
+  }
+
+  // --- within
+
+  private handle(event: ClientEvent): void {
+    if (event.kind === 'down') {
+      for (const [flow, request] of this.open) {
+        if (request.node !== event.node) continue;
+        request.entryDown();
+        this.open.delete(flow);
+      }
+      return;
+    }
+    const request = this.open.get(event.flow);
+    if (event.kind === 'wake') request?.wake();
+    else if (request) request.receive(event.segment);
+    else if (event.segment.kind === 'accepted' || event.segment.kind === 'data')
+      this.send(event.node, event.flow, { kind: 'reset', refused: false });
+    if (request?.isClosed) this.open.delete(event.flow);
+  }
+
+  private noteHop(node: NodeEntry, at: number, hop: HopRecord): void {
+    if (hop.flow.startsWith(CHECKS)) {
+      if (hop.step === 'published-port' || hop.step === 'accept') this.passedAt.set(node, at);
+      return;
+    }
+    const via =
+      hop.step === 'vxlan'
+        ? this.cluster.nodes.find(({ config }) => config.address === hop.via)
+        : undefined;
+    this.open.get(hop.flow)?.trail.note(node.config.name, hop, via?.config.name);
+  }
+
+  /** With a TTL of 1, a check matches a node's port rules but is not forwarded to any container. */
+  private check({ port }: TrafficPlan): void {
+    this.checkAt += CHECK_EVERY_US;
+    for (const node of this.cluster.nodes)
+      this.connect(node.index, { ...this.packet(CHECKS, node, port), ttl: 1 });
+  }
+
+  private request(plan: TrafficPlan): void {
+    const { port, rate, path } = plan;
+    const entries = this.entries(plan);
+    const node = entries[this.sent++ % entries.length];
+    this.requestAt = this.firstAt + Math.floor((this.sent * SECOND_US) / rate);
+    if (!node) return this.stop();
+    const { name, address } = node.config;
+    const packet = this.packet(FLOWS, node, port);
+    const headers = [`Host: ${address}:${port}`, 'User-Agent: chaos-traffic', 'Connection: close'];
+    const text = encodeUtf8([`GET ${path} HTTP/1.1`, ...headers, '', ''].join('\r\n'));
+    const request = new Request(this, node.index, packet, text, new Trail(name, port), this.tally);
+    this.open.set(packet.flow, request);
+  }
+
+  /** Without a healthy node, requests still go out, so that the counts show why they fail. */
+  private entries(plan: TrafficPlan): readonly NodeEntry[] {
+    const { nodes } = this.cluster;
+    if (plan.nodes.length > 0) return nodes.filter(({ config }) => plan.nodes.includes(config.name));
+    const known = nodes.filter((node) => this.passedAt.has(node));
+    const healthy = known.filter((node) => this.now - this.passedAt.get(node)! < HEALTHY_FOR_US);
+    return [healthy, known].find((list) => list.length > 0) ?? nodes;
+  }
+
+  private packet(prefix: string, { config }: NodeEntry, port: number): NetPacket {
+    const number = ++this.lastFlow;
+    return {
+      kind: 'connect',
+      protocol: 'tcp',
+      flow: `${prefix}${number}`,
+      src: CLIENT_ADDRESS,
+      srcPort: FIRST_PORT + (number % PORTS),
+      dst: config.address,
+      dstPort: port,
+      ttl: 63,
+      costUs: 0,
+      accepted: false,
+      reportsImage: true,
+    };
+  }
+
+  private deliver(to: number, payload: NetPayload): void {
+    const { now, cause } = this;
+    const input = { kind: 'message', from: ROUTER, channel: 'request', payload } as const;
+    const origin = { sentAt: now, from: SENDER, seq: ++this.lastSeq, copy: 0 };
+    this.deliveries.add({ ...origin, at: now + DELAY_US, to, input, cause, flight: 0 });
+  }
+}

@@ -1,0 +1,63 @@
+/** The path of one request through the cluster, collected from its X-ray hops, and explanations of failures. */
+import type { FailureReason, HopStep, RequestFailure } from '../../../api';
+
+/** The "image" of a server that isn't in a container's network namespace, as with `--network host`. */
+const HOST_NETWORK = 'host network';
+
+export class Trail {
+  /** The image of the container that accepted the connection. */
+  image = HOST_NETWORK;
+  /** The entry node is down. */
+  isEntryDown = false;
+  private isPublished = false;
+  private isAccepted = false;
+  /** The address of the task that the routing mesh chose, and the task's node if that is another one. */
+  private task: { readonly address: string; readonly node?: string | undefined } | undefined;
+  private container: { readonly name: string; readonly node: string } | undefined;
+  private refusal: (HopStep & { step: 'refused' }) | undefined;
+
+  constructor(
+    private readonly entry: string,
+    private readonly port: number,
+  ) {}
+
+  /** Notes a hop on `node`. For a VXLAN hop, `via` is the node that the packet is sent to. */
+  note(node: string, hop: HopStep, via: string | undefined): void {
+    if (hop.step === 'published-port') this.isPublished = true;
+    else if (hop.step === 'refused') this.refusal = hop;
+    else if (hop.step === 'ipvs') this.task = { address: hop.to };
+    else if (hop.step === 'vxlan') this.task = { address: hop.to, node: via };
+    else if (hop.step === 'bridge' && hop.container) this.container = { name: hop.into, node };
+    else if (hop.step === 'accept') {
+      this.isAccepted = true;
+      this.image = hop.image?.replace(/@sha256:.*/, '') ?? HOST_NETWORK;
+    }
+  }
+
+  /** `status` is the HTTP status of a `5xx` failure. */
+  failure(at: number, reason: FailureReason, status = 0): RequestFailure {
+    const { entry, container, task } = this;
+    const where = this.isEntryDown ? entry : (container?.name ?? task?.node ?? entry);
+    return { at, reason, where, why: this.explain(reason, status) };
+  }
+
+  private explain(reason: FailureReason, status: number): string {
+    const { entry, container, task, refusal } = this;
+    const server = container ? `${container.name} on ${container.node}` : entry;
+    if (this.isEntryDown) return `The request went to ${entry}, which is down.`;
+    if (reason === '5xx') return `${server} responded with HTTP status ${status}.`;
+    if (reason === 'invalid') return `${server} sent a response that is not HTTP.`;
+    if (reason === 'reset') return `${server} closed the connection without a complete response.`;
+    if (reason === 'refused') {
+      if (refusal?.why === 'no-destination')
+        return `The routing mesh on ${entry} had no task to send the request to.`;
+      if (!this.isPublished) return `${entry} does not publish port ${this.port}.`;
+      if (!refusal || !container) return `${server} refused the connection.`;
+      return `${server} got the request, but was not listening on port ${refusal.port}.`;
+    }
+    if (this.isAccepted) return `${server} accepted the connection, but no response arrived.`;
+    if (!task) return `${server} did not respond.`;
+    const target = task.node === undefined ? `at ${task.address}` : `on ${task.node}`;
+    return `The routing mesh on ${entry} sent the request to a task ${target}, but no response arrived.`;
+  }
+}
