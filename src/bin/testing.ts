@@ -47,6 +47,24 @@ export interface CommandAnswer {
   readonly stderr: string;
 }
 
+export interface RequestCounts {
+  /** Answered requests, by the image of the container that answered. */
+  readonly answered: Readonly<Record<string, number>>;
+  /** Failed requests, by reason. A reason that never occurred is absent. */
+  readonly failed: Readonly<
+    Partial<Record<'refused' | 'timeout' | 'reset' | '5xx' | 'invalid', number>>
+  >;
+}
+
+/** The totals since the traffic started or was reset. */
+export interface Traffic extends RequestCounts {
+  /** The counts for the last 300 seconds that had requests, by the second in which they were sent. */
+  readonly seconds: readonly (RequestCounts & {
+    readonly second: number;
+    readonly firstFailure?: { readonly why: string };
+  })[];
+}
+
 /** Starts a cluster. Resolves once it is fully ready. */
 export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   const { nodes, managers, seed, speed, date, run, engineVersion } = options;
@@ -112,6 +130,11 @@ export class Swarm {
   async wait(what: string | number, { node = '', seconds = 90 } = {}): Promise<void> {
     const body = typeof what === 'number' ? { seconds: what } : { for: what, seconds };
     await this.ask('wait', { ...body, ...(node && { node }) });
+  }
+
+  /** Returns the counts of the requests that `chaos('traffic PORT RATE')` has sent. */
+  async traffic(): Promise<Traffic> {
+    return JSON.parse(await this.fetch('traffic')) as Traffic;
   }
 
   async setSpeed(speed: number | 'max'): Promise<void> {

@@ -46,10 +46,11 @@ export function evaluateStep(
   progress: LabProgress,
   screens: Readonly<Record<string, NodeScreen>>,
   scripts: Readonly<Record<string, number>> = {},
+  requests?: LabView['requests'],
 ): LabProgress {
   const step = lab.steps[progress.step];
   if (!step) return progress;
-  const view: LabView = { screens, printed: progress.printed, scripts };
+  const view: LabView = { screens, printed: progress.printed, scripts, requests };
   let changed = false;
   const results = step.checks.map((check, i) => {
     const before = progress.results[i];

@@ -2,7 +2,7 @@
  * The sentences that lab checks can state about the cluster. To add a kind of sentence, add one entry to
  * `SENTENCES`; its example goes in docs/labs.md.
  */
-import type { ImageSummary, Node, Service, Task } from '../api';
+import { sumOfCounts, type ImageSummary, type Node, type Service, type Task } from '../api';
 import { clusterOf, type CheckResult, type LabView } from './view';
 
 export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
@@ -13,6 +13,8 @@ export const count = (have: number, want: number): CheckResult => ({
   progress: have === want ? '' : have > want ? `${have} now` : `${have} of ${want} so far`,
   begun: have > 0 && want > 0,
 });
+
+const atLeast = (have: number, want: number) => (have >= want ? yes(true) : count(have, want));
 
 /** Up to this many leftover items are listed by name. */
 const NAMED = 4;
@@ -305,5 +307,27 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const all = kind === 'secret' ? cluster?.secrets : cluster?.configs;
       return yes(all?.some(({ Spec }) => Spec.Name === name) ?? false);
     },
+  ],
+  [
+    'traffic is flowing to port 80',
+    /^traffic is flowing to port (\d+)$/,
+    ([port], { requests }) => yes(requests?.port === Number(port) && requests.rate > 0),
+  ],
+  [
+    'at least 50 requests were answered by nginx:1.25',
+    /^at least (\d+) requests? (?:was|were) answered(?: by (\S+?))?( and none failed)?$/,
+    ([n, image, none], { requests }) => {
+      const failed = sumOfCounts(requests?.failed);
+      if (none && failed > 0) return { done: false, progress: `${failed} failed`, begun: true };
+      const answered = Object.entries(requests?.answered ?? {}).filter(
+        ([name]) => image === undefined || name === image || name === `${image}:latest`,
+      );
+      return atLeast(sumOfCounts(Object.fromEntries(answered)), Number(n));
+    },
+  ],
+  [
+    'at least 5 requests failed',
+    /^at least (\d+) requests? failed$/,
+    ([n], { requests }) => atLeast(sumOfCounts(requests?.failed), Number(n)),
   ],
 ];

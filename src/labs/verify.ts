@@ -2,7 +2,7 @@
  * Lab verification. Types the solution into terminals line by line, waiting for the prompt as a person would,
  * and verifies that each check fails before its step and passes after it. The caller provides the cluster.
  */
-import type { NodeScreen } from '../api';
+import type { NodeScreen, RequestReport } from '../api';
 import { fileOf, shellName } from './lab';
 import type { Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import * as way from './progress';
@@ -22,6 +22,8 @@ export interface LabCluster {
   writeFile(node: string, path: string, text: string): Soon<void>;
   chaos(line: string): Soon<{ readonly text: string; readonly exitCode: number }>;
   screen(node: string): NodeScreen;
+  /** The results of `chaos traffic`. Real clusters have none. */
+  requests?(): RequestReport | undefined;
 }
 type Soon<T> = T | Promise<T>;
 export interface LabTerminal {
@@ -243,9 +245,9 @@ class Player {
       this.progress = way.notePrinted(this.progress, node, terminal.text.slice(from));
       this.seen.set(name, terminal.text.length);
     }
-    const { screens } = this.view();
+    const { screens, requests } = this.view();
     const scripts = withScripts ? await this.runScripts() : {};
-    this.progress = way.evaluateStep(this.lab, this.progress, screens, scripts);
+    this.progress = way.evaluateStep(this.lab, this.progress, screens, scripts, requests);
   }
 
   private async runScripts(): Promise<Record<string, number>> {
@@ -263,7 +265,7 @@ class Player {
   private view() {
     const { machines, progress } = this;
     const screens = Object.fromEntries(machines.nodes.map((n) => [n, machines.screen(n)]));
-    return { screens, printed: progress.printed };
+    return { screens, printed: progress.printed, requests: machines.requests?.() };
   }
 
   /** Advances time until a condition holds, injecting faults when they are due. */

@@ -1,11 +1,13 @@
 /** Inputs and results of lab checks. */
-import type { NodeScreen } from '../api';
+import type { NodeScreen, RequestReport } from '../api';
 
 /** The state that a check inspects. */
 export interface LabView {
   readonly screens: Readonly<Record<string, NodeScreen>>;
   /** Output of each node's terminals since the step started. */
   readonly printed: Readonly<Record<string, string>>;
+  /** The results of `chaos traffic`, if there are any. */
+  readonly requests?: RequestReport | undefined;
   /** Exit codes of check scripts, by `scriptKey`. Scripts that haven't exited have no entry. */
   readonly scripts?: Readonly<Record<string, number>>;
 }

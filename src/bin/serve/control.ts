@@ -8,6 +8,7 @@
  *   POST /_drydock/wait    "10"                  or {"seconds": 10}
  *   POST /_drydock/clock   {"speed": 10}         0 pauses, "max" runs as fast as possible
  *   GET  /_drydock/clock
+ *   GET  /_drydock/traffic the counts of `chaos traffic`
  *   GET  /_drydock/run     the run so far, for the page, `serve --run` and `npm run replay`
  *
  * By default a command runs on the node whose port received the request. A wait returns quickly, because it
@@ -21,7 +22,7 @@ import { writeRun } from '../../ui/share/write-run';
 import { UnknownWait } from './conditions';
 import { readBody } from './bridge';
 import { namesOf } from './cluster';
-import { waitOn } from './wait';
+import { stateAt, waitOn } from './wait';
 
 /** The default timeout, in seconds of cluster time. */
 const PATIENCE = 90;
@@ -55,6 +56,7 @@ const ROUTES: ReadonlyMap<string, Route> = new Map<string, Route>([
   ['POST /_drydock/clock', setClock],
   ['GET /_drydock/clock', async (host) => good(await clockOf(host))],
   ['GET /_drydock/run', saveRun],
+  ['GET /_drydock/traffic', traffic],
 ]);
 
 export async function serveControl(
@@ -80,6 +82,12 @@ async function saveRun(host: SimulatedHost): Promise<Answer> {
   } catch (error) {
     return bad((error as Error).message, 409);
   }
+}
+
+async function traffic(host: SimulatedHost): Promise<Answer> {
+  const { requests } = await stateAt(host, (await host.clock()).now);
+  const { answered = {}, failed = {}, seconds = [] } = requests ?? {};
+  return good({ answered, failed, seconds });
 }
 
 async function runCommand(host: SimulatedHost, own: string, text: string): Promise<Answer> {

@@ -29,8 +29,8 @@ async function waitForCheck(host: SimulatedHost, check: Check, wait: Wait): Prom
   const end = now + Math.round(wait.seconds * SECOND_US);
   let heldBefore = false;
   for (;;) {
-    const screens = await screensAt(host, now);
-    const { done, isUnsure } = check.evaluate({ screens, printed: wait.printed });
+    const state = await stateAt(host, now);
+    const { done, isUnsure } = check.evaluate({ ...state, printed: wait.printed });
     if (done && (!isUnsure || heldBefore || now >= end)) return true;
     if (now >= end) return false;
     heldBefore = done;
@@ -43,19 +43,24 @@ async function waitForCheck(host: SimulatedHost, check: Check, wait: Wait): Prom
  * Requests the state of all nodes at `now`. Regular updates are paced by the wall clock, so relying on them
  * would make a wait nondeterministic.
  */
-async function screensAt(host: SimulatedHost, now: number): Promise<ClusterUpdate['screens']> {
+export async function stateAt(
+  host: SimulatedHost,
+  now: number,
+): Promise<Pick<ClusterUpdate, 'screens' | 'requests'>> {
+  let requests: ClusterUpdate['requests'];
   let screens: ClusterUpdate['screens'] = {};
   let stop = (): unknown => undefined;
   const arrived = new Promise<void>((resolve) => {
     stop = host.subscribe((update) => {
       screens = { ...screens, ...update.screens };
+      ({ requests } = update);
       if (update.clock.now >= now) resolve();
     });
   });
   await host.refresh();
   await arrived;
   stop();
-  return screens;
+  return { screens, requests };
 }
 
 async function waitForCondition(host: SimulatedHost, wait: Wait): Promise<boolean> {

@@ -42,7 +42,8 @@ export function waitFor(what: string, seconds = Infinity): Promise<void> {
   const { now } = useCluster.getState().clock;
   const holds = () => {
     if (!check) return Object.values(printed).some((text) => text.includes(what));
-    return check.evaluate({ screens: useCluster.getState().screens, printed }).done;
+    const { screens, requests } = useCluster.getState();
+    return check.evaluate({ screens, requests, printed }).done;
   };
   return new Promise((resolve, reject) => {
     const end = (how: () => void) => {

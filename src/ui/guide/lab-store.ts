@@ -271,7 +271,7 @@ useLab.subscribe(({ lab, progress, isForeign, done }, before) => {
     noteLab(lab.id, { isDone: true, steps: lab.steps.length });
 });
 useCluster.subscribe((state, before) => {
-  if (state.screens !== before.screens) lookSoon();
+  if (state.screens !== before.screens || state.requests !== before.requests) lookSoon();
   const { due } = useLab.getState();
   if (due.some(({ at }) => at <= state.clock.now))
     useLab.setState({ due: breakWhatIsDue(due, state.clock.now) });
@@ -299,7 +299,8 @@ function look(): void {
   const isNews = printed.size > 0;
   for (const [node, text] of printed) progress = notePrinted(progress, node, text);
   printed.clear();
-  progress = evaluateStep(currentLab(), progress, useCluster.getState().screens);
+  const { screens, requests } = useCluster.getState();
+  progress = evaluateStep(currentLab(), progress, screens, {}, requests);
   if (progress !== before) useLab.setState({ progress });
   const { checks = [] } = currentLab().steps[progress.step] ?? {};
   const open = checks.filter(({ script }, i) => script && !progress.results[i]?.done);
@@ -315,8 +316,8 @@ async function askScripts(checks: readonly Check[], isNews: boolean): Promise<vo
   if (answers === undefined) return lookSoon(LATER_MS);
   const { lab, progress } = useLab.getState();
   if (progress.step !== step) return;
-  const { screens } = useCluster.getState();
-  useLab.setState({ progress: evaluateStep(lab, progress, screens, answers) });
+  const { screens, requests } = useCluster.getState();
+  useLab.setState({ progress: evaluateStep(lab, progress, screens, answers, requests) });
 }
 
 export function answerQuestion(part: number, given: GivenAnswer): void {

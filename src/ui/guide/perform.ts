@@ -35,7 +35,8 @@ export async function perform(line: SolutionLine, until: Until): Promise<void> {
   if (line.kind === 'wait') {
     const holds = () => {
       const { printed } = useLab.getState().progress;
-      return line.check.evaluate({ screens: useCluster.getState().screens, printed }).done;
+      const { screens, requests } = useCluster.getState();
+      return line.check.evaluate({ screens, requests, printed }).done;
     };
     return until(holds, wordsOf(line));
   }

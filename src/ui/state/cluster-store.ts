@@ -58,6 +58,8 @@ export interface ClusterState {
   readonly heartbeats: Readonly<Record<string, number>>;
   /** Messages a second of virtual time by channel, over the last updates. */
   readonly traffic: ClusterUpdate['traffic'];
+  /** The results of `chaos traffic`, if there are any. */
+  readonly requests: ClusterUpdate['requests'];
   /** After a return to the past: how far the run is known, in virtual microseconds. */
   readonly knownUntil: number | undefined;
   readonly ready: boolean;
@@ -88,6 +90,7 @@ export const useCluster = create<ClusterState>(() => ({
   play: undefined,
   heartbeats: {},
   traffic: NO_TRAFFIC,
+  requests: undefined,
   knownUntil: undefined,
   ready: false,
   failure: undefined,
@@ -111,6 +114,7 @@ export function applyUpdate(update: ClusterUpdate): void {
     play: playOf(state.play, update.xray),
     heartbeats: mergeHeartbeats(state.heartbeats, update.flights),
     traffic: perSecond(state, update),
+    requests: update.requests,
     knownUntil: update.knownUntil,
     ready: true,
   }));

@@ -21,6 +21,7 @@ const UPDATE_MS = 150;
 export class PageMachines implements LabCluster {
   now = 0;
   private screens: ClusterUpdate['screens'] = {};
+  private report: ClusterUpdate['requests'];
   private readonly host: SimulatedHost;
   private told: (() => void) | undefined;
 
@@ -32,6 +33,7 @@ export class PageMachines implements LabCluster {
     this.host.subscribe((update) => {
       this.now = Math.max(this.now, update.clock.now);
       this.screens = { ...this.screens, ...update.screens };
+      this.report = update.requests;
       this.told?.();
     });
   }
@@ -96,6 +98,10 @@ export class PageMachines implements LabCluster {
 
   chaos(line: string) {
     return this.host.chaos(line);
+  }
+
+  requests() {
+    return this.report;
   }
 
   screen(node: string) {

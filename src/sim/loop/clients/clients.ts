@@ -223,7 +223,8 @@ export class Clients implements Wire {
   /** Without a healthy node, requests still go out, so that the counts show why they fail. */
   private entries(plan: TrafficPlan): readonly NodeEntry[] {
     const { nodes } = this.cluster;
-    if (plan.nodes.length > 0) return nodes.filter(({ config }) => plan.nodes.includes(config.name));
+    if (plan.nodes.length > 0)
+      return nodes.filter(({ config }) => plan.nodes.includes(config.name));
     const known = nodes.filter((node) => this.passedAt.has(node));
     const healthy = known.filter((node) => this.now - this.passedAt.get(node)! < HEALTHY_FOR_US);
     return [healthy, known].find((list) => list.length > 0) ?? nodes;
