@@ -55,3 +55,17 @@ it('reaches exactly the same state after seeking back and forward', async () => 
     expect(await host.traceHash()).toBe(hash);
   }
 });
+
+it('has the same hash with steady traffic, inline and in workers', async () => {
+  const withTraffic = async (kind: HostKind) => {
+    const host = createHost(kind, { seed: 2, nodes: 2, hub: 'real', paused: true, workers: 2 });
+    hosts.push(host);
+    await host.start();
+    await host.exec({ node: 'node2', command: 'docker run -d -p 80:80 nginx; sleep 1' });
+    await host.chaos('traffic 80 20 on node1 node2');
+    const { stdout } = await host.exec({ node: 'node1', command: 'sleep 1; chaos traffic' });
+    expect(stdout).toContain('nginx: 10');
+    return host.traceHash();
+  };
+  expect(await withTraffic('pool')).toBe(await withTraffic('inline'));
+}, 300_000);
