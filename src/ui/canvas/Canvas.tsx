@@ -1,17 +1,19 @@
 /** The canvas and its views: which lens is on the cluster now. */
-import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
 import { useIsPhone } from '../phone/use-is-phone';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
 import '../views/view.css';
 import { viewList } from '../views/table';
 import { RemarkNote } from '../remarks/place';
+import { useCluster } from '../state/cluster-store';
 import { setView, usePage } from '../state/page-store';
 import { Because } from './Because';
 import './canvas.css';
 
 const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
 const Workshop = lazyPart(() => import('../workshop/Workshop').then((m) => m.Workshop));
+const RequestStrip = lazyPart(() => import('../traffic/RequestStrip').then((m) => m.RequestStrip));
 const VIEWS = viewList.map(([name, { title, load }]) => [name, title, lazyPart(load)] as const);
 
 /** What the names of the views take of the canvas; bars of lenses stand beside them. */
@@ -80,6 +82,7 @@ export function Canvas({ first, isFixed = false }: Props) {
           <Workshop />
         </Boundary>
       )}
+      <Requests />
       <footer className="canvas-foot">
         <Boundary name="The sentence below the picture" isHidden>
           {(phone || !guideOpen) && <RemarkNote />}
@@ -87,5 +90,19 @@ export function Canvas({ first, isFixed = false }: Props) {
         </Boundary>
       </footer>
     </section>
+  );
+}
+
+function Requests() {
+  const hasRequests = useCluster((s) => s.requests !== undefined);
+  // Once needed, the strip stays mounted: a rewind may replay the time before the traffic began.
+  const [hasStrip, setHasStrip] = useState(false);
+  if (hasRequests && !hasStrip) setHasStrip(true);
+  return (
+    hasStrip && (
+      <Boundary name="The request strip" isHidden>
+        <RequestStrip />
+      </Boundary>
+    )
   );
 }

@@ -1,9 +1,13 @@
 /** The way to what answers at a published port: a tab in real mode, a page of our own in the simulated room. */
 import type { MouseEvent, ReactNode } from 'react';
+import { Activity, Square } from 'lucide-react';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { aboutCluster } from '../state/mode';
 import { openWeb, showCard } from '../state/page-store';
+import { chaos } from '../state/session';
+
+const REQUESTS_PER_SECOND = 10;
 
 interface Props {
   readonly node: string;
@@ -21,9 +25,12 @@ export function PortLink({ node, port, children }: Props) {
       showCard('canvas');
     };
     return (
-      <button type="button" className="nodrag" title={title} onClick={open}>
-        {children}
-      </button>
+      <>
+        <button type="button" className="nodrag" title={title} onClick={open}>
+          {children}
+        </button>
+        {!host().isOlder && <TrafficButton port={port} />}
+      </>
     );
   }
   const to = host().can.own ? aboutCluster(`/port/${node}/${port}/`) : `http://${address}:${port}/`;
@@ -37,5 +44,28 @@ export function PortLink({ node, port, children }: Props) {
     >
       {children}
     </a>
+  );
+}
+
+/** Starts or stops steady traffic to the port. */
+function TrafficButton({ port }: { readonly port: number }) {
+  const isFlowing = useCluster((s) => s.requests?.port === port && s.requests.rate > 0);
+  const line = isFlowing ? 'traffic stop' : `traffic ${port} ${REQUESTS_PER_SECOND}`;
+  const label = `${isFlowing ? 'Stop' : 'Send'} traffic to port ${port}`;
+  const Icon = isFlowing ? Square : Activity;
+  const run = (event: MouseEvent) => {
+    event.stopPropagation();
+    void chaos(line);
+  };
+  return (
+    <button
+      type="button"
+      className="nodrag"
+      aria-label={label}
+      title={`${label}: chaos ${line}`}
+      onClick={run}
+    >
+      <Icon size={12} aria-hidden />
+    </button>
   );
 }

@@ -1,0 +1,24 @@
+/** Browser test for steady traffic: the button beside a port, the request strip, and rewinding to a failure. */
+import { expect, test } from '@playwright/test';
+import { accessible } from './accessible';
+import { openPage, type } from './terminal';
+
+test('sends traffic to a port, and rewinds to a failed request', async ({ page }) => {
+  await openPage(page);
+  await type(page, 'node1', 'docker run -d --name web -p 8080:80 nginx:1.25', /\n\w{64}\n/);
+  const strip = page.getByRole('region', { name: 'Requests to port 8080' });
+  await expect(strip).toBeHidden();
+  await page.getByRole('button', { name: 'Send traffic to port 8080' }).click();
+  await expect(strip).toContainText('nginx:1.25');
+  await type(page, 'node2', 'chaos traffic reset; sleep 2; chaos crash node1');
+  await strip
+    .getByRole('button', { name: /failed \(refused\)/ })
+    .nth(1)
+    .click();
+  await expect(strip.getByRole('status')).toContainText('went to node1, which is down');
+  await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
+  await accessible(page);
+  await strip.getByRole('button', { name: 'Stop traffic' }).click();
+  await strip.getByRole('button', { name: 'Clear' }).click();
+  await expect(strip).toBeHidden();
+});
