@@ -68,3 +68,20 @@ test('invalid options and commands are rejected with a message', async () => {
     await swarm.stop();
   }
 });
+
+test('a test sends traffic and reads its counts', async () => {
+  const swarm = await startSwarm({ nodes: 1, speed: 0 });
+  try {
+    await swarm.exec('docker run -d --name web -p 8080:80 nginx:alpine');
+    await swarm.wait('ok curl -sf localhost:8080');
+    await swarm.chaos('traffic 8080 10');
+    await swarm.wait('at least 20 requests were answered and none failed');
+    await swarm.exec('docker kill web');
+    await swarm.wait('at least 5 requests failed');
+    const { answered, failed } = await swarm.traffic();
+    expect(answered).toBeGreaterThanOrEqual(20);
+    expect(failed).toBeGreaterThanOrEqual(5);
+  } finally {
+    await swarm.stop();
+  }
+});

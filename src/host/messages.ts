@@ -12,7 +12,8 @@ import type { TerminalText } from './terminal-log';
 /**
  * Version of the message format. Each release keeps its simulator build, and later pages still talk to it. So
  * any change here, or in the types referenced here, must increment this number and be translated in
- * older/messages.ts. scripts/keep-machines.ts reads the number from the source text.
+ * older/messages.ts, unless it only adds an optional field. scripts/keep-machines.ts reads the number from
+ * the source text.
  */
 export const MESSAGES = 2;
 
