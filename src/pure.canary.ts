@@ -1,10 +1,14 @@
 /**
- * Lines that must not compile in the pure layers. If one does, a ban has stopped working or a library has
- * pulled in DOM or Node types, and this file breaks the build.
+ * Lines that must not compile in the pure layers (the deterministic code that can't use DOM or Node APIs). If
+ * one does compile, a ban has stopped working or a library has pulled in DOM or Node types, and this file
+ * breaks the build.
  */
 
 declare global {
-  /** Engines parse dates differently, and read a list of fields as local time: use parseDate or Date.UTC. */
+  /**
+   * Bans most `Date` constructors. JavaScript engines parse date strings differently, and treat year, month
+   * and day arguments as local time. Use parseDate or Date.UTC instead.
+   */
   interface DateConstructor {
     new (unixMs: number): Date;
     new (...banned: unknown[]): void;

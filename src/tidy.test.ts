@@ -28,7 +28,7 @@ const MAX_LINE = 100;
  */
 const MAX_COMMENT = 115;
 
-/** Files that may be longer, and why. */
+/** Files that may exceed the file length limit, each with the reason. */
 const LONG_FILES: Readonly<Record<string, string>> = {
   'cluster/raft/raft.ts': 'one protocol state machine with all its message handlers, as in etcd',
 };
@@ -58,7 +58,10 @@ const files = [...sources(ROOT)].map((path) => ({
 }));
 const isTest = (name: string) => /\.test\.tsx?$/.test(name);
 
-/** The code without comments and string contents, keeping line numbers; raw strings hold guest programs. */
+/**
+ * Strips comments and string contents from source code, preserving line numbers. `String.raw` templates are
+ * stripped too, since they hold the source of simulated programs.
+ */
 function codeOnly(text: string): string {
   return text
     .replace(/String\.raw`[^`]*`/g, (c) => c.replace(/[^\n]/g, ' '))
@@ -113,7 +116,10 @@ const isLiteral = (node: ESTree.Node | undefined, ...values: number[]) =>
 const isExactBase = (node: ESTree.Node) =>
   node.type === 'Literal' && ('bigint' in node || Number.isInteger(Math.log2(Number(node.value))));
 
-/** A radix that ECMA-262 defines exactly, or a choice between such radixes. */
+/**
+ * Whether a radix argument is one for which ECMA-262 specifies exact results, or a conditional expression
+ * that chooses between such radixes.
+ */
 const isExactRadix = (node: ESTree.Node | undefined): boolean =>
   node?.type === 'ConditionalExpression'
     ? isExactRadix(node.consequent) && isExactRadix(node.alternate)
@@ -127,7 +133,10 @@ const SUSPECT = /\s\*\*|toString\((?!\)|16\))|parseInt|\? -?1 : -?1/;
  */
 const NO_TIES = /=>\s*\(?[^?;]* [<>] [^?;]*\? -?1 : -?1\)?$/;
 
-/** The engine-dependent operations that oxlint has no rule for; .oxlintrc.json bans the others. */
+/**
+ * Finds operations whose results depend on the JavaScript engine and that oxlint has no rule for.
+ * .oxlintrc.json bans the other such operations.
+ */
 function engineDependent(name: string, text: string): string[] {
   if (!SUSPECT.test(text)) return [];
   const found: string[] = [];

@@ -13,7 +13,10 @@ const web = new WebHasher(
   () => new Worker(new URL('hash.ts', import.meta.url), { type: 'module' }),
 );
 
-/** Kept out of `new URL`, where a bundler would try to resolve the file. */
+/**
+ * A separate variable, because a bundler that sees `import.meta.url` inside `new URL` tries to resolve the
+ * file.
+ */
 const here = import.meta.url;
 
 serveEither(
@@ -22,8 +25,8 @@ serveEither(
   async () => {
     const machines = await import('../src/sim/node');
     const { createMachine, hashHere, hashLargeWith } = machines;
-    // Until the fast hasher has loaded, or where it is not allowed to run, large contents are hashed in
-    // JavaScript.
+    // Large contents are hashed in plain JavaScript until the fast hasher has loaded, and also in
+    // environments that don't allow it to run.
     void quickHasher().then(hashLargeWith, () => undefined);
     const hash = (job: HashJob) => web.hash(job).catch(() => hashHere(job));
     return { makeMachine: createMachine, compute: jobsOf(machines, here, hash) };

@@ -10,13 +10,13 @@ export {};
 interface Plan {
   /** A hash that changes whenever the content of any file changes. */
   readonly version: string;
-  /** A script that only this version's index page references. */
+  /** A script that only this version's index page references, and that therefore identifies the page. */
   readonly entry: string;
   /** All files except the index page, relative to this script's folder. */
   readonly files: readonly string[];
 }
 
-/** Written by `vite.config.ts`. */
+/** The app's version and the files to cache for offline use, injected by `vite.config.ts`. */
 declare const OFFLINE_PLAN: Plan;
 
 const scope = globalThis as unknown as ServiceWorkerGlobalScope;
@@ -32,7 +32,10 @@ const ownCache = () => (opened ??= caches.open(name));
  * files.
  */
 const asked = `${family}asked`;
-/** Stores the cache name of the version that the user accepted, until its worker takes control. */
+/**
+ * Stores the cache name of the app update that the user accepted, until that update's service worker takes
+ * control.
+ */
 const wanted = `${place}wanted-version`;
 const ON_DEMAND = /^(machines|assets|packs)\//;
 /** Options for cache lookups. `ignoreSearch` is omitted because it makes Chromium read every entry. */
@@ -92,14 +95,17 @@ async function keep(cache: Cache, file: string): Promise<void> {
   await cache.put(address, answer);
 }
 
-/** Some servers respond with their index page instead of "not found". */
+/**
+ * Whether the response is the requested file. Some servers respond with their index page instead of "not
+ * found".
+ */
 function isWhatWasAsked(answer: Response): boolean {
   return answer.ok && !answer.headers.get('Content-Type')?.includes('text/html');
 }
 
 /**
- * Pages opened from now on get this version, although the previous worker serves them until the last page
- * closes. In Chromium, a page opened while workers are switching can hang forever.
+ * Makes pages opened from now on load this version of the app. The previous service worker still serves them
+ * until the last page closes, because in Chromium a page opened during a switch of workers can hang forever.
  */
 async function openNext(): Promise<void> {
   await (await caches.open(asked)).put(wanted, new Response(name));
@@ -121,8 +127,8 @@ async function begin(): Promise<void> {
 }
 
 /**
- * The cached index page, unless this URL now serves something else: a backend, whose page is user-specific
- * and must not be cached, or another site.
+ * Returns the cached index page, unless this URL now serves another site or a Drydock backend. A backend's
+ * page is user-specific and must not be cached.
  */
 async function firstPage(request: Request): Promise<Response> {
   const own = await firstPageKept();

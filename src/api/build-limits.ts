@@ -18,6 +18,9 @@ export interface BuildLimit {
   /** First and last line in the Dockerfile, 1-based. */
   readonly lines: readonly [first: number, last: number];
   readonly text: string;
-  /** True if the build fails here. Otherwise it continues with a placeholder. */
+  /**
+   * True if the build fails at these Dockerfile lines. Otherwise it continues with a placeholder for what
+   * isn't simulated.
+   */
   readonly stops: boolean;
 }

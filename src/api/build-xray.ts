@@ -17,14 +17,14 @@ export interface BuildStage {
   readonly baseImage: string;
   /** ID of the base stage; '' if the base is an image. */
   readonly baseStage: string;
-  /** False if the build target doesn't depend on this stage (BuildKit skips it). */
+  /** Whether the build target depends on this stage. BuildKit skips unused stages. */
   readonly used: boolean;
   readonly steps: readonly BuildStepPlan[];
 }
 
 /** A planned step, before it has run. */
 export interface BuildStepPlan {
-  /** Unique within the build. */
+  /** The step's ID, which is unique within the build. */
   readonly id: string;
   /** The instruction as written, on one line. */
   readonly text: string;
@@ -42,7 +42,7 @@ export interface BuildStepPlan {
 /** A source of files: a stage, an image, the build context or a URL. */
 export interface BuildEdge {
   readonly kind: 'stage' | 'image' | 'context' | 'url';
-  /** Stage ID, image name, '' for the context, or the URL. */
+  /** Depending on `kind`: the stage ID, the image name, '' for the build context, or the URL. */
   readonly name: string;
   readonly paths: readonly string[];
 }
@@ -59,7 +59,7 @@ export interface BuildRecord {
 }
 
 export type BuildStepState =
-  /** A step counts as waiting until its first record arrives. */
+  /** There is no 'waiting' state: a build step counts as waiting until its first state is reported. */
   'running' | 'cached' | 'done' | 'failed' | 'canceled';
 
 export interface BuildStepRecord {
@@ -82,14 +82,14 @@ export interface BuildStepRecord {
 /** The reason for a step's cache hit or miss. */
 export interface CacheExplanation {
   readonly hit: boolean;
-  /** A human-readable sentence. */
+  /** The reason for the cache hit or miss, as a human-readable sentence. */
   readonly text: string;
-  /** Set on a cache miss. */
+  /** The reason for the cache miss; absent on a hit. */
   readonly cause?: CacheMissCause;
 }
 
 export type CacheMissCause =
-  /** No earlier build has reached this step. */
+  /** The step missed the cache because no earlier build has reached it. */
   | { readonly kind: 'first' }
   /** `--no-cache`. */
   | { readonly kind: 'disabled' }
@@ -99,7 +99,7 @@ export type CacheMissCause =
   | { readonly kind: 'base'; readonly before: string; readonly now: string }
   /** The instruction's text changed. */
   | { readonly kind: 'instruction'; readonly before: string; readonly now: string }
-  /** A build argument or environment variable changed its value. */
+  /** The value of a build argument or environment variable changed. */
   | {
       readonly kind: 'argument';
       readonly name: string;
@@ -119,7 +119,7 @@ export interface ChangedFile {
   readonly now: string;
 }
 
-/** The savings that reordering the Dockerfile would have brought. */
+/** A suggestion to reorder the Dockerfile, with the steps and the time that the new order would have saved. */
 export interface ReorderHint {
   /** The step that missed the cache because a file or build argument changed. */
   readonly step: string;

@@ -47,7 +47,7 @@ export interface ContainerSummary {
   Image: string;
   ImageID: string;
   Command: string;
-  /** Unix seconds. */
+  /** The creation time, in Unix seconds. */
   Created: number;
   Ports: PortSummary[];
   SizeRw?: number;
@@ -70,7 +70,7 @@ export interface ImageSummary {
   Created: number;
   Size: number;
   SharedSize: number;
-  /** Same as the size; removed in API version 1.44. */
+  /** Same value as `Size`; removed in API version 1.44. */
   VirtualSize?: number;
   Labels: Labels | null;
   Containers: number;

@@ -25,7 +25,7 @@ export interface ApiRequest {
   readonly origin?: ContainerOrigin;
 }
 
-/** Client-side information about a container that the client created. */
+/** Extra information that a client supplies about a container that it creates. */
 export interface ContainerOrigin {
   /** The settings that the container was created from, in the client's own format. */
   readonly settings: string;
@@ -50,7 +50,7 @@ export interface ApiSink {
 
 /** Callbacks of a handler that reads from a hijacked or streaming call. */
 export interface ApiReceiver {
-  /** Bytes from the client. */
+  /** Called with bytes that the client has sent. */
   receive(bytes: Uint8Array): void;
   /** The client closed its sending side. */
   closeInput(): void;
@@ -113,7 +113,7 @@ export class ApiCall {
   readonly origin: ContainerOrigin | undefined;
   /** Set by a handler that wants to be notified of bytes, end of input and disconnects. */
   receiver: ApiReceiver | undefined;
-  /** Set by the daemon that accepts the call. */
+  /** Handles internal simulator errors during this call. Set by the daemon that accepts the call. */
   guard: CallGuard | undefined;
   readonly engineHeaders: Readonly<Record<string, string>>;
   private state: 'open' | 'begun' | 'ended' = 'open';
@@ -198,7 +198,7 @@ export class ApiCall {
     this.sink.head({ status, headers: whole, hijacked: false });
   }
 
-  /** Starts a response with exactly these headers (page not found, ping). */
+  /** Starts a response with only the given headers. Used for "page not found" and for ping. */
   beginRaw(status: number, headers: Readonly<Record<string, string>>): void {
     if (this.state !== 'open') return;
     this.state = 'begun';
@@ -299,7 +299,7 @@ export function decodeComponent(text: string): string {
   }
 }
 
-/** Parses a boolean parameter as dockerd does: any value other than the listed ones is true. */
+/** Parses a boolean query parameter as dockerd does: any value other than '', 0, no, false and none is true. */
 export function queryBool(call: ApiCall, name: string): boolean {
   const value = (call.query.get(name) ?? '').trim().toLowerCase();
   return !['', '0', 'no', 'false', 'none'].includes(value);

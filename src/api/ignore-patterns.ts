@@ -68,7 +68,7 @@ function bracket(
       at = upper.end;
       high = upper.ch;
     }
-    // A reversed range matches nothing.
+    // A reversed character range such as `[z-a]` matches nothing.
     if (low.ch.codePointAt(0)! <= high.codePointAt(0)!)
       ranges += `${literal(low.ch)}-${literal(high)}`;
     else ranges += '\\u{10ffff}';

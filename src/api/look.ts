@@ -6,8 +6,8 @@
  */
 
 /**
- * A complete response. Status 0 means that nothing is there to respond, or that the request can't be answered
- * synchronously.
+ * The complete response to a read-only query of a node. Status 0 means that nothing on the node is running to
+ * answer, or that the request can't be answered synchronously.
  */
 export interface LookAnswer {
   readonly status: number;
@@ -55,7 +55,7 @@ export interface XrayInterface {
   readonly addresses: readonly string[];
   /** The other end of a veth pair, if it is in the node's own network namespace. */
   readonly hostEnd: string;
-  /** The bridge that the other end is attached to. */
+  /** The bridge that the host end of the veth pair is attached to. */
   readonly bridge: string;
   readonly bridgeAddress: string;
 }
@@ -107,7 +107,7 @@ export type FilterName =
 /** The reason a filter rejects a node. */
 export interface Objection {
   readonly text: string;
-  /** For the 'ready' filter: the node is up, but doesn't accept tasks. */
+  /** For the scheduler's 'ready' filter: true if the node is up but doesn't accept tasks. */
   readonly isUp?: boolean;
   /** For the 'constraints' filter: the constraint that isn't met. */
   readonly constraint?: {
@@ -122,7 +122,10 @@ export interface PlacementXray {
   readonly filters: readonly FilterName[];
   readonly nodes: readonly {
     readonly name: string;
-    /** The rejection for each entry of `filters`, or null where the node passes. */
+    /**
+     * For each scheduler filter in `filters`, the reason that it rejects this node, or null if the node
+     * passes.
+     */
     readonly objections: readonly (Objection | null)[];
   }[];
 }
@@ -131,11 +134,11 @@ export interface PlacementXray {
 export interface XrayBelief {
   /** The peer's name in the gossip protocol, regenerated each time its engine starts. */
   readonly name: string;
-  /** LAN address. */
+  /** The peer's LAN address. */
   readonly address: string;
   readonly state: 'alive' | 'suspect' | 'dead' | 'left';
   readonly incarnation: number;
-  /** Time of the last state change. */
+  /** The time at which the peer's state last changed. */
   readonly changedAt: number;
   /**
    * When the engine learned of the peer's state, and from which address ('' if the engine detected the state
@@ -151,7 +154,7 @@ export interface XrayBelief {
         readonly endsAt: number;
         /** Gossip names of the nodes that suspect the peer. */
         readonly accusers: readonly string[];
-        /** The number of accusers that reduces the suspicion timeout to its minimum. */
+        /** The number of nodes that must suspect the peer for the suspicion timeout to drop to its minimum. */
         readonly needed: number;
       }
     | undefined;
@@ -164,7 +167,7 @@ export interface GossipXray {
   /** Lifeguard's local health score, from 0 (the engine considers itself healthy) to 7 (least healthy). */
   readonly awareness: number;
   readonly beliefs: readonly XrayBelief[];
-  /** The latest probe. */
+  /** The latest failure detection probe that this node sent to a gossip peer. */
   readonly probe:
     | {
         readonly address: string;
@@ -192,8 +195,8 @@ export interface GossipXray {
 }
 
 /**
- * An entry of `GET /xray/files?path=FOLDER`. For a file, the response body is its contents, and the
- * `X-File-Mode` header has its permissions in octal.
+ * One directory entry in the response to `GET /xray/files?path=FOLDER`. If the path is a file instead, the
+ * response body is its contents, and the `X-File-Mode` header has its permissions in octal.
  */
 export interface FolderEntry {
   readonly name: string;

@@ -63,7 +63,7 @@ export interface MachineConfig {
 /** A node's inputs. Everything that happens to a node is one of these or one of its own timers. */
 export type Input =
   | { readonly kind: 'boot' }
-  /** Power loss, or SIGKILL for everything it runs: only persisted data survives. */
+  /** Power loss, equivalent to SIGKILL for every process on the node. Only persisted data survives. */
   | { readonly kind: 'power-off' }
   /** Graceful shutdown of the daemon (SIGTERM). */
   | { readonly kind: 'shutdown' }
@@ -73,7 +73,7 @@ export type Input =
       readonly channel: Channel;
       readonly payload: unknown;
     }
-  /** The host at that address is up but its daemon is down, so connections to it are reset. */
+  /** The host at address `from` is up but its Docker daemon is down, so connections to it are reset. */
   | { readonly kind: 'reset'; readonly from: string }
   | {
       readonly kind: 'terminal-open';
@@ -120,7 +120,7 @@ export type Input =
       readonly chaos: number;
       readonly text: string;
       readonly exitCode: number;
-      /** True if more output follows, so `chaos` polls again. */
+      /** True if more output will follow, in which case the `chaos` command polls again. */
       readonly more?: boolean;
     }
   /**
@@ -151,8 +151,9 @@ export interface HashJob {
 }
 
 /**
- * Requests files that ship alongside the simulator build: packages that users install. Each name ends with a
- * digest of the contents, so the result is deterministic. The result is a `PacksAnswer`.
+ * A node's request for archives of installable packages ("packs"), which ship alongside the simulator build.
+ * Each archive's name ends with a digest of its contents, so the result is deterministic. The result is a
+ * `PacksAnswer`.
  */
 export interface PacksJob {
   readonly packs: readonly string[];
@@ -206,7 +207,10 @@ export interface FetchedFile {
   readonly url?: string;
 }
 
-/** The files in the same order as the requested names. */
+/**
+ * The contents of the requested packs (archives of npm packages), in the order requested, or a report that
+ * they are missing.
+ */
 export type PacksAnswer = readonly Uint8Array[] | Missing;
 
 /** Outputs. */
@@ -265,7 +269,7 @@ export type Output =
       readonly line: string;
       readonly cause: number;
     }
-  /** `edit FILE` ran in that terminal, so the surrounding page opens the file in its editor. */
+  /** `edit FILE` was run in the given terminal. The web page responds by opening the file in its editor. */
   | {
       readonly kind: 'edit';
       readonly terminal: string;
@@ -281,7 +285,8 @@ export type Output =
       readonly cause: number;
     }
   /**
-   * Publishes a record to the outside world, which stores it and sends it to all nodes (the Hub's contents).
+   * Publishes a record, such as a change to the simulated Docker Hub's contents. The simulation loop stores
+   * the record and sends it to all nodes.
    */
   | { readonly kind: 'publish'; readonly record: unknown; readonly cause: number }
   /**
@@ -297,9 +302,9 @@ export interface Machine {
   /** The earliest time at which the node has work of its own to do; Infinity if it has none. */
   nextAt(): number;
   /**
-   * Processes one input at `now` or, without an input, does the one thing that is due at `now`. `cause` is
-   * the ID of the external input that led to this step (0: none). `now` is never earlier than in the previous
-   * step.
+   * Processes one input at time `now` or, without an input, runs the one internal event that is due at `now`.
+   * `cause` is the ID of the external input that led to this step, or 0 if none did. `now` is never earlier
+   * than in the previous step.
    */
   step(now: number, input: Input | undefined, cause: number): Output[];
   /**

@@ -14,17 +14,26 @@ export interface NetPacket {
   dst: string;
   dstPort: number;
   ttl: number;
-  /** Latency accumulated by the hops on this node so far. */
+  /** The latency that the packet has accumulated so far while being routed inside this node. */
   costUs: number;
   /** Set when one of Docker's DNAT rules matched, so the firewall between bridges does not apply. */
   accepted: boolean;
-  /** Set by the clients of `chaos traffic`, which need to know the image that accepts the connection. */
+  /**
+   * Set on packets from the `chaos traffic` clients, which need to know the image of the container that
+   * accepts the connection.
+   */
   readonly reportsImage?: true;
-  /** The latest IPVS destination, kept to check later that it still exists. */
+  /**
+   * The destination that IPVS most recently chose for this connection, kept to check later that it still
+   * exists.
+   */
   balanced?: { readonly namespace: number; readonly mark: number; readonly address: string };
 }
 
-/** Traffic after the first packet. `toServer` gives the direction, from client to server. */
+/**
+ * A connection's traffic after its first packet. `toServer` is true for traffic from the client to the
+ * server.
+ */
 export type Segment =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'reset'; readonly refused: boolean }
@@ -37,7 +46,10 @@ export type Segment =
     }
   | { readonly kind: 'ack'; readonly ack: number; readonly window: number };
 
-/** Payloads between nodes. `leg` counts LAN crossings, so a flow can return to a node it has already passed. */
+/**
+ * Network traffic sent between nodes. `leg` counts how often a connection has crossed the LAN so far, so that
+ * it can pass through the same node twice.
+ */
 export type NetPayload =
   | {
       readonly net: 'connect';

@@ -10,7 +10,7 @@ const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]
  */
 export const NOTES_HEADER = 'Drydock-Notes';
 
-/** Returns `known` plus any new notes in `output`. */
+/** Returns the `known` "not simulated" warnings, plus any new ones found in `output`. */
 export const withNotes = (known: readonly string[], output: string): readonly string[] =>
   output.includes('not simulated')
     ? [...new Set([...known, ...(output.match(NOTE) ?? [])])]

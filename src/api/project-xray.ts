@@ -12,7 +12,10 @@ export interface ProjectsXray {
   readonly lacksCompose?: true;
 }
 
-/** A project's location: taken from its containers' labels, or a folder where `up` hasn't been run yet. */
+/**
+ * A Compose project's location: either taken from its containers' labels, or a folder in which `docker
+ * compose up` hasn't been run yet.
+ */
 export interface ProjectLocation {
   readonly name: string;
   readonly folder: string;
@@ -52,12 +55,15 @@ export interface ContainerPreview {
   readonly step: 'keep' | 'start' | 'restart' | 'recreate' | 'remove';
   /** The reason for recreating the container. Set only when `step` is 'recreate'. */
   readonly why?: Divergence;
-  /** The changes when the reason is 'settings'. Empty if the container's original settings are unknown. */
+  /**
+   * The settings that changed, if `why` is 'settings'. Empty if the container's original settings are
+   * unknown.
+   */
   readonly changes: readonly SettingChange[];
   /** How this container differs from the one that it replaced. */
   readonly made?: {
     readonly changes: readonly SettingChange[];
-    /** The settings are the same, but the image changed. */
+    /** True if the container's settings are unchanged but its image is different. */
     readonly newImage: boolean;
     /** The ID of the external input (such as a typed command) that led to the replacement. */
     readonly cause: number;
@@ -106,7 +112,7 @@ export interface ProjectXray {
   readonly files: readonly string[];
   /** Compose's error message if the files are invalid. */
   readonly error?: string;
-  /** Variables without a value. */
+  /** Names of the variables that the Compose files use but that are not set. */
   readonly unset: readonly string[];
   readonly services: readonly ServicePreview[];
   /** Networks and volumes that `up` would create or recreate. */

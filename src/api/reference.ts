@@ -102,7 +102,7 @@ export function fullName(reference: ImageReference): string {
   return `${reference.domain}/${reference.path}`;
 }
 
-/** `nginx`: the name without the default domain and `library/`. */
+/** Returns the short name, such as `nginx`, without the default domain and `library/`. */
 export function familiarName(reference: ImageReference): string {
   if (reference.domain !== DEFAULT_DOMAIN) return fullName(reference);
   const library = /^library\/([^/]+)$/.exec(reference.path);

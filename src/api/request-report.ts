@@ -1,6 +1,9 @@
 /** The results of `chaos traffic`, as the page, lab checks and `startSwarm` read them. */
 
-/** `reset` includes a connection that closed before the response was complete. `invalid` is not HTTP. */
+/**
+ * The reason that a request failed. `reset` includes a connection that closed before the response was
+ * complete. `invalid` means that the response was not HTTP.
+ */
 export type FailureReason = 'refused' | 'timeout' | 'reset' | '5xx' | 'invalid';
 
 export interface RequestCounts {
@@ -31,7 +34,7 @@ export interface RequestReport extends RequestCounts {
   readonly port: number;
   /** Requests per second; 0 after the traffic has stopped. */
   readonly rate: number;
-  /** The most recent seconds that had requests, oldest first. */
+  /** Per-second request counts for the most recent seconds that had any requests, oldest first. */
   readonly seconds: readonly RequestSecond[];
 }
 

@@ -169,7 +169,7 @@ function refuseVersion(call: ApiCall): boolean {
   return false;
 }
 
-/** `GET` and `HEAD /_ping`. */
+/** Responds to `GET /_ping` and `HEAD /_ping`. */
 export function answerPing(call: ApiCall, more: Readonly<Record<string, string>>): void {
   call.begin(200, {
     ...more,

@@ -17,7 +17,10 @@ export interface RaftLogEntry {
   readonly cause: number;
   /** A short description of the change: "2 running, 1 shutdown", "node2 ready". */
   readonly about?: string;
-  /** If all changed tasks belong to one service: its name, plus the slot if there is only one task. */
+  /**
+   * The service's name, if all changed tasks belong to one service. If only one task changed, the name
+   * includes its slot number.
+   */
   readonly of?: string;
 }
 export interface RaftMember {
@@ -41,7 +44,7 @@ export interface RaftScreen {
   readonly commit: number;
   readonly applied: number;
   readonly lastIndex: number;
-  /** The most recent entries, oldest first (at most 50). */
+  /** The most recent Raft log entries (at most 50), oldest first. */
   readonly log: readonly RaftLogEntry[];
   readonly members: readonly RaftMember[];
   /** Ticks since the election timer was reset, and the tick count at which it fires. */

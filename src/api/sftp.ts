@@ -20,7 +20,9 @@ export type SftpRequest =
       Partial<Record<'mode' | 'uid' | 'gid' | 'atimeUs' | 'mtimeUs', number>>
     >);
 
-/** `Stat`, `Entry` and `Errno` are the kernel's own types. */
+/**
+ * The server's response to an SFTP operation. The type parameters stand for the simulated kernel's own types.
+ */
 export interface SftpAnswer<Stat, Entry, Errno> {
   readonly errno?: Errno;
   /** The path's attributes after the operation. */

@@ -12,7 +12,7 @@ interface SharedFile {
   readonly type: 'file' | 'dir' | 'symlink';
   /** Permission bits. */
   readonly mode: number;
-  /** Unix time in microseconds. */
+  /** Modification time, in Unix microseconds. */
   readonly mtimeUs: number;
   /** File size; 0 for anything but a regular file. */
   readonly size: number;
@@ -28,6 +28,6 @@ export interface TreeEntry extends SharedFile {
 export interface SharingRequest {
   /** Paths to delete, in this order. Folders are deleted recursively. */
   readonly gone: readonly string[];
-  /** New files belong to this user; existing files keep their owner. */
+  /** The files to write. New files are owned by `uid` and `gid`; existing files keep their owner. */
   readonly files: readonly (SharedFile & { readonly uid: number; readonly gid: number })[];
 }

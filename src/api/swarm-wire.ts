@@ -250,7 +250,7 @@ export interface TaskStatus {
 }
 export interface NetworkAttachment {
   Network: Network;
-  /** CIDR notation. */
+  /** The IP addresses on this network, in CIDR notation. */
   Addresses?: string[];
 }
 export interface Task extends Meta {
@@ -293,7 +293,7 @@ export interface Network extends Meta {
 export interface SecretSpec {
   Name: string;
   Labels: Labels;
-  /** Base64; never returned by the API. */
+  /** The secret's content in Base64. The API never returns it. */
   Data?: string;
   Driver?: { Name: string; Options?: Labels };
   Templating?: { Name: string; Options?: Labels };

@@ -30,7 +30,10 @@ export type HopStep =
       readonly to: string;
       readonly port: number;
     }
-  /** A port on the node is forwarded, by a rule in one of Docker's chains or by its proxy. */
+  /**
+   * Traffic to a published port is forwarded, either by a rule in one of Docker's iptables chains or by
+   * docker-proxy.
+   */
   | {
       readonly step: 'published-port';
       readonly by: 'DOCKER-INGRESS' | 'DOCKER' | 'docker-proxy' | 'iptables';
@@ -129,7 +132,7 @@ export interface CopyUpRecord {
   /** The virtual time that the copy took. */
   readonly us: number;
 }
-/** Any other event worth a line in the cluster's timeline. */
+/** A plain-text entry in the cluster's timeline, for an event that has no record type of its own. */
 export interface NoteRecord {
   readonly kind: 'note';
   readonly topic: 'raft' | 'swarm' | 'engine' | 'network' | 'power';
@@ -142,7 +145,10 @@ export type DemoLine =
       /** The node that the command was typed on; '' for an action on the whole cluster. */
       readonly node: string;
       readonly text: string;
-      /** The condition to wait for, if the command is polled; '' otherwise. */
+      /**
+       * If the demo repeats this command until it succeeds, a description of what it is waiting for; ''
+       * otherwise.
+       */
       readonly until: string;
     };
 /** Progress of a failure demo: the commands and output since the last record. */

@@ -10,7 +10,7 @@ import { hasNetem } from './cluster/links';
 export interface HostCheck {
   /** Missing requirements that prevent real mode from running. */
   readonly missing: readonly string[];
-  /** Features that won't work, or will work differently. */
+  /** Notes on features that won't work on this host, or will work differently. */
   readonly notes: readonly string[];
 }
 
@@ -106,7 +106,10 @@ export function checkVisitor(): HostCheck {
   return lacking(VISITOR_PROGRAMS, []);
 }
 
-/** One `apt-get` line for everything, so that nobody has to install twice. */
+/**
+ * Checks for missing host packages. The message has one `apt-get` command for all of them, so that the user
+ * installs only once.
+ */
 export function checkPackages(host: Distribution, needs = PROGRAMS, forLabs = FOR_LABS): HostCheck {
   const all = packagesFor([...needs, ...forLabs], host).join(' ');
   const remedy = `${all}. On Debian: apt-get install --no-install-recommends ${all}`;

@@ -28,14 +28,14 @@ export interface ClassPlan {
   readonly machines: number;
 }
 
-/** A lab has three nodes. */
+/** Number of nodes in a typical lab. */
 export const LAB_MACHINES = 3;
 const KEYS = 200;
 const LOOP_DEFAULT = 8;
-/** Enough for a node's engine, its shells and a dozen containers. */
+/** inotify instances per node: enough for its engine, its shells and a dozen containers. */
 const WATCHERS_EACH = 8;
 const THREADS_EACH = 150;
-/** Enough for gossip, Raft, and two minutes of a loop that calls a service. */
+/** Connections per node: enough for gossip, Raft, and two minutes of calling a service in a loop. */
 const CONNECTIONS_EACH = 500;
 const MEMORY_EACH = 100 * 2 ** 20;
 /** The allowance for the host's own processes, on top of what the nodes need. */
@@ -73,7 +73,7 @@ function loopDevices(): number {
 /** The kernel settings that are too low for a class of the given size. */
 export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPlan) {
   const all = clusters * machines;
-  // Threads use PIDs too.
+  // The PID limit must cover threads, because each thread uses a PID.
   const threads = THREADS_OWN + all * THREADS_EACH;
   const wanted = [
     ['kernel keys per cluster', 'kernel.keys.maxkeys', limits.keys, KEYS],

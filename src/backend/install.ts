@@ -5,8 +5,8 @@ import { checkHost, missingPackages } from './host-check';
 import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
 
 /**
- * Debian starts these services when their packages are installed, and exposes the registry to the whole
- * network. Only their programs are needed.
+ * The systemd units of each package. Debian starts them when the package is installed, which exposes the
+ * registry to the whole network. Drydock needs only the packages' programs, not the running services.
  */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {
   'docker.io': ['docker.service', 'docker.socket'],
@@ -34,7 +34,7 @@ export async function install(unit: string, clusters: number): Promise<void> {
     );
   if (process.getuid?.() !== 0)
     throw new Error('--install requires root. Run this command with sudo.');
-  // The host may have a BusyBox that isn't static.
+  // Check for the busybox-static package itself, because an installed BusyBox may be dynamically linked.
   const more = existsSync('/var/lib/dpkg/info/busybox-static.list') ? [] : ['busybox-static'];
   packageCommands([...new Set([...missingPackages(), ...more])]).forEach(must);
   const { missing } = await checkHost(clusters);

@@ -149,7 +149,7 @@ const OPTIONS = z.strictObject({
 
 export type Options = z.infer<typeof OPTIONS>;
 
-/** The flag can be followed by several hosts. */
+/** Parser settings for a flag that takes several values, such as the hosts of `--attach`. */
 const MANY = { type: 'string', multiple: true } as const;
 const SWITCH = { type: 'boolean' } as const;
 

@@ -1,4 +1,4 @@
-/** Builds the page of a checkout, unless its sources are unchanged since the last build. */
+/** Builds the web page from a source checkout, unless the sources are unchanged since the last build. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';

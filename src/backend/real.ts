@@ -157,7 +157,8 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
   const setup = { options: offer.options, page: PAGE, access, clusters, audit };
   const server = await startHttpServer(setup);
   logUncaughtErrors();
-  // The terminal may be gone, or Ctrl-C may have ended the other side of a pipe.
+  // Ignore write errors: the terminal may have been closed, or Ctrl-C may have ended the process that reads
+  // our output through a pipe.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   const stopped = waitForStop({
     options,

@@ -3,7 +3,8 @@ import { installPackages, root } from '../scripts/install.mjs';
 
 installPackages();
 if (process.env.npm_lifecycle_event === 'real') {
-  // npm forwards SIGTERM only to its shell, and dash then exits without passing it on.
+  // npm forwards SIGTERM only to the shell that it started, and dash exits without passing the signal on. So
+  // send ourselves SIGTERM once that shell has exited.
   const shell = process.ppid;
   setInterval(() => process.ppid === shell || process.kill(process.pid, 'SIGTERM'), 500).unref();
 }

@@ -16,7 +16,10 @@ function backend({ flags = [] as string[], clusters = 2, hasTerminal = true } = 
     terminal: () => (hasTerminal ? { input, output } : undefined),
     log: (text) => (seen.text += `${text}\n`),
   }).then((ending) => (seen.ending = ending));
-  /** Each step is a signal, the end of input, a read error or typed keys. */
+  /**
+   * Feeds a sequence of events to the code under test. Each is a signal name, 'EOF', 'EIO' (a read error) or
+   * typed keys.
+   */
   return async (...steps: string[]) => {
     for (const step of steps) {
       if (step.startsWith('SIG')) signals.emit(step);

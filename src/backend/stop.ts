@@ -19,7 +19,7 @@ export interface StopPlan {
   readonly options: Pick<Options, 'on-interrupt' | 'resume' | 'keep' | 'state'>;
   /** The emitter of process signals such as SIGINT. */
   readonly signals: EventEmitter;
-  /** Counts running and powered-off clusters. */
+  /** Returns the number of clusters, both running and powered off. */
   readonly clusters: () => number;
   /** Returns the terminal on which to ask whether to delete the clusters; undefined if nobody can answer. */
   readonly terminal: () => Terminal | undefined;
@@ -70,7 +70,10 @@ export function waitForStop(plan: StopPlan): Promise<Ending> {
   });
 }
 
-/** Enter, Ctrl-C, Ctrl-D and a lost terminal all mean "keep". */
+/**
+ * Asks whether to keep or delete the clusters. Enter, Ctrl-C, Ctrl-D and a disconnected terminal all mean
+ * "keep".
+ */
 function ask(terminal: Terminal, clusters: number, answer: (choice: Ending | 'cancel') => void) {
   const { output } = terminal;
   output.write(

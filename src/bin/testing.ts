@@ -11,7 +11,10 @@ const COMMAND = fileURLToPath(new URL('command.js', import.meta.url));
 export interface SwarmOptions {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number;
-  /** The number of managers in a swarm that all nodes have already formed; 0 leaves forming it to you. */
+  /**
+   * If greater than 0, the nodes start out as a swarm with this many managers. With 0, you create the swarm
+   * yourself.
+   */
   readonly managers?: number;
   /** The same seed gives the same cluster. Default: 1. */
   readonly seed?: number;
@@ -24,7 +27,7 @@ export interface SwarmOptions {
   readonly date?: string;
   /** A saved run file for the cluster to start from. */
   readonly run?: string;
-  /** The Docker version. */
+  /** The Docker Engine version that the nodes simulate. */
   readonly engineVersion?: string;
   /** Folders that containers may write to. */
   readonly writable?: readonly string[];
@@ -56,9 +59,12 @@ export interface RequestCounts {
   >;
 }
 
-/** The totals since the traffic started or was reset. */
+/** Request counts since the generated traffic was started or its counters were reset. */
 export interface Traffic extends RequestCounts {
-  /** The counts for the last 300 seconds that had requests, by the second in which they were sent. */
+  /**
+   * Request counts per second, grouped by send time. Covers the 300 most recent seconds in which requests
+   * were sent.
+   */
   readonly seconds: readonly (RequestCounts & {
     readonly second: number;
     readonly firstFailure?: { readonly why: string };

@@ -8,11 +8,14 @@ import type { SimulationLoop } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { ExecAnswer, ExecRequest } from './messages';
 
-/** A snapshot number that the history never uses. */
+/**
+ * The ID of the snapshot that is taken before the dry run and restored after it. Snapshots for seeking never
+ * use this ID.
+ */
 const ASIDE = -1;
 /** The dry run's exec ID. It can't collide with logged execs, which are numbered from 1. */
 const EXEC = 'x0';
-/** Wall-clock limit; the page waits during the dry run. */
+/** Wall-clock time limit for a dry run. The page has to wait until the dry run ends. */
 const WALL_MS = 4_000;
 const LIMIT_US = 20_000_000;
 

@@ -2,7 +2,10 @@
 import type { NodeState } from './cluster-host';
 
 export interface ClassCluster {
-  /** Sequence number since the class began, used to refer to an unnamed cluster. */
+  /**
+   * The cluster's number, in order of creation since the class began. It identifies a cluster that has no
+   * name.
+   */
   readonly number: number;
   readonly id: string;
   /** The student's name; '' for someone who joined through the open link. */
@@ -21,7 +24,7 @@ export interface ClassCluster {
 export interface ClassList {
   readonly limit: number;
   readonly waiting: number;
-  /** The message shown on all pages; '' if there is none. */
+  /** The teacher's announcement, shown on every student's page; '' if there is none. */
   readonly announcement: string;
   readonly clusters: readonly ClassCluster[];
 }
@@ -43,13 +46,13 @@ export interface ListedStudent {
   readonly list: string;
   readonly terms: StudentTerms;
   readonly usedMs: number;
-  /** The value after `?join=` in the link. */
+  /** The student's access token: the value after `?join=` in their link. */
   readonly token: string;
 }
 
 export interface ClassRoster {
   readonly pupils: readonly ListedStudent[];
-  /** Token of the open link, which anyone can use; '' while that link is disabled. */
+  /** The token of the class's shared link, which anyone can use; '' while that link is disabled. */
   readonly openToken: string;
   /** Limits for any cluster; the disk limit is absent if disk usage is not tracked. */
   readonly most: { readonly machines: number; readonly diskBytes?: number };

@@ -19,11 +19,11 @@ export interface Capabilities {
   /** Pausing, single-stepping and speed control. */
   readonly pacing: boolean;
   readonly rewind: boolean;
-  /** Inspection of Raft, packets and similar internals. */
+  /** Whether internals such as Raft state and packets can be inspected. */
   readonly xray: boolean;
-  /** The nodes belong to this page: it can break them, add more, and write their files. */
+  /** True if this page owns the nodes, so it can inject faults, add nodes and write their files. */
   readonly own: boolean;
-  /** The engines accept commands that change state. */
+  /** Whether the engines accept commands that change state, as opposed to being read-only. */
   readonly change: boolean;
   /** `chaos` verbs that don't work on this cluster, with the reasons. */
   readonly refuses: Refusals;
@@ -102,11 +102,11 @@ export interface LoggedInput {
    * removed.
    */
   readonly kind: 'keys' | 'return' | 'chaos' | 'room' | 'other';
-  /** The target node, or '' for the network. */
+  /** The node that the input was sent to, or '' if the input applies to the network. */
   readonly node: string;
   /** A description for display, such as "docker service create ..." or "chaos cut node1 node3". */
   readonly label: string;
-  /** If this input is a step of a demo, the input that requested the demo. */
+  /** If a failure demo generated this input, the ID of the input that started the demo. */
   readonly by?: number;
 }
 
@@ -134,7 +134,7 @@ export interface ClusterUpdate {
 
 /** An incremental update for a saved run, starting at the first input that the receiver doesn't have. */
 export interface RunPart {
-  /** The number of earlier inputs that stay unchanged. */
+  /** The number of inputs at the start of the receiver's copy of the run that stay unchanged. */
   readonly from: number;
   readonly run: SavedRun;
 }
@@ -146,11 +146,17 @@ export interface SeekHandlers {
    * happened yet.
    */
   readonly rewound: (at: number) => void;
-  /** New input at `at` branched the run. `run` is the abandoned branch, for `loadRun`. */
+  /**
+   * Called when new input at time `at` makes a rewound run diverge from its recorded future. `run` is the
+   * abandoned version, which `loadRun` can restore.
+   */
   readonly branched: (run: string, at: number) => void;
   /** A replay diverged from the saved run at some point before `at`. */
   readonly strayed?: (at: number) => void;
-  /** `loadRun` was given a run whose simulator build is unavailable here; the cluster is unchanged. */
+  /**
+   * Called when `loadRun` is given a saved run whose simulator build is unavailable here. The cluster is
+   * unchanged.
+   */
   readonly noMachines?: (machines: string, run: string, at: number | undefined) => void;
 }
 
@@ -162,11 +168,14 @@ export interface TerminalHandlers {
   data(text: string): void | Promise<void>;
   closed(): void;
   /**
-   * Called when `edit` runs in this terminal. `isPrinted` means the request came from terminal output, so any
-   * printed text could have triggered it.
+   * Called when the `edit` command runs in this terminal. `isPrinted` is true if the request was embedded in
+   * the terminal's output, in which case any program that prints text could have triggered it.
    */
   edit?(path: string, isPrinted: boolean): void;
-  /** Called after a seek: `text` is the terminal's entire contents, rendered for the given size. */
+  /**
+   * Called after a seek to another point in virtual time. `text` is the terminal's entire contents, rendered
+   * for the given size.
+   */
   rewound?(text: string, state: TerminalState, size?: TerminalSize): void;
 }
 
@@ -244,16 +253,19 @@ export interface ClusterHost {
   setSpeed(speed: Speed): void;
   pause(): void;
   resume(): void;
-  /** Runs one event while paused. */
+  /** Runs a single simulation event while the cluster is paused. */
   stepEvent(): void;
 
-  // These methods require `can.rewind`:
+  // The following methods are available only if `can.rewind` is true.
   /** Seeks to a past or future time and pauses there. New input then branches the run. */
   seek(at: number): Promise<void>;
   onSeek(handlers: SeekHandlers): () => void;
   /** Serializes the seed, scenario and inputs, which reproduce the run here or in another page. */
   saveRun(): Promise<string>;
-  /** Incremental save: the caller already has `known` inputs, the last of which is `lastId`. */
+  /**
+   * Saves a run incrementally, returning only what the caller lacks. The caller already has `known` inputs,
+   * the last of which has the ID `lastId`.
+   */
   saveRest(known: number, lastId: number): Promise<RunPart>;
   /**
    * Seeks to a time in a saved run (by default its end), using the simulator build that it was recorded with.

@@ -13,13 +13,16 @@ import { serveNodes, type WorkerScope } from './node-worker';
 import { asking, type Ask } from './questions';
 import { WorkerFleet, type WorkerLike } from './worker-fleet';
 
-/** The first and only message sent directly to the worker. */
+/**
+ * The message that gives the worker its ports. It is the only one posted to the worker itself; all later
+ * messages use the ports.
+ */
 export interface Ports {
   readonly control: MessagePort;
   readonly streams: MessagePort;
   /**
-   * A lock that the page holds for its lifetime, because a worker shared by several pages outlives each of
-   * them.
+   * The name of a lock that the page holds while it is open. A worker shared by several pages outlives each
+   * of them, and uses the lock to detect that a page has closed.
    */
   readonly lock?: string;
 }
@@ -35,7 +38,10 @@ class ServedDriver extends ClusterDriver {
   }
 }
 
-/** Nodes on the simulation loop's own thread. Data read from them is copied, as it would be between workers. */
+/**
+ * Runs nodes on the simulation loop's own thread. Data read from the nodes is copied, as it would be between
+ * workers.
+ */
 class OwnFleet extends LocalFleet {
   override look(index: number, request: ApiRequest, now: number): LookAnswer {
     const answer = super.look(index, request, now);

@@ -33,7 +33,10 @@ export interface HostOptions
   readonly machines?: string;
 }
 
-/** The cluster starts on `start()`; listeners can subscribe before that. */
+/**
+ * Creates a simulated cluster without starting it, so that listeners can subscribe before `start()` is
+ * called.
+ */
 export function createHost(kind: HostKind, options: HostOptions): SimulatedHost {
   const {
     speed = 1,
@@ -60,7 +63,10 @@ function connectionTo(machines: string, kind: HostKind): Connect {
   };
 }
 
-/** Real engines run in real time and show only what their API reports. */
+/**
+ * Capabilities shared by all real backends. Real engines run in real time, and the page can show only what
+ * their API reports.
+ */
 const REAL = { pacing: false, rewind: false, xray: false, refuses: {} };
 const BACKENDS: Readonly<Record<RealBackend, Capabilities>> = {
   rooms: { ...REAL, own: true, change: true },
@@ -88,7 +94,7 @@ export function createRealHost(
   );
 }
 
-/** The nodes of a new cluster, before it has reported them. */
+/** The initial node states to show for a new cluster, until the cluster reports the actual ones. */
 export function firstNodes(count: number): readonly NodeState[] {
   return Array.from({ length: count }, (_, i) => ({
     name: nodeName(i + 1),

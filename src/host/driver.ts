@@ -33,11 +33,11 @@ import { TerminalLog } from './terminal-log';
 import { FlowControl } from './flow-control';
 import { UpdateMaker } from './update-maker';
 
-/** Wall time after which the thread yields to handle messages. */
+/** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
 const SLICE_MS = 10;
 /** Maximum duration of a host timer; setTimeout can't handle Infinity. */
 const MAX_REST_MS = 60_000;
-/** During a seek only the clock matters, so updates to the page are delayed by this much. */
+/** The delay of updates to the page during a seek, when the page only needs to show the clock advancing. */
 const SEEK_PAUSE_MS = 300;
 const DEFAULT_EXEC_US = 120_000_000;
 
@@ -176,8 +176,8 @@ export class ClusterDriver implements ClusterControl {
       this.leaveKnownRun();
       this.loop.give(node, { kind: 'write-file', path, data, mode });
     });
-    // Inputs have no response, so read the file back to check the result. A frozen node processes the input
-    // later.
+    // A `write-file` input gets no response, so read the file back to check the result. Skip the check on a
+    // frozen node, which processes the input later.
     if (this.loop.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
     const query = `path=${encodeURIComponent(path)}&offset=${data.length}`;
     const { status, headers } = await this.look(node, jsonRequest('GET', `/xray/files?${query}`));
@@ -323,13 +323,16 @@ export class ClusterDriver implements ClusterControl {
 
   // --- within
 
-  /** True if the page opens a terminal that the loaded run already has, because the two messages crossed. */
+  /**
+   * True if the page asks to open a terminal that the loaded run has already opened. This happens when the
+   * page sends the request before it learns of that terminal.
+   */
   private isOpen(input: Omit<ToCluster, 'node'>): input is TerminalOpening {
     const { kind, terminal } = input as TerminalOpening;
     return kind === 'terminal-open' && this.terminals.get(terminal).state === 'open';
   }
 
-  /** Pauses after a seek, so that the user can look around. */
+  /** Pauses the simulation after a seek, so that the user can inspect the cluster at that time. */
   private stand(): void {
     this.goesOn ||= this.pacer.running;
     this.pacer.setPaused(true, performance.now(), this.loop.now);
@@ -354,7 +357,8 @@ export class ClusterDriver implements ClusterControl {
     this.loop = mark?.loop ?? new SimulationLoop(run.scenario);
     const { loop } = this;
     loop.load({ ...run, inputs: run.inputs.slice(loop.given().length) });
-    // The page identifies inputs by number, including those on abandoned branches.
+    // Never reuse an input ID: the page still refers to inputs by ID, including those of timelines that were
+    // abandoned after a rewind.
     loop.log.numberBeyond(newest);
     this.terminals = mark?.terminals ?? new TerminalLog();
     this.marks = new RunChecksums(run.marks, loop.now, (strayed) =>
@@ -378,7 +382,10 @@ export class ClusterDriver implements ClusterControl {
     this.send([{ kind: 'arrived', terminals, lastCall: lastCallOf(run) }]);
   }
 
-  /** New input wasn't part of the original run, so the recorded future is abandoned. */
+  /**
+   * Stops replaying the recorded run and discards its remaining inputs. Called when the user enters new input
+   * after a rewind.
+   */
   private leaveKnownRun(): void {
     const run = this.known?.leave(this.savedRun());
     this.known = undefined;
@@ -427,7 +434,8 @@ export class ClusterDriver implements ClusterControl {
     const isHeld = () => this.flowControl.isFull;
     const reached = isHeld() || (await this.advance(target, nowMs + SLICE_MS, isHeld));
     if (!isHeld()) return reached && target !== Infinity;
-    // Don't catch up on the wall time that passed in the meantime.
+    // Don't try to make up the wall time that passed while the simulation waited for terminals to draw their
+    // output.
     pacer.anchor(performance.now(), loop.now);
     return true;
   }
@@ -564,7 +572,7 @@ export class ClusterDriver implements ClusterControl {
     });
   }
 
-  /** Sleeps until the next event, update or message. */
+  /** Sleeps until the next simulation event or page update is due, or until a message arrives. */
   private rest(): Promise<void> {
     if (this.stopped || this.operations.length > 0) return Promise.resolve();
     const eventMs = this.flowControl.isFull

@@ -1,6 +1,6 @@
 /**
- * Command lines that a headless program runs on the nodes of a paced cluster. Collects their output and
- * reports when they exit or time out.
+ * Tracking of the commands that a headless program runs on the nodes of a cluster whose clock is running.
+ * Collects their output and reports when they exit or time out.
  */
 import type { Exported } from '../sim/loop';
 import type { ExecAnswer } from './messages';
@@ -57,7 +57,7 @@ export class Execs {
     }
   }
 
-  /** Aborts the execs that have timed out, or all of them. */
+  /** Aborts the running commands that have timed out, or all of them if `all` is set. */
   expire(now: number, all = false): void {
     for (const [exec, record] of this.records) {
       if (!all && now < record.deadline) continue;

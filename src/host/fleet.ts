@@ -22,21 +22,24 @@ export interface Fleet {
   observe(indices: readonly number[], whole: boolean): Eventually<readonly ScreenPatch[]>;
   /** Queries a node's state without side effects. */
   look(index: number, request: ApiRequest, now: number): Eventually<LookAnswer>;
-  /** Digests of each node's inputs and outputs, by index. */
+  /** Digests of each node's inputs and outputs, by node index. */
   digests(): Eventually<ReadonlyMap<number, string>>;
-  /** Takes a snapshot of all nodes under this number. */
+  /** Takes a snapshot of all nodes and stores it under the number `mark`. */
   keep(mark: number): void;
-  /** Restores the nodes from copies of a snapshot. Without a number, removes all nodes. */
+  /**
+   * Restores the nodes from the snapshot with this number, copying it so that it can be reused. If `mark` is
+   * undefined, removes all nodes.
+   */
   restore(mark: number | undefined): void;
   /** Discards a snapshot. */
   forget(mark: number): void;
   stop(): void;
 }
 
-/** Runs computations for nodes. It may take wall time, but no virtual time passes. */
+/** Runs a computation on behalf of a node. The computation may take wall time, but no virtual time passes. */
 export type AsyncComputer = (job: unknown) => unknown;
 
-/** Nodes on this thread. */
+/** Runs all simulated nodes on the current thread. */
 export class LocalFleet implements Fleet {
   private runners = new Map<number, NodeRunner>();
   private readonly kept = new Map<number, ReadonlyMap<number, NodeRunner>>();
@@ -131,7 +134,10 @@ export class LocalFleet implements Fleet {
     this.kept.clear();
   }
 
-  /** Resumes a node each time it waits for a computation, until it finishes. */
+  /**
+   * Runs each computation that a node is waiting for and resumes the node with the result, until the node has
+   * finished its current work.
+   */
   private async finish(runner: NodeRunner): Promise<NodeResult> {
     for (;;) {
       assert(this.compute, 'this host can compute for its machines');

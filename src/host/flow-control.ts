@@ -1,10 +1,14 @@
 /**
- * Terminal flow control: tracks output that was sent but not yet drawn. A cluster pauses while its page is
- * behind, so ^C takes effect as soon as one frame's output has been drawn. These pauses are not inputs of the
- * run: the same events happen at the same virtual times. On real engines, only the terminal waits.
+ * Terminal flow control: tracks output that was sent to the page but not yet drawn. A simulated cluster
+ * pauses while the page is behind on drawing, so ^C takes effect as soon as one frame's output has been
+ * drawn. The pauses don't affect the run: the same events happen at the same virtual times. With real
+ * engines, only the terminal's output pauses.
  */
 
-/** The amount that a node's terminal prints in one frame (2 MB/s in linux/kernel/costs.ts). */
+/**
+ * The number of characters that a node's terminal prints during one animation frame (at 2 MB/s; see
+ * linux/kernel/costs.ts).
+ */
 const FRAME_CHARACTERS = 32_768;
 
 export class FlowControl {
@@ -31,7 +35,10 @@ export class FlowControl {
     else this.characters.delete(terminal);
   }
 
-  /** Drops the pending count of one terminal, or of all, when no acknowledgment will come. */
+  /**
+   * Resets the count of undrawn characters for one terminal, or for all of them. Used when no acknowledgment
+   * will come.
+   */
   forget(terminal?: string): void {
     if (terminal === undefined) this.characters.clear();
     else this.characters.delete(terminal);

@@ -8,11 +8,11 @@ import type { SimulationLoop, SavedRun } from '../sim/loop';
 import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
-/** Wall time spent running between snapshots, which is roughly how long seeking back takes. */
+/** How long the simulation runs between snapshots, in wall time. Rewinding takes roughly this long. */
 const SNAPSHOT_AFTER_MS = 600;
 /**
- * Large clusters are slow to copy, so they get fewer snapshots: running time must be this multiple of
- * snapshot time.
+ * The minimum ratio of time spent simulating to time spent taking snapshots. Large clusters are slow to copy,
+ * so they get fewer snapshots.
  */
 const RUN_PER_SNAPSHOT = 10;
 const MAX_SNAPSHOTS = 16;
@@ -33,7 +33,7 @@ export class History {
 
   constructor(private readonly fleet: Fleet) {}
 
-  /** Records wall time spent running. */
+  /** Records wall time spent running the simulation. */
   spend(ms: number): void {
     this.spentMs += ms;
   }
@@ -61,8 +61,8 @@ export class History {
   }
 
   /**
-   * Restores the nodes from the run's latest snapshot at or before `at`. Returns undefined if there is none;
-   * all nodes are then removed and the run starts over.
+   * Restores the nodes from the run's latest snapshot at or before `at`. If there is no such snapshot,
+   * removes all nodes so that the run starts over, and returns undefined.
    */
   restore(run: SavedRun, at: number): Pick<Snapshot, 'loop' | 'terminals'> | undefined {
     const snapshot = this.snapshots.findLast((each) => each.at <= at && belongs(each, run));

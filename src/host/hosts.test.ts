@@ -33,7 +33,7 @@ afterEach(async () => {
   for (const host of started.splice(0)) await host.stop();
 });
 
-/** Runs the same scenario on any host; returns the hash and the saved run. */
+/** Runs a fixed scenario on the given host. Returns the trace hash and the saved run. */
 async function story(
   host: MessageHost,
   tries?: readonly string[],

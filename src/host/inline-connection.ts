@@ -1,4 +1,7 @@
-/** Connection to full simulated nodes on this thread; loaded only if a cluster runs here. */
+/**
+ * Connection to a cluster whose simulated nodes run on the current thread instead of in a worker. This module
+ * is loaded only when a cluster runs that way.
+ */
 import { createMachine, hashHere, loadPart } from '../sim/node';
 import { jobsOf } from './jobs';
 import { connectLocal } from './local-connection';

@@ -22,7 +22,10 @@ export class KnownRun {
     return this.loop.now >= this.until;
   }
 
-  /** Branches here. Returns the abandoned run, if it had any inputs left. */
+  /**
+   * Starts a new branch of the run at the current time, discarding the recorded inputs that lie ahead.
+   * Returns the abandoned run in serialized form, or undefined if no inputs were discarded.
+   */
   leave(run: SavedRun): string | undefined {
     const { loop, until } = this;
     const left = loop.log.takeAhead(this.lastId);
@@ -32,14 +35,20 @@ export class KnownRun {
   }
 }
 
-/** Terminals that would have been opened later; the page already has them open. */
+/**
+ * Selects the inputs that open a terminal. They are kept when a run's future inputs are discarded, because
+ * the page already has those terminals open.
+ */
 function openingsOf(left: readonly OutsideInput[]) {
   return left.flatMap(({ action }) =>
     action.kind === 'input' && action.input.kind === 'terminal-open' ? [action] : [],
   );
 }
 
-/** True for messages that don't branch a recorded run: reads and the page's own UI housekeeping. */
+/**
+ * True for messages that don't make a replay diverge from its recording: GET requests, and housekeeping by
+ * the page, such as resizing a terminal.
+ */
 export function changesNothing(message: ToCluster): boolean {
   if (message.kind === 'api-request') return message.request.method === 'GET';
   return message.kind !== 'terminal-data' && message.kind !== 'api-data';
@@ -53,8 +62,8 @@ export function terminalsOf(run: SavedRun): string[] {
 }
 
 /**
- * Each terminal's size at that time. Its text must first be rendered at that size, because shells wrap lines
- * to it.
+ * Returns each terminal's size at virtual time `at`. A terminal's text must first be rendered at that size,
+ * because shells wrap lines to the terminal's width.
  */
 export function sizesOf(run: SavedRun, at = run.until): ReadonlyMap<string, TerminalSize> {
   const sizes = new Map<string, TerminalSize>();

@@ -115,7 +115,7 @@ it('opens a run with the simulator build that it names', async () => {
   expect(reached).toEqual(['b']);
   expect(await host.traceHash()).toBe(hash);
   expect(parseRun(await host.saveRun())!.machines).toBe('b');
-  // The page never sees the cluster's state before the run is loaded.
+  // The page only ever sees the loaded run's nodes, never the cluster as it was before loading.
   expect(new Set(seen)).toEqual(new Set(['node1 node2 node3']));
 
   const { machines: _, ...unnamed } = saved;

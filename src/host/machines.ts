@@ -6,16 +6,16 @@
 /** The build for runs that name none, because they predate build names. */
 export const FIRST = '752ef0b';
 
-/** Injected at build time (vite.config.ts). */
+/** The name of the simulator build, injected at build time (vite.config.ts). */
 declare const DRYDOCK_MACHINES: string | undefined;
 
-/** Development builds have no permanent name. */
+/** The name used for development builds of the simulator, which have no permanent name. */
 export const UNRELEASED = 'development';
 
 /** Name of the simulator build bundled with this program. */
 export const TODAYS = typeof DRYDOCK_MACHINES === 'undefined' ? UNRELEASED : DRYDOCK_MACHINES;
 
-/** Name of the simulator build that a run needs; undefined if the text is not a run. */
+/** Name of the simulator build that a saved run needs; undefined if the text is not a saved run. */
 export function machinesOf(run: string): string | undefined {
   try {
     const { version, machines = FIRST } = JSON.parse(run) as { version?: 1; machines?: string };
@@ -26,7 +26,7 @@ export function machinesOf(run: string): string | undefined {
   }
 }
 
-/** Retargets a run to the current build, which may produce different results. */
+/** Changes a saved run to use the current simulator build, on which it may produce different results. */
 export function onTodaysMachines(run: string): string {
   return JSON.stringify({ ...(JSON.parse(run) as object), machines: TODAYS });
 }

@@ -27,7 +27,7 @@ import type { ExecAnswer, ExecRequest, SimulatedHost } from './sim-host';
 
 /** An established connection to a cluster. */
 export interface Connection {
-  /** Methods of the control port; they return promises. */
+  /** The cluster's control methods, called remotely over a message port. They return promises. */
   readonly control: ClusterControl;
   post(batch: readonly ToCluster[]): void;
   close(): void;
@@ -86,7 +86,8 @@ export class MessageHost implements SimulatedHost {
    * of the active connection fails this host.
    */
   private async reach(connect: Connect) {
-    // A backend may send messages before the connection is established.
+    // The connection is stored in an object because a backend may send messages before `connect` has returned
+    // it.
     const made: { connection?: Connection } = {};
     const isInUse = () => made.connection === this.connection;
     let rejectBroken: (error: Error) => void;
@@ -104,8 +105,8 @@ export class MessageHost implements SimulatedHost {
   }
 
   /**
-   * Replaces this cluster with one from another simulator build. The old cluster keeps running until the new
-   * one is ready.
+   * Replaces this cluster with one that runs on another release's build of the simulator. The old cluster
+   * keeps running until the new one is ready.
    */
   private async changeMachines(machines: string, connect: Connect): Promise<void> {
     const { speed, paused } = this.last?.clock ?? this.plan;
@@ -253,7 +254,7 @@ export class MessageHost implements SimulatedHost {
   }
 
   saveRest(known: number, lastId: number): Promise<RunPart> {
-    // Flush first, so that input typed a moment ago is included.
+    // Send queued messages first, so that the saved run includes input that was typed a moment ago.
     this.send();
     return this.control.saveRest(known, lastId);
   }
@@ -276,7 +277,7 @@ export class MessageHost implements SimulatedHost {
     return this.control.load(run, at);
   }
 
-  /** Whether the cluster uses an earlier release's simulator build because a run requires it. */
+  /** Whether the cluster uses an earlier release's simulator build, because a saved run requires that build. */
   get isOlder(): boolean {
     return this.plan.machines !== undefined && this.plan.machines !== TODAYS;
   }
@@ -311,7 +312,7 @@ export class MessageHost implements SimulatedHost {
           void this.print(message.terminal, message.data);
           break;
         case 'terminal-closed':
-          // Keep the terminal registered, since it is still open after seeking back.
+          // Keep the closed terminal registered, because seeking back to an earlier time makes it open again.
           this.terminals.get(message.terminal)?.closed();
           break;
         case 'edit':

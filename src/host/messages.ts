@@ -41,8 +41,8 @@ export type ToCluster =
     }
   | { readonly kind: 'terminal-close'; readonly node: string; readonly terminal: string }
   /**
-   * Flow control: this much of the output has been drawn. Not an input of the run; it only lets the run
-   * continue.
+   * Flow control: the page has drawn `length` characters of the terminal's output. This message isn't
+   * recorded as an input of the run; it only lets the simulation continue.
    */
   | {
       readonly kind: 'terminal-drawn';
@@ -86,7 +86,10 @@ export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links' | 're
 export type FromCluster =
   | { readonly kind: 'terminal'; readonly terminal: string; readonly data: string }
   | { readonly kind: 'terminal-closed'; readonly terminal: string }
-  /** `edit FILE` ran in this terminal, after this page's user pressed Return. */
+  /**
+   * Asks the page to open a file in the editor. Sent when `edit FILE` runs in this terminal after the page's
+   * own user pressed Return.
+   */
   | {
       readonly kind: 'edit';
       readonly terminal: string;
@@ -97,7 +100,10 @@ export type FromCluster =
        */
       readonly isPrinted?: boolean;
     }
-  /** A node requests data from an external registry. The cluster is paused until `fetched` arrives. */
+  /**
+   * A node requests data from an external package registry. The cluster is paused until the `fetched` message
+   * delivers the response.
+   */
   | { readonly kind: 'fetch'; readonly fetch: number; readonly job: Question }
   | { readonly kind: 'api-head'; readonly call: string; readonly head: ApiHead }
   | { readonly kind: 'api-data'; readonly call: string; readonly data: Uint8Array }
@@ -107,7 +113,10 @@ export type FromCluster =
   | { readonly kind: 'notice'; readonly text: string; readonly offline?: boolean }
   /** The cluster was rewound to this time and continues from there. */
   | { readonly kind: 'rewound'; readonly at: number }
-  /** The seek has finished. Carries the terminals' contents and the number of the run's last API call. */
+  /**
+   * The seek has finished. The message carries the terminals' contents and the sequence number of the run's
+   * last Engine API call.
+   */
   | {
       readonly kind: 'arrived';
       readonly terminals: readonly TerminalText[];
@@ -128,7 +137,7 @@ export interface ClusterPlan {
   readonly workers: number;
   /** Name of the simulator build, which is recorded in saved runs. */
   readonly machines?: string;
-  /** No node starts until a run is loaded, since that run defines its own nodes. */
+  /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
 }
 
@@ -163,7 +172,7 @@ export interface ClusterControl {
   removeNode(node: string): Promise<void>;
   /** Sends a complete update now. */
   resend(): Promise<void>;
-  /** Runs to that time at full speed, regardless of the set speed. */
+  /** Runs the simulation to virtual time `at` as fast as possible, regardless of the speed setting. */
   runTo(at: number): Promise<void>;
   /** Runs a command to completion: at full speed if paused, otherwise at the set speed. */
   exec(request: ExecRequest): Promise<ExecAnswer>;
@@ -177,8 +186,8 @@ export interface ClusterControl {
   /** Returns the run so far, in `serialiseRun` format. */
   save(): Promise<string>;
   /**
-   * Returns the part of the run after its first `known` inputs if the last of them is `lastId`, and otherwise
-   * the whole run.
+   * Incremental save for a caller that already has the run's first `known` inputs. If the last of those has
+   * the ID `lastId`, returns only the rest of the run; otherwise returns the whole run.
    */
   saveRest(known: number, lastId: number): Promise<RunPart>;
   /** Seeks to a past or future time and pauses there. */

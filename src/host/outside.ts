@@ -15,7 +15,10 @@ const NO_ANSWER: FetchedFile = { status: 0, data: '' };
 
 type MayAsk = (origin: string) => boolean | Promise<boolean>;
 
-/** `mayAsk`: whether the user has allowed that origin. */
+/**
+ * Creates a function that fetches URLs from external package registries. `mayAsk` returns whether the user
+ * has allowed requests to an origin.
+ */
 export const fetchWhere =
   (mayAsk: MayAsk): Ask =>
   async (job) => {

@@ -4,11 +4,20 @@
  */
 import type { ClockState, Speed } from './cluster-host';
 
-/** A hidden tab is woken at least once a minute. Time missed beyond this limit is dropped. */
+/**
+ * Maximum wall time that the simulation catches up on after a sleep; any more is skipped. Browsers wake a
+ * hidden tab at least once a minute.
+ */
 const MAX_CATCH_UP_MS = 90_000;
-/** A gap this long between calls counts as a sleep, after which catching up is allowed. */
+/**
+ * A gap this long between calls means that the tab or computer was asleep. Virtual time may then catch up
+ * with wall time.
+ */
 const SLEPT_MS = 500;
-/** Maximum lag of a constantly busy cluster. Without a limit, it would race ahead once its load drops. */
+/**
+ * The maximum time by which a constantly busy cluster's clock may lag behind real time. Without a limit, the
+ * clock would race to catch up once the load drops.
+ */
 const MAX_LAG_MS = 1000;
 
 export class Pacer {
@@ -16,7 +25,10 @@ export class Pacer {
   private anchorUs = 0;
   private paused: boolean;
   private askedMs: number;
-  /** The virtual time up to which the pacer is catching up after a sleep. */
+  /**
+   * After a long gap in wall time, such as when the computer sleeps, the virtual time that the simulation has
+   * to catch up to.
+   */
   private sleptUntilUs = 0;
 
   constructor(

@@ -11,7 +11,7 @@ import type { HashJob, PacksAnswer, PacksJob } from '../api';
  */
 type Hash = (job: HashJob) => readonly Uint8Array[];
 
-/** The hex digest at the end of a name. */
+/** Matches the hex digest at the end of a package archive's name. */
 const DIGEST = /-([0-9a-f]{16})$/;
 
 /**
@@ -24,7 +24,10 @@ function isPack(name: string, bytes: Uint8Array, hashHere: Hash): boolean {
   return DIGEST.exec(name)?.[1] === hex.join('');
 }
 
-/** `found`: the downloaded packs, in the order of the names. */
+/**
+ * Verifies downloaded packs (archives of npm packages) and builds the reply to a node's request for them.
+ * `found` has their contents, in the order of `packs`.
+ */
 export function packsAnswer(
   { packs }: PacksJob,
   found: readonly (Uint8Array | undefined)[],

@@ -3,7 +3,10 @@
  * applying one preserves the identity of untouched records, so a view can use `===` to skip redrawing.
  */
 
-/** An added, removed or replaced value. It was added if `was` is absent, and removed if `is` is absent. */
+/**
+ * An added, removed or replaced value. The old value, `was`, is absent for an addition; the new value, `is`,
+ * is absent for a removal.
+ */
 interface Replacement {
   readonly kind: 'value';
   readonly was?: unknown;
@@ -12,7 +15,10 @@ interface Replacement {
 
 export type Patch =
   | Replacement
-  /** Changes by field name in an object, or in a list without keys whose length is unchanged. */
+  /**
+   * Changes to an object, by field name. Also used, by index, for a list that has no key field and whose
+   * length is unchanged.
+   */
   | { readonly kind: 'fields'; readonly fields: Readonly<Record<string, Patch>> }
   /** Changes in a list of keyed records: the old and new order, if it changed, and the changed records. */
   | {
@@ -22,7 +28,10 @@ export type Patch =
       readonly records: Readonly<Record<string, Patch>>;
     };
 
-/** Candidate key fields for the records of a list; the first that fits is used. */
+/**
+ * Fields that may identify the records in a list when two lists are compared. The first suitable field is
+ * used.
+ */
 const KEYS = ['ID', 'Id', 'raftId', 'index', 'name'];
 
 type PlainObject = Readonly<Record<string, unknown>>;
@@ -162,7 +171,7 @@ function applyRecords(
   });
 }
 
-/** The field that uniquely identifies the records in both lists; undefined if there is none. */
+/** Finds a field that can serve as a unique key for the records in both lists; undefined if there is none. */
 function keyOf(before: readonly unknown[], after: readonly unknown[]): string | undefined {
   return KEYS.find((key) => hasKey(before, key) && hasKey(after, key));
 }

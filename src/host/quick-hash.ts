@@ -1,6 +1,6 @@
 /**
- * SHA-256 in WebAssembly for data that a node hashes itself, more than twice as fast as JavaScript. Larger
- * data is hashed by the host (web-hash.ts).
+ * SHA-256 in WebAssembly, more than twice as fast as in JavaScript. A simulated node uses it to hash small
+ * inputs on its own thread; larger inputs are hashed outside the node (web-hash.ts).
  */
 export async function quickHasher(): Promise<(parts: readonly Uint8Array[]) => Uint8Array> {
   const { createSHA256 } = await import('hash-wasm');

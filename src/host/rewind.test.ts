@@ -1,4 +1,7 @@
-/** Time travel: the run replays, and branches on new input. */
+/**
+ * Tests of rewinding: a run replays identically, and new input after a rewind starts a new branch of its
+ * history.
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { DEFAULT_SCENARIO, parseRun, serialiseRun } from '../sim/loop';
 import { createToyMachine } from '../sim/loop/testdata/toy-machine';

@@ -6,15 +6,21 @@
 import type { RunChecksum } from '../sim/loop';
 import type { TerminalLog } from './terminal-log';
 
-/** Lines typed between two checksums. */
+/** The number of input lines typed between one checksum of the terminal output and the next. */
 const LINES_PER_CHECKSUM = 4;
 
 export class RunChecksums {
-  /** Number of checksums that the run has passed; the rest are still to be compared. */
+  /**
+   * Number of checksums whose time the run has already reached. The remaining ones have yet to be compared
+   * with the terminal output.
+   */
   private passed: number;
   private all: RunChecksum[];
   private lines = 0;
-  /** Time of the next checksum, which is taken once no earlier output is pending. */
+  /**
+   * The virtual time of the next checksum. The checksum is taken once all terminal output before that time
+   * has arrived.
+   */
   private due: number | undefined;
 
   constructor(
@@ -28,13 +34,16 @@ export class RunChecksums {
     if (this.passed < 0) this.passed = known.length;
   }
 
-  /** Records input typed at this time. */
+  /** Counts the lines that the user enters, and schedules a checksum after every `LINES_PER_CHECKSUM` lines. */
   typed(data: string, at: number): void {
     if (!data.includes('\r')) return;
     if (++this.lines % LINES_PER_CHECKSUM === 0) this.due ??= at;
   }
 
-  /** Called when time reaches `now` and no more output can precede it. */
+  /**
+   * Verifies or records the checksums that are due by `now`. Called once all terminal output before `now` has
+   * been printed.
+   */
   pass(now: number, terminals: TerminalLog): void {
     for (; this.passed < this.all.length && this.all[this.passed]![0] <= now; this.passed++) {
       const [at, sum] = this.all[this.passed]!;
@@ -48,7 +57,10 @@ export class RunChecksums {
     this.due = undefined;
   }
 
-  /** Called when terminal output may differ from the recording from here on. */
+  /**
+   * Called when terminal output may differ from the saved run from now on. Discards the checksums that lie
+   * ahead.
+   */
   leave(now: number, terminals: TerminalLog): void {
     this.pass(now, terminals);
     this.all.length = this.passed;

@@ -13,11 +13,14 @@ export interface ScreenPatch {
   readonly patch: Patch;
 }
 
-/** The node side: remembers what was sent. */
+/**
+ * The sending side, which runs with the nodes. It remembers the state last sent for each node, so that it can
+ * send only the changes.
+ */
 export class ScreenSource {
   private readonly sent = new Map<string, { screen: NodeScreen; number: number }>();
 
-  /** Returns the changes since the last call; undefined if there are none. */
+  /** Returns the changes to a node's displayed state since the last call, or undefined if there are none. */
   patch(node: string, screen: NodeScreen): ScreenPatch | undefined {
     const before = this.sent.get(node);
     const change = diff(before?.screen, screen);
@@ -38,7 +41,10 @@ export class ScreenSource {
 export class ScreenStore {
   private readonly known = new Map<string, { screen: NodeScreen; number: number }>();
 
-  /** Applies patches. Returns false if one is missing, so that everything must be requested again. */
+  /**
+   * Applies diffs to the state that the page shows for each node. Returns false if a diff was missed, in
+   * which case the full state must be requested again.
+   */
   apply(patches: readonly ScreenPatch[]): boolean {
     let complete = true;
     for (const { node, number, patch } of patches) {

@@ -15,13 +15,13 @@ export interface SimulatedHost extends ClusterHost {
   attempt(request: ExecRequest): Promise<ExecAnswer>;
   /** Runs to that virtual time at full speed, regardless of the set speed. */
   runTo(at: number): Promise<void>;
-  /** Sends subscribers a complete update now, instead of at the next regular time. */
+  /** Sends subscribers a complete state update now, without waiting for the next periodic one. */
   refresh(): Promise<void>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
   /**
-   * Queries package registries on behalf of nodes, which are paused meanwhile. If it is not set, no registry
-   * is contacted.
+   * Queries package registries on behalf of nodes, which are paused during the query. Unless the caller
+   * assigns this function, no registry is contacted.
    */
   fetchOutside: Ask;
 }

@@ -12,12 +12,12 @@ import {
 } from './messages';
 import type { Connect } from './message-host';
 
-/** From the page to the backend. */
+/** A message from the page to the backend. */
 export type ToBackend =
   | { readonly batch: readonly ToCluster[] }
   | { readonly call: number; readonly name: string; readonly args: readonly unknown[] };
 
-/** From the backend to the page. */
+/** A message from the backend to the page. */
 export type FromBackend =
   | { readonly batch: readonly FromCluster[] }
   | { readonly answer: number; readonly value?: unknown; readonly error?: string };
@@ -55,7 +55,7 @@ export function connectSocket(
           send({ call: ++calls, name, args });
           waiting.set(calls, { resolve: done, reject: failed });
         });
-      // Any property is treated as a method, as Comlink does for workers.
+      // Every property of this proxy is a method that calls the backend, like Comlink's proxies for workers.
       const control = new Proxy({} as ClusterControl, {
         get: (_target, name) =>
           name === 'then' ? undefined : (...args: unknown[]) => call(String(name), args),

@@ -6,7 +6,7 @@ import type { ClusterControl, FromCluster, ToCluster } from './messages';
 import type { Connect, Connection } from './message-host';
 import { LOST } from './socket-connection';
 
-/** Retries last for one minute. */
+/** Reconnection is attempted once a second for one minute. */
 const TRIES = 60;
 const TRY_MS = 1000;
 const NEW_SHELL = '\r\n\x1b[2mReconnected. This is a new shell.\x1b[0m\r\n';
@@ -18,7 +18,7 @@ class Steady {
   private current: Connection | undefined;
   private readonly terminals = new Map<string, ToCluster & { kind: 'terminal-open' }>();
   private readonly exchanges = new Set<string>();
-  /** Messages queued while disconnected. */
+  /** Messages to the backend that are queued while the connection is down. */
   private held: ToCluster[] = [];
   private plan: readonly unknown[] | undefined;
   private isClosed = false;
@@ -45,14 +45,14 @@ class Steady {
       (batch) => {
         for (const message of batch) {
           if (message.kind === 'terminal-closed') this.terminals.delete(message.terminal);
-          // The cluster has ended; starting again would create a different one.
+          // The cluster has ended, so don't reconnect: that would start a different cluster.
           if (message.kind === 'failure') this.plan = undefined;
           if (message.kind === 'api-end') this.exchanges.delete(message.call);
         }
         this.receive(this.pendingNotice === undefined ? batch : batch.map((m) => this.inGap(m)));
       },
       (message) => {
-        // There is nothing to resume before the cluster has started.
+        // Reconnect only if the cluster has started; before that, there is nothing to resume.
         const canGoOn = message === LOST && this.current && this.plan && !this.isClosed;
         if (canGoOn) void this.again();
         else if (this.current) this.broke(message);

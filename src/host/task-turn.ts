@@ -4,7 +4,7 @@
  * sockets, so there each yield is one full iteration of the event loop.
  */
 
-/** Available in Node but not in browsers. */
+/** `setImmediate` is available in Node.js but not in browsers. */
 const { setImmediate: nextRound } = globalThis as {
   readonly setImmediate?: (callback: () => void) => unknown;
 };
@@ -26,7 +26,7 @@ export class TaskTurn {
     });
   }
 
-  /** Lets the program exit (Node waits for open ports). */
+  /** Closes the message channel, because open ports would keep Node.js from exiting. */
   close(): void {
     this.channel?.port1.close();
     this.channel?.port2.close();

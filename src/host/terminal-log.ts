@@ -9,11 +9,11 @@ export interface TerminalText {
   readonly terminal: string;
   readonly text: string;
   readonly state: TerminalState;
-  /** The terminal size that the end of the text was rendered for. */
+  /** The size that the terminal had when the last part of `text` was printed. */
   readonly size?: TerminalSize;
 }
 
-/** The checksum appears in links, which should stay short. */
+/** The checksum is short because it appears in links to saved runs. */
 const CHECKSUM_LENGTH = 8;
 const MAX_LENGTH = 400_000;
 const KEEP_LENGTH = 200_000;
@@ -45,7 +45,10 @@ export class TerminalLog {
     this.texts.set(terminal, { terminal, text, state: 'ended' });
   }
 
-  /** Checksum of all terminal output before a time, which must not precede the last print. */
+  /**
+   * Returns the checksum of all terminal output printed before `at`. `at` must not be earlier than the latest
+   * output.
+   */
   sumAt(at: number): string {
     return (at > this.printedAt ? this.sum : this.sumBefore).slice(0, CHECKSUM_LENGTH);
   }
@@ -54,7 +57,7 @@ export class TerminalLog {
     return this.texts.get(terminal) ?? { terminal, text: '', state: 'to come' };
   }
 
-  /** Returns an independent copy. Records are immutable. */
+  /** Returns an independent copy of the log. The per-terminal records are immutable, so they can be shared. */
   copy(): TerminalLog {
     const copy = new TerminalLog();
     const { sum, sumBefore, printedAt } = this;

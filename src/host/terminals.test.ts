@@ -23,7 +23,7 @@ async function open(speed: number): Promise<SimulatedHost> {
 class Screen implements TerminalHandlers {
   text = '';
   isSlow = false;
-  /** The size that the text was rendered for. */
+  /** The terminal size that the output was rendered for. */
   size: TerminalSize | undefined;
   readonly files: string[] = [];
   private waiting: (() => void)[] = [];
@@ -47,7 +47,7 @@ class Screen implements TerminalHandlers {
     for (const drawn of this.waiting.splice(0)) drawn();
   }
 
-  /** Waits until the end of the text matches and the text has this many lines. */
+  /** Waits until the end of the terminal's text matches `wanted` and the text has at least `lines` lines. */
   shows(wanted: RegExp, lines = 0): Promise<void> {
     return new Promise((resolve) => {
       const look = () => {
@@ -71,7 +71,7 @@ it('waits for a screen that has not drawn yet, and responds to ^C immediately', 
   screen.isSlow = true;
   terminal.write('yes\r');
   await screen.shows(/y/, 9000);
-  // Nothing has been drawn, so time is paused, even at full speed.
+  // The terminal hasn't drawn its pending output, so virtual time is paused, even at full speed.
   const { now } = await host.clock();
   await new Promise((resolve) => setImmediate(resolve));
   expect((await host.clock()).now).toBe(now);

@@ -9,7 +9,7 @@ import type { ExecAnswer, SimulatedHost } from './sim-host';
  * running.
  */
 const STEP_US = 10_000;
-/** The manager nodes among the first five. */
+/** The numbers of the nodes that become managers: node1, node3 and node5. */
 const MANAGERS = [1, 3, 5];
 
 export interface TraceOptions {
@@ -20,7 +20,10 @@ export interface TraceOptions {
   readonly report?: (line: string) => void;
 }
 
-/** Starts the host, which must have been created paused, runs the scenario and returns the hash. */
+/**
+ * Starts the simulated cluster, which must have been created paused. Then runs the scenario and returns its
+ * trace hash.
+ */
 export async function runTrace(host: SimulatedHost, options: TraceOptions): Promise<string> {
   const { nodes, untilUs, image = 'nginx:1.12' } = options;
   await host.start();

@@ -42,7 +42,7 @@ export class UpdateMaker {
     this.xray.push(event);
   }
 
-  /** Makes the next update carry the full state. */
+  /** Makes the next update to the page carry the full cluster state, not just the changes. */
   resend(): void {
     this.whole = true;
   }

@@ -1,7 +1,7 @@
 /**
- * Hashing for nodes, done by the host with WebCrypto. WebCrypto uses native CPU instructions but returns a
- * promise, which a node can't await. Starting with the second job that has multiple contents, a worker takes
- * part of the load.
+ * Hashing for simulated nodes, done outside the simulation with WebCrypto. WebCrypto uses native CPU
+ * instructions but returns a promise, which a node can't await. From the second job with several inputs
+ * onward, a worker does part of the hashing.
  */
 import type { HashJob } from '../api';
 import type { WorkerScope } from './node-worker';
@@ -10,9 +10,12 @@ import type { WorkerLike } from './worker-fleet';
 type Parts = readonly Uint8Array[];
 type Hashes = readonly Uint8Array[];
 
-/** One large layer is often followed by another, and reusing memory is faster. */
+/**
+ * How long an idle hashing worker is kept. One large layer is often followed by another, and reusing memory
+ * is faster.
+ */
 const REST_MS = 60_000;
-/** After this timeout, the node does the hashing itself. */
+/** If the hashing worker doesn't respond within this time, the node computes the hashes itself. */
 const PATIENCE_MS = 5000;
 
 interface Task {
@@ -114,7 +117,8 @@ export class WebHasher {
     join(new Uint8Array(bytes), contents.flat());
     worker.postMessage({ bytes, sizes } satisfies Task, [bytes]);
     return new Promise((resolve, reject) => {
-      // Terminate the worker, or its late response would be mistaken for the next task's.
+      // On a timeout, terminate the worker. Otherwise its late response would be mistaken for the response to
+      // the next task.
       const timer = setTimeout(() => {
         this.end();
         reject(new Error('the hash worker is not responding'));
@@ -153,7 +157,10 @@ function join(into: Uint8Array, parts: Parts): void {
   }
 }
 
-/** Splits the contents into two groups of similar size: largest first, each into the smaller group. */
+/**
+ * Splits the data to be hashed into two groups of similar total size, by adding each item, largest first, to
+ * the group that is currently smaller.
+ */
 function halves(contents: readonly Parts[]): [Parts[], Parts[]] {
   const shares: [Parts[], Parts[]] = [[], []];
   const sizes = [0, 0];

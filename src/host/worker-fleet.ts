@@ -76,7 +76,7 @@ export class WorkerFleet implements Fleet {
   private readonly pool: Lane[] = [];
   private lanes = new Map<number, Lane>();
   private readonly kept = new Map<number, ReadonlyMap<number, Lane>>();
-  /** All workers. Some load their script while earlier nodes are booting. */
+  /** All workers, including those that are still loading their script while earlier nodes boot. */
   private readonly all: Lane[] = [];
 
   /** `workers` is the pool size, with 0 meaning one per node. `machines` is the initial node count. */

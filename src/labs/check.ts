@@ -24,12 +24,15 @@ function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined
   return undefined;
 }
 
-/** The vocabulary of check sentences, excluding names. */
+/**
+ * The fixed words that appear in the sentence patterns of lab checks, as opposed to names that the author
+ * fills in.
+ */
 const WORDS = new Set(SENTENCES.flatMap(([, { source }]) => source.match(/[a-z]{2,}/g) ?? []));
 
 /**
- * Normalizes a sentence for the patterns: no list marker or trailing period, matching case, and straight
- * quotes.
+ * Normalizes a check sentence before pattern matching: removes the list marker and trailing period,
+ * lowercases keywords, and straightens quotes.
  */
 export function plainSentence(written: string): string {
   const item = written.trim().replace(/^[-*+] +/, '');
@@ -50,7 +53,8 @@ export function plainSentence(written: string): string {
 export function similarSentence(sentence: string): string | undefined {
   const all = sentence.toLowerCase().split(' ');
   const own = new Set(all);
-  // If few words match, fall back to a sentence about the same kind of object.
+  // If few words match, fall back to an example that starts with the same word, and so is about the same kind
+  // of object.
   let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
   let most = 1;
   for (const [example] of SENTENCES) {

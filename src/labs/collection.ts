@@ -23,7 +23,10 @@ export const CATALOGUE_FILE = 'catalogue.md';
 const LINK =
   /^\[([^\]]+)\]\((?:<([^>]+)>|([^)>\s]+))(?:\s[^)]*)?\)\s*(?:[-:\u2013\u2014]\s*)?([^]*)$/;
 
-/** Returns undefined if the text lists nothing, or is a lab that happens to contain a list of links. */
+/**
+ * Parses a lab catalog. Returns undefined if the text lists no labs, or is itself a lab that happens to
+ * contain a list of links.
+ */
 export function readCollection(text: string): LabCollection | undefined {
   const groups: { title: string; labs: LabLink[] }[] = [{ title: '', labs: [] }];
   const problems = new Problems(CATALOGUE_FILE);

@@ -1,7 +1,8 @@
 /**
- * The wait conditions of `swarm.wait` and transcript tests, as lab checks: `service web 3/3`, `node node2 Down`.
- * There they are tested with docker commands (bin/serve/conditions.ts). A check only reads the nodes' state, so it
- * leaves no trace in a run. Conditions about one node's containers apply to node1, or to the node named first.
+ * Lab checks that use the same conditions as `swarm.wait` and transcript tests: `service web 3/3`, `node
+ * node2 Down`. Those two evaluate a condition by running docker commands (bin/serve/conditions.ts). A lab
+ * check only reads the nodes' state, so it leaves no trace in the run. A condition about containers applies
+ * to node1, unless it starts with the name of another node.
  */
 import type { Task } from '../api';
 import type { Check } from './lab';
@@ -25,7 +26,10 @@ function isChanging(task: Task): boolean {
 
 const updateOf = (view: LabView, name: string) => serviceNamed(view, name)?.UpdateStatus?.State;
 
-/** An example, its pattern, and its meaning. States may be written in any letter case. */
+/**
+ * The supported conditions, each with an example, the regular expression that matches it, and the function
+ * that evaluates it. State names are case-insensitive.
+ */
 export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'service web 3/3',

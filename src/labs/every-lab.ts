@@ -8,7 +8,7 @@ const FILES = import.meta.glob<string>('./content/*/**', {
   eager: true,
 });
 
-/** Sorted by name. Throws `LabError` if a lab is malformed. */
+/** Returns all labs, sorted by name. Throws `LabError` if a lab is malformed. */
 export function allLabs(): readonly Lab[] {
   const ids = new Set(Object.keys(FILES).map((path) => path.split('/')[2]!));
   return [...ids].sort().map((id) => labOfFiles(id, Object.entries(FILES)));

@@ -25,7 +25,7 @@ export interface LabShell {
   readonly slot?: number;
 }
 
-/** The shell's name as written in a lab. */
+/** Returns a terminal's name as written in a lab, such as `node1` or `node1:2`. */
 export const shellName = ({ node, slot = 0 }: LabShell): string =>
   slot === 0 ? node : `${node}:${slot + 1}`;
 
@@ -35,7 +35,10 @@ export interface LabCommand extends LabShell {
   readonly text: string;
   /** The learner must type the command; there is no button. */
   readonly byHand?: boolean;
-  /** The manager whose swarm the tokens belong to, if there can be several swarms. */
+  /**
+   * The manager whose join tokens replace the placeholders in this command, for labs that can have several
+   * swarms.
+   */
   readonly of?: string;
 }
 /** A file that the guide offers to write, or that the learner types in the editor. */
@@ -46,7 +49,7 @@ export interface LabFile {
   readonly text: string;
 }
 export interface LabQuestion {
-  /** The question in Markdown, like the choices and the explanation shown after the answer. */
+  /** The question's text. It is Markdown, as are the choices and the explanation shown after the answer. */
   readonly ask: string;
   readonly choices: readonly { readonly text: string; readonly isRight: boolean }[];
   /** Accepted typed answers for a question without choices, normalized by `plainAnswer`. */
@@ -64,7 +67,10 @@ export interface PictureBox {
   /** The box's contents, such as tasks or files. */
   readonly holds: readonly string[];
 }
-/** One part of a step's content, in page order. */
+/**
+ * One block of a lab step's content, such as prose, a command or a question. Blocks are listed in the order
+ * that they are displayed.
+ */
 export type LabPart =
   | { readonly kind: 'prose'; readonly markdown: string }
   | { readonly kind: 'command'; readonly command: LabCommand }
@@ -74,7 +80,7 @@ export type LabPart =
   /** A question that the output of the next command answers. */
   | { readonly kind: 'prediction'; readonly question: LabQuestion };
 
-/** An automatic action on the nodes that doesn't involve the learner. */
+/** An action that a lab performs on the nodes automatically, without the learner. */
 export type LabAct =
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'script'; readonly node: string; readonly text: string }
@@ -91,14 +97,17 @@ export type Typed = 'shell' | 'program' | 'moment';
 export type SolutionLine =
   | { readonly kind: 'step'; readonly title: string }
   | { readonly kind: 'command'; readonly command: LabCommand; readonly typed?: Typed }
-  /** Keys as the bytes that a terminal sends. */
+  /** Keystrokes, each as the bytes that a terminal sends for it. */
   | ({ readonly kind: 'keys'; readonly keys: readonly string[] } & LabShell)
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'wait'; readonly check: Check }
   | { readonly kind: 'pause'; readonly seconds: number }
   | LabWrite;
 
-/** Writes the step's file with this path. */
+/**
+ * A line of a lab's solution that writes a file. The contents come from the file with this path in the lab
+ * step.
+ */
 export interface LabWrite {
   readonly kind: 'write';
   readonly path: string;
@@ -151,7 +160,10 @@ export interface Lab extends LabSettings {
   readonly steps: readonly LabStep[];
 }
 
-/** The file that a line writes. Writes beyond the versions that the step offers repeat the last version. */
+/**
+ * Returns the file that a line of the lab's solution writes. A step may offer several versions of a file,
+ * which are used in order; any further writes repeat the last version.
+ */
 export function fileOf(
   step: LabStep | undefined,
   { path, earlier = 0 }: LabWrite,

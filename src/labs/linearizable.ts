@@ -8,7 +8,7 @@
 
 export type Cell = string | undefined;
 
-/** An operation's precondition and its effect on the register. */
+/** An operation's precondition and its effect on the register (the single value whose history is checked). */
 export interface Effect {
   readonly kind: 'read' | 'swap';
   /** The register's value before the operation; 'any' if it is unknown. */

@@ -1,4 +1,7 @@
-/** Entry point for Markdown and the names of a lab's files, without the lab reader and the built-in labs. */
+/**
+ * Entry point that exports only the Markdown helpers and the names of lab files, so that importing it doesn't
+ * pull in the lab parser or the built-in labs.
+ */
 export { firstContent } from './format/front-matter';
 export { markdownHtml } from './format/markdown-html';
 export { checkFences, markdownNodes, type Fence } from './format/markdown-nodes';

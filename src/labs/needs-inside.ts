@@ -4,7 +4,10 @@
  */
 import { startedPrograms } from './started-image';
 
-/** Patterns in a lab's commands and files that are known to fail with any image. */
+/**
+ * Patterns for lab commands and files that fail in the simulator with any image, each with the missing
+ * feature that it needs.
+ */
 const KNOWN = [
   [/^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m, 'a Java compiler and runtime'],
   [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, 'a .NET compiler and runtime'],
@@ -16,7 +19,10 @@ const KNOWN = [
 const TRIED_MAX = 40;
 const PLAIN = /^[a-z][\w.+-]*$/i;
 
-/** Lines for the script that prints what is missing; `$have` lists the available images. */
+/**
+ * Returns shell script lines that print which programs the lab needs but its images lack. The script's
+ * variable `$have` lists the available images.
+ */
 export function insideScript(text: string): string[] {
   const pairs = [...startedPrograms(text), ...builtPrograms(text)]
     .filter(([image, program]) => /^\w[\w./:@-]*$/.test(image) && PLAIN.test(program))

@@ -1,6 +1,6 @@
 /**
- * Requirements of a lab's commands, as a script that runs on one of its nodes and prints each missing item on
- * its own line.
+ * Generates a script that checks the requirements of a lab's commands. The script runs on one of the lab's
+ * nodes and prints each missing item on its own line.
  */
 import { shellName, type Lab, type LabFile } from './lab';
 import { insideScript } from './needs-inside';
@@ -17,7 +17,10 @@ const SHELL = new Set(
 );
 const CLONES = /\bgit clone\s+(?:-\S+\s+)*((?:https?|git):\/\/[\w./-]+)/g;
 const SITES = /\bhttps?:\/\/(?:[a-z][\w-]*\.)+(?!local\b|internal\b|test\b)[a-z]{2,}\b/g;
-/** Packages named in a Dockerfile line are tested in a matching image. */
+/**
+ * For each package manager: a pattern for the packages that a Dockerfile line installs, and the image in
+ * which to test installing them.
+ */
 const INSTALLERS = [
   ['npm', /^RUN .*?\bnpm (?:i|install) ([^&|;\n]*)/gm, 'node:alpine'],
   ['pip', /^RUN .*?\bpip3? install (?!.*-r )([^&|;\n]*)/gm, 'python:alpine'],
@@ -34,7 +37,10 @@ const BROUGHT = [
 /** Virtual time allowed for the script to pull the images that it inspects. */
 export const NEEDS_US = 300_000_000;
 
-/** Longer lines are data or minified programs, and the patterns would be slow on them. */
+/**
+ * Lines longer than this are skipped. They are data or minified code, and the regular expressions would be
+ * slow on them.
+ */
 const LINE_MAX = 1000;
 const readable = (texts: readonly string[]): string =>
   texts
@@ -98,7 +104,7 @@ export function needsScript(lab: Lab): string {
       fetching.join('\n').match(SITES) ?? [],
       'curl -s -m 1 -o /dev/null $x || echo "the site $x"',
     ),
-    // Packages and images may be mere placeholders, in which case they report that.
+    // An installed package or image may be only a placeholder. Running it then prints a message that says so.
     each(
       programs.filter((name) => installed.has(name)),
       'apt-get install -y $x >/dev/null 2>&1; ' +
@@ -160,7 +166,7 @@ function programsOf(text: string): string[] {
     });
 }
 
-/** The images that are pulled from a registry. */
+/** Returns the images that a lab's commands and files pull from a registry. */
 function imagesOf(text: string, files: readonly LabFile[]): string[] {
   const pulled = [...text.matchAll(/\bdocker\s+(?:image\s+)?pull\s+(?:-\S+\s+)*(\S+)/g)];
   const made = new Set([
@@ -168,7 +174,7 @@ function imagesOf(text: string, files: readonly LabFile[]): string[] {
     ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
     ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
   ]);
-  // Commands can write files too.
+  // Commands can write Dockerfiles and Compose files too, so look for `FROM` and `image:` lines in them.
   const written = text.match(/(?<=^(?:FROM| +image:) +)[^\s"']+/gm) ?? [];
   const named = [...pulled.map(([, image]) => image!), ...startedImages(text), ...written];
   const images = [...named, ...files.flatMap(imagesOfFile)];
@@ -188,7 +194,8 @@ function imagesOfFile({ path, text }: LabFile): string[] {
   if (!isYaml && !/Dockerfile|Containerfile/i.test(path)) return [];
   const pattern = isYaml ? /^ *image: *["']?([^\s"'$]+)/gm : /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
   const stages = new Set(text.match(/(?<=\sas\s+)\S+/gi));
-  // For a service that is built, the image name is the build's output.
+  // Skip Compose services that have a `build` key: their `image` names the result of the build and isn't
+  // pulled.
   const pulled = isYaml
     ? text.split(/^ {2}(?=\S)/m).filter((own) => !/^ +build:/m.test(own))
     : [text];

@@ -13,7 +13,7 @@ import { SEQUELS } from './sequels';
 
 type Play = readonly [id: string, engine: string, lab: Lab];
 
-/** Appends the sequel, as for a learner who continues with the same cluster. */
+/** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
 function withSequel(lab: Lab): Lab {
   const sequel = allLabs().find(({ id }) => id === SEQUELS.get(lab.id)?.id);
   return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };

@@ -14,9 +14,15 @@ export interface LabProgress {
   /** A check stays passed even if the cluster changes afterward. */
   readonly results: readonly CheckResult[];
   readonly printed: Readonly<Record<string, string>>;
-  /** Indexes, among the step's parts, of the correctly answered questions and of the predictions made. */
+  /**
+   * Indexes into the step's list of content blocks (`parts`): the questions that the learner answered
+   * correctly, and the predictions that the learner made.
+   */
   readonly answered: readonly number[];
-  /** The answers given, by part index, so that they can be shown again. */
+  /**
+   * The learner's answers, keyed by the question's index in the step's content, so that they can be shown
+   * again.
+   */
   readonly given?: Readonly<Record<number, GivenAnswer>>;
   readonly finished: boolean;
 }
@@ -107,7 +113,7 @@ export function nextStep(lab: Lab, progress: LabProgress): LabProgress {
   return beginStep(lab, progress.step + 1);
 }
 
-/** Goes to any step, forward or back. */
+/** Jumps to any step of the lab, forward or back. */
 export function goToStep(lab: Lab, step: number): LabProgress {
   return beginStep(lab, Math.max(0, Math.min(step, lab.steps.length - 1)));
 }

@@ -1,4 +1,4 @@
-/** Detection of lesson lines that enter or exit a container's shell or an interpreter prompt. */
+/** Detection of tutorial commands that enter or exit a container's shell or an interpreter prompt. */
 import { startedImages } from './started-image';
 
 const SHELLS = /^(\S*\/)?(a|ba|z)?sh$/;
@@ -31,7 +31,7 @@ export function promptAfter(typed: string): Prompt | undefined {
   if (INTERPRETERS.test(last.replace(/:.*/, ''))) return 'interpreter';
   const [image] = startedImages(line);
   const at = words.findLastIndex((word) => CLIENTS.test(word));
-  // A database's container and its image may have the same name as its client.
+  // A word such as `mysql` may name a container or an image rather than the database's client program.
   const isProgram =
     at >= 0 &&
     (words[at] !== image || (words[at - 1] === image && !words[at - 2]!.startsWith('--name')));
@@ -41,7 +41,10 @@ export function promptAfter(typed: string): Prompt | undefined {
   return hasCommand ? undefined : 'interpreter';
 }
 
-/** The -e in `docker run -e NAME=value` is not a command for the program. */
+/**
+ * Matches the `-e` in `docker run -e NAME=value`, so that it isn't mistaken for an interpreter's `-e CODE`
+ * option.
+ */
 const ENV = /\s-e\s+\w+=/g;
 const isDetach = (flag: string): boolean => flag === '--detach' || /^-[it]*d/.test(flag);
 

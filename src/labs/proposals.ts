@@ -1,4 +1,7 @@
-/** Suggested checks that describe what a user did: sentences that hold now but didn't before. */
+/**
+ * Suggests lab checks based on what a user did: check sentences that are true after the user's actions but
+ * were false before.
+ */
 import type { ContainerSummary } from '../api';
 import { parseCheck } from './check';
 import { clusterOf, type LabView } from './view';
@@ -52,7 +55,10 @@ function* ofServices(before: LabView, after: LabView): Generator<string> {
 }
 
 const PROJECT = 'com.docker.compose.project';
-/** Containers named by an orchestrator are described by their service instead. */
+/**
+ * True for a standalone container. For Compose and Swarm containers, the suggested checks refer to the
+ * service instead.
+ */
 const isOwn = ({ Labels }: ContainerSummary) =>
   Labels[PROJECT] === undefined && Labels['com.docker.swarm.service.id'] === undefined;
 const nameOf = ({ Names }: ContainerSummary) => (Names[0] ?? '').slice(1);

@@ -26,15 +26,18 @@ export interface MemberView<E extends LogEntry> {
   readonly role: string;
   readonly term: number;
   readonly votedFor: string;
-  /** Whether term and vote are on disk. Until then, no other member has heard of them. */
+  /**
+   * Whether this manager's term and vote are on disk. Until they are, it has not sent them to any other
+   * manager.
+   */
   readonly durable: boolean;
   readonly committed: number;
   readonly applied: number;
-  /** The visible range of the log. */
+  /** The range of the member's Raft log that the checker can read. */
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Term of the entry before that range; undefined if it is unknown. */
+  /** Term of the log entry just before `firstIndex`; undefined if that term is unknown. */
   readonly termBefore: number | undefined;
   readonly at: (index: number) => E | undefined;
 }
@@ -78,7 +81,9 @@ export class RaftSafety<E extends LogEntry> {
   private highestCommitted = 0;
 
   constructor(
-    /** Two entries with the same text are the same command. */
+    /**
+     * Converts a log entry to text for comparison. Two entries with the same text count as the same command.
+     */
     private readonly textOf: (entry: E) => string,
     private readonly report: (property: SafetyProperty, detail: string) => void,
   ) {}

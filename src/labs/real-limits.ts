@@ -4,7 +4,7 @@
  */
 
 export interface RealLimit {
-  /** Title of the first step that can't be completed. */
+  /** Title of the first lab step that can't be completed on real engines. */
   readonly step: string;
   readonly why: string;
   /**

@@ -16,7 +16,7 @@ export const count = (have: number, want: number): CheckResult => ({
 
 const atLeast = (have: number, want: number) => (have >= want ? yes(true) : count(have, want));
 
-/** Up to this many leftover items are listed by name. */
+/** When a check expects no containers, the remaining ones are listed by name if there are at most this many. */
 const NAMED = 4;
 
 /** Powered-on nodes that consider themselves the leader. */
@@ -231,7 +231,8 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       return count(wanted.length, n === 'no' ? 0 : Number(n));
     },
   ],
-  // Wording can differ between Docker versions: `node1 printed "Using cache" or "CACHED"`.
+  // This check accepts alternatives, because output can differ between Docker versions: `node1 printed "Using
+  // cache" or "CACHED"`.
   [
     'node1 printed "Welcome to nginx!" or "welcome"',
     /^(\w+) printed "(.+)"$/,

@@ -1,10 +1,11 @@
 /**
- * Labs that continue in a sequel on the same cluster. Browsers may have saved progress from releases in which
- * the two were one lab under the first one's name, so the steps of both must keep their order.
+ * Labs that have a sequel, which continues on the same cluster. In earlier releases each pair was a single
+ * lab under the first lab's name. Browsers may still have progress saved from those releases, so the steps of
+ * both labs must keep their order.
  */
 export interface Sequel {
   readonly id: string;
-  /** Number of steps in the first lab. */
+  /** The number of steps in the lab that this sequel continues. */
   readonly after: number;
 }
 
@@ -15,7 +16,10 @@ export const SEQUELS: ReadonlyMap<string, Sequel> = new Map([
   ['05-compose', { id: '05-compose-to-swarm', after: 4 }],
 ]);
 
-/** Maps a step saved under a lab's name to its position in the sequel; undefined if it is in the lab itself. */
+/**
+ * Converts progress saved before a lab was split in two into the matching step of the follow-up lab. Returns
+ * undefined if the step is still in the original lab.
+ */
 export function inSequel(id: string, step: number, isFinished: boolean) {
   const sequel = SEQUELS.get(id);
   if (!sequel || !(step > sequel.after || (step === sequel.after && !isFinished))) return undefined;

@@ -3,12 +3,18 @@
 /** Flags of `docker run` and `docker service create` that take no value. */
 const BARE =
   /^(-[dPiqt]+|--(detach|rm|init|privileged|interactive|tty|read-only|publish-all|quiet|no-healthcheck|with-registry-auth))$/;
-/** Matches to the end of the line, including backslash continuations. */
+/**
+ * Matches a command that creates a container or a service, up to the end of the line, including backslash
+ * continuations.
+ */
 const STARTS =
   /(\bdocker\s+(?:(?:container\s+)?(?:run|create)|service\s+create)\b)((?:\\[ \t]*\n|.)*)/g;
 const WORD = /(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s\\])+/g;
 
-/** Replaces each started image in the text with the result of `change`. */
+/**
+ * Replaces the image name in each `docker run`, `docker create` and `docker service create` command in the
+ * text with the result of `change`.
+ */
 export function withStartedImages(
   text: string,
   change: (image: string, program: string) => string,
@@ -30,7 +36,10 @@ export function withStartedImages(
   });
 }
 
-/** Each started image with the word that follows it. */
+/**
+ * Returns each image that the commands in `text` start, paired with the next word on the command line (the
+ * program to run).
+ */
 export function startedPrograms(text: string): (readonly [image: string, program: string])[] {
   const found: (readonly [string, string])[] = [];
   withStartedImages(text, (image, program) => {

@@ -1,4 +1,6 @@
-/** Entry point for the lab parser. The page loads it separately from the rest of this directory. */
+/**
+ * Entry point for the lab parser. The web page loads this module separately from the rest of this directory.
+ */
 export * from './check';
 export * from './collection';
 export * from './format/problems';

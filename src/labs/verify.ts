@@ -22,7 +22,7 @@ export interface LabCluster {
   writeFile(node: string, path: string, text: string): Soon<void>;
   chaos(line: string): Soon<{ readonly text: string; readonly exitCode: number }>;
   screen(node: string): NodeScreen;
-  /** The results of `chaos traffic`. Real clusters have none. */
+  /** Returns the request statistics of `chaos traffic`. Not available for real clusters. */
   requests?(): RequestReport | undefined;
 }
 type Soon<T> = T | Promise<T>;
@@ -47,12 +47,12 @@ export interface VerifyFailure {
   /** Line number in the lab's text. */
   readonly line: number;
   readonly text: string;
-  /** The most recent terminal output, if it may help. */
+  /** The most recent terminal output, included when it may help explain the failure. */
   readonly shown: string;
 }
 
 const SECOND = 1_000_000;
-/** Timeout for a command, and for checks that take time to pass. */
+/** Timeout for a lab command to finish, and for a lab check to pass. */
 const PATIENCE_US = 90 * SECOND;
 const LOOK_US = SECOND / 4;
 /** A program that prints nothing for this long is assumed to be waiting for input. */
@@ -222,7 +222,10 @@ class Player {
     await this.askQuestions(step);
   }
 
-  /** If a question's answer comes from a command, that command must produce one by now. */
+  /**
+   * Verifies that each question whose answer comes from a command can be answered by now: the command must
+   * succeed and print something.
+   */
   private async askQuestions({ parts, line }: LabStep): Promise<void> {
     for (const part of parts) {
       const asks = 'question' in part ? part.question.asks : undefined;
@@ -237,7 +240,10 @@ class Player {
     }
   }
 
-  /** Evaluates the checks against the cluster and the terminal output, as the guide does. */
+  /**
+   * Evaluates the lab step's checks against the cluster and the terminal output, as the lab panel on the page
+   * does.
+   */
   private async look(withScripts: boolean): Promise<void> {
     for (const [name, { node, terminal }] of this.terminals) {
       const from = this.seen.get(name) ?? 0;
@@ -299,7 +305,10 @@ class Player {
     return terminal;
   }
 
-  /** Fills in join tokens from a manager, as the guide does. */
+  /**
+   * Replaces `{worker-token}` or `{manager-token}` in a lab's text with the join token from a manager, as the
+   * page's lab guide does.
+   */
   private async fill(text: string): Promise<string> {
     const [whole, role] = /\{(worker|manager)-token\}/.exec(text) ?? [];
     if (whole === undefined) return text;

@@ -1,12 +1,12 @@
 /** Inputs and results of lab checks. */
 import type { NodeScreen, RequestReport } from '../api';
 
-/** The state that a check inspects. */
+/** The cluster state that a lab check inspects. */
 export interface LabView {
   readonly screens: Readonly<Record<string, NodeScreen>>;
   /** Output of each node's terminals since the step started. */
   readonly printed: Readonly<Record<string, string>>;
-  /** The results of `chaos traffic`, if there are any. */
+  /** The results of the requests that `chaos traffic` has sent, if any. */
   readonly requests?: RequestReport | undefined;
   /** Exit codes of check scripts, by `scriptKey`. Scripts that haven't exited have no entry. */
   readonly scripts?: Readonly<Record<string, number>>;
@@ -16,9 +16,12 @@ export interface CheckResult {
   readonly done: boolean;
   /** Progress text such as "2 of 5 so far"; '' for an all-or-nothing check. */
   readonly progress: string;
-  /** Whether there is partial progress. */
+  /** Whether the learner has made partial progress on the check. */
   readonly begun: boolean;
-  /** The check may pass briefly by accident, so it counts only if it also passes the next evaluation. */
+  /**
+   * True if the check could be passing only briefly, by accident. It then counts only if it also passes the
+   * next evaluation.
+   */
   readonly isUnsure?: boolean;
 }
 

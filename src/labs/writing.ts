@@ -1,3 +1,3 @@
-/** Entry point for the tools that lab authors need besides the parser. */
+/** Entry point for the lab authoring tools other than the parser. */
 export * from './verify';
 export * from './proposals';

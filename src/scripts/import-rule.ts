@@ -19,7 +19,7 @@ export const isTest = (file: string): boolean => /[.]test[.]tsx?$|\/testdata\//.
 const isDivided = (group: string) =>
   !Object.hasOwn(MODULES, group) && Object.keys(MODULES).some((name) => groupOf(name) === group);
 
-/** Why a file belongs to no layer, or undefined if it belongs to one. */
+/** Returns an error message if a source file belongs to no architecture layer, and undefined otherwise. */
 export function misplacement(file: string): string | undefined {
   if (isTest(file) || file.startsWith('workers/') || file === 'src/pure.canary.ts')
     return undefined;

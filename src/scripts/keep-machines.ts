@@ -64,7 +64,7 @@ function workerFiles(assets: string): readonly [entry: string, ...others: string
   return [entry, ...found];
 }
 
-/** The packing script as one file that needs only Node and npm. */
+/** Bundles the script that packs npm packages into one file that needs only Node and npm. */
 async function bundle(checkout: string, script: string): Promise<Uint8Array> {
   const result = await build({
     ...{ root: checkout, configFile: false, publicDir: false, logLevel: 'warn' },
@@ -75,7 +75,10 @@ async function bundle(checkout: string, script: string): Promise<Uint8Array> {
   return Buffer.from(output[0].code);
 }
 
-/** The files that the commit's `npm run gen:packs` needs, at the paths where the script looks for them. */
+/**
+ * Collects the files that `npm run gen:packs`, which builds the npm package archives, needs at the given
+ * commit. Each file is at the path where that script looks for it.
+ */
 async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
     readonly scripts: { readonly packs?: string };

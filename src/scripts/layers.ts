@@ -27,7 +27,7 @@ const groupsUpTo = (last: string) => GROUPS.slice(0, GROUPS.indexOf(last) + 1);
  * JavaScript engines.
  */
 export const PURE_GROUPS = groupsUpTo('sim');
-/** The groups that the simulator's workers are built from. */
+/** The groups of modules (top-level folders in src/) that the simulator's workers are built from. */
 export const SIMULATOR_GROUPS = groupsUpTo('host');
 /** Groups that may import any file in lower layers. All others must use a module's entry points. */
 export const TOOL_GROUPS = ['bin', 'testing', 'scripts'];
@@ -84,7 +84,10 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/sim/node/whole.ts',
 ];
 
-/** Launchers that installed systemd units start by their path. They stay where they are, and may import upward. */
+/**
+ * Entry scripts whose paths appear in installed systemd units. They must not be moved, so they may import
+ * from higher layers.
+ */
 export const LAUNCHERS: readonly string[] = [
   'src/backend/start.mjs',
   'src/headless/package/command.js',

@@ -84,7 +84,8 @@ async function main(): Promise<number> {
   const isOurs =
     values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
   try {
-    // Without the packs, a run that used `npm install` would end with a different hash.
+    // Build any missing npm package archives (packs). Without them, a run that used `npm install` would end
+    // with a different trace hash.
     makeMissingPacks();
     await replay(isOurs ? onTodaysMachines(run) : run, values.screens);
     return 0;

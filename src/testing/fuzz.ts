@@ -29,7 +29,7 @@ const LINES_MAX = 200;
 const LINES_IN_ALL = 100_000;
 /** Wall time after which one input counts as a hang. */
 const HANG_MS = 120_000;
-/** Number of swarms formed; seeds share them. */
+/** Number of distinct swarms to create. Each seed reuses one of them. */
 const SWARMS = 4;
 
 const KINDS = ['lines', 'cluster', 'images', 'contain', 'properties'];
@@ -147,7 +147,10 @@ function watch(): Promise<number> {
   });
 }
 
-/** Runs the deliberately injected faults; each may end only its own program, request or node. */
+/**
+ * Injects deliberate simulator bugs, and checks that each one terminates only the program, request or node in
+ * which it occurs.
+ */
 function runPlants(): number {
   const wrong = tryPlants();
   for (const what of wrong) console.log(`FAILED ${what}`);

@@ -59,7 +59,7 @@ function form(): InlineCluster {
 function round(cluster: InlineCluster, number: number): void {
   for (const node of cluster.nodes) cluster.exec(node, 'curl -s localhost:80 localhost:81');
   cluster.exec('node1', 'docker service ls; docker service ps nginx1; docker node ls');
-  // Update often at first, so each slot's history reaches its maximum length.
+  // Update the service often during the warm-up, so that each slot's task history reaches its maximum length.
   const changes = number < WARM_UP_ROUNDS ? number % 2 === 1 : number % 10 === 3;
   if (changes) cluster.exec('node1', 'docker service update -d --force nginx1');
   if (number % 10 === 6) cluster.power('node3', 'off');

@@ -46,7 +46,7 @@ async function json(engine: Asks, path: string): Promise<Record<string, unknown>
   return JSON.parse((await must(engine, 'GET', path)).toString()) as Record<string, unknown>;
 }
 
-/** The files of a container that never ran. */
+/** Lists an image's files by exporting a container that was created from it but never started. */
 async function files(engine: Asks, image: string): Promise<Map<string, string>> {
   const body = Buffer.from(JSON.stringify({ Image: image, Cmd: ['true'] }));
   const made = await must(engine, 'POST', '/containers/create', body, 'application/json');
@@ -54,7 +54,7 @@ async function files(engine: Asks, image: string): Promise<Map<string, string>> 
   const archive = await must(engine, 'GET', `/containers/${id}/export`);
   await must(engine, 'DELETE', `/containers/${id}?v=1`);
   const listing = listArchive(archive, true);
-  // Each engine creates these for the container, with its own timestamps.
+  // Ignore these paths: each engine creates them for the container, with its own timestamps.
   for (const name of ['.dockerenv', 'dev/console', 'dev/pts', 'dev/shm', 'etc/mtab'])
     listing.delete(name);
   for (const [name, line] of listing)
@@ -63,7 +63,10 @@ async function files(engine: Asks, image: string): Promise<Map<string, string>> 
   return listing;
 }
 
-/** The output of `docker history`; only the engine that built an image knows the IDs below the top one. */
+/**
+ * The output of `docker history`, with the ID and tags of only the first row. The other rows' IDs are known
+ * only to the engine that built the image.
+ */
 async function history(engine: Asks, name: string): Promise<unknown> {
   const rows = (await json(engine, `/images/${name}/history`)) as unknown as {
     Id: string;
@@ -84,7 +87,7 @@ async function compareImages(name: string, ours: Asks, real: Asks): Promise<void
   check(`${name}: files`, apart.slice(0, SHOWN), []);
 }
 
-/** Drydock builds and saves, the real engine loads and runs. */
+/** Builds and saves an image in Drydock, then loads and runs it in the real engine. */
 async function outward(ours: SimulatedEngine, real: RealEngine, recipe: Recipe): Promise<void> {
   const name = `out-${recipe.name}:1`;
   await build(ours, name, recipe, real.dir);
@@ -97,7 +100,7 @@ async function outward(ours: SimulatedEngine, real: RealEngine, recipe: Recipe):
   check(`${name}: Drydock runs it`, ours.run(`docker run --rm ${name}`), theirs);
 }
 
-/** The real engine builds and saves, Drydock loads and runs. */
+/** Tests the import direction: the real engine builds and saves an image, then Drydock loads and runs it. */
 async function inward(ours: SimulatedEngine, real: RealEngine, recipe: Recipe): Promise<void> {
   const name = `in-${recipe.name}:1`;
   await build(real, name, recipe, real.dir);

@@ -29,7 +29,7 @@ test.each([
     for (const [file, bytes] of Object.entries(files)) writeFileSync(join(lab, file), bytes);
     writeFileSync(`${lab}.zip`, zipSync(files));
 
-    // startSwarm({ run }) passes its file to this flag.
+    // `startSwarm({ run })` passes its saved run file to the `--run` flag.
     expect(readServeOptions(['--run', join(lab, 'start.txt')]).run).toBe(run);
     for (const path of [lab, `${lab}.zip`])
       expect(readRun(findLabs(path)[0]!.beside.get('start.txt')!)).toHaveProperty('run', run);

@@ -1,7 +1,7 @@
 /**
- * Sampling of long tests. A test file that is run by itself runs all its cases. The test driver (main.ts)
- * sets `DRYDOCK_TURN`, and then each group runs one shard. Shards partition the group, so N consecutive
- * values cover a group that is sampled one in N.
+ * Sampling of long-running tests. A test file that is run by itself runs all its cases. Under the test driver
+ * (main.ts), each group of cases is split into N shards, and only the shard that `DRYDOCK_TURN` selects runs.
+ * So N consecutive values of that variable cover the whole group.
  */
 import { appendFileSync, readFileSync } from 'node:fs';
 
@@ -9,17 +9,18 @@ export interface Sampling<T> {
   /** `npm test` runs one in this many cases. */
   readonly oneIn: number;
   /**
-   * The sampling rate for `npm test -- --full`, where only browser tests and statistical runs may skip cases.
+   * `npm test -- --full` runs one in this many cases. Only browser tests and statistical runs may skip cases
+   * in that mode.
    */
   readonly oneInFull?: number;
   /**
-   * The file or folder that holds a case, relative to the project root. The case always runs if that path has
-   * changed.
+   * Returns the file or folder that holds a test case, relative to the project root. The case is never
+   * skipped if that path has changed.
    */
   readonly pathOf?: (each: T) => string;
 }
 
-/** One line of the driver's closing report. */
+/** One line of the test driver's final report: how many of a group's cases were run. */
 export interface SampleRecord {
   readonly group: string;
   readonly played: number;
@@ -51,7 +52,10 @@ export function shard<T>(
   return cases.filter((each, i) => i % shards === own || hasChanged(pathOf?.(each)));
 }
 
-/** Like `shard`, with the driver's settings; reports the skipped cases to the driver. */
+/**
+ * Selects the test cases to run, like `shard` but with the test driver's settings, and reports to the driver
+ * how many were skipped.
+ */
 export function sample<T>(group: string, cases: readonly T[], sampling: Sampling<T>): T[] {
   const folder = process.env['DRYDOCK_SUITE'];
   if (folder === undefined) return shard(cases, sampling, process.env, []);

@@ -19,7 +19,10 @@ const LENGTHS: readonly number[] = [
 const END = 256;
 
 interface CodeTable {
-  /** For each length: the first code, and the symbols of that length in order. */
+  /**
+   * For each code length in bits: the first Huffman code of that length, and the symbols with codes of that
+   * length, in order.
+   */
   readonly first: readonly number[];
   readonly symbols: readonly (readonly number[])[];
 }

@@ -93,7 +93,7 @@ export class ProtoWriter {
 export interface ProtoField {
   readonly field: number;
   readonly number: number;
-  /** For a varint: all 64 bits, unsigned. */
+  /** The value of a varint field as an unsigned 64-bit integer. */
   readonly big: bigint;
   readonly bytes: Uint8Array;
 }

@@ -10,7 +10,7 @@ export const DOCKERFILE_FRONTEND: ByRelease<{
    */
   readonly words: string;
   readonly definitionWords: string;
-  /** Heredocs, `COPY --link` and similar features need no `# syntax=` line. */
+  /** Whether heredocs, `COPY --link` and similar features work without a `# syntax=` line. */
   readonly isModern: boolean;
   /** .dockerignore is read after the images are resolved, not together with the Dockerfile. */
   readonly ignoresLate: boolean;
@@ -83,9 +83,12 @@ export const EXPOSE_HISTORY: ByRelease<(ports: readonly string[]) => string> = {
 
 /** The client's build progress display. */
 export const BUILD_DISPLAY: ByRelease<{
-  /** Each step is followed by its digest. */
+  /** Whether the progress output shows each build step's digest after the step. */
   readonly showsDigests: boolean;
-  /** Steps are numbered when they are first shown, not when they are first reported. */
+  /**
+   * Whether build steps are numbered when they are first displayed, rather than when the daemon first reports
+   * them.
+   */
   readonly numbersWhenShown: boolean;
   /** A failed step's last output is repeated at the end, without the step number. */
   readonly repeatsLogs: boolean;
@@ -112,15 +115,15 @@ export const BUILDKIT_VERSION: ByRelease<{
   '28': { version: 'v0.25.2', revision: 'dcc0fe5e96ae78919b30057d0804c52f13a2eb7e' },
 };
 
-/** The buildx plugin that ships with the client. */
+/** The version of the buildx plugin that ships with the client. */
 export const BUILDX_VERSION: ByRelease<{ readonly version: string; readonly revision: string }> = {
   '20.10': { version: '', revision: '' },
   '28': { version: 'v0.29.1', revision: 'a32761aeb3debd39be1eca514af3693af0db334b' },
 };
 
 /**
- * The cache export message of a build with `BUILDKIT_INLINE_CACHE`, and the separate step (if any) that shows
- * it after the image is done.
+ * For a build with `BUILDKIT_INLINE_CACHE`: the status message of the cache export, and the name of the
+ * separate step that shows the message after the image is exported ('' if there is no such step).
  */
 export const INLINE_CACHE_WORDS: ByRelease<{ readonly step: string; readonly status: string }> = {
   '20.10': { step: 'exporting cache', status: 'preparing build cache for export' },

@@ -1,7 +1,7 @@
 /** Version differences in the classic builder's output. */
 import type { ByRelease } from './release';
 
-/** The message for removing a step's intermediate container. */
+/** The message that is printed when a step's intermediate container is removed. */
 export const INTERMEDIATE_REMOVED: ByRelease<(id: string) => string> = {
   '20.10': (id) => `Removing intermediate container ${id}\n`,
   '28': (id) => ` ---> Removed intermediate container ${id}\n`,

@@ -3,11 +3,11 @@ import { wordTable } from '../../lib/base';
 import { goQuote } from '../../lib/go-compat';
 import type { ByRelease } from './release';
 
-/** A command as it appears in its error messages. */
+/** The details of a CLI command that its usage errors include. */
 interface Called {
   /** The full command name, such as "docker service create". */
   readonly path: string;
-  /** The text after "Usage:  ". */
+  /** The command's synopsis, which is printed after "Usage:  ". */
   readonly usage: string;
   readonly summary: string;
 }
@@ -132,13 +132,13 @@ export const MISSING_OBJECT_WORDING: ByRelease<'client' | 'daemon'> = {
   '28': 'daemon',
 };
 
-/** The error from `docker service inspect` and similar commands. */
+/** The format of the error that `docker service inspect` and similar commands print when they fail. */
 export const NOT_INSPECTED: ByRelease<(message: string, code: number) => string> = {
   '20.10': (message, code) => `Status: ${message}, Code: ${code}`,
   '28': (message) => message,
 };
 
-/** The line that `docker network rm` prints after reporting each failure. */
+/** The final line that `docker network rm` prints if any removal failed, after the individual errors. */
 export const NETWORKS_NOT_REMOVED: ByRelease<string> = { '20.10': '', '28': 'exit status 1' };
 
 const unreadable = (file: string, why: string) =>
@@ -162,7 +162,10 @@ export const EMPTY_CONTENT: ByRelease<string | undefined> = {
   '28': 'data is empty',
 };
 
-/** The error for `docker secret create x`. In 20.10 the daemon rejects the empty secret instead. */
+/**
+ * The client's error for `docker secret create NAME` without a file argument. The 20.10 client has no such
+ * check; the daemon rejects the empty secret instead.
+ */
 export const SECRET_NEEDS_FILE: ByRelease<string> = {
   '20.10': '',
   '28': 'secret file is required',
@@ -185,7 +188,7 @@ export const BAD_PORT: ByRelease<(port: string, why: string) => string> = {
   '28': (port, why) => `Error: invalid port (${port}): ${why}`,
 };
 
-/** The spelling of an unpublished port in the error: in full, or as the user typed it. */
+/** How the error for an unpublished port shows that port: with its protocol, or as the user typed it. */
 export const UNPUBLISHED_PORT: ByRelease<(whole: string, typed: string) => string> = {
   '20.10': (whole) => whole,
   '28': (_whole, typed) => typed,

@@ -2,8 +2,8 @@
 import type { ByRelease } from './release';
 
 /**
- * The last line of a service's progress output. `name` is the name given to the command, or the ID after
- * `create`.
+ * The last line of a service's progress output. `name` is the service name that was passed to the command or,
+ * for `service create`, the new service's ID.
  */
 export const CONVERGED: ByRelease<(name: string) => string> = {
   '20.10': () => 'Service converged',
@@ -136,7 +136,10 @@ export const DISK_USAGE_IMAGE_SIZE: ByRelease<'VirtualSize' | 'Size'> = {
   '28': 'Size',
 };
 
-/** The type of an image's config: the container config, or the OCI config, which omits empty fields. */
+/**
+ * The Go type that the client decodes an image's config into: the container config type, or the OCI config
+ * type, which omits empty fields.
+ */
 export const IMAGE_CONFIG: ByRelease<'Config' | 'OciConfig'> = {
   '20.10': 'Config',
   '28': 'OciConfig',
@@ -169,7 +172,7 @@ export const COMPOSE_VERSIONS: ByRelease<{ readonly newest: number; readonly unn
 /** Whether `--format json` selects JSON output instead of being a template that prints "json". */
 export const JSON_IS_A_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** The client lines that `docker info` prints before the context. */
+/** The lines that `docker info` prints in its Client section before the "Context:" line. */
 export const CLIENT_INFO_START: ByRelease<(version: string) => string> = {
   '20.10': () => '',
   '28': (version) => ` Version:    ${version}\n`,
@@ -201,7 +204,7 @@ export const CONTEXT_COLUMNS: ByRelease<readonly string[]> = {
 /** Whether a swarm object's version is printed as a number instead of a struct. */
 export const VERSION_IS_A_NUMBER: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Fields that the client's Go structs do not have yet. */
+/** API fields that are missing from each client release's Go structs, by struct name. */
 export const MISSING_FIELDS: ByRelease<Readonly<Record<string, readonly string[]>>> = {
   '20.10': {
     HealthConfig: ['StartInterval'],

@@ -40,7 +40,7 @@ const CLIENT_SENTENCES: ByRelease<readonly (readonly [was: string, is: string])[
   ],
 };
 
-/** An error as that release prints it. It may span several lines. */
+/** Rewords an error message the way the given client release prints it. The message may span several lines. */
 export function inWordsOf(release: Release, text: string): string {
   const sentences = new Map(valueIn(release, CLIENT_SENTENCES));
   return text

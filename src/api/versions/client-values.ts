@@ -21,7 +21,7 @@ export const NAMES_DEFAULT_NETWORK: ByRelease<boolean> = { '20.10': false, '28':
 /** Whether a bind mount's source may be a relative path, as in `docker run -v ./folder:/data`. */
 export const BINDS_RELATIVE_PATHS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** The keys of `--network name=...` that set the endpoint's address and similar options. */
+/** The keys that `--network name=...` accepts for setting the endpoint's addresses and similar options. */
 export const NETWORK_KEYS: ByRelease<readonly string[]> = {
   '20.10': ['ip', 'ip6'],
   '28': ['ip', 'ip6', 'mac-address', 'link-local-ip', 'gw-priority'],
@@ -105,7 +105,10 @@ export const BAD_PUBLISH: ByRelease<{
 
 const PRETTY = 'annot supply extra formatting options to the pretty template';
 
-/** The error for `docker node inspect --format prettyx`. For services the message is still capitalized. */
+/**
+ * The error for `docker node inspect --format prettyx`. Release 28 starts it in lowercase, except for
+ * services.
+ */
 export const NO_PRETTY_TEMPLATE: ByRelease<(noun: string) => string> = {
   '20.10': () => `C${PRETTY}`,
   '28': (noun) => (noun === 'service' ? 'C' : 'c') + PRETTY,

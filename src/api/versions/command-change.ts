@@ -15,7 +15,7 @@ export interface AddedFlag {
   readonly deprecated?: string;
 }
 
-/** A command's differences from the oldest release. */
+/** The ways in which a CLI command differs from its form in the oldest supported Docker release. */
 export interface CommandChange {
   /**
    * The command's description in its group's command list. Also the first sentence of the command's own help
@@ -31,11 +31,11 @@ export interface CommandChange {
   readonly isHidden?: true;
   readonly isMissing?: true;
   readonly aliases?: readonly string[];
-  /** The aliases that the help lists, if it omits some. */
+  /** The aliases shown in the command's help. Set only if the help doesn't show all of them. */
   readonly listedAliases?: readonly string[];
   /** Help text for flags, by name. */
   readonly help?: Readonly<Record<string, string>>;
-  /** The value type that the help shows for flags, by name. */
+  /** The value type that the help text shows for each flag, keyed by flag name. */
   readonly takes?: Readonly<Record<string, string>>;
   /** Flags that still work but are no longer shown. */
   readonly hidden?: readonly string[];

@@ -5,10 +5,13 @@
 import { goQuote } from '../../lib/go-compat';
 import { valueIn, type ByRelease, type Release } from './release';
 
-/** A rewrite rule for matching messages. The status stays the same unless one is given. */
+/**
+ * A rule that rewrites the error messages matching a pattern. The HTTP status stays the same unless the rule
+ * gives one.
+ */
 type Retold = readonly [was: RegExp, is: string, status?: number];
 
-/** A rule for a message that now starts with a lowercase letter. */
+/** Creates a rewrite rule for an error message that starts with a lowercase letter in newer releases. */
 const small = (words: string): Retold => {
   const [first = '', ...rest] = words;
   return [new RegExp(`(^|: )${words}`), `$1${first.toLowerCase()}${rest.join('')}`];
@@ -111,7 +114,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
   ],
 };
 
-/** Rewords an error for that release. */
+/** Rewrites an engine error to match the wording of the given Docker release. */
 export function withWording<E extends { readonly status: number; readonly message: string }>(
   release: Release,
   error: E,

@@ -119,7 +119,7 @@ export const VOLUME_CREATED_AGAIN: ByRelease<boolean> = { '20.10': true, '28': f
 /** Whether all errors in a container's network settings are reported together when it is created. */
 export const REPORTS_ALL_NETWORK_ERRORS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether a container that requests nonexistent namespaces is rejected when it is created. */
+/** Whether a container that asks to join a nonexistent namespace is rejected as early as its creation. */
 export const CHECKS_NAMESPACES_EARLY: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /**
@@ -138,8 +138,9 @@ export const NEW_NETWORK: ByRelease<{
 };
 
 /**
- * Network addresses in `inspect`: whether the default bridge lists its gateway, the value for a network
- * without addresses, and whether an internal network gives its containers a gateway.
+ * Release differences in the network addresses that `inspect` shows: whether the default bridge lists its
+ * gateway, whether a network without addresses shows `null` or `[]`, and whether an internal network gives
+ * its containers a gateway.
  */
 export const NETWORK_ADDRESSES: ByRelease<{
   readonly includesBridgeGateway: boolean;
@@ -185,7 +186,7 @@ export const INGRESS_SECONDS: ByRelease<number> = { '20.10': 1.2, '28': 0.1 };
 export const HOST_DEFAULTS: ByRelease<{
   readonly networkMode: string;
   readonly restartPolicy: string;
-  /** The runtime reported before the first start. */
+  /** The OCI runtime that `docker inspect` reports for a container that has never been started. */
   readonly runtime: string | undefined;
   readonly maskedPaths: readonly string[];
 }> = {
@@ -234,7 +235,7 @@ export const FILTER_WORDS: ByRelease<{
   '28': { yes: ['1', 'true'], no: ['0', 'false'] },
 };
 
-/** Filters that `docker images` supports in addition to the original ones. */
+/** The filters that `docker images` supports in each release, beyond those of Docker 20.10. */
 export const MORE_IMAGE_FILTERS: ByRelease<readonly string[]> = { '20.10': [], '28': ['until'] };
 
 /**
@@ -273,7 +274,7 @@ export const WAIT_INCLUDES_EMPTY_ERROR: ByRelease<boolean> = { '20.10': true, '2
 /** Whether a kernel memory limit gets a deprecation warning. */
 export const WARNS_OF_KERNEL_MEMORY: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Limits that `inspect` no longer shows. */
+/** Resource limit fields that `docker inspect` omits in each release. */
 export const HIDDEN_LIMITS: ByRelease<readonly string[]> = {
   '20.10': [],
   '28': ['KernelMemory', 'KernelMemoryTCP'],

@@ -10,7 +10,7 @@ export const RELEASES = ['20.10', '28'] as const;
 export type Release = (typeof RELEASES)[number];
 export const OLDEST = RELEASES[0];
 
-/** The representative version of each release. */
+/** The exact Docker version that represents each supported release. */
 const VERSIONS: Readonly<Record<Release, string>> = { '20.10': '20.10.24', '28': '28.5.2' };
 
 /** The default engine version for nodes. */
@@ -30,8 +30,8 @@ export function versionNamed(text: string | undefined | null): string | undefine
 export type ByRelease<T> = { readonly [OLDEST]: T } & { readonly [R in Release]?: T };
 
 /**
- * The release that a version behaves like: "28.5.2" like 28, "25.0.1" like the nearest older release, "19.03"
- * like the oldest.
+ * Maps a Docker version to the simulated release whose behavior it gets: "28.5.2" to 28, "25.0.1" to the
+ * nearest older release, and "19.03" to the oldest.
  */
 export function releaseOf(version: string): Release {
   return RELEASES.findLast((release) => !isBefore(version, release)) ?? OLDEST;

@@ -31,7 +31,7 @@ const TYPES_28: Readonly<Record<string, string>> = wordTable({
   'volume.VolumeCreateBody': 'volume.CreateOptions',
 });
 
-/** Go's type mismatch error, with that release's type names. */
+/** Rewrites Go's JSON type mismatch error to use the type names of each Docker release. */
 export const MISFIT: ByRelease<(sentence: string) => string> = {
   '20.10': (sentence) => sentence,
   '28': (sentence) =>
@@ -79,7 +79,7 @@ export const SEARCH_LIMIT: ByRelease<{
 export const REFERENCES: ByRelease<{
   /** The error for a name with uppercase characters includes the name. */
   readonly includesName: boolean;
-  /** In `UPPER/app`, UPPER is treated as the registry host. */
+  /** Whether an uppercase first component, as in `UPPER/app`, is treated as the registry host. */
   readonly capitalsAreDomain: boolean;
   /** The length limit applies to the name without its domain. */
   readonly limitsPath: boolean;

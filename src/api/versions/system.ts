@@ -61,7 +61,7 @@ export const HAS_SNAPSHOTTER: ByRelease<boolean> = { '20.10': false, '28': true 
 /** The format of the engine ID: groups of characters, or a UUID. */
 export const ENGINE_ID: ByRelease<'groups' | 'uuid'> = { '20.10': 'groups', '28': 'uuid' };
 
-/** Extra fields at the end of a swarm task. */
+/** Extra fields that a release appends to a swarm task in API responses. */
 export const TASK_FIELDS: ByRelease<{ readonly Volumes?: null }> = {
   '20.10': {},
   '28': { Volumes: null },

@@ -27,7 +27,10 @@ const TLS_PORT = 2376;
 const CERTIFICATES = ['ca.pem', 'cert.pem', 'key.pem'] as const;
 const ANSWER_MS = 8000;
 
-/** Parses a host. Throws an Error with a message for the user who typed it. */
+/**
+ * Parses a Docker host address, such as `unix:///run/docker.sock`. If it is invalid, throws an Error whose
+ * message is meant for the user.
+ */
 export function readAddress(name: string, environment: ClientEnvironment): EngineAddress {
   const [, scheme = 'tcp', rest = ''] = /^(?:([a-z]+):\/\/)?(.*)$/.exec(name) ?? [];
   if (scheme === 'unix') {

@@ -2,7 +2,10 @@
 import type { SystemInfo } from '../../api';
 import { greet, type EngineAddress } from './address';
 
-/** Rejects with one line for each host that cannot be used. */
+/**
+ * Returns each engine's system info. If any hosts cannot be used, throws an error that lists them, one per
+ * line.
+ */
 export async function greetAll(addresses: readonly EngineAddress[]): Promise<SystemInfo[]> {
   const tried = await Promise.allSettled(addresses.map(greet));
   const wrong = tried.flatMap((each) =>

@@ -18,7 +18,7 @@ const LOOKS: readonly RegExp[] = [
   `(services|tasks)/${NAME}/logs`,
 ].map((route) => new RegExp(`^(?:${route})$`));
 
-/** Waiting for a container to exit changes nothing. */
+/** This route is allowed because waiting for a container to exit changes nothing. */
 const WAIT = new RegExp(`^containers/${NAME}/wait$`);
 /** This route returns a file's size and mode, not its contents. */
 const STAT = new RegExp(`^containers/${NAME}/archive$`);

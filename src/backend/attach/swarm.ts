@@ -1,7 +1,7 @@
 /**
- * An existing swarm. Each given engine is reached through our own proxy, which forwards only read-only
- * requests, and is watched like a node of a cluster that we created. Nodes without a given address are shown
- * as the managers report them.
+ * Attachment to an existing swarm. Each engine whose address was given is reached through our own proxy,
+ * which forwards only read-only requests, and is watched like a node of a cluster that we created. All other
+ * nodes are shown as the managers report them.
  */
 import { rmSync } from 'node:fs';
 import type { Server } from 'node:net';
@@ -22,7 +22,7 @@ import { makeSocketFolder, openBench, prepareBenches, printAndExit } from './wor
 interface Engine {
   readonly plan: { readonly name: string; readonly address: string };
   readonly power: 'on';
-  /** The read-only proxy socket. */
+  /** The socket of the proxy that gives read-only access to this engine. */
   readonly socket: string;
   /** The proxy socket for users who may change the swarm. */
   readonly open: string | undefined;
@@ -34,7 +34,7 @@ const CHANGING = 'This is a real swarm. Your commands change it.';
 const WITHOUT_PROXY = `Drydock is not attached to this node's engine. To open a terminal here, add its address to "--attach".`;
 const NOT_OURS = "Drydock doesn't control the nodes or links of an attached swarm";
 
-/** A node whose engine address wasn't given. */
+/** The placeholder for a swarm node whose engine address wasn't passed to `--attach`. */
 const UNNAMED: RealMachine = {
   power: 'on',
   socket: '/dev/null',
@@ -51,7 +51,10 @@ export class AttachedSwarm {
     private readonly folder: string,
   ) {}
 
-  /** Rejects with one line for each host that cannot be used. */
+  /**
+   * Connects to the engines at these addresses. Rejects with an error that has one line for each host that
+   * cannot be used.
+   */
   static async open(
     addresses: readonly EngineAddress[],
     writable: boolean,
@@ -96,7 +99,7 @@ export class AttachedSwarm {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** The swarm as seen by a user with or without write access. */
+  /** Returns an interface to the swarm that is read-only unless `mayChange` is set. */
   seenBy(mayChange: boolean): RealCluster {
     const machine = (name: string) => this.machine(name, mayChange);
     const refuse = () => Promise.reject(new Error(NOT_OURS));
@@ -134,7 +137,7 @@ export class AttachedSwarm {
     return { power, socket, openTerminal };
   }
 
-  /** The cluster state from a manager, preferably one that is responding. */
+  /** The cluster state as reported by one of the managers, preferably one that is responding. */
   private get cluster(): Cluster | undefined {
     const managers = this.engines.filter(({ watch }) => watch.cluster);
     return (managers.find(({ watch }) => !watch.silent) ?? managers[0])?.watch.cluster;

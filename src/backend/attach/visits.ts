@@ -39,7 +39,10 @@ export class Visits implements Clusters {
     };
   }
 
-  /** An attached swarm's web pages are at its own addresses, so there is nothing to proxy. */
+  /**
+   * There is nothing to proxy: the browser reaches an attached (external) swarm's published ports at the
+   * swarm's own addresses.
+   */
   visit(): Promise<undefined> {
     return Promise.resolve(undefined);
   }

@@ -14,9 +14,9 @@ import { NODE_ROOT } from '../cluster/user-namespace';
 
 export interface Bench {
   readonly name: string;
-  /** The proxy's Unix socket, owned by NODE_ROOT. */
+  /** The Unix socket of the Engine API proxy, owned by the user ID NODE_ROOT. */
   readonly proxy: string;
-  /** Printed before the first prompt. */
+  /** The text printed before the first shell prompt. */
   readonly greeting: string;
 }
 
@@ -31,7 +31,10 @@ const FILES_MAX_BYTES = String(64 << 20);
 const GROUP = 'terminals';
 const GREETING_SCRIPT = 'printf "\\033[2m%s\\033[0m\\n" "$1"; exec bash --login';
 
-/** All terminals share these limits, since they only need to run a client. */
+/**
+ * Creates one cgroup whose resource limits all terminals share. That is enough, since they only run a docker
+ * client.
+ */
 export async function prepareBenches(groups: ControlGroups): Promise<void> {
   await groups.makeNode(GROUP, LIMITS, 0);
 }
@@ -71,7 +74,7 @@ export function printAndExit(cols: number, rows: number, text: string): IPty {
   return openPty(['printf', '%s', text], cols, rows);
 }
 
-/** Creates a folder for proxy sockets that NODE_ROOT can access. */
+/** Creates a folder for proxy sockets. The host user that is root inside a node (NODE_ROOT) can access it. */
 export function makeSocketFolder(path: string): void {
   mkdirSync(path, { recursive: true, mode: 0o711 });
 }

@@ -1,6 +1,6 @@
 /**
- * One session's cluster: nodes on their own LAN, each with a watcher on its engine. It supports the same
- * `chaos` language as the simulator, applied to real nodes and links.
+ * One user session's cluster: nodes on their own LAN, and a monitor for each node's engine. It supports the
+ * same `chaos` commands as the simulator, applied to real nodes and links.
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -77,7 +77,7 @@ const DISK_IS_FULL =
 /** The fraction of a cluster's disk quota that is reserved for pushed images. */
 const HUB_PART = 0.25;
 const FULL_PART = 0.9;
-/** The minimum that a node needs for its engine's own files. */
+/** The minimum disk space that a node needs for its Docker engine's own files. */
 const MACHINE_BYTES = 100 * 2 ** 20;
 /**
  * Reads the conntrack tables of the node and of the ingress sandbox, which receives traffic for published
@@ -130,7 +130,7 @@ export class ManagedCluster {
   private leaving: readonly string[] = [];
   private hubState: HubState = 'up';
   private lastNumber = 0;
-  /** The number of nodes that are being changed right now. */
+  /** The number of nodes with a change in progress. */
   private changing = 0;
   /** Called when the data needed to resume the cluster (its `ClusterRecord`) changes. */
   onChange: (() => void) | undefined;
@@ -164,8 +164,8 @@ export class ManagedCluster {
   }
 
   /**
-   * Resumes an earlier backend's cluster: running nodes keep running, nodes that were running are powered on
-   * again, and broken links stay broken.
+   * Resumes a cluster that an earlier backend process left behind. Nodes that are still running keep running,
+   * nodes that have stopped since then are powered on again, and broken links stay broken.
    */
   static async resume(record: ClusterRecord, driver: Driver): Promise<ManagedCluster> {
     const { plan, site, lastNumber, machines, links, chaos, hub } = record;
@@ -314,7 +314,10 @@ export class ManagedCluster {
     return name;
   }
 
-  /** Sets a new quota. Nothing that already exists is removed. */
+  /**
+   * Sets the cluster's node and disk quotas. Existing nodes and data are kept, even if they exceed the new
+   * quotas.
+   */
   async allow(quota: Pick<ClusterPlan, 'nodesMax' | 'diskBytes'>): Promise<void> {
     const { nodesMax, diskBytes } = this.plan;
     if (this.changing > 0 || (quota.nodesMax === nodesMax && quota.diskBytes === diskBytes)) return;
@@ -485,7 +488,10 @@ export class ManagedCluster {
   }
 }
 
-/** The Hub's state after these faults. All nodes share one Hub, so they all get the same fault. */
+/**
+ * The state of the cluster's Docker Hub after these faults, or undefined if none affects it. All nodes share
+ * one Hub, so a registry fault applies to all of them.
+ */
 function hubAfter(entries: ChaosEffect['entries']): HubState | undefined {
   const faults = entries.flatMap(({ input }) => (input?.kind === 'fault' ? [input.fault] : []));
   const [down, limit] = (['registry-down', 'registry-limit'] as const).map((kind) =>

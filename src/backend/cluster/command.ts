@@ -29,7 +29,7 @@ export const HOST_ENVIRONMENT = {
 export const DETACHED = { env: HOST_ENVIRONMENT, detached: true };
 
 const TIMEOUT_MS = 60_000;
-/** Grace period for a program whose stream has been closed. */
+/** How long a child process may keep running after its stream is closed, before it is killed. */
 const LINGER_MS = 5000;
 /** Time to drain a program's pipes after it exits. */
 const REST_MS = 1000;
@@ -107,10 +107,11 @@ export function bothEnds(command: readonly string[], ended?: () => void): Duplex
     ...DETACHED,
   });
   const line = Duplex.from({ readable: child.stdout, writable: child.stdin });
-  // The program may still need to forward the last data written to it.
+  // Kill the program only after a delay, because it may still need to forward the last data written to it.
   line.once('close', () => setTimeout(() => child.kill('SIGKILL'), LINGER_MS).unref());
   child.once('close', () => ended?.());
-  // The stream's owner gets errors through its own listener. Later errors can be ignored.
+  // Ignore errors here. The caller gets them through its own listener on the stream, and those that arrive
+  // later don't matter.
   for (const end of [line, child]) end.on('error', () => undefined);
   return line;
 }

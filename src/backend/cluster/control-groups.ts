@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
 export interface Hierarchy {
-  /** The mount point. */
+  /** The mount point of the cgroup hierarchy. */
   readonly path: string;
   readonly version: 1 | 2;
   readonly controllers: readonly string[];
@@ -44,7 +44,10 @@ const LIMITING = ['cpu', 'memory', 'pids'];
 const MOVE_TRIES = 100;
 const KILL_TRIES = 1500;
 const KILL_PAUSE_MS = 20;
-/** After this many tries, all remaining processes are killed at once, in any order. */
+/**
+ * After this many attempts to empty a cgroup, all its remaining processes are killed at once. Until then,
+ * those in nested PID namespaces are killed first.
+ */
 const PATIENT_TRIES = 250;
 
 /** Parses the cgroup hierarchies from `/proc/mounts`. v2 is used only if v1 has no limiting controllers. */
@@ -57,7 +60,8 @@ export function hierarchiesOf(mounts: string): readonly Hierarchy[] {
     else if (type === 'cgroup') found.push({ path, version: 1, controllers: namesOf(options) });
   }
   const first = found.filter(({ version }) => version === 1);
-  // Some VPNs mount just net_cls as v1 alongside v2.
+  // Use cgroup v1 only if it has controllers that limit resources: some VPN clients mount just net_cls as v1
+  // on a v2 host.
   const limits = first.some(({ controllers }) =>
     controllers.some((name) => LIMITING.includes(name)),
   );
@@ -102,7 +106,7 @@ export function limitSettings(
 
 /**
  * The I/O throttling settings for a disk, by device number. In cgroup v1, child cgroups don't inherit them:
- * they apply to the engine and the shells in the box, but not to its containers.
+ * they apply to the engine and the shells in the node's own cgroup (`box`), but not to its containers.
  */
 export function paceSettings(
   { version, controllers }: Hierarchy,
@@ -124,7 +128,7 @@ export function paceSettings(
 export class ControlGroups {
   readonly hierarchies = hierarchiesOf(readFileSync('/proc/mounts', 'utf8'));
 
-  /** `name` is the cgroup of the whole backend. */
+  /** `name` is the name of the top-level cgroup that belongs to this backend. */
   constructor(readonly name: string) {}
 
   /**
@@ -141,7 +145,7 @@ export class ControlGroups {
     }
   }
 
-  /** Creates a cgroup and its parents. The host's own processes may run in it. */
+  /** Creates a cgroup and its parents. Processes of the host itself may be placed in the new cgroup. */
   make(path: string): void {
     for (const hierarchy of this.hierarchies) {
       let folder = hierarchy.path;
@@ -155,7 +159,10 @@ export class ControlGroups {
     }
   }
 
-  /** Creates a node's two cgroups. The inner one belongs to `owner`. */
+  /**
+   * Creates a node's two nested cgroups. The outer one enforces the limits, and the inner one is delegated to
+   * the user `owner`.
+   */
   async makeNode(path: string, limits: Limits, owner: number): Promise<void> {
     this.make(`${path}/box`);
     for (const hierarchy of this.hierarchies) {
@@ -170,7 +177,10 @@ export class ControlGroups {
     }
   }
 
-  /** `device` is the device number of the node's disk, as MAJOR:MINOR. */
+  /**
+   * Limits the disk I/O rate of a node's cgroup. `device` is the device number of the node's disk, as
+   * MAJOR:MINOR.
+   */
   paceDisk(path: string, device: string, pace: DiskPace): void {
     for (const hierarchy of this.hierarchies) {
       for (const [file, value] of paceSettings(hierarchy, device, pace))
@@ -186,7 +196,7 @@ export class ControlGroups {
     });
   }
 
-  /** Wraps a command so that it runs in that cgroup. */
+  /** Wraps a command so that it runs in the cgroup at `path`. */
   within(path: string, command: readonly string[]): string[] {
     const groups = this.hierarchies.map((each) => join(each.path, this.name, path));
     const move =
@@ -195,8 +205,8 @@ export class ControlGroups {
   }
 
   /**
-   * In cgroup v2 a cgroup with children can't contain processes. This moves the processes that started in the
-   * box to `box/init`, which is then the cgroup to use when entering the node.
+   * Moves the processes that started in the node's cgroup (`box`) to `box/init`, because in cgroup v2 a
+   * cgroup with children can't contain processes. Returns the cgroup to use when entering the node.
    */
   settle(path: string): string {
     const [hierarchy] = this.hierarchies;
@@ -249,13 +259,14 @@ export class ControlGroups {
   }
 
   /**
-   * Kills all processes in a cgroup and removes it. Programs that entered a node have a parent outside that
-   * reaps them, and without it the PID namespace may never be destroyed. Those parents are killed last.
+   * Kills all processes in a cgroup and removes it. A program that entered a node's namespaces is reaped by a
+   * parent process outside them. Those parents are killed last, because the PID namespace may never be
+   * destroyed without them.
    */
   async remove(path: string): Promise<void> {
     const folders = this.hierarchies.map((each) => join(each.path, this.name, path));
     for (let tries = 0; tries < KILL_TRIES; tries++) {
-      // Frozen processes can't fork.
+      // Freeze the processes first, so that they can't fork while they are being killed.
       this.freeze(path, true);
       const pids = this.processes(path);
       const inside = pids.filter(isInNamespace);

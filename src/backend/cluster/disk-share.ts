@@ -10,11 +10,11 @@ export interface DiskSpace {
 }
 
 export interface DiskShare {
-  /** The number of clusters that fit. */
+  /** The number of clusters that fit on the host's disk. */
   readonly clusters: number;
   /** The quota per cluster. */
   readonly bytes: number;
-  /** The reserve that stays free. */
+  /** The amount of the host's disk space that must stay free. */
   readonly floorBytes: number;
 }
 

@@ -63,8 +63,8 @@ export interface Body {
    */
   startEngine(socket: string): Promise<() => boolean>;
   /**
-   * The command that runs a program in the node as root. `terminal` names the program's terminal, if it has
-   * one.
+   * Builds the command line that runs a program in the node as root. `terminal` is the name of the program's
+   * terminal, if it has one.
    */
   inside(program: readonly string[], terminal?: string): string[];
   /** Ends the programs on a terminal that nobody is viewing anymore. */
@@ -83,7 +83,7 @@ export interface Driver {
    * behind.
    */
   openLan(session: string, left?: SiteRecord): Promise<Lan>;
-  /** A warning to show first to anyone who uses these nodes. */
+  /** A warning about this driver's nodes, shown to users before they use them. */
   readonly caution?: string;
   /** Whether the session's shared resources, as an earlier backend left them, are still running. */
   runs(session: string, left: SiteRecord): boolean;

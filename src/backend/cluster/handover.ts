@@ -19,7 +19,10 @@ import type { ClusterRecord } from './cluster';
 
 export interface ProcessMark {
   readonly pid: number;
-  /** Identifies the kernel's boot and the process's start time within that boot. */
+  /**
+   * The kernel's boot ID and the process's start time, which distinguish the process from a later one with
+   * the same PID.
+   */
   readonly since: string;
 }
 
@@ -90,7 +93,8 @@ export function readRecords(sessions: string): SessionRecord[] {
       const record = JSON.parse(readFileSync(join(sessions, name, FILE), 'utf8')) as SessionRecord;
       return record.format === FORMAT && record.member === name ? [record] : [];
     } catch {
-      // The cluster hadn't started yet, or belongs to another release.
+      // The session has no readable record: its cluster never started, or was created by another Drydock
+      // release.
       return [];
     }
   });

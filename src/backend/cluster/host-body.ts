@@ -1,8 +1,8 @@
 /**
  * A node implemented as a process tree in namespaces on this host, with a persistent disk. It boots
- * `root.sh`, is connected to the LAN, and runs the host's own dockerd. After that, the backend acts on it
- * only through a process that has entered the node, so a path that the node's root has tampered with can't
- * lead outside.
+ * `root.sh`, is connected to the LAN, and runs the host's own dockerd. After the boot, the backend acts on
+ * the node only through a process inside the node's namespaces, so a path that the node's root user has
+ * tampered with can't lead to the host's files.
  */
 import { spawn } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
@@ -26,7 +26,7 @@ export interface Ground {
   readonly netem: boolean;
 }
 
-/** The resources that a session's nodes share. */
+/** The resources that the nodes of one cluster share. */
 export interface Site {
   readonly lan: Lan;
   readonly users: UserNamespace;
@@ -39,7 +39,10 @@ const TRY_MS = 25;
 const STOP_TRIES = 600;
 /** The block size that mkfs.ext4 uses for larger filesystems. disk.sh requests it explicitly. */
 const DISK_BLOCK = 4096;
-/** The fraction of a filesystem used by its inode tables: 256 bytes per 16 KiB. They are written lazily. */
+/**
+ * The fraction of a filesystem used by its inode tables: 256 bytes per 16 KiB. ext4 initializes the tables
+ * lazily.
+ */
 const TABLES_PART = 1 / 64;
 
 export class HostBody implements Body {
@@ -126,11 +129,15 @@ export class HostBody implements Body {
     this.pid = childOf(childOf(first.pid!));
   }
 
-  /** Starts dockerd, which also listens on a socket that the host has opened for its own use. */
+  /**
+   * Starts dockerd. Besides /run/docker.sock, it listens on `socket`, which the backend opens on the host and
+   * passes in.
+   */
   async startEngine(socket: string): Promise<() => boolean> {
     const listener = createServer();
     await new Promise<void>((resolve) => listener.listen(`${socket}.new`, resolve));
-    // Rename the socket, because closing the server here would delete it under its original name.
+    // Rename the socket file, because closing this process's listener would delete the file at its original
+    // path.
     renameSync(`${socket}.new`, socket);
     const line =
       'ulimit -n "$(ulimit -Hn)"; LISTEN_PID=$$ LISTEN_FDS=1 exec dockerd -H fd:// ' +
@@ -171,7 +178,10 @@ export class HostBody implements Body {
     return blocks * 512 + size * TABLES_PART;
   }
 
-  /** Limits the disk by reserving the remaining blocks in the filesystem, which `df` reflects. */
+  /**
+   * Limits a node's usable disk space to `bytes` by marking the filesystem's other blocks as reserved, so
+   * that `df` shows the limit.
+   */
   async limitDisk(bytes: number): Promise<void> {
     this.diskMost = bytes;
     const device = (await run(['losetup', '-n', '-O', 'NAME', '-j', this.disk])).trim();

@@ -7,7 +7,9 @@ import type { Duplex } from 'node:stream';
 import { bothEnds, run } from './command';
 import { answerName } from './names';
 
-/** The address of all services that the backend itself provides to a cluster. */
+/**
+ * The IP address at which a cluster's nodes reach the services that the backend itself provides, such as DNS.
+ */
 export const BRIDGE_ADDRESS = '192.168.0.100';
 const NAMES_PORT = 53;
 const NOBODY = '65534';
@@ -22,15 +24,15 @@ export interface PortListener {
 
 /** The link that connects a node to the bridge. */
 export interface Cable {
-  /** The command that runs a program on the node's host. */
+  /** Returns the command line that runs `program` on the node's host. */
   command(program: readonly string[]): string[];
   /** Creates the link from a bridge port to `eth0` in a process's network namespace. */
   lay(port: string, pid: number): Promise<void>;
 }
 
-/** The backend's access to the host of a LAN. */
+/** Operations that the backend can perform on the host that runs a cluster's LAN. */
 export interface Reach {
-  /** The command that runs a program on that host. */
+  /** Wraps a program's command line so that it runs on the LAN's host. */
   command(program: readonly string[]): string[];
   /** Listens on a port on all addresses in the network namespace of process `pid`. */
   listen(pid: number, port: number): Promise<PortListener>;

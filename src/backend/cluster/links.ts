@@ -78,7 +78,10 @@ function netemOf(settings: LinkSettings): string {
   ].join('');
 }
 
-/** Whether this kernel has netem, tested where it can't affect anything. */
+/**
+ * Whether this kernel supports netem. The test runs in a throwaway network namespace, where it can't affect
+ * anything.
+ */
 export async function hasNetem(): Promise<boolean> {
   const trial = 'tc qdisc add dev lo root netem delay 1ms';
   const { code } = await attempt(['unshare', '--net', 'sh', '-c', trial]);

@@ -21,7 +21,7 @@ export interface MachinePlan {
   readonly name: string;
   readonly number: number;
   readonly address: string;
-  /** The node's folder on the host. It holds a socket that the node can't see. */
+  /** The node's folder on the host. It holds a socket file that isn't visible from inside the node. */
   readonly folder: string;
   /**
    * The session and node name combined. It names the node's cgroup on this host, or the node itself on
@@ -112,7 +112,7 @@ export class Machine {
     await this.execute(['sh', '-c', `${wait}; sync`], { timeoutMs: STOP_MS });
   }
 
-  /** Stops the engine, then the node. */
+  /** Stops the node's Docker engine, then powers off the node. */
   async shutdown(): Promise<void> {
     await this.stopEngine();
     await this.powerOff();

@@ -30,11 +30,14 @@ interface MeshService {
   readonly Tasks: readonly { readonly Name: string; readonly EndpointIP: string }[];
 }
 
-/** The known state of a node's engine. */
+/** The information about a node's engine that is needed to configure its routing mesh. */
 export interface MeshKnowledge {
   /** IDs of the overlay networks on the node. */
   readonly networks: readonly string[];
-  /** Services as the managers report them. Networks don't say whether a port is TCP or UDP. */
+  /**
+   * Services as the managers report them. They are needed because a network's data doesn't say whether a port
+   * is TCP or UDP.
+   */
   readonly services: readonly Service[];
   /** IDs of tasks that are being stopped. */
   readonly leaving: readonly string[];
@@ -172,9 +175,9 @@ function protocolsOf(services: readonly Service[], name: string, port: string): 
   return named.length > 0 ? named : [...ALL_PROTOCOLS];
 }
 
-/** Keeps one node's rules in sync with its engine's state. */
+/** Keeps one node's load-balancing rules in sync with its engine's state. */
 export class Mesh {
-  /** The applied rules, by network. */
+  /** The load balancing rules currently installed on the node, by network. */
   private readonly applied = new Map<string, MeshOrder>();
   private timer: NodeJS.Timeout | undefined;
   private runs = 0;
@@ -186,7 +189,7 @@ export class Mesh {
     private readonly know: () => MeshKnowledge,
   ) {}
 
-  /** Call after each boot of the node. */
+  /** Starts keeping the node's load-balancing rules up to date. Call it after each boot of the node. */
   async start(): Promise<void> {
     this.stop();
     this.applied.clear();
@@ -223,7 +226,7 @@ export class Mesh {
     if (run !== this.runs) return;
     this.timer = undefined;
     this.isHurried = false;
-    // Failures, such as on a node that is shutting down, are retried.
+    // Ignore errors, such as those from a node that is shutting down. The next poll tries again.
     if (!this.machine.frozen) await this.look().catch(() => undefined);
     if (run === this.runs)
       this.timer = setTimeout(() => void this.follow(run), this.isHurried ? 0 : LOOK_MS);

@@ -1,7 +1,7 @@
 /**
- * The listener through which `chaos` and `edit` in a terminal reach the surrounding page: a port on the
- * cluster's LAN. Each terminal has its own key in its environment, which isn't available to containers or to
- * printed text.
+ * A listener on the cluster's LAN that forwards the `chaos` and `edit` commands from a terminal to the web
+ * page that shows the terminal. Requests are authenticated by a per-terminal key in the shell's environment,
+ * so neither containers nor text printed to the terminal can trigger them.
  *
  * A request is three null-terminated strings: the key, the command and its argument. The response is an exit
  * code, a null byte, and the text to print.
@@ -16,7 +16,7 @@ export interface DeskAnswer {
   readonly exitCode: number;
 }
 
-/** The page that is viewing a terminal. */
+/** The web page that shows a terminal and handles its `chaos` and `edit` commands. */
 export interface Desk {
   chaos(line: string): Promise<DeskAnswer>;
   edit(path: string): void;
@@ -45,7 +45,10 @@ export class PageProxy {
     this.listener = undefined;
   }
 
-  /** Allows one terminal's programs to send requests. `variable` goes into their environment. */
+  /**
+   * Allows the programs in one terminal to send requests to the page. The returned `variable` must be added
+   * to their environment.
+   */
   admit(desk: Desk): { readonly variable: string; leave: () => void } {
     const key = randomUUID();
     this.desks.set(key, desk);

@@ -32,7 +32,7 @@ export interface Prepared extends Ground {
   release(): Promise<void>;
 }
 
-/** The cgroup for everything that belongs to a state folder. */
+/** The name of the cgroup for all processes of the backend that uses this state folder. */
 export function groupOf(state: string): string {
   return `drydock${state.replaceAll('/', '-')}`;
 }
@@ -61,7 +61,10 @@ export async function prepareGround(
   return { ...ground, seed, left, leave: (seconds) => watcher.wait(seconds), release };
 }
 
-/** Stops the processes of all clusters except these, and deletes whatever can't be resumed. */
+/**
+ * Stops the processes of all clusters except those in `left`, and deletes any cluster data that can't be
+ * resumed.
+ */
 async function clearOthers(
   groups: ControlGroups,
   folder: string,

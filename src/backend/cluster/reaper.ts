@@ -16,9 +16,9 @@ import { ControlGroups } from './control-groups';
 import { isAlive, markOf, type ProcessMark } from './handover';
 
 export interface Watcher {
-  /** Signals that everything is cleaned up, so the watcher has nothing to do. */
+  /** Tells the watcher process that the backend has already cleaned up, so the watcher has nothing to do. */
   release(): void;
-  /** Makes the watcher clean up only if no other backend takes over within that time. */
+  /** Makes the watcher wait `seconds` for another backend to take over, and clean up only if none does. */
   wait(seconds: number): void;
 }
 
@@ -31,12 +31,18 @@ export interface Watch {
 
 /** The file that identifies a state folder's watcher process. */
 const MARK = 'watcher.json';
-/** Whoever removes this file, the next backend or the watcher, owns the clusters. */
+/**
+ * A file that decides who owns the running clusters: the first process to remove it, either the next backend
+ * or the watcher that would stop them.
+ */
 const CLAIM = 'claim';
 const TRIES = 600;
 const TRY_MS = 100;
 
-/** Takes over from an earlier backend, or waits until its watcher has stopped what it left behind. */
+/**
+ * Takes over the clusters of an earlier backend. If that backend's watcher process has already begun stopping
+ * them, waits until it has finished.
+ */
 export async function takeOver(state: string): Promise<void> {
   rmSync(join(state, CLAIM), { force: true });
   const mark = markIn(state);
@@ -52,8 +58,8 @@ function markIn(state: string): ProcessMark | undefined {
 }
 
 /**
- * Starts the watcher, which outlives the backend. It has its own cgroup, so a service manager that stops the
- * backend doesn't count it among the backend's processes.
+ * Starts the watcher, a process that outlives the backend and cleans up after it. The watcher has its own
+ * cgroup, so a service manager that stops the backend doesn't count it among the backend's processes.
  */
 export function watchOver({ groups, state, seconds }: Watch): Watcher {
   const script = fileURLToPath(new URL('reap.sh', import.meta.url));
@@ -66,7 +72,10 @@ export function watchOver({ groups, state, seconds }: Watch): Watcher {
   return startWatcher(state, (claim) => own.within('.', ['sh', script, claim, waits, ...folders]));
 }
 
-/** Starts a program that receives "done", "wait SECONDS" or nothing when this backend exits. */
+/**
+ * Starts the watchdog process that cleans up after this backend. When the backend exits, the watchdog
+ * receives "done", "wait SECONDS" or nothing on its stdin.
+ */
 export function startWatcher(state: string, commandOf: (claim: string) => string[]): Watcher {
   const claim = join(state, CLAIM);
   const command = commandOf(claim);
@@ -84,7 +93,10 @@ export function startWatcher(state: string, commandOf: (claim: string) => string
   };
 }
 
-/** Allows one backend per state folder: the kernel holds the lock's name for as long as the process lives. */
+/**
+ * Takes the lock that allows only one backend per state folder. The lock is an abstract Unix socket, which
+ * the kernel releases when the process exits.
+ */
 export function holdLock(state: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const lock = createServer();

@@ -1,6 +1,6 @@
 /**
- * The seed that every cluster starts from: a node disk with Debian's configuration, and a Hub with the labs'
- * images, built once by a real engine. It is cached until its inputs change.
+ * The template that every cluster starts from: a node disk with Debian's configuration, and a local Docker
+ * Hub with the labs' images, built once by a real engine. The template is cached until its inputs change.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import {
@@ -51,7 +51,10 @@ const MADE_OF = [
 const LIMITS = { memoryBytes: 2 ** 31, pids: 2000, cpus: 0, diskBytesPerSecond: 0 };
 const BUILD_MS = 600_000;
 
-/** Returns the seed's folder, building the seed first if necessary. */
+/**
+ * Returns the folder of the seed (the node disk and images that every cluster starts from), building it first
+ * if necessary.
+ */
 export async function findSeed(plan: SeedPlan, ground: Ground, log: (text: string) => void) {
   const archives = archivesIn(plan.archives);
   const folder = join(plan.folder, keyOf(plan, archives));
@@ -85,7 +88,10 @@ async function makeIdentity(folder: string): Promise<void> {
   ]);
 }
 
-/** Builds the images on a dedicated node and pushes them to the Hub that all clusters will read. */
+/**
+ * Builds the images on a dedicated node and pushes them to the local registry that all clusters use as Docker
+ * Hub.
+ */
 async function buildImages(folder: string, ground: Ground, archives: readonly string[]) {
   const { groups } = ground;
   const users = await UserNamespace.create(groups, 'seed/users', NODE_ROOT);
@@ -131,7 +137,7 @@ function archivesIn(folder: string): string[] {
     .map((name) => join(folder, name));
 }
 
-/** A cache key over everything that goes onto the disk. */
+/** A cache key that covers all inputs of the prebuilt node disk. */
 function keyOf({ diskBytes }: SeedPlan, archives: readonly string[]): string {
   const hash = createHash('sha256').update(`${diskBytes} ${NODE_ROOT}`);
   const own = [IMAGES, FILES].flatMap((folder) =>

@@ -29,12 +29,12 @@ export const RIGHTS = [
   ...['--device-cgroup-rule', 'a *:* rwm', '--cgroupns', 'private'],
 ];
 
-/** The place where a node runs. */
+/** The Docker host on which a cluster node's container runs, and its link to the cluster's LAN. */
 export interface Site {
   readonly host: DockerHost;
   /** The Swarm node that hosts the container; absent on a plain Docker host. */
   readonly node?: string;
-  /** The link to the LAN, if the LAN is on another host. */
+  /** The tunnel to the cluster's LAN, if that LAN is on a different host than this container. */
   readonly cable?: Cable;
   /** Releases the resources that the Swarm reserved for the node. */
   readonly leave?: () => Promise<unknown>;
@@ -92,7 +92,8 @@ export class ContainerBody implements Body {
     const pid = await this.host.processOf(this.containerPlan.container);
     if (pid === 0) return false;
     if (pid !== this.left?.process?.pid) {
-      // Someone else started the container, so it has no link to the LAN.
+      // The node's container was started by something other than the backend, so it has no link to the
+      // cluster's LAN.
       await this.powerOff();
       return false;
     }
@@ -172,7 +173,10 @@ export class ContainerBody implements Body {
     return this.host.inside(container, [...begin, ...settings, ...program], true);
   }
 
-  /** When a docker client exits, the program that it ran in the container keeps running. */
+  /**
+   * Sends SIGHUP to a terminal's program. This is needed because a program in a container keeps running when
+   * the docker client that started it exits.
+   */
   async hangUp(terminal: string): Promise<void> {
     const end = 'kill -HUP "$(cat "/run/$0")"; rm "/run/$0"';
     await attempt(this.inside(['sh', '-c', end, terminal]));

@@ -1,7 +1,8 @@
 /**
- * Links from a cluster's LAN to its nodes on other Swarm nodes. They run through the cluster's own overlay
- * network, in which each of those Swarm nodes has an endpoint (an outlet). A link between two outlets is a
- * VXLAN tunnel. Its ends are in the LAN and in the node, and neither sees the network in between.
+ * Links from a cluster's LAN to those of its nodes that run on other Swarm nodes. The links run through the
+ * cluster's own overlay network, in which each of those Swarm nodes has an endpoint (called an outlet). Each
+ * link is a VXLAN tunnel between two outlets. One end of the tunnel is in the LAN and the other is in the
+ * cluster's node, so neither sees the overlay network.
  */
 import { randomInt } from 'node:crypto';
 import { run } from '../cluster/command';
@@ -18,7 +19,7 @@ export interface CablesPlan {
   readonly name: string;
   readonly labels: readonly string[];
   readonly lan: Lan;
-  /** The Docker host of the LAN. */
+  /** The Docker host on which the cluster's LAN runs. */
   readonly host: DockerHost;
 }
 
@@ -41,7 +42,10 @@ export class Cables {
 
   constructor(private readonly plan: CablesPlan) {}
 
-  /** The links to one Swarm node. Nothing is created until the first one is needed. */
+  /**
+   * Returns the means of linking the cluster's LAN to one Swarm node. The overlay network and its endpoints
+   * are created on first use.
+   */
   to(node: string, host: DockerHost): Promise<Cable> {
     const way = this.ways.get(node) ?? this.open(node, host);
     this.ways.set(node, way);
@@ -77,7 +81,7 @@ export class Cables {
   }
 
   private async lay(near: Outlet, far: Outlet, port: string, pid: number): Promise<void> {
-    // Use a random ID, because an earlier backend's links may still exist.
+    // Use a random VXLAN ID, because links created by a previous backend process may still exist.
     const id = randomInt(1, VXLAN_IDS);
     const end = (from: Outlet, to: Outlet, owner: number, name: string) => {
       // Carries full 1500-byte frames. The kernel fragments packets that are too large for the underlying

@@ -51,7 +51,7 @@ test('one program multiplexes many connections in both directions', async () => 
   caller.close();
   await new Promise((resolve) => server.close(resolve));
 
-  // The port is free again, so listen on it.
+  // Closing the server freed its port, so reuse that port for the listener.
   const listener = await offerPort(host, '', port);
   listener.on('connection', echo);
   const dial = () => connect({ port, host: '127.0.0.1', allowHalfOpen: true });

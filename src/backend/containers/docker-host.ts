@@ -27,7 +27,7 @@ export function labelFilters(labels: readonly string[]): string[] {
 export class DockerHost {
   constructor(private readonly environment: Readonly<Record<string, string | undefined>>) {}
 
-  /** The docker command line that runs these arguments against the host. */
+  /** Builds the command line that runs `docker` with these arguments against this Docker host. */
   command(...words: readonly string[]): string[] {
     const settings = KNOWN.flatMap((name) => {
       const value = this.environment[name];

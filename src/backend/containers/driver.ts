@@ -1,6 +1,7 @@
 /**
- * The driver for nodes in containers on a Docker host. A session's LAN is also a container. It shares the
- * host's PID namespace, so it can create links to the nodes, and it has no network except the one it creates.
+ * The driver that runs nodes as containers on a Docker host. Each session's LAN runs in a container too. That
+ * container shares the host's PID namespace, so it can create network links to the nodes, and it has no
+ * network except the one it creates.
  */
 import type { Refusals } from '../../host';
 import type { BodyRecord, Driver, FarSite } from '../cluster/driver';
@@ -92,7 +93,7 @@ export class ContainerDriver implements Driver {
     return this.target.host.removeAll(this.labels(session));
   }
 
-  /** The Docker host's memory isn't tracked here. */
+  /** Always 0, because this driver doesn't track memory usage on the Docker host. */
   memoryBytes(): number {
     return 0;
   }

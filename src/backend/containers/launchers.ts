@@ -29,7 +29,7 @@ const ANSWER_MS = 5000;
 
 export class Launchers {
   private readonly listeners = new Map<string, Promise<Server>>();
-  /** Launcher addresses, by Swarm node. */
+  /** The address of the launcher (the container that exposes a Swarm node's engine) on each Swarm node. */
   private readonly addresses = new Map<string, string>();
   private readonly caller: Caller;
 
@@ -37,7 +37,10 @@ export class Launchers {
     this.caller = new Caller(plan.host, this.gate);
   }
 
-  /** The gateway container: it can reach the launchers, and the backend can reach it. */
+  /**
+   * The name of the gateway container, through which the backend reaches the launchers (the containers that
+   * expose each Swarm node's engine).
+   */
   get gate(): string {
     return `${this.plan.name}-gate`;
   }
@@ -46,7 +49,10 @@ export class Launchers {
     return this.plan.host;
   }
 
-  /** Labels for the gateway, the launchers and their network, but not for any cluster. */
+  /**
+   * Docker labels for the resources that belong to no particular cluster: the gateway, the launcher
+   * containers and their network.
+   */
   get labels(): string[] {
     return [...this.plan.labels, 'drydock.launchers=yes'];
   }
@@ -76,7 +82,7 @@ export class Launchers {
     await manager.run([...gate, image, 'sleep', 'infinity']);
   }
 
-  /** Waits until every working Swarm node has a launcher. */
+  /** Waits until a launcher container is running on every Swarm node that is ready. */
   private async settle(): Promise<void> {
     const { manager, service } = this;
     const format = '{{.Node}}/{{.CurrentState}}/{{.Error}}';
@@ -133,7 +139,8 @@ export class Launchers {
     await listener;
     const host = new DockerHost({ DOCKER_HOST: `unix://${socket}` });
     for (let tries = 0; tries < ENGINE_TRIES; tries++) {
-      // The node's launcher may still be starting, or may have been replaced since the last time.
+      // Look up the address on every attempt: the node's launcher container may still be starting, or may
+      // have been replaced.
       this.addresses.set(node, await this.addressOf(node));
       const { code } = await attempt(host.command('version'), { timeoutMs: ANSWER_MS });
       if (code === 0) return host;

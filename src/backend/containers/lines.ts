@@ -15,7 +15,10 @@ import { SETTINGS, asSocket } from './ports/ends.mjs';
 const AGAIN_MS = 1000;
 const program = (...words: readonly string[]) => ['/boot/node', '/boot/lines.mjs', ...words];
 
-/** Connects to addresses that a container can reach. */
+/**
+ * Opens connections from inside a container, so that the backend can reach addresses on that container's
+ * networks.
+ */
 export class Caller {
   private session: ClientHttp2Session | undefined;
 

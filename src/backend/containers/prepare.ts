@@ -37,7 +37,7 @@ export interface SwarmPlan {
   readonly folder: string;
   /** The memory reservation used to schedule a node. */
   readonly memoryBytes: number;
-  /** Keeps each cluster on one Swarm node. */
+  /** If true, all of a Drydock cluster's nodes are placed on the same node of the underlying Swarm. */
   readonly together: boolean;
 }
 
@@ -50,7 +50,7 @@ export interface FarPlan {
   readonly swarm?: SwarmPlan;
   /** The folder for the handover files that the next backend uses to take over. */
   readonly folder: string;
-  /** The earlier backend's clusters to keep. */
+  /** The clusters to keep from the previous backend process. */
   readonly kept: readonly string[];
   /** The time that clusters keep running, waiting for the next backend, if this backend dies. */
   readonly resumeSeconds: number;
@@ -60,7 +60,10 @@ export interface FarGround {
   readonly driver: Driver;
   /** Removes everything that this backend has on the Docker host. */
   readonly release: () => Promise<void>;
-  /** Leaves running clusters to the next backend. They are powered off if none starts in time. */
+  /**
+   * Leaves the clusters running for the next backend process to take over. They are powered off if no backend
+   * starts within `seconds`.
+   */
   readonly leave: (seconds: number) => void;
 }
 
@@ -106,8 +109,8 @@ export async function prepareDockerHost(
 }
 
 /**
- * Removes all clusters except the kept ones, and powers off those that have lost their LAN. Returns the ones
- * still running.
+ * Removes all clusters except those in `kept`, and powers off any kept cluster whose LAN container is no
+ * longer running. Returns the clusters that are still running.
  */
 async function sweep(
   engines: readonly DockerHost[],
@@ -126,7 +129,10 @@ async function sweep(
   return running;
 }
 
-/** Only running clusters keep their reservations in the Swarm, and only kept clusters keep their network. */
+/**
+ * Releases the Swarm resource reservations of clusters that aren't running, and also removes their networks
+ * unless they are listed in `kept`.
+ */
 async function releaseReservations(
   manager: DockerHost,
   labels: readonly string[],
@@ -154,7 +160,10 @@ async function releaseReservations(
   }
 }
 
-/** Returns whether the host's kernel can delay packets. Rejects if it denies nodes the privileges they need. */
+/**
+ * Runs a trial container and returns whether the host's kernel can delay packets (netem). The promise rejects
+ * if the host denies nodes the privileges that they need.
+ */
 async function tryRights(host: DockerHost, name: string, image: string): Promise<boolean> {
   const trial = ['run', '--rm', '--network', 'none', ...RIGHTS, image, 'sh', '-c', TRIAL];
   const { code, stdout, stderr } = await attempt(host.command(...trial));
@@ -193,7 +202,7 @@ async function findImage(host: DockerHost, seed: string, log: (text: string) => 
   return image;
 }
 
-/** A cache key over everything that goes into the image. */
+/** A cache key for the node image: a hash of everything that goes into it. */
 function keyOf(seed: string): string {
   // The image trusts the Hub certificate that was generated for this particular template disk (seed.ts).
   const hash = createHash('sha256').update(readFileSync(join(seed, 'hub.crt')));

@@ -1,7 +1,7 @@
 /**
- * One cluster spread over the nodes of a Swarm. The Swarm decides where each of the cluster's nodes runs, by
- * scheduling a placeholder service that only reserves resources. The first node runs next to the LAN, and
- * those on other Swarm nodes are connected by tunnels.
+ * A Drydock cluster spread over the hosts of a real Swarm. The Swarm picks a host for each of the cluster's
+ * nodes by scheduling a placeholder service that only reserves resources. The first node runs on the same
+ * host as the cluster's LAN, and nodes on other hosts are connected by tunnels.
  */
 import { setTimeout } from 'node:timers/promises';
 import type { BodyRecord, FarSite } from '../cluster/driver';
@@ -21,7 +21,7 @@ export interface SwarmTarget extends ContainerTarget {
   readonly together: boolean;
 }
 
-/** The location of the LAN. */
+/** The Swarm node that hosts the cluster's LAN. */
 interface Centre {
   readonly node: string;
   readonly driver: ContainerDriver;
@@ -49,7 +49,7 @@ export class SwarmCluster {
   constructor(
     private readonly session: string,
     private readonly target: SwarmTarget,
-    /** The Swarm nodes on which this or an earlier backend left the cluster. */
+    /** The Swarm nodes on which this or an earlier backend left parts of the cluster behind. */
     private readonly left: readonly string[] = [],
   ) {}
 
@@ -78,7 +78,10 @@ export class SwarmCluster {
     return this.centre!.driver.bodyAt(plan, lan, findSite, record);
   }
 
-  /** A node stays on the Swarm node that has its disk. */
+  /**
+   * Chooses the Swarm node that hosts one of the cluster's nodes. A node that already has a disk stays on the
+   * Swarm node where that disk is.
+   */
   private async findSite(name: string, own?: string): Promise<Site> {
     const { node: near, cables } = this.centre!;
     if (this.isFirstFree && (own ?? near) === near) {
@@ -133,7 +136,10 @@ export class SwarmCluster {
     throw new Error(`the swarm has no capacity for another node: ${status.split('/').at(-1)}`);
   }
 
-  /** The cluster's nodes stay where they are, but their reservations in the Swarm are released. */
+  /**
+   * Stops the cluster. Its nodes' containers stay on their hosts, but the Swarm services that reserve
+   * capacity for them are removed.
+   */
   async halt(): Promise<void> {
     await this.atNodes(async (host) => host.halt(await host.find(this.labels)));
     await endServices(this.target.host, this.labels);

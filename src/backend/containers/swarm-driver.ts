@@ -1,4 +1,7 @@
-/** The driver for nodes on a Swarm. The Swarm's scheduler spreads each cluster (swarm-cluster.ts). */
+/**
+ * The driver that runs nodes as containers on an existing Swarm. The Swarm's scheduler spreads each cluster's
+ * nodes across its hosts (swarm-cluster.ts).
+ */
 import type { BodyRecord, Driver, FarSite, SiteRecord } from '../cluster/driver';
 import type { Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';

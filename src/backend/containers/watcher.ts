@@ -1,6 +1,6 @@
 /**
- * The watcher that powers off a Docker host's clusters when their backend is gone and no other takes over
- * (watch.sh).
+ * A watchdog (watch.sh) that powers off the clusters on a Docker host if their backend has exited and no new
+ * backend takes them over.
  */
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -17,7 +17,7 @@ export interface RealMachine {
   openTerminal(cols: number, rows: number, variable?: string): IPty;
   /** Runs a program in the node as root. Not available on a node that is only observed. */
   execute?(command: readonly string[], options?: CommandOptions): Promise<CommandAnswer>;
-  /** The command that runs a program in the node. */
+  /** Returns the host command line that runs `command` inside the node. */
   inside?(command: readonly string[]): readonly string[];
 }
 
@@ -35,7 +35,9 @@ export interface Talk {
 /** A node's kernel connection tracking tables (`/proc/net/nf_conntrack`). */
 export interface ConnectionTables {
   readonly own: string;
-  /** The table in the ingress network's sandbox, to which published ports are forwarded. */
+  /**
+   * The connection table of the ingress network's namespace, which receives the traffic for published ports.
+   */
   readonly ingress: string;
 }
 
@@ -46,7 +48,10 @@ export interface RealCluster {
   readonly links: readonly LinkState[];
   screens(): NodeScreen[];
   machine(name: string): RealMachine | undefined;
-  /** The listener through which programs in the cluster's terminals reach the page. */
+  /**
+   * The listener through which the `chaos` and `edit` commands in the cluster's terminals reach the web page
+   * that shows those terminals.
+   */
   readonly pageProxy?: PageProxy;
   /** Connects to a port on one of the cluster's nodes. */
   dial(name: string, port: number): Duplex;

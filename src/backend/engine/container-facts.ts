@@ -5,8 +5,8 @@
 import type { ContainerXray, NamespaceIds, XrayInterface, XrayMount, XrayProcess } from '../../api';
 
 /**
- * Run as `sh -c READ_FACTS sh ID PID`. Each section of the output follows a line `@name`. PID is 0 if the
- * container isn't running.
+ * Shell script that collects information about a container. Run it as `sh -c READ_FACTS sh ID PID`, where PID
+ * is 0 if the container isn't running. Each section of its output starts with a line `@name`.
  */
 export const READ_FACTS = `
 say() { printf '\\n@%s\\n' "$1"; }
@@ -108,7 +108,7 @@ function processesIn(pieces: readonly (readonly [string, string])[]): XrayProces
         state: field('State')[0] ?? '?',
         command: command || field('Name'),
         memoryBytes: numberIn(field('VmRSS')) * 1024,
-        // utime and stime, the 14th and 15th fields.
+        // utime and stime are the 14th and 15th fields of /proc/PID/stat.
         cpuUs: (Number(stat[11] ?? 0) + Number(stat[12] ?? 0)) * TICK_US,
         namespaces: namespacesIn(status),
       },

@@ -108,7 +108,7 @@ function listen<S extends Server>(server: S, path: string): Promise<S> {
   });
 }
 
-/** Restricts a proxy socket to that host user. */
+/** Makes a proxy socket accessible only to the host user whose UID is `owner`. */
 export function giveSocket(path: string, owner: number): void {
   chmodSync(path, 0o600);
   chownSync(path, owner, owner);

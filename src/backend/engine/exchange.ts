@@ -28,7 +28,10 @@ export function badRequest(thrown: unknown): LookAnswer {
   return { status: 400, headers: { 'Content-Type': 'application/json' }, body };
 }
 
-/** Performs one complete exchange. The status is 0 if there is no response in time. */
+/**
+ * Sends one Engine API request and reads the complete response. The status is 0 if there is no response in
+ * time.
+ */
 export function ask(socketPath: string, call: ApiRequest, timeoutMs: number): Promise<LookAnswer> {
   return askFor(socketPath, call, timeoutMs).catch(badRequest);
 }

@@ -1,6 +1,7 @@
 /**
- * Container view facts for a node that the backend can't enter. `docker top`, `docker stats` and `docker
- * inspect` report most of what the kernel would. Anything they omit is 0 or empty.
+ * Data for the page's container view, collected through the Engine API for nodes in which the backend can't
+ * run programs. `docker top`, `docker stats` and `docker inspect` report most of what the kernel would.
+ * Anything they omit is 0 or empty.
  */
 import {
   jsonRequest,
@@ -49,7 +50,7 @@ const ANSWER_MS = 8000;
 const COLUMNS = 'pid,ppid,uid,stat,rss,time,pidns,mntns,netns,utsns,ipcns,userns,args';
 /** The columns that BusyBox's ps also supports, as on Alpine. */
 const FEW_COLUMNS = 'pid,ppid,user,stat,rss,time,args';
-/** The engine settings that put a container in one of its node's namespaces. */
+/** The `HostConfig` fields that can make a container share one of its node's namespaces, by namespace type. */
 const SHARING = { pid: 'PidMode', net: 'NetworkMode', uts: 'UTSMode', ipc: 'IpcMode' } as const;
 const NOBODY = 65_534;
 const PERIOD_US = 100_000;
@@ -131,7 +132,7 @@ function processOf(given: readonly string[]): XrayProcess {
   const isFew = given.length === FEW_COLUMNS.split(',').length;
   const row = isFew ? given.toSpliced(6, 0, ...Array<string>(6).fill('0')) : given;
   const [pid = 0, ppid = 0] = row.slice(0, 2).map(Number);
-  // For users listed by name, only root's UID is known.
+  // If the process list gives a user name instead of a number, the UID is known only for root.
   const uid = row[2] === 'root' ? 0 : /^\d+$/.test(row[2] ?? '') ? Number(row[2]) : NOBODY;
   const [state = '?', memory = '0', time = '0'] = row.slice(3, 6);
   const [pidns = 0, mnt = 0, net = 0, uts = 0, ipc = 0, user = 0] = row

@@ -11,12 +11,15 @@ interface Entry extends Member {
   readonly since: number;
 }
 
-/** Keyed by gossip name, which changes each time an engine starts. */
+/**
+ * The state of each gossip peer, keyed by its memberlist name. That name changes each time the peer's engine
+ * starts.
+ */
 export type GossipState = ReadonlyMap<string, Entry>;
 
 /**
- * A peer that was suspected for longer than this without being declared dead has refuted the suspicion
- * (memberlist: at most 6 times 4 s).
+ * The maximum suspicion timeout (6 times 4 s in memberlist). If a peer was suspected longer ago than this and
+ * hasn't been declared dead, it must have refuted the suspicion.
  */
 const SUSPICION_MAX_MS = 24_000;
 

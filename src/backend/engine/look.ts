@@ -21,7 +21,10 @@ const FILE_MAX_BYTES = 4 << 20;
 
 const NOTHING: LookAnswer = { status: 0, headers: {}, body: new Uint8Array() };
 
-/** Prints the path's type, permissions and size, then a folder's entries or a file's contents. */
+/**
+ * Shell script that prints a path's type, permissions and size, followed by the folder's entries or the
+ * file's contents.
+ */
 const READ = `
 stat -L -c '%F/%a/%s' -- "$1" || exit 44
 if [ -d "$1" ]; then exec find -L "$1" -mindepth 1 -maxdepth 1 -printf '%y/%s/%f\\0'; fi

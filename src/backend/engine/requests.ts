@@ -17,7 +17,7 @@ export interface Tracked {
    */
   readonly answeredBy: string;
   readonly answeredPort: number;
-  /** The source address that the replying side sees. */
+  /** The connection's source address as the server sees it. */
   readonly seenFrom: string;
   readonly seenPort: number;
   readonly answered: boolean;
@@ -55,9 +55,12 @@ export function readConnections(table: string): Tracked[] {
   });
 }
 
-/** Finds the new connections between two polls of all nodes' tables. */
+/** Finds new connections by comparing successive polls of the nodes' connection tracking tables. */
 export class RequestFinder {
-  /** Known connections, by node. Those present at the first poll aren't reported. */
+  /**
+   * The connections seen so far, by node. Connections that already exist at the first poll aren't reported as
+   * new.
+   */
   private readonly known = new Map<string, ReadonlySet<string>>();
   /** Connections that were new and still unanswered at the last poll. */
   private waiting: ReadonlySet<string> = new Set();
@@ -119,7 +122,7 @@ class Way {
     private readonly connection: Tracked,
     private readonly screen: NodeScreen,
     private readonly screens: readonly NodeScreen[],
-    /** All new connections on this node. */
+    /** All newly tracked connections on this node. */
     private readonly fresh: readonly Tracked[],
     /** The connections that the node's ingress sandbox tracks. */
     private readonly ingress: readonly Tracked[],

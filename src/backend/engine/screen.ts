@@ -67,7 +67,7 @@ function raftOf(
         }
       : [],
   );
-  // Until the log has been read, the node list identifies the leader.
+  // Until the Raft state has been read from the engine's log, use the node list to identify the leader.
   const listed = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader === true)?.ID;
   return {
     raftId: state?.raftId ?? self,

@@ -37,7 +37,10 @@ export interface Watched {
   readonly plan: { readonly name: string; readonly address: string };
   readonly power: 'on' | 'off';
   readonly socket: string;
-  /** The command that runs a program in the node. Without it, the engine's log can't be read. */
+  /**
+   * Wraps a command so that it runs inside the node. If this method is absent, the engine's log can't be
+   * read.
+   */
   inside?(command: readonly string[]): readonly string[];
 }
 

@@ -36,7 +36,7 @@ const unknownUpload = () =>
 const wrongDigest = () =>
   new Refusal(400, 'DIGEST_INVALID', 'provided digest did not match uploaded content');
 
-/** A request for one repository. */
+/** A registry API request that concerns one repository. */
 interface Ask {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;

@@ -13,7 +13,7 @@ import { Answers } from './answers';
 import { Store } from './store';
 
 export interface HubPlan {
-  /** The folder that stores the cluster's pushes. */
+  /** The folder that stores the images that the cluster pushes. */
   readonly folder: string;
   /** The folder of preloaded images; '' for none. */
   readonly library: string;

@@ -24,7 +24,10 @@ const TOKEN_LENGTH = 22;
 const DAY_MS = 86_400_000;
 
 export class Access {
-  /** Everything is derived from the secret and the roster, so links and cookies survive a backend restart. */
+  /**
+   * All link tokens and cookies are derived from the secret and the student roster, so they stay valid after
+   * a backend restart.
+   */
   constructor(
     private readonly secret: Uint8Array,
     readonly roster = new Roster(),
@@ -80,9 +83,10 @@ export class Access {
   }
 
   /**
-   * The session cookie. It lasts for a day, or as long as clusters do, even if the browser is closed. Links
-   * on other sites send it (Lax); otherwise someone who clicks the class link twice would become a new
-   * member. Every request that changes something checks the Origin.
+   * Builds the session cookie. It lasts for a day or for a cluster's lifetime, whichever is longer, even if
+   * the browser is closed. It is also sent when following a link from another site (SameSite=Lax); otherwise
+   * someone who clicks the class link twice would become a new user. Every request that changes something has
+   * its Origin checked.
    */
   cookie(member: Member, secure: boolean, clustersMs = 0): string {
     const age = Math.ceil(Math.max(DAY_MS, clustersMs) / 1000);
@@ -130,7 +134,7 @@ export class Access {
   }
 }
 
-/** The fields of each of our cookies in a request. */
+/** Returns each Drydock session cookie in a request, split into its dot-separated fields. */
 function cookiesIn({ cookie = '' }: IncomingHttpHeaders): string[][] {
   return cookie.split(';').flatMap((part) => {
     const [name, value = ''] = part.trim().split('=');
@@ -138,15 +142,19 @@ function cookiesIn({ cookie = '' }: IncomingHttpHeaders): string[][] {
   });
 }
 
-/** The owner of the cluster that a request refers to. A teacher may name another member. */
+/**
+ * The ID of the user whose cluster a request refers to. That is the requester, unless a teacher names another
+ * user.
+ */
 export function ownerFor({ id, role }: Member, query: unknown): string {
   const { of: other } = query as { readonly of?: unknown };
   return role === 'teacher' && typeof other === 'string' ? other : id;
 }
 
 /**
- * Whether a request comes from a page of this server. Only pages send an Origin. A proxy may have rewritten
- * the Host, so the public address is used behind one.
+ * Whether a request comes from a page that this server served. Only browser pages send an Origin header. A
+ * reverse proxy may rewrite the Host header, so behind a proxy the Origin is compared with the public address
+ * instead.
  */
 export function isOwnOrigin({ origin, host }: IncomingHttpHeaders, publicOrigin = ''): boolean {
   if (publicOrigin !== '') return origin === publicOrigin;

@@ -1,5 +1,6 @@
 /**
- * The audit log: one JSON line for each action by a member, and for each action by the backend on a cluster.
+ * The audit log: one JSON line for each action by a user, and for each action that the backend takes on a
+ * cluster.
  */
 import { appendFileSync, renameSync, statSync } from 'node:fs';
 import { logFault } from '../faults';

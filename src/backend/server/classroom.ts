@@ -37,7 +37,7 @@ interface Tools {
 
 export function serveClass(server: FastifyInstance, tools: Tools): void {
   const { access, clusters, audit, options } = tools;
-  /** Rejects anyone but a teacher, and cross-site requests. */
+  /** Rejects cross-site requests, and requests from anyone who is not a teacher. */
   const only = async (request: FastifyRequest, reply: FastifyReply) => {
     const isTeacher = access.member(request.headers)?.role === 'teacher';
     const isOwn = request.method === 'GET' || isOwnOrigin(request.headers, options.public);

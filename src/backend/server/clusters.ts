@@ -1,6 +1,6 @@
 /**
- * The interface between the HTTP server and the provider of members' clusters, which is either one cluster
- * per member or one swarm for all.
+ * The interface through which the HTTP server gets clusters for its users: either one cluster per user, or
+ * one swarm shared by all.
  */
 import type { ClassList, RealBackend } from '../../host';
 import type { RealCluster } from '../engine/cluster';
@@ -9,7 +9,7 @@ import type { PageSession } from './page-link';
 
 /** A page that is viewing a cluster. */
 export interface Listener {
-  /** The page's remote address. */
+  /** The IP address that the browser connects from. */
   readonly from: string;
   /** Shows a notice; '' removes it. */
   notice(text: string): void;

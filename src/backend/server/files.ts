@@ -27,11 +27,11 @@ export function filesOf(cluster: Pick<RealCluster, 'nodes' | 'machine'>): Readab
     }
     yield END;
   }
-  // The stream's reader receives the error.
+  // The callback can ignore errors, because whoever reads the returned stream receives them.
   return pipeline(parts, createGzip({ level: 1 }), () => undefined);
 }
 
-/** tar's output without the end-of-archive marker. */
+/** Runs a tar command and yields its output without the end-of-archive marker. */
 async function* entriesOf([program, ...words]: readonly string[]): AsyncGenerator<Buffer> {
   const tar = spawn(program!, words, {
     stdio: ['ignore', 'pipe', 'ignore'],

@@ -12,7 +12,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Starts a server with one responsive page and one sleeping page, each with the server's end of its socket. */
+/**
+ * Starts a server and connects two WebSocket clients: one that responds and one that acts like a sleeping
+ * laptop. Returns each client with the server's end of its socket.
+ */
 async function meet() {
   const server = fastify();
   await server.register(websocket, { preClose: partWithAll });

@@ -7,7 +7,10 @@ import type { FastifyInstance } from 'fastify';
 import type { WebSocket } from 'ws';
 
 const PING_MS = 30_000;
-/** A ping may be queued behind a lot of data that the page has to read first. */
+/**
+ * Number of unanswered pings before the socket is closed. More than one is allowed, because a ping may be
+ * queued behind a lot of data that the page has to read first.
+ */
 const UNANSWERED_MAX = 2;
 /** Time for the page to finish the closing handshake when the backend shuts down. */
 const GOODBYE_MS = 1000;
@@ -22,7 +25,7 @@ export function keepAlive(socket: WebSocket): void {
   socket.on('close', () => clearInterval(timer));
 }
 
-/** Closes all sockets without waiting for sleeping pages. */
+/** Closes all WebSockets, without waiting for pages that don't respond, such as those on a sleeping laptop. */
 export function partWithAll(this: FastifyInstance, done: () => void): void {
   const { clients } = this.websocketServer;
   for (const client of clients) client.close(1001);

@@ -38,7 +38,10 @@ const clusters = {
   ),
 } as unknown as Clusters;
 
-/** Creates a certificate for this hostname, as a school would provide. */
+/**
+ * Creates a TLS certificate for localhost, in place of the one that a school hosting the backend would
+ * provide.
+ */
 function certify(): { cert: string; key: string } {
   const key = newKey(new RandomStream(3, 'doors'), 'ec');
   const name = nameBytes([['CN', 'localhost']]);
@@ -140,7 +143,7 @@ it("recognizes a member who returns through a link on another site, which can't 
   const cookie = given.split(';')[0]!;
   const again = await ask(`/?join=${access.tokens.teacher}`, { headers: { cookie } });
   expect(again.headers['set-cookie']).toEqual([given]);
-  // This list has every request that changes something.
+  // This list must include every route that changes server state.
   const changes = [
     ['POST', '/class/announcement'],
     ['POST', '/class/pupils'],

@@ -92,7 +92,8 @@ function servePage(server: FastifyInstance, setup: HttpSetup): void {
     if (token === undefined) return index(request, reply);
     const member = access.join(token);
     if (!member) {
-      // A class shares one address, so a valid link works no matter how often others have failed.
+      // Only invalid links are rate-limited. A whole class may share one IP address, so a valid link must
+      // work no matter how often others have failed.
       const failed = (failures.get(request.ip) ?? 0) + 1;
       failures.set(request.ip, failed);
       return failed > JOINS_MAX
@@ -163,7 +164,8 @@ function serveFiles(server: FastifyInstance, { access, clusters }: HttpSetup): v
 function serveState(server: FastifyInstance, { access, clusters, options }: HttpSetup): void {
   server.get('/healthz', () => ({ ok: true, sessions: clusters.open.size }));
   server.get('/metrics', async (request, reply) => {
-    // Behind a proxy, every request may appear to be local.
+    // Trust local addresses only if the server isn't public, because behind a proxy every request may appear
+    // to be local.
     const isHere = options.public === '' && ['127.0.0.1', '::1'].includes(request.ip);
     const token = /^Bearer (.+)$/.exec(request.headers.authorization ?? '')?.[1] ?? '';
     const member = access.member(request.headers) ?? access.join(token);

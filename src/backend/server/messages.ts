@@ -51,7 +51,7 @@ const toBackend = z.union([
 const subject = z.union([z.object({ call: name }), z.object({ terminal: name })]);
 export type Subject = z.infer<typeof subject>;
 
-/** An invalid message in a batch. */
+/** An invalid message in a batch that the page sent. */
 export interface Unreadable {
   readonly kind: 'unreadable';
   readonly about: Subject;

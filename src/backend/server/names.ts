@@ -9,7 +9,10 @@ const QUOTED = /"(?<=(?:^|[\n\t;,]) *")((?:[^"]|"")*)"(?= *(?:$|[\n\t;,]))/g;
 /** Placeholders for a comma and a line break inside quotes. */
 const [COMMA, BREAK] = ['\x01', '\x02'];
 
-/** Column titles, in lowercase and without accents, spaces or punctuation. */
+/**
+ * Patterns for the column headers of an imported student list. Headers are matched in lowercase, without
+ * accents, spaces or punctuation.
+ */
 const FIRST = /^(student)?(first(name)?|givenname|forename)$|^(vorname|prenom|nombre)$/;
 const LAST = /^(student)?(last(name)?|familyname|surname)$|^(nachname|familienname|apellidos?)$/;
 const FULL = /^(full|display|students?|pupils?)?names?$|^(students?|pupils?|schuler(in)?|nom)$/;
@@ -42,7 +45,7 @@ export function readNames(text: string): string[] {
   return names;
 }
 
-/** The rows that aren't empty, with their quotes resolved. */
+/** Splits the text into rows, unquoting quoted cells and skipping empty rows. */
 function rowsOf(text: string): Row[] {
   if (text.includes('\0'))
     throw new Error(
@@ -80,7 +83,7 @@ function cellsOf(row: Row, separator = separatorOf(row)): string[] {
   return (separator ? row.text.split(separator) : [row.text]).map(tidy);
 }
 
-/** The columns that make up a name; none if these cells aren't a header. */
+/** The indexes of the columns that make up a student's name; empty if these cells aren't a header row. */
 function nameColumns(cells: readonly string[]): number[] {
   const titles = cells.map((cell) =>
     cell
@@ -95,7 +98,7 @@ function nameColumns(cells: readonly string[]): number[] {
   return choices.find((columns) => !columns.includes(-1)) ?? [];
 }
 
-/** The names below the header in row `at`. */
+/** Extracts the student names from a table whose header is in row `at`. */
 function tableNames(rows: readonly Row[], at: number): string[] {
   const header = rows[at]!;
   const titles = cellsOf(header);
@@ -121,7 +124,10 @@ function tableNames(rows: readonly Row[], at: number): string[] {
 /** Returns the cells of a row that can be names, skipping numbers, classes such as "7b" and email addresses. */
 const namesIn = (row: Row) => cellsOf(row).filter((cell) => isFilled(cell) && !/^\d|@/.test(cell));
 
-/** Without a header, a row is one student: "Ada;Lovelace", "Lovelace, Ada". A lone row may be the whole class. */
+/**
+ * Reads student names from a list without a header. Each row is one student ("Ada;Lovelace", "Lovelace,
+ * Ada"), except that a list with a single row may name the whole class.
+ */
 function plainNames(rows: readonly Row[]): string[] {
   const areFullNames = rows.flatMap(namesIn).every((name) => name.includes(' '));
   return rows.flatMap((row) => {

@@ -30,7 +30,10 @@ export class PacketFlights {
   private before: ReadonlyMap<string, number> | undefined;
   private lastId = 0;
 
-  /** The traffic since the last poll, as messages to draw over the next second and as totals. */
+  /**
+   * Converts the traffic since the last poll into messages for the page to animate over the next second, and
+   * into totals.
+   */
   since(talks: readonly Talk[], now: number): Pick<RawUpdate, 'flights' | 'traffic'> {
     const { before } = this;
     const key = ({ from, to, port }: Talk) => `${from} ${to} ${port}`;

@@ -85,7 +85,7 @@ afterAll(async () => {
 
 type Told = Exclude<FromBackend, { batch: unknown }> | FromCluster;
 
-/** A page that has started its cluster. */
+/** A fake browser page that connects to the backend and starts its cluster. */
 class Page {
   private readonly told: Told[] = [];
   private wake: () => void = () => undefined;
@@ -115,7 +115,7 @@ class Page {
     return page;
   }
 
-  /** The number of terminal characters that haven't been consumed yet. */
+  /** The number of characters of terminal output that have arrived but that the test hasn't read yet. */
   get waiting(): number {
     const texts = this.told.map((each) => ('data' in each ? each.data.length : 0));
     return texts.reduce((sum, length) => sum + length, 0);
@@ -129,7 +129,10 @@ class Page {
     this.say(toJson({ batch }));
   }
 
-  /** The first unconsumed message of that kind; undefined if the page was rejected. */
+  /**
+   * Waits for the first unread message that satisfies `isIt` and returns it. Returns undefined if the server
+   * rejected the connection.
+   */
   async hear(isIt: (message: Told) => boolean): Promise<Told | undefined> {
     for (;;) {
       const at = this.told.findIndex(isIt);
@@ -295,7 +298,10 @@ const ODD: readonly unknown[] = [
   ],
 ];
 
-/** Returns a copy with one invalid value, at any depth. */
+/**
+ * Returns a copy of `value` in which one randomly chosen part, at any depth, is replaced with an invalid
+ * value.
+ */
 function spoil(value: unknown, random: RandomStream): unknown {
   const keys = typeof value === 'object' && value !== null ? Object.keys(value) : [];
   if (keys.length === 0 || value instanceof Uint8Array || random.below(4) === 0) {

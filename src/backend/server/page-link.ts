@@ -45,7 +45,7 @@ const UPDATE_MS = 100;
 const IDLE_UPDATES = 10;
 const TERMINALS_MAX = 40;
 const EXCHANGES_MAX = 200;
-/** The interval for counting packets and polling for requests. */
+/** The interval at which packet counters are read and nodes are polled for new network requests. */
 const PACKETS_MS = 1000;
 /**
  * The time to keep polling for network requests after someone types. Each poll runs a program on every node.
@@ -74,7 +74,7 @@ export class PageLink {
   private seen: ReturnType<PacketFlights['since']> | undefined;
   private readonly requests = new RequestFinder();
   private hops: XrayEvent[] = [];
-  /** The last Return key press on each node, which its requests are attributed to. */
+  /** The last press of Enter on each node. HTTP requests from that node are attributed to it. */
   private readonly returns = new Map<string, LoggedInput>();
 
   constructor(
@@ -264,7 +264,8 @@ export class PageLink {
     try {
       this.terminals.get(terminal)?.resize(cols, rows);
     } catch {
-      // The shell has just exited, and the page is about to be notified.
+      // Resizing fails if the shell has just exited. Ignore that, since the page is about to be notified of
+      // the exit.
     }
   }
 
@@ -336,7 +337,7 @@ export class PageLink {
     this.post({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
   }
 
-  /** Polls for as long as the page is connected and the LAN can be inspected. */
+  /** Polls the traffic between nodes for as long as the page is connected and the LAN can be inspected. */
   private async lookAtPackets(cluster: RealCluster): Promise<void> {
     const talks = await cluster.packets?.().catch(() => undefined);
     if (!talks || this.isClosed) return;

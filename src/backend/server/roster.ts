@@ -55,7 +55,7 @@ export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
 export class Roster {
   private book: Book = { pupils: [], open: { isOpen: true, link: 0 } };
   private savedAt = 0;
-  /** Called when a link may have become invalid. */
+  /** Listeners that are called when a link for joining the class may have become invalid. */
   readonly watchers = new Set<() => void>();
 
   /**
@@ -98,7 +98,10 @@ export class Roster {
     this.change({ pupils: this.pupils.map((p) => (ids.includes(p.id) ? { ...p, terms } : p)) });
   }
 
-  /** Revokes the previous link, including for those who joined through it. The cluster is kept. */
+  /**
+   * Gives these students new personal links. Their old links stop working, even for those who already joined
+   * through them. Their clusters are kept.
+   */
   renew(ids: readonly string[]): void {
     const students = this.pupils.map((p) => (ids.includes(p.id) ? { ...p, link: p.link + 1 } : p));
     this.change({ pupils: students });
@@ -108,13 +111,16 @@ export class Roster {
     this.change({ pupils: this.pupils.filter(({ id }) => !ids.includes(id)) });
   }
 
-  /** A closed shared link never works again. Reopening issues a new one. */
+  /**
+   * Opens or closes the shared link for joining the class. A closed link never works again; reopening issues
+   * a new one.
+   */
   setOpen(isOpen: boolean): void {
     if (isOpen === this.open.isOpen) return;
     this.change({ open: { isOpen, link: this.open.link + (isOpen ? 0 : 1) } });
   }
 
-  /** Records that these members' clusters have run for this long. */
+  /** Adds `ms` to the cluster usage time of each student in `ids`. */
   spend(ids: readonly string[], ms: number): void {
     const running = this.pupils.filter(({ id }) => ids.includes(id));
     for (const student of running) student.usedMs += ms;

@@ -1,4 +1,7 @@
-/** One member's cluster within the class: its viewers, its expiry, and the notices sent to its pages. */
+/**
+ * One user's cluster in a class of students: who is viewing it, when it expires, and the notices sent to the
+ * browser pages that show it.
+ */
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
 import type { ManagedCluster } from '../cluster/cluster';
@@ -26,7 +29,7 @@ export class Session {
   private warning = '';
   private announcement = '';
   private readonly hints = new Map<string, string>();
-  /** True if the owner is a teacher, who may view all clusters. */
+  /** True if this session belongs to a teacher. Teachers may view all clusters. */
   isTeachers = false;
   /** A warning shown before all other notices on the session's pages. */
   caution = '';
@@ -40,7 +43,10 @@ export class Session {
     cluster.then((made) => (this.ready = made)).catch(() => undefined);
   }
 
-  /** The record that a later backend uses to find the cluster; undefined while it is changing. */
+  /**
+   * The record that lets a restarted backend find this cluster again; undefined while the cluster is being
+   * created or changed.
+   */
   get record(): SessionRecord | undefined {
     const { member, number, beganAt, ready } = this;
     const room = ready?.record;

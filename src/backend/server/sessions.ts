@@ -1,7 +1,7 @@
 /**
- * The clusters of all members: one each, with a limit on how many run at once. When all are taken, newcomers
- * wait in a queue and see how many are ahead of them. A cluster ends after a long idle period or when its
- * time is up.
+ * Session management: each user gets one cluster, and only a limited number of clusters run at once. When the
+ * limit is reached, new users wait in a queue and see how many are ahead of them. A cluster is shut down
+ * after a long idle period or when its time is up.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,13 +37,13 @@ const SHORT_PART = 0.9;
 export class Sessions implements Clusters {
   private readonly sessions = new Map<string, Session>();
   private readonly line: Waiter[] = [];
-  /** Each cluster's record as last saved next to its disks. */
+  /** The last saved version of each cluster's state file, which is stored next to its disks. */
   private readonly saved = new Map<string, string>();
-  /** Clusters that are powered off and kept for their members. */
+  /** Clusters that are powered off but kept, so that the users who own them can resume them. */
   private readonly resting = new Map<string, SessionRecord>();
-  /** Clusters that are being ended or powered off. */
+  /** Clusters that are in the process of being deleted or powered off. */
   private readonly closing = new Map<string, Promise<void>>();
-  /** The number of times each kept cluster failed to power on again. */
+  /** For each saved, powered-off cluster, the number of failed attempts to power it on again. */
   private readonly failures = new Map<string, number>();
   private ending = 0;
   private isStopped = false;
@@ -61,7 +61,7 @@ export class Sessions implements Clusters {
     private readonly seed: string,
     private readonly audit: Audit,
     private readonly roster: Roster,
-    /** The quotas on this host's disk, if nodes write to it. */
+    /** The disk quotas for clusters, if their nodes are stored on this host's disk. */
     private readonly disk?: DiskShare,
   ) {}
 
@@ -69,7 +69,7 @@ export class Sessions implements Clusters {
     return this.sessions;
   }
 
-  /** All clusters that have disks, running or not. */
+  /** The number of clusters that have disks, whether they are running or not. */
   get count(): number {
     return new Set([...this.sessions.keys(), ...this.resting.keys(), ...this.closing.keys()]).size;
   }
@@ -189,7 +189,7 @@ export class Sessions implements Clusters {
     this.notifyQueue();
   }
 
-  /** Ends a member's cluster permanently and admits the next in the queue. */
+  /** Permanently deletes a user's cluster, and admits the next user in the queue. */
   async end(member: string, why: string): Promise<void> {
     if (this.closing.has(member)) await this.closing.get(member)!.catch(() => undefined);
     if (this.resting.has(member)) return this.forget(member);
@@ -199,7 +199,7 @@ export class Sessions implements Clusters {
     });
   }
 
-  /** Powers off the cluster. Its member can get it back. */
+  /** Powers off a user's cluster but keeps its nodes, so that the user can resume the cluster later. */
   private rest(member: string, why: string): Promise<void> {
     this.save(this.sessions.get(member)?.record);
     const text = this.saved.get(member);
@@ -243,7 +243,7 @@ export class Sessions implements Clusters {
     rmSync(this.folder(member), { recursive: true, force: true });
   }
 
-  /** Saves the record for resuming a cluster, if it has changed. */
+  /** Saves the data that is needed to resume a cluster, if that data has changed. */
   private save(record: SessionRecord | undefined): void {
     if (!record) return;
     const { member } = record;
@@ -282,7 +282,8 @@ export class Sessions implements Clusters {
       this.audit.note(held.member, 'leave');
       runs = true;
     }
-    // Clusters that are being created or changed can't be left running unattended.
+    // Stop the remaining clusters: they are still being created or changed, so they can't be left running
+    // without a backend.
     await Promise.all([...this.sessions.keys()].map((member) => this.rest(member, STOPPED)));
     return runs;
   }
@@ -327,7 +328,7 @@ export class Sessions implements Clusters {
     return failures < TRIES_MAX ? this.rest(member, why) : this.end(member, why);
   }
 
-  /** Ends all clusters permanently, including those that are powered off and kept. */
+  /** Permanently deletes all clusters, including those that were powered off and kept for later. */
   async endAll(why: string): Promise<void> {
     this.isStopped = true;
     clearInterval(this.timer);
@@ -418,7 +419,7 @@ export class Sessions implements Clusters {
     });
   }
 
-  /** Warns members whose disk is nearly full, and tells teachers about all of them. */
+  /** Warns users whose nodes have nearly full disks, and reports all such clusters to the teachers. */
   private lookAtDisk({ floorBytes }: DiskShare): void {
     const full = [...this.sessions.values()].flatMap((held) => {
       const { fullDisks, number, member } = held;
@@ -442,7 +443,7 @@ export class Sessions implements Clusters {
   private look(): void {
     if (this.disk) this.lookAtDisk(this.disk);
     const now = Date.now();
-    // Time that the host spent suspended doesn't count against anyone.
+    // Cap the elapsed time, so that time the host spent suspended isn't charged to any student's quota.
     this.roster.spend([...this.sessions.keys()], Math.min(now - this.lookedAt, 2 * LOOK_MS));
     this.lookedAt = now;
     for (const held of this.sessions.values()) {

@@ -1,12 +1,12 @@
 /**
- * A proxy for the web pages that a member's nodes publish, each on its own origin. The ports after the page's
- * port are reserved for them, so cookies, WebSockets and links that start with `/` work as they do on the
- * node itself. All members share these ports; the member's cookie determines which cluster and which of its
- * ports responds.
+ * A proxy for the websites that a user's nodes publish, each on its own origin. The ports that follow
+ * Drydock's own port are reserved for these sites, so cookies, WebSockets and links that start with `/` work
+ * as they do on the node itself. All users share these ports; the session cookie determines which cluster and
+ * which of its ports responds.
  *
- * Such a page is same-site with Drydock but not same-origin: it can't read anything here, and the cluster's
- * WebSocket rejects it. The member's cookie is never sent to a node, and a node can't set a cookie with that
- * name.
+ * A proxied page is same-site with Drydock but not same-origin: it can't read anything from Drydock, and the
+ * cluster's WebSocket rejects it. The session cookie is never sent to a node, and a node can't set a cookie
+ * with that name.
  */
 import {
   createServer,
@@ -32,7 +32,7 @@ export interface Target {
   readonly port: number;
 }
 
-/** A port in a member's cluster. */
+/** A port on a node in one user's cluster. */
 interface Site extends Target {
   readonly owner: string;
 }
@@ -65,7 +65,7 @@ export function othersCookies(header: string | undefined): string | undefined {
 }
 
 export class WebSites {
-  /** The sites that each member has opened, in port order. */
+  /** The proxied websites that each user has opened, in port order. */
   private readonly opened = new Map<string, { readonly sites: Site[]; next: number }>();
   private readonly servers: Promise<Server>[] = [];
 
@@ -208,7 +208,8 @@ function forward(
     // Drain the request: a body that the node didn't read would keep the browser's connection busy.
     asked.unpipe(sent).resume();
   };
-  // The request may emit an error after the response, or close silently, as it does after a protocol switch.
+  // The forwarded request may emit an error after the response has arrived. It may also close without an
+  // error, as it does after a protocol upgrade.
   sent.on('error', end);
   sent.once('close', end);
   asked.pipe(sent);

@@ -59,8 +59,8 @@ const isShown = ({ parts, hints }: LabStep, { text }: LabCommand) =>
   hints.some((hint) => bare(hint).includes(`\`\`\`${bare(text)}\`\`\``));
 
 /**
- * Keys that quit a server, a pager or an editor. The last entry clears a command line that received these
- * keys.
+ * Key sequences that quit a server, a pager or an editor. The last one (^U) clears the shell's command line,
+ * in case the earlier keys were typed there instead.
  */
 const QUIT_KEYS = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
 
@@ -94,8 +94,8 @@ class Typist {
   }
 
   /**
-   * `isAnswered`: the next line is input for the program that this line starts. `isAnswer`: this line is such
-   * input.
+   * Types a lab command into its terminal. `isAnswered` means that the next command line is input for the
+   * program that this one starts. `isAnswer` means that this line is itself input for a running program.
    */
   type(command: LabCommand, isAnswered: boolean, isAnswer: boolean): TypedBlock {
     if (!isAnswer) this.free(command);
@@ -108,7 +108,7 @@ class Typist {
     if (isOpen) this.busy.add(terminal);
     this.cluster.runFor(READING_US);
     const printed = stripControls(shown).replace(/\r+\n/g, '\n').replaceAll('\n\r', '\n').trim();
-    // Exiting a shell returns the previous command's status, so ignore it.
+    // Ignore the status of `exit`, because a shell exits with the status of the previous command.
     const statuses = text === 'exit' ? [] : [...shown.matchAll(STATUS)].map(([, own]) => own);
     const answer = text.split('\n').reduce((rest, line) => rest.replace(line, ''), printed);
     const hasFailed =
@@ -153,7 +153,7 @@ class Typist {
       terminal = this.cluster.openTerminal(shell.node, COLUMNS, ROWS);
       this.terminals.set(shellName(shell), terminal);
       this.cluster.runFor(SECOND_US);
-      // Don't use `press`: on a powered-off node the terminal closes immediately.
+      // Use `type` instead of `press`, because the terminal of a powered-off node closes immediately.
       this.cluster.type(terminal, `${REPORT_STATUS}\r`);
       this.cluster.runFor(SECOND_US);
     }

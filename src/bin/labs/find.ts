@@ -8,7 +8,7 @@ import { decodeTextFile } from '../../ui/share/text-file';
 import { isPacked, labFolders, unpackTexts } from '../../ui/workshop/unpack';
 
 export interface FoundLab {
-  /** The path as the user would write it. */
+  /** The lab's path, as the user would type it. */
   readonly path: string;
   readonly id: string;
   readonly text: string;
@@ -42,7 +42,7 @@ function foundLab(path: string, id: string, files: LabFiles): FoundLab {
   return { ...none, file, text: files.get(file) ?? '', ...(main && { beside: files }) };
 }
 
-/** Throws the filesystem's error if the path doesn't exist. */
+/** Finds the labs in a file or folder. Throws the filesystem's error if the path doesn't exist. */
 export function findLabs(path: string, depth = 0): FoundLab[] {
   if (statSync(path).isFile()) {
     if (basename(path).toLowerCase() === INDEX_FILE) return [folderLab(dirname(path))];

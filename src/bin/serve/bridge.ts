@@ -18,8 +18,8 @@ import type { ApiExchange, ClusterHost } from '../../host';
 import { InTurn } from './in-turn';
 
 /**
- * Clients take over the connection once they have the response head, and docker-py loses any data that
- * arrives together with it.
+ * Delay between the response headers and the stream data of a hijacked connection. Clients take over the
+ * connection once they have the headers, and docker-py loses any data that arrives together with them.
  */
 const TAKEOVER_MS = 20;
 /** Larger request bodies are rejected, since no client of a simulated engine needs them. */
@@ -32,7 +32,10 @@ const MAX_BODY_BYTES = 512 * 1024 * 1024;
 export interface Surroundings {
   before(node: string, request: ApiRequest): Promise<ApiError | undefined>;
   started(node: string): Promise<void>;
-  /** Work that must finish before the client gets the response; undefined if there is none. */
+  /**
+   * Returns a promise for pending work that must finish before the client gets the response; undefined if
+   * there is none.
+   */
   settled(): Promise<unknown> | undefined;
 }
 

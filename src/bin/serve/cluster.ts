@@ -33,8 +33,8 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
 }
 
 /**
- * Resumes a saved run. Other releases' simulator builds don't ship with this program, so such a run is
- * replayed with the current build.
+ * Resumes a saved run. This program ships only the current simulator build, so a run saved by another release
+ * is replayed with the current build.
  */
 async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   let isOlder = false;
@@ -68,7 +68,10 @@ async function formSwarm(host: SimulatedHost, nodes: number, managers: number): 
   }
 }
 
-/** The names of the cluster's current nodes. A saved run brings its own, and faults can add more. */
+/**
+ * The names of the cluster's current nodes. A saved run defines its own nodes, and failure demos can add
+ * more.
+ */
 export function namesOf(host: SimulatedHost): Promise<readonly string[]> {
   return new Promise((resolve) => {
     const stop = host.subscribe(({ nodes }) => {

@@ -4,7 +4,7 @@
  */
 import { wordTable } from '../../lib/base';
 
-/** The polling interval in seconds of virtual time, and the timeout. */
+/** The polling interval and the timeout for a wait condition, in seconds of virtual time. */
 const ASK_EVERY = 0.25;
 const GIVE_UP = 90;
 /**
@@ -13,7 +13,7 @@ const GIVE_UP = 90;
  */
 const ASKING_SECONDS = 0.08;
 
-/** The interface that a wait needs from a cluster, simulated or real. */
+/** The operations needed to wait for a condition on a cluster, simulated or real. */
 export interface Asked {
   readonly nowSeconds: number;
   exec(node: string, command: string): Answer;
@@ -40,7 +40,10 @@ function* lines(command: string): Asking<string[]> {
   return text === '' ? [] : text.split('\n');
 }
 
-/** Counts tasks that run as desired on nodes that aren't Down. Returns NaN while any task is in transition. */
+/**
+ * Counts the service's tasks whose desired and current states are both Running, ignoring nodes that are Down.
+ * Returns NaN while any task is still starting or stopping.
+ */
 function* settledTasks(service: string): Asking<number> {
   const format = "'{{.DesiredState}}|{{.CurrentState}}|{{.Node}}'";
   const rows = yield* lines(`docker service ps ${service} --no-trunc --format ${format}`);
@@ -132,7 +135,10 @@ export function* waiting(now: () => number, text: string, seconds = GIVE_UP): As
   return false;
 }
 
-/** The same wait, for a cluster that responds synchronously. */
+/**
+ * A version of `waiting` for a cluster that responds synchronously. Returns whether the condition was met in
+ * time.
+ */
 export function waitFor(driver: Asked, node: string, text: string, seconds = GIVE_UP): boolean {
   const steps = waiting(() => driver.nowSeconds, text, seconds);
   let step = steps.next();

@@ -133,13 +133,16 @@ async function setClock(host: SimulatedHost, _node: string, text: string): Promi
   return good(await clockOf(host));
 }
 
-/** The clock's state as JSON, which can't represent infinity. */
+/** The clock's state for a JSON response. JSON can't represent infinity, so unlimited speed is "max". */
 async function clockOf(host: SimulatedHost): Promise<unknown> {
   const { now, speed, paused } = await host.clock();
   return { now, paused, speed: speed === Infinity ? 'max' : speed };
 }
 
-/** Parses a JSON object into string values. Any other text becomes the value of `key`. */
+/**
+ * Parses a JSON object and converts its values to strings. Text that is not a JSON object is returned as `{
+ * [key]: text }`.
+ */
 function wordsOf(text: string, key: string): Readonly<Record<string, string | undefined>> {
   const value = parseJson(text);
   if (typeof value !== 'object' || value === null) return text === '' ? {} : { [key]: text };

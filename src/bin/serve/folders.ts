@@ -29,7 +29,7 @@ interface Creation {
     readonly Mounts?: readonly Bind[] | null;
   };
   readonly TaskTemplate?: { readonly ContainerSpec?: { readonly Mounts?: readonly Bind[] | null } };
-  /** `o=bind,device=FOLDER` creates a volume from a folder. */
+  /** Volume driver options. `o=bind,device=FOLDER` creates a volume that is backed by a local folder. */
   readonly DriverOpts?: { readonly o?: string; readonly device?: string } | null;
 }
 
@@ -73,7 +73,10 @@ export class Folders {
     return undefined;
   }
 
-  /** A queue for input to a container, which syncs first so that the container sees new local files. */
+  /**
+   * Creates a queue that holds back input to a container until the shared folders are synced, so that the
+   * container sees new local files.
+   */
   asking(): InTurn {
     return new InTurn(() => this.exchange(true));
   }

@@ -20,9 +20,9 @@ export function objection(headers: IncomingHttpHeaders, address = '127.0.0.1'): 
 }
 
 /**
- * The same check for the start of a connection to a published port. Programs may send any Host there, for
- * example to test a proxy's rules. A browser is detected by the encodings that it accepts, which no page can
- * change.
+ * Applies the Host and Origin check to the first bytes of a connection to a published port. Programs other
+ * than browsers may send any Host there, for example to test a proxy's rules. A browser is detected by its
+ * Accept-Encoding header, which no web page can change.
  */
 export function portObjection(head: string, address?: string): string | undefined {
   const header = (name: string) =>
@@ -39,7 +39,10 @@ function isLocalName(host: string): boolean {
   return isLoopback(host) || /^([\w-]+\.)+localhost(:\d{1,5})?$/i.test(host);
 }
 
-/** Whether other computers can reach that address. */
+/**
+ * Whether other computers can reach a server that listens on this address, that is, whether it is not a
+ * loopback address.
+ */
 export function isBeyond(address: string): boolean {
   return !isLoopback(address.includes(':') ? `[${address}]` : address);
 }

@@ -1,6 +1,6 @@
 /**
- * A serial queue that runs each job once its prerequisite is ready, or immediately if there is nothing to
- * wait for.
+ * A queue that runs jobs one at a time, in order. Each job first waits for the promise that `needs` returns,
+ * and runs immediately if there is nothing to wait for.
  */
 export class InTurn {
   private last: Promise<void> | undefined;

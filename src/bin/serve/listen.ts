@@ -15,7 +15,7 @@ export async function listen(
   address = '127.0.0.1',
 ): Promise<Server> {
   const own = await versionOf(host, node);
-  // Browsers can't reach a Unix socket.
+  // Browsers can't reach a Unix socket, so only TCP requests need the cross-site check.
   const refusalOf = (headers: IncomingHttpHeaders) =>
     typeof at === 'string' ? undefined : objection(headers, address);
   const server = createServer((request, response) => {
@@ -37,8 +37,8 @@ export async function listen(
       return;
     }
     request.url = spokenPath(request.url ?? '/', own);
-    // `tcp` upgrades the connection to a raw stream and `websocket` to messages. Docker clients request "h2c"
-    // on other routes.
+    // `Upgrade: tcp` switches the connection to a raw stream, and `Upgrade: websocket` to WebSocket messages.
+    // On other routes, Docker clients request "h2c" (HTTP/2).
     bridgeUpgrade(host, node, request, socket, first, around);
   });
   // `docker events` and `logs -f` can be silent for hours.

@@ -88,7 +88,7 @@ export function isWithin(path: string, folder: string): boolean {
   return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
-/** A file as a container has changed it. */
+/** A file's contents and attributes after a container has changed it. */
 export interface Written {
   readonly type: LocalFile['type'];
   readonly mode: number;
@@ -145,7 +145,8 @@ function writeContent(place: string, mode: number, mtime: number, data: Uint8Arr
       fs.fchmodSync(file, mode);
       fs.futimesSync(file, mtime, mtime);
     } catch {
-      // The file belongs to another user, who only allows us to write to it.
+      // The mode and times can't be set if the file belongs to another user and we only have write
+      // permission.
     }
     return localFile(fs.fstatSync(file));
   } finally {
@@ -153,7 +154,7 @@ function writeContent(place: string, mode: number, mtime: number, data: Uint8Arr
   }
 }
 
-/** A folder is removed only if it is empty, because its contents may be new. */
+/** Removes a local file or folder. A folder is removed only if it is empty, because it may hold new files. */
 export function removeLocal(top: string, path: string): void {
   makeWay(top, path);
   const place = top + path;

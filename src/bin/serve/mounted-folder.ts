@@ -50,7 +50,10 @@ interface Copy {
 type Tree = ReadonlyMap<string, TreeEntry>;
 
 export class MountedFolder {
-  /** True if the folder backs a volume, so containers don't name it directly. */
+  /**
+   * True if the folder is the storage of a volume, so that containers refer to it by volume name rather than
+   * by path.
+   */
   isVolume = false;
   private readonly place: string;
   private readonly copies = new Map<string, Copy>();
@@ -174,7 +177,7 @@ export class MountedFolder {
       const asked = `/xray/files?path=${encodeURIComponent(path)}&offset=${offset}`;
       const request = { method: 'GET', path: asked, headers: {}, body: NO_BYTES };
       const { status, body } = await this.host.look(node, request);
-      // The file has shrunk in the meantime, which the next sync will notice.
+      // The file has shrunk since its size was read. The next sync will pick up the change.
       if (status !== 200 || body.length === 0) break;
       parts.push(body);
     }

@@ -9,7 +9,7 @@ import { decodeTextFile } from '../../ui/share/text-file';
 
 export interface ServeOptions {
   readonly nodes: number;
-  /** node1's port; 0 picks any free ports. */
+  /** The Engine API port of node1; 0 picks a free port for each node. */
   readonly port: number;
   /** The address to listen on. */
   readonly address: string;
@@ -56,7 +56,7 @@ Options:
   --registry ADDRESS   Let npm and pip on the nodes download packages from this
                        registry (repeatable)`;
 
-/** Throws an Error with a message for the user. */
+/** Parses the arguments of `serve`. If they are invalid, throws an Error with a message for the user. */
 export function readServeOptions(args: readonly string[]): ServeOptions {
   const { values } = parseArgs({
     args: [...args],

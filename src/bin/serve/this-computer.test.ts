@@ -76,7 +76,7 @@ describe('a container in a served cluster', () => {
     // As with a real engine, the port is open before the server in the container listens.
     const page = await vi.waitUntil(() => ask(port, 'Host: localhost'), { timeout: 10_000 });
     expect(page).toMatch(/200 OK[^]*from this computer\n$/);
-    // Programs may send any Host, but a cross-site page is detected.
+    // Non-browser clients may send any Host header, but a browser request from another site is rejected.
     expect(await ask(port, 'Host: shop.example')).toContain('200 OK');
     const browser = 'Accept-Encoding: gzip, deflate';
     expect(await ask(port, 'Host: shop.localhost', browser)).toContain('200 OK');

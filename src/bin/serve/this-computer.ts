@@ -9,7 +9,10 @@ import { PublishedPorts } from './published';
 export interface Lent {
   /** Files are written only under these folders. */
   readonly writable?: readonly string[];
-  /** The cluster's listen address. Remote clients may mount only the writable folders. */
+  /**
+   * The address that the cluster listens on. If it accepts remote clients, only the `writable` folders may be
+   * mounted.
+   */
   readonly address?: string;
 }
 

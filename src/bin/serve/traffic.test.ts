@@ -1,4 +1,4 @@
-/** The counts of `chaos traffic`, as waits, check sentences and the page get them from a host. */
+/** Tests that the request counts of `chaos traffic` reach wait conditions, lab checks and the page. */
 import { expect, onTestFinished, test } from 'vitest';
 import { createHost } from '../../host/create';
 import '../../host/inline-connection';

@@ -1,4 +1,7 @@
-/** Waits on a served cluster: virtual time runs at full speed until a wait condition or a lab check holds. */
+/**
+ * Waiting for a condition on a cluster started by `drydock serve`: virtual time runs at full speed until the
+ * wait condition or lab check is true.
+ */
 import { SECOND_US } from '../../lib/base';
 import type { ClusterUpdate, SimulatedHost } from '../../host';
 import type { Check } from '../../labs';

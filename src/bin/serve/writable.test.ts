@@ -77,7 +77,7 @@ it('writes nothing to other folders', async () => {
   write('other/f', 'mine\n');
   expect(await run('other', 'cat /app/f; echo x | tee /app/f /app/new')).toBe('mine\nx\n');
   expect([read('other/f'), fs.readdirSync(join(top, 'other'))]).toEqual(['mine\n', ['f']]);
-  // The next container sees the local version.
+  // The next container sees the unchanged file from the local folder.
   expect(await run('other', 'cat /app/f')).toBe('mine\n');
   // A symbolic link from the writable folder doesn't make its target writable.
   fs.symlinkSync(join(top, 'other'), join(shared, 'way-out'));

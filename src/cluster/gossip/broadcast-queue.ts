@@ -20,7 +20,7 @@ export class BroadcastQueue<M> {
   private readonly subjects = new Map<string, Item<M>>();
   private nextId = 1;
   private count = 0;
-  /** The smallest item size seen so far. */
+  /** Size in bytes of the smallest message queued so far. */
   private leastBytes = Infinity;
 
   constructor(private readonly retransmitMult = LAN_CONFIG.retransmitMult) {}
@@ -93,7 +93,7 @@ export class BroadcastQueue<M> {
   }
 }
 
-/** The index of the first item of at most `room` bytes, starting at `start`. */
+/** Returns the index of the first item, from index `start` on, whose size is at most `room` bytes. */
 function firstThatFits<M>(tier: readonly Item<M>[], start: number, room: number): number {
   let low = start;
   for (let high = tier.length; low < high;) {

@@ -11,7 +11,7 @@ const SECOND = 1_000_000;
 
 test('updates spread as predicted', () => {
   const [members, runs] = [40, 40];
-  // Disable probes, which would also carry the update and speed it up slightly.
+  // Disable probes, because they would also carry the update and make it spread slightly faster.
   const config = { ...LAN_CONFIG, probeIntervalUs: 1e15 };
   const crowd = new Crowd({ members, seed: 1, config });
   const sums = [0, 0, 0, 0, 0, 0];

@@ -38,7 +38,7 @@ interface Parcel {
 export class CrowdMember implements GossipTransport, MemberDelegate {
   readonly list: Memberlist;
   alive = true;
-  /** While set, the member neither sends nor receives, but its timers keep running. */
+  /** While true, the member's incoming and outgoing messages are held back, but its timers keep running. */
   held = false;
   readonly waiting: Parcel[] = [];
 
@@ -138,7 +138,8 @@ export class Crowd implements Wakeable {
   }
 
   /**
-   * Simulates a node that is too busy to read or write its sockets. Queued messages are delivered on release.
+   * Simulates a node that is too busy to read or write its sockets. Its messages are queued until `release`
+   * is called.
    */
   hold(index: number): void {
     this.members[index]!.held = true;

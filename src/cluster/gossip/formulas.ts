@@ -29,7 +29,10 @@ export function log2(value: number): number {
 }
 
 const LOG2_OF_10 = log2(10);
-/** Larger than the error of `log2`, and smaller than any difference that matters to the formulas. */
+/**
+ * A rounding tolerance: larger than the error of `log2`, and smaller than any difference that matters to the
+ * formulas.
+ */
 const EPSILON = 1e-9;
 
 /** The number of times that an update is sent: 4 x ceil(log10(n + 1)). */

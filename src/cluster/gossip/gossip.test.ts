@@ -187,7 +187,7 @@ describe('tables', () => {
     net.run(3 * SECOND);
     expect(one.entries.get('c')).toBe('C');
     expect(two.entries.get('c')).toBe('C');
-    // The host restarts under a new name before anyone has noticed.
+    // The third node restarts under a new name before its peers have noticed that it was down.
     net.kill(three);
     const again = net.add('n3b', three.address);
     again.db.joinNetwork('net');

@@ -34,7 +34,7 @@ export interface MemberDelegate {
   onMemberLeave(member: Member, left: boolean): void;
   /** Called for a gossip update that isn't about membership. */
   onNews(news: ClusterNews | EntryNews, from: string): void;
-  /** The delegate's part of a push/pull exchange. */
+  /** Returns the state that the layer above memberlist (its delegate) adds to a push/pull state sync. */
   localState(): Pick<ClusterState, 'attachments' | 'time'>;
   mergeState(state: ClusterState): void;
   onBulkSync(from: string, message: GossipMessage & { kind: 'bulk-sync' }): void;
@@ -87,7 +87,9 @@ export class Memberlist implements Wakeable, ProbingNode {
     return this.roster.byName;
   }
 
-  /** `known` are members that the node already knows, as in a long-running cluster. */
+  /**
+   * Starts gossiping. `known` lists members that the node knows from the start, as in a long-running cluster.
+   */
   start(known: readonly Member[] = []): void {
     this.running = true;
     this.startedAt = this.runtime.now;
@@ -109,7 +111,9 @@ export class Memberlist implements Wakeable, ProbingNode {
     return this.running;
   }
 
-  /** Does a full push/pull with the node at that address, whether or not it is known. */
+  /**
+   * Exchanges full state (push/pull) with the node at `address`, whether or not that node is a known member.
+   */
   contact(address: string): void {
     if (address !== this.options.address) this.pushPull(address, false);
   }
@@ -332,7 +336,7 @@ export class Memberlist implements Wakeable, ProbingNode {
       const message: GossipMessage = { kind: 'news', news: messages };
       this.sendAlone(address, labelOf(messages), 40 + bytes, message);
     }
-    // A node that is alone keeps its updates for whoever joins.
+    // A node with no peers stops gossiping, and keeps its queued updates for the next node that joins.
     if (this.queue.size > 0 && (listeners.length > 0 || this.living().length > 0)) this.armGossip();
   }
 
@@ -355,7 +359,10 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.sendAlone(to, 'push/pull', bytes, { kind: 'push-pull', answer, state });
   }
 
-  /** Another node's "dead" counts only as a suspicion here, so the member can still refute it. */
+  /**
+   * Merges a peer's member list. A member that the peer reports as dead is only marked as suspect here, so it
+   * can still refute the report.
+   */
   private mergeState(state: ClusterState): void {
     const from = this.name;
     for (const { name: node, address, incarnation, state: theirs } of this.roster.newsIn(

@@ -23,7 +23,7 @@ export type MemberNews =
       readonly from: string;
     };
 
-/** networkdb updates that go to all nodes. */
+/** networkdb updates that are gossiped to all nodes in the cluster. */
 export type ClusterNews =
   | {
       readonly news: 'node-leave';
@@ -37,7 +37,10 @@ export type ClusterNews =
       readonly time: number;
     };
 
-/** One table entry. It is sent to the nodes on its network. */
+/**
+ * A gossip message that creates, updates or deletes one NetworkDB table entry. It is sent to the nodes on the
+ * entry's network.
+ */
 export interface EntryNews {
   readonly news: 'entry';
   readonly op: 'create' | 'update' | 'delete';

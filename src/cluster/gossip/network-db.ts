@@ -35,7 +35,10 @@ export interface EntryEvent {
 
 export interface GossipListener {
   onEntry(event: EntryEvent): void;
-  /** `failed` means that the node was declared dead. Otherwise it left gracefully. */
+  /**
+   * Called when a node joins or leaves. `failed` means that it was declared dead, and `leave` that it left
+   * gracefully.
+   */
   onNode(event: 'join' | 'leave' | 'failed', name: string, address: string): void;
 }
 
@@ -117,7 +120,10 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.runtime.setTimer(this.random.below(LAN_CONFIG.pushPullIntervalUs), this, 'bulk-sync');
   }
 
-  /** Tries these addresses until one responds, and again whenever this node is alone. */
+  /**
+   * Joins the gossip cluster by trying these addresses until one responds. They are tried again whenever this
+   * node has no peers.
+   */
   join(addresses: readonly string[]): void {
     this.bootstrap = addresses;
     this.rejoin();
@@ -240,7 +246,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return [...counts].map(([id, count]) => ({ id, ...count }));
   }
 
-  // --- this node's entries
+  // --- table entries that this node owns
   createEntry(table: string, networkId: string, key: string, value: unknown): void {
     this.write('create', table, networkId, key, value);
   }
@@ -457,7 +463,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
       if (this.takeAttachment(record) && !record.leaving && this.own.has(record.networkId))
         before.set(record.node, record.time);
     }
-    // Request the entries of nodes that turned out to share a network with this one.
+    // Request a bulk sync of table entries from the nodes that turned out to share a network with this one.
     for (const name of before.keys()) {
       const member = this.memberlist.members.get(name);
       if (member) this.sendBulkSync(member, true);

@@ -34,14 +34,14 @@ export function predictFirstProbe(members: number): number {
   return 1 / (1 - power(1 - 1 / others, others));
 }
 
-/** The probability that at least one message in a chain of that length is lost. */
+/** The probability that at least one of `messages` consecutive messages is lost. */
 export function predictBrokenChain(loss: number, messages: number): number {
   return 1 - power(1 - loss, messages);
 }
 
 /**
- * The probability that a probe of a live member fails: ping and ack, then four messages through each indirect
- * prober.
+ * The probability that a probe of a live member fails. The direct probe (a ping and its ack) must fail, and
+ * so must every indirect probe (four messages each).
  */
 export function predictFailedProbe(loss: number, helpers: number): number {
   return predictBrokenChain(loss, 2) * power(predictBrokenChain(loss, 4), helpers);

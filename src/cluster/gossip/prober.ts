@@ -40,7 +40,7 @@ const NO_HELPERS: readonly Member[] = Object.freeze([]);
 /** An indirect probe made on behalf of another member. */
 interface Errand {
   readonly asker: string;
-  /** The requester's sequence number. */
+  /** The sequence number chosen by the member that requested the probe. */
   readonly seq: number;
   readonly timer: TimerHandle;
 }
@@ -120,7 +120,7 @@ export class Prober implements Wakeable {
         node,
         news: NO_NEWS,
       });
-    // Notify the member of the suspicion, so that it can refute it immediately.
+    // Tell the member that it is suspected of having failed, so that it can refute that immediately.
     const accusation = { news: 'suspect', node, incarnation, from: this.node.name } as const;
     const ping: GossipMessage = { kind: 'ping', seq, node, news: [accusation] };
     this.node.sendAlone(address, 'ping', 2 * PING_BYTES, ping);

@@ -10,7 +10,7 @@ import type { MemberRecord } from './messages';
  * A million separate records wouldn't fit in the CPU cache.
  */
 export interface Member extends MemberRecord {
-  /** The same data in the form sent in a push/pull exchange. */
+  /** This member's state in the form that is sent in a push/pull exchange. */
   readonly record: MemberRecord;
   /** Time of the last state change. */
   readonly changedAt: number;
@@ -71,9 +71,10 @@ export class Roster {
   }
 
   /**
-   * Returns another node's records that differ from this node's, or that report a suspicion, which counts as
-   * one more accuser. Long-time peers hold the same records in nearly the same order, so walking both lists
-   * together saves a thousand lookups.
+   * Filters the member records received from another node. It keeps those that differ from this node's
+   * records, and those that report a suspicion, since each such report counts as another confirmation.
+   * Long-time peers hold the same records in nearly the same order, so walking both lists together saves a
+   * thousand lookups.
    */
   newsIn(records: readonly MemberRecord[]): MemberRecord[] {
     const own = this.records();
@@ -126,7 +127,7 @@ export class Roster {
     return undefined;
   }
 
-  /** Drops members that have been dead since before that time, and shuffles the rest. */
+  /** Drops members that died before the time `before`, and shuffles the rest. */
   private reshuffle(before: number): void {
     const kept = this.list.filter((member) => {
       if (!isGone(member) || member.changedAt >= before) return true;

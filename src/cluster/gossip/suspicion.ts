@@ -12,7 +12,7 @@ export interface Suspicion {
   endsAt: number;
   /** The cluster size when the suspicion started. */
   readonly members: number;
-  /** All accusers, including the first. */
+  /** All members that have reported this suspicion, including the one that raised it. */
   readonly accusers: Set<string>;
   timer: TimerHandle;
 }
@@ -42,7 +42,10 @@ export class Suspicions implements Wakeable {
     });
   }
 
-  /** Adds an accuser, which shortens the timeout. Returns false if that changes nothing. */
+  /**
+   * Records that another member also suspects the node, which shortens the suspicion timeout. Returns false
+   * if that member was already counted or there are enough confirmations.
+   */
   confirm(suspicion: Suspicion, node: string, accuser: string): boolean {
     const { accusers, members, startedAt } = suspicion;
     if (accusers.size > confirmationsNeeded(members, this.config)) return false;

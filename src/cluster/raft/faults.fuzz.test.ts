@@ -104,7 +104,7 @@ class Member implements Observed {
   }
 }
 
-/** Does one run. Throws if a safety property is violated. */
+/** Runs one random sequence of events on a Raft cluster. Throws if a safety property is violated. */
 function run(seed: number, events: number): void {
   const random = new RandomStream(seed, 'faults');
   const count = random.pick([3, 5]);

@@ -25,7 +25,7 @@ export interface Entry {
   readonly bytes: number;
 }
 
-/** The members of a configuration. */
+/** The voters and learners of a Raft cluster configuration. */
 export interface Membership {
   readonly voters: readonly RaftId[];
   readonly learners: readonly RaftId[];

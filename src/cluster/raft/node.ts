@@ -5,7 +5,10 @@
 import type { ConfChange, Entry, Membership, RaftId, RaftMessage, Snapshot } from './message';
 import { Raft, type HardState, type RaftConfig, type ReadState, type StoredState } from './raft';
 
-/** Work for the caller, in this order: persist, send, apply. */
+/**
+ * A batch of work for the caller, to be done in this order: persist the state and entries, send the messages,
+ * apply the committed entries.
+ */
 export interface Ready {
   /** Set when the term, vote or commit index changed. */
   readonly hardState: HardState | undefined;
@@ -29,7 +32,7 @@ export class RaftNode {
     this.saved = this.hardState();
   }
 
-  /** The state machine, for observers. Only this class modifies it. */
+  /** A read-only view of the Raft state machine. Only this class modifies the state machine. */
   get core(): Readonly<Pick<Raft, Observable>> {
     return this.raft;
   }
@@ -150,13 +153,14 @@ export class RaftNode {
     const applied = ready.committed[ready.committed.length - 1];
     if (applied) log.applied = Math.max(log.applied, applied.index);
     const last = ready.entries[ready.entries.length - 1];
-    // Entries that were overwritten in the meantime aren't stable.
+    // Mark the persisted entries as stable, unless they were overwritten in the log while being written to
+    // disk.
     if (last && log.matchTerm(last.index, last.term)) log.stable = Math.max(log.stable, last.index);
     this.raft.ownEntriesStable();
   }
 }
 
-/** The core's fields that observers may read. */
+/** The fields of the Raft state machine that code outside `RaftNode` may read. */
 type Observable =
   | 'id'
   | 'role'

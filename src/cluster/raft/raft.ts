@@ -32,7 +32,7 @@ export interface RaftConfig {
   readonly heartbeatTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** The maximum size of one append. */
+  /** The maximum size in bytes of the entries in one append message. */
   readonly maxBytesPerAppend: number;
   /** The maximum number of in-flight appends per follower. */
   readonly maxInflight: number;
@@ -43,7 +43,7 @@ export interface RaftConfig {
   readonly random: RandomStream;
   /** The random spread of election timeouts, in ticks. Defaults to electionTicks. */
   readonly timeoutSpread?: number;
-  /** For tests: the same timeout after every reset. */
+  /** For tests: a fixed election timeout to use instead of a random one. */
   readonly fixedTimeout?: number;
 }
 
@@ -268,7 +268,10 @@ export class Raft {
     }
   }
 
-  /** Checks whether a quorum was heard from since the last check, and resets the flags for the next one. */
+  /**
+   * Checks whether the leader has heard from a quorum since the last check, and resets each member's
+   * `recentActive` flag for the next check.
+   */
   private quorumActive(): boolean {
     let active = 0;
     for (const [id, progress] of this.progress) {
@@ -580,7 +583,10 @@ export class Raft {
     if (this.role === 'leader' && progress?.state === 'replicate') progress.becomeProbe();
   }
 
-  /** Reports the outcome of sending a snapshot. The member is probed after its next response. */
+  /**
+   * Reports the outcome of sending a snapshot to a follower. The follower returns to the probe state, and
+   * replication to it pauses until its next response.
+   */
   reportSnapshot(id: RaftId, ok: boolean): void {
     const progress = this.progress.get(id);
     if (this.role !== 'leader' || progress?.state !== 'snapshot') return;
@@ -679,7 +685,8 @@ export class Raft {
   // --- outgoing messages
 
   private send(m: RaftMessage): void {
-    // There is usually just one message. An array literal avoids allocating space for sixteen more.
+    // There is usually just one message, so use an array literal. Pushing onto an empty array would allocate
+    // space for sixteen more.
     if (this.messages.length === 0) this.messages = [m];
     else this.messages.push(m);
   }

@@ -29,7 +29,10 @@ export class ReadOnly {
     return read.acks;
   }
 
-  /** Dequeues that read and all earlier ones: one round of heartbeats serves them all. */
+  /**
+   * Dequeues the read request identified by `context` and all earlier ones, since one round of heartbeats
+   * confirms them all.
+   */
   advance(context: string): { request: RaftMessage; index: number }[] {
     const position = this.queue.indexOf(context);
     if (position < 0) return [];

@@ -41,7 +41,7 @@ export interface ManagerContext {
   newId(): string;
   /** The managers that agents may use now: the members of the Raft cluster. */
   managers(): readonly Remote[];
-  /** Sends to an agent along the route that it came by. */
+  /** Sends a message to an agent, back along the route that the agent's own messages arrived on. */
   sendToAgent(route: AgentRoute, label: string, message: unknown): void;
   /**
    * The running component with that name ("dispatcher", "logbroker"), for components that depend on another.
@@ -76,21 +76,21 @@ export interface LogRequest {
   readonly taskId: string | undefined;
   readonly options: LogOptions;
 }
-/** The destination for log messages: the API's side of a subscription. */
+/** The receiver of the log lines of one subscription, implemented by the API handler that requested them. */
 export interface LogSink {
   lines(
     from: { readonly nodeId: string; readonly serviceId: string; readonly taskId: string },
     lines: readonly LogLine[],
   ): void;
   /**
-   * Called when all publishers are done (never while following), or with the `error` that ended the
-   * subscription.
+   * Called when all nodes have finished sending logs, which never happens with `--follow`, or with the
+   * `error` that ended the subscription.
    */
   end(error: string): void;
 }
 /** The API's interface to the 'logbroker' component (swarmkit `manager/logbroker`). */
 export interface LogBroker extends LeaderComponent {
-  /** Returns the subscription's ID. */
+  /** Starts streaming the requested logs to `sink`, and returns the subscription's ID. */
   subscribeLogs(request: LogRequest, sink: LogSink): string;
   unsubscribeLogs(id: string): void;
 }
@@ -105,16 +105,25 @@ export interface AgentContext {
   readonly nodeId: string;
   readonly executor: Executor;
   newId(): string;
-  /** The engine's current description, used to register. */
+  /**
+   * Returns the engine's current node description, which the agent sends when it registers with the
+   * dispatcher.
+   */
   describe(): NodeDescription;
   /**
    * The managers that the agent may contact, from the session and the node's state. Never empty after a join.
    */
   remotes(): readonly Remote[];
-  /** Sends to the dispatcher on a manager (its LAN address is the host part of the remote's address). */
+  /**
+   * Sends a message to the dispatcher on a manager. The manager's LAN address is the host part of the address
+   * in `remote`.
+   */
   sendToManager(remote: Remote, label: string, message: unknown): void;
   readonly owner: AgentOwner;
-  /** The agent's storage on the node's disk. Without it, nothing survives a daemon restart. */
+  /**
+   * The agent's task storage on the node's disk. If it is absent, the agent forgets its tasks when the daemon
+   * restarts.
+   */
   readonly storage?: TaskStorage;
 }
 
@@ -129,27 +138,30 @@ export interface TaskStorage {
   remove(taskId: string): void;
 }
 
-/** Callbacks from the agent to its node. */
+/** Callbacks through which the swarm agent notifies the node that runs it. */
 export interface AgentOwner {
   /**
-   * Called when the session delivers our node object, which reflects any change of the desired or observed
-   * role.
+   * Called when the dispatcher session delivers this node's own node object, which reflects any change to its
+   * desired or observed role.
    */
   onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[]): void;
   onManagers(remotes: readonly Remote[]): void;
   /** Called with the root certificate that the cluster now trusts. */
   onRoot(root: PublicRoot): void;
   /**
-   * Called when the session with that manager breaks, so it should be tried less often (swarmkit
-   * remotes.Observe -1).
+   * Called when the agent's session with a manager breaks, so that this manager is chosen less often
+   * (swarmkit remotes.Observe -1).
    */
   onSessionEnd(remote: Remote, error: string): void;
   onSessionBegin(remote: Remote): void;
-  /** Called when the cluster no longer knows us ("node not found" at registration). */
+  /** Called when the swarm no longer knows this node, so that registration fails with "node not found". */
   onNodeRemoved(): void;
 }
 
-/** The node's interface to its agent. Executor events are forwarded to it. */
+/**
+ * The interface through which a node controls its swarm agent. The node also forwards executor events to the
+ * agent through it.
+ */
 export interface NodeAgent extends ExecutorListener {
   start(): void;
   /**
@@ -159,7 +171,10 @@ export interface NodeAgent extends ExecutorListener {
   stop(): void;
   /** Handles a message from the dispatcher, forwarded by the manager at that LAN address. */
   receive(fromAddress: string, message: unknown): void;
-  /** Ends the sessions through that address, because the connection broke or there is no leader there. */
+  /**
+   * Ends the agent's sessions that go through the manager at `address`, because the connection broke or that
+   * manager has no leader.
+   */
   connectionLost(address: string, error: string): void;
   /** Called when the node's description has changed (labels, plugins). */
   descriptionChanged(): void;

@@ -9,7 +9,10 @@ import type { RaftScreen, Task, TaskState } from '../../api';
  * followed by exactly one call to the owner's `committed` or `refused`.
  */
 export interface Proposer {
-  /** Only the leader proposes. `token` identifies the proposal in the callback. */
+  /**
+   * Proposes store changes for the Raft log; only the leader may do so. `token` identifies the proposal in
+   * the `committed` or `refused` callback.
+   */
   propose(changes: readonly StoreChange[], token: number, summary: string): void;
   /** The log's current commit index, used as the version of the objects written next. */
   readonly commitIndex: number;
@@ -97,14 +100,14 @@ export type ExecutorEvent =
         readonly protocol: 'tcp' | 'udp' | 'sctp';
       }[];
     }
-  /** The container exited without being asked to, or failed its health check (`error` says so). */
+  /** The container exited without being asked to, or failed its health check, in which case `error` says so. */
   | {
       readonly kind: 'exited';
       readonly taskId: string;
       readonly exitCode: number;
       readonly error: string;
     }
-  /** The container stopped on request. */
+  /** The container has stopped because the agent asked it to. */
   | { readonly kind: 'stopped'; readonly taskId: string; readonly exitCode: number }
   | { readonly kind: 'removed'; readonly taskId: string }
   /**

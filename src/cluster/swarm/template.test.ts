@@ -31,7 +31,7 @@ test('names, environment and mounts are templates', () => {
     NODE,
   );
   expect(spec.Hostname).toBe('web-2');
-  // Only values are expanded, not names.
+  // Templates are expanded only in the values of environment variables, not in their names.
   expect(spec.Env).toEqual(['{{x}}=1', 'L=front', 'N=linux']);
   expect(spec.Mounts![0]!.Source).toBe('v-web.2.t1');
   expect(() => expandContainer(task({ Hostname: '{{.Nosuch}}' }), NODE)).toThrow(

@@ -111,7 +111,10 @@ export function expandContainer(task: StoredTask, node: TemplateNode): Container
   };
 }
 
-/** Only the part after the first equals sign is a template. */
+/**
+ * Expands the templates in a `NAME=VALUE` environment entry. Only the part after the first equals sign is
+ * expanded.
+ */
 function fillEnv(entry: string, fill: (text: string) => string): string {
   const mark = entry.indexOf('=');
   if (mark < 0) return entry;

@@ -36,13 +36,19 @@ function* load(env: Environment): Sys<ConfigFile | { readonly complaint: string 
   };
 }
 
-/** Reads the config; empty if it is unreadable, which was already reported at client startup. */
+/**
+ * Reads the client's config file. Returns an empty config if the file is unreadable; the client has already
+ * warned about that at startup.
+ */
 export function* readConfig(env: Environment): Sys<ConfigFile> {
   const loaded = yield* load(env);
   return 'complaint' in loaded ? {} : loaded;
 }
 
-/** A command's first read of the config. Warns about an invalid file and continues. */
+/**
+ * Loads the client's config file for the first time in a command. If the file is invalid, prints a warning
+ * and returns an empty config.
+ */
 export function* loadConfig(env: Environment): Sys<ConfigFile> {
   const loaded = yield* load(env);
   if (!('complaint' in loaded)) return loaded;

@@ -151,7 +151,7 @@ const BASE_SHAPES: Shapes = {
   EndpointIPAMConfig: { IPv4Address: 's', IPv6Address: 's', LinkLocalIPs: 'l' },
 };
 
-/** `docker run` has a flag for nearly every one of these fields. */
+/** The fields of `HostConfig`. `docker run` has a flag for nearly all of them. */
 const HOST_CONFIG: Shapes = {
   HostConfig: {
     Binds: 'l',
@@ -327,7 +327,7 @@ function extended(name: string, behind: string, added: Readonly<Record<string, s
   return Object.fromEntries(fields.toSpliced(at, 0, ...Object.entries(added)));
 }
 
-/** Structs for client versions that use the OCI image config. */
+/** Go struct definitions for the client versions that use the OCI image config. */
 const NEW_SHAPES: Shapes = {
   ...OLD_SHAPES,
   HostConfig: extended('HostConfig', 'VolumesFrom', { ConsoleSize: 'l', Annotations: 'm' }),
@@ -349,7 +349,7 @@ const NEW_SHAPES: Shapes = {
 };
 const ENGINE_SHAPES = { Config: OLD_SHAPES, OciConfig: NEW_SHAPES };
 
-/** Wraps an Engine API response as its Go struct. */
+/** Wraps an Engine API response in an object that behaves like the corresponding Go struct in templates. */
 export function engineObject(
   shape: 'ContainerJSON' | 'ImageInspect' | 'NetworkResource' | 'Volume',
   data: Readonly<Record<string, unknown>>,

@@ -44,7 +44,10 @@ function entryOf(bytes: Uint8Array, number: number, own: Environment): string | 
   return value === undefined ? undefined : `${trimSpace(line)}=${value}`;
 }
 
-/** Looks up a variable by name, which may be arbitrary user input. */
+/**
+ * Looks up an environment variable. The name may be arbitrary user input, so inherited properties are
+ * ignored.
+ */
 export function valueOf(env: Environment, name: string): string | undefined {
   return Object.hasOwn(env, name) ? env[name] : undefined;
 }

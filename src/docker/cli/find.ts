@@ -21,7 +21,10 @@ export function find(
   return [path, item];
 }
 
-/** Returns the command or group named by the leading words, and the remaining words. */
+/**
+ * Returns the command or command group that the first words of the command line name, along with the
+ * remaining words.
+ */
 export function deepest(
   words: readonly string[],
 ): readonly [path: string, item: Command | Group, rest: readonly string[]] {

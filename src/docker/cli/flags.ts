@@ -22,7 +22,10 @@ export class FlagSet {
   private readonly given = new Set<string>();
   /** Deprecation notices, one line for each use of a deprecated flag. */
   readonly notices: string[] = [];
-  /** Files that are read as their flags are parsed, in that order. */
+  /**
+   * The PEM files named by flags, in command-line order. The real client reads each one as it parses the
+   * flag.
+   */
   readonly pemFiles: (readonly [name: string, file: string])[] = [];
 
   constructor(readonly flags: readonly Flag[]) {
@@ -60,7 +63,10 @@ export class FlagSet {
     this.notices.push(`Flag ${used} has been deprecated, ${advice}\n`);
   }
 
-  /** The error message if any given flags require an engine with experimental features. */
+  /**
+   * Returns an error message if any flag on the command line requires an engine with experimental features;
+   * otherwise undefined.
+   */
   needsExperiments(): string | undefined {
     const asked = this.flags.filter(({ name, isExperiment }) => isExperiment && this.changed(name));
     const needs = 'is only supported on a Docker daemon with experimental features enabled';
@@ -87,11 +93,13 @@ export class FlagSet {
   list<T = string>(name: string): readonly T[] {
     return (this.values.get(name) ?? []) as readonly T[];
   }
-  /** The words of a `strings` or `command` flag. */
+  /** All values of a flag of type `strings` or `command`, as one flat list. */
   words(name: string): readonly string[] {
     return ((this.values.get(name) ?? []) as readonly (string | readonly string[])[]).flat();
   }
-  /** `map` flags and `key=value` lists, sorted as Go writes its maps. */
+  /**
+   * Returns the value of a map flag or a `key=value` list as an object, sorted by key as Go prints its maps.
+   */
   map(name: string): Record<string, string> {
     const map = new Map<string, string>();
     for (const item of this.list<string | readonly [string, string]>(name)) {
@@ -192,7 +200,7 @@ class LineParser {
   }
 }
 
-/** Throws FlagError. */
+/** Parses command-line flags. Throws `FlagError` if they are invalid. */
 export function parseFlags(
   flags: readonly Flag[],
   words: readonly string[],

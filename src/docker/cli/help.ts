@@ -42,7 +42,7 @@ function wrap(indentWidth: number, columns: number, text: string): string {
   return result;
 }
 
-/** The lines of the Options section. */
+/** Formats the flag descriptions for the Options section of the help text. */
 export function flagUsages(flags: readonly Flag[], columns: number): string {
   const shown = [...flags]
     .filter((flag) => !flag.hidden)
@@ -96,7 +96,10 @@ function listed(title: string, items: readonly (Command | Group)[], padding: num
 const byName = (items: readonly (Command | Group)[]) =>
   items.toSorted((a, b) => compareText(a.name, b.name));
 
-/** The usage of a group; `root` adds the global flags and the guides. */
+/**
+ * The help text of a command group. For the root group (`docker`), it includes the global flags and the
+ * pointer to the guides.
+ */
 export function groupUsage(
   path: string,
   group: Group,

@@ -96,7 +96,7 @@ function jsonText(items: readonly Inspected[], indent: number): string {
     (_key, value: unknown) => plain(value),
     indent,
   );
-  // JSON that the client encodes itself has Go's HTML escapes.
+  // When the client encodes the JSON itself, it escapes HTML characters as Go does.
   return items.some((item) => !item.keepsRaw) ? escapeHtml(text) : text;
 }
 

@@ -14,7 +14,7 @@ export class Invocation {
     readonly flags: FlagSet,
     readonly args: readonly string[],
     readonly env: Readonly<Record<string, string>>,
-    /** Flags of `docker` itself, and the context and host selected by them and the environment. */
+    /** The global flags of `docker`, and the context and host that those flags and the environment select. */
     readonly client: {
       readonly flags: FlagSet;
       readonly context: string;
@@ -24,7 +24,7 @@ export class Invocation {
     readonly groups: readonly FlagSet[] = [],
   ) {}
 
-  /** The first argument. Commands that use it require it in their argument rule. */
+  /** The first positional argument. A command that reads it must declare the argument as required. */
   get name(): string {
     return this.args[0] ?? '';
   }

@@ -1,4 +1,7 @@
-/** Fields of container and service mount specs (moby: api/types/mount), for typed.ts. */
+/**
+ * Go struct definitions for container and service mount specs (moby: api/types/mount). typed.ts uses them to
+ * evaluate `--format` templates.
+ */
 import type { Shapes } from './typed';
 
 export const MOUNT_SHAPES: Shapes = {

@@ -44,7 +44,7 @@ function partsOf(method: string, path: string): ObjectPath | undefined {
 
 const blank = (kind: string) => new CliError(`invalid ${kind} name or ID: value is empty`);
 
-/** Validates a name that appears in a request outside the path. */
+/** Validates an object's name or ID that is sent in a request's query or body instead of its URL path. */
 export function checkedName(kind: string, name: string): string {
   if (!inRelease(NAMES_ARE_TRIMMED)) return name;
   const trimmed = name.trim();
@@ -62,11 +62,14 @@ export function checkedPath(method: string, path: string): string {
     if (isInspect && name === '') throw new CliError(`Error: No such ${kind}: `);
     return path;
   }
-  // Reproduces a typo in the real client.
+  // "contig" reproduces a typo in the real client.
   return `/${kind}s/${checkedName(kind === 'config' && isInspect ? 'contig' : kind, name)}${action}`;
 }
 
-/** A name like `.` resolves to the list endpoint, whose response is not an object. */
+/**
+ * Throws Go's decoding error if a request for one object returned a list. This happens with a name like `.`,
+ * which resolves to the list endpoint.
+ */
 export function checkedAnswer<T>(method: string, path: string, answer: T): T {
   if (!Array.isArray(answer) || method !== 'GET') return answer;
   const parts = partsOf(method, path);

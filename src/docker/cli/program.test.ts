@@ -103,7 +103,7 @@ test('deprecated flags are accepted with a notice', () => {
 
 describe('service progress', () => {
   const states = ['new', 'assigned', 'preparing', 'starting', 'running'];
-  /** Two tasks that advance one state per poll. */
+  /** A fake engine whose service has two tasks. Both advance by one state each time the client polls. */
   function cluster() {
     let polls = -1;
     return ({ method, path }: { method: string; path: string }): FakeAnswer => {
@@ -183,7 +183,9 @@ test('completion offers commands, flags and names', () => {
       }),
     }).stdout;
   expect(answer('serv')).toBe('service\tManage services\n:4\n');
-  /** Returns the candidates without their descriptions or the shell directive. */
+  /**
+   * Returns the completion candidates, without their descriptions or the final `:N` directive for the shell.
+   */
   const complete = (...line: string[]) =>
     answer(...line)
       .replace(/\t.*/g, '')

@@ -64,7 +64,10 @@ function lineOf(path: string, item: Command | Group): string {
   return isRoot(item) ? 'docker [OPTIONS] COMMAND [ARG...]' : path;
 }
 
-/** The final command also parses its groups' flags, and prints the notices for all of them. */
+/**
+ * Joins the notices from several flag sets. A subcommand prints the notices for its parent commands' flags as
+ * well as for its own.
+ */
 const noticesOf = (sets: readonly FlagSet[]) => sets.flatMap(({ notices }) => notices).join('');
 
 /**
@@ -139,7 +142,8 @@ class Run {
       return parseFlags(flags, words, flagsEndAtArgs);
     } catch (error) {
       if (!(error instanceof FlagError)) throw error;
-      // Files named before the invalid flag have already been read at this point.
+      // The real client reads PEM files while it parses flags, so first read those that were named before the
+      // invalid flag.
       for (const [name, file] of error.flags?.pemFiles ?? []) yield* readPemFile(path, name, file);
       const refusal = error.flags?.needsExperiments();
       if (refusal !== undefined) throw new CliError(refusal);
@@ -194,7 +198,10 @@ class Run {
     return { ...command, flags: command.flags.filter(({ onManagers }) => !onManagers) };
   }
 
-  /** The swarm state reported by the daemon. If no daemon responds, no commands are filtered out. */
+  /**
+   * The swarm state reported by the daemon, which determines the commands that help lists. If no daemon
+   * responds, assumes an active manager, so that no commands are hidden.
+   */
   private *stateInSwarm(): Sys<string> {
     const headers = yield* through(this.connection!, undefined, this.env, pingDaemon());
     return headers['Swarm'] ?? 'active/manager';
@@ -225,7 +232,7 @@ class Run {
         return yield* this.help(path, group, !plugin);
       }
       if (!find([...path.split(' ').slice(1), line.args[0]!])) {
-        // No subcommand takes the remaining words, so the group parses all flags itself.
+        // The next argument is not a subcommand, so the parent command parses all remaining flags itself.
         const whole = yield* this.parse(path, group.flags ?? [], words, false);
         if (whole.help) return yield* this.groupHelp(path, group, [...above, whole.flags]);
         yield* out(noticesOf([...above, whole.flags]));
@@ -235,7 +242,8 @@ class Run {
     const found = find([...path.split(' ').slice(1), words[0]!]);
     if (!found) {
       if (isRoot(group)) {
-        // For `docker compose up -d` without the plugin, docker parses the flags itself.
+        // If the command is unknown, such as `docker compose up -d` without the Compose plugin, docker parses
+        // the remaining flags as its own.
         const whole = yield* this.parse('docker', globalFlags(this.home), words, false);
         if (whole.help) return yield* this.help('docker', commandTree(), false);
       }

@@ -6,14 +6,14 @@ import { CliError } from './errors';
 import { errnoText } from './files';
 import { sizeRefusal } from './size-limit';
 
-/** An entry whose content has not been read yet. */
+/** A tar entry whose file content has not been read yet. */
 export interface ListedEntry {
   readonly entry: TarEntry;
   readonly path: string;
   readonly stat: FileStat;
 }
 
-/** Reads the files, unless their sizes add up to more than the limit. */
+/** Reads the listed files into tar entries. Throws if their total size exceeds the simulator's size limit. */
 export function* readEntries(listed: readonly ListedEntry[]): Sys<TarEntry[]> {
   const bytes = listed.reduce(
     (sum, { entry, stat }) => sum + (entry.type === 'file' ? stat.size : 0),

@@ -9,7 +9,10 @@ const WITH_VALUE = [
   ...['--tlscacert', '--tlscert', '--tlskey', '--host', '-H', '--context', '--log-level'],
 ];
 
-/** Moves `docker`'s own flags in front of `compose`. If a flag lacks its value, returns that flag instead. */
+/**
+ * Converts `docker-compose` arguments to `docker compose` ones by moving the client's global flags in front
+ * of `compose`. If a flag lacks its value, returns that flag instead.
+ */
 function converted(words: readonly string[]): readonly string[] | { readonly lacks: string } {
   const client: string[] = [];
   const command = ['compose'];

@@ -9,7 +9,7 @@ export interface Frame {
 }
 
 const HEAD_BYTES = 8;
-/** The stream on which a daemon reports a fatal error. */
+/** The ID of the multiplexed stream on which the daemon reports a fatal error. */
 const SYSTEM_ERROR = 3;
 
 function checked(frame: Frame): Frame {
@@ -50,7 +50,10 @@ export class FrameReader {
     return piece.length === 0 ? undefined : piece;
   }
 
-  /** Adds data read elsewhere (after a poll) and returns the completed frames. */
+  /**
+   * Adds bytes that the caller read itself (after polling the stream), and returns the frames that are now
+   * complete.
+   */
   feed(piece: Uint8Array): Frame[] {
     this.buffer = concatBytes([this.buffer, piece]);
     const frames: Frame[] = [];

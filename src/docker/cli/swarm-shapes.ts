@@ -185,7 +185,7 @@ export const SWARM_SHAPES: Shapes = {
   SecretSpec: { Annotations: '&Annotations', Data: 'x', Driver: '*Driver', Templating: '*Driver' },
   Config: { ...META, Spec: 'ConfigSpec' },
   ConfigSpec: { Annotations: '&Annotations', Data: 'x', Templating: '*Driver' },
-  // The swarm itself
+  // Types that describe the swarm as a whole
   Info: {
     NodeID: 's',
     NodeAddr: 's',

@@ -20,13 +20,16 @@ export class Cancelled extends Error {
 
 type Outcome = { readonly value: unknown } | { readonly error: unknown };
 
-/** The condition a blocked thread waits for, and the call it makes afterward. */
+/** The condition that a blocked thread waits for, and the system call that the thread makes afterward. */
 interface Waiting {
   readonly entries: readonly PollEntry[];
   readonly untilUs?: number | undefined;
   /** Also wake the thread when any other thread ends. */
   readonly forNews?: true;
-  /** The call to make when the wait ends. Without one, the thread receives the ready descriptors. */
+  /**
+   * The system call to make for the thread when its wait ends. If there is none, the thread is resumed with
+   * the descriptors that are ready.
+   */
   readonly call?: Syscall | undefined;
 }
 
@@ -93,7 +96,10 @@ export class Threads {
     for (const other of this.all) if (other.waiting?.forNews) other.next ??= { value: [] };
   }
 
-  /** Makes a call, or blocks the thread until the call can be made. */
+  /**
+   * Makes a system call on behalf of a thread, or suspends the thread until the call can be made without
+   * blocking.
+   */
   private *make(thread: Thread, call: Syscall): Sys<Outcome | undefined> {
     switch (call.call) {
       case 'turn':

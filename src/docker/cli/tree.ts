@@ -1,6 +1,6 @@
 /**
- * The running client's command tree: the 20.10 commands, which are declared next to their implementations,
- * plus the changes of the client's release.
+ * The command tree of the simulated client. It starts from the Docker 20.10 commands, which are declared next
+ * to their implementations, and applies the changes made in the client's release.
  */
 import { COMMAND_CHANGES, HELP_LAYOUT, type CommandChange, type Release } from '../../api/versions';
 import type { Sys } from '../../linux/kernel';
@@ -27,7 +27,10 @@ export function commandsOf(release: Release): Group {
   return asRelease(release, tree()).next().value as Group;
 }
 
-/** A top-level shortcut gets the same changes as the command in its group. */
+/**
+ * Maps each command's handler to its full name, so that a shortcut such as `docker ps` gets the same
+ * release-specific changes as `docker container ls`.
+ */
 const LONG_NAMES = new Map(
   root.commands.flatMap((group) =>
     group.kind === 'group'

@@ -29,7 +29,7 @@ export type Shapes = Readonly<Record<string, Readonly<Record<string, Kind>>>>;
 
 const known = new Map<object, Map<Shapes, Shapes>>();
 
-/** The struct definitions for the running client's release. */
+/** Returns the Go struct definitions without the fields that the running client's release lacks. */
 export function shapesHere(shapes: Shapes): Shapes {
   const missing = inRelease(MISSING_FIELDS);
   const made = known.get(missing) ?? new Map<Shapes, Shapes>();
@@ -64,7 +64,7 @@ class NilPointer implements GoObject {
   }
 }
 
-/** Types with their own `String()` method (docker/go-units). */
+/** Formatters for the Go types that have their own `String()` method (docker/go-units). */
 const STRINGERS: Readonly<
   Record<string, (data: Readonly<Record<string, unknown>>) => string | undefined>
 > = {
@@ -72,7 +72,10 @@ const STRINGERS: Readonly<
   Ulimit: ({ Name, Soft, Hard }) => `${String(Name)}=${Number(Soft)}:${Number(Hard)}`,
 };
 
-/** Fields that JSON omits when empty (`omitempty`), even if the response included them. */
+/**
+ * The fields of each Go type that are left out of the JSON output when empty (`omitempty`), even if the
+ * daemon's response included them.
+ */
 const OMITS_EMPTY: Readonly<Record<string, 'all' | readonly string[]>> = wordTable({
   OciConfig: 'all',
   NetworkResource: ['Peers', 'Services'],
@@ -96,7 +99,7 @@ export class TypedStruct implements GoObject {
     readonly address?: string,
   ) {}
 
-  /** Each process has its own heap, and so prints different addresses. */
+  /** Makes the printed pointer addresses depend on the PID, because each real process has its own heap. */
   moveTo(pid: number): void {
     this.way = `${pid}:${this.way}`;
   }
@@ -252,8 +255,9 @@ const MAP_FIELDS = new Set([
 ]);
 
 /**
- * A struct known only by its data (containers, images, networks, volumes). A field missing from the data is
- * an error, after which `inspect` tries the raw JSON, as the real client does.
+ * A Go struct with no type definition here, whose fields are taken from its JSON data (containers, images,
+ * networks, volumes). A template that uses a field missing from the data fails, after which `inspect` tries
+ * the raw JSON, as the real client does.
  */
 export class LooseStruct implements GoObject {
   readonly isGoObject = true;

@@ -3,7 +3,10 @@ export class ValueError extends Error {
   override readonly name = 'ValueError';
 }
 
-/** Returns a parser's result, or throws its error as this flag's error. */
+/**
+ * Returns a parser's result. If the result is an error, throws it as a ValueError, which is reported as an
+ * invalid flag value.
+ */
 export function checked<T>(result: T | { readonly message: string }): T {
   if (typeof result === 'object' && result !== null && 'message' in result)
     throw new ValueError(result.message);

@@ -25,7 +25,7 @@ export interface Blob {
   readonly bytes: Uint8Array;
 }
 
-/** Blob cache by layer. The values are frozen and identical on all nodes. */
+/** A cache of each layer's compressed blob. The blobs are frozen and identical on all nodes. */
 const BLOBS = new WeakMap<Layer, Blob>();
 
 export function blobOf(layer: Layer): Blob {

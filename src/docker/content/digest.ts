@@ -24,7 +24,10 @@ export function hashLargeWith(hasher: Hasher): void {
 const known = new WeakMap<ArrayBufferLike, Map<string, Uint8Array>>();
 const placeOf = ({ byteOffset, length }: Uint8Array) => `${byteOffset}+${length}`;
 
-/** Caches the SHA-256 of content that will be hashed later. Such bytes are never modified. */
+/**
+ * Caches a precomputed SHA-256 for content whose digest will be needed later. The content must not be
+ * modified afterward.
+ */
 export function noteHash(content: Uint8Array, hash: Uint8Array): void {
   const places = known.get(content.buffer) ?? new Map<string, Uint8Array>();
   known.set(content.buffer, places.set(placeOf(content), hash));

@@ -3,7 +3,7 @@ import { Gunzip } from 'fflate';
 import { bunzip2, concatBytes, isBzip2, isXz, PackingError, TooLarge, unxz } from '../../lib/base';
 import { ArchiveError } from '../../lib/go-compat';
 
-/** Half a gigabyte; more would exhaust the page's memory. */
+/** Maximum archive size: 512 MiB. A larger archive would exhaust the web page's memory. */
 const BYTES_MAX = 512 << 20;
 
 function isGzip(bytes: Uint8Array): boolean {

@@ -74,7 +74,7 @@ export interface Layer {
 export interface Image {
   /** `sha256:...`: digest of the config, or of the manifest in a store that keeps manifests. */
   readonly id: string;
-  /** Digest of the config, if it differs from the ID. */
+  /** The digest of the image's config, if it differs from the image ID. */
   readonly configId?: string;
   readonly created: string;
   readonly author: string;

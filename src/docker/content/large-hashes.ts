@@ -34,7 +34,10 @@ class Sealing implements Computed {
   }
 }
 
-/** Like `sealLayer`, for several trees that become layers together. */
+/**
+ * Converts several file trees to layers, like `sealLayer`, and passes them to `taker` together. Large trees
+ * are hashed outside the simulation.
+ */
 export function sealSoon(kernel: Kernel, trees: readonly LayerNode[], taker: LayersTaker): void {
   const large = trees.filter((tree) => treeBytes(tree) >= WORTH_ASKING_BYTES && !looksHiding(tree));
   if (large.length === 0) return taker.layersSealed(trees.map(sealLayer));
@@ -59,7 +62,10 @@ class Noting implements Computed {
   }
 }
 
-/** Precomputes the digests of the large contents so that they are ready when needed. */
+/**
+ * Hashes those of `contents` that are large in advance, outside the simulation, so that their digests are
+ * ready when needed.
+ */
 export function hashSoon(
   kernel: Kernel,
   contents: readonly Uint8Array[],

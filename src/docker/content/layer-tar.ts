@@ -42,7 +42,7 @@ class LayerWalk {
     }
   }
 
-  /** Returns whether the node has children to visit. */
+  /** Adds the tar entry for one file or directory. Returns true if it has children to visit. */
   private visit(node: LayerNode, folder: string, name: string): boolean {
     if (node.type === 'socket') return false;
     const path = folder + name;

@@ -27,7 +27,9 @@ export interface LayerNode {
   readonly xattrs?: ReadonlyMap<string, string>;
   /** Entries of a directory. */
   readonly children?: ReadonlyMap<string, LayerNode>;
-  /** The name is deleted in this layer, hiding any entry in lower layers. */
+  /**
+   * Marks a whiteout: the file is deleted in this layer, which hides any entry with its name in lower layers.
+   */
   readonly whiteout?: true;
   /** An opaque directory, which hides lower layers' directories at this path. */
   readonly opaque?: true;

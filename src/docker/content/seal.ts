@@ -32,7 +32,7 @@ export function sealLayer(tree: LayerNode): Layer {
   return layerOfHash(tree, hashOfParts(treeParts(tree)));
 }
 
-/** The archive of a tree, in parts. */
+/** Returns the tar archive of a file tree as a list of byte chunks. */
 export function treeParts(tree: LayerNode): readonly Uint8Array[] {
   return tarParts(layerEntries(tree));
 }

@@ -7,7 +7,10 @@ import { sys, SysError, type ProcessStart, type Sys } from '../../linux/kernel';
 
 export const BACKGROUND_PROGRAM = 'engine-process';
 
-/** runc's error output in a container whose command the kernel refused to execute. */
+/**
+ * The error message that runc prints in a container when the kernel refuses to execute the container's
+ * command.
+ */
 export interface LastWords {
   readonly lastWords: string;
 }

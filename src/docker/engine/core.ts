@@ -85,7 +85,10 @@ export interface SwarmFace {
   status(): SystemInfo['Swarm'];
 }
 
-/** Finds the network namespaces that the network component created (kernel/net's stack). */
+/**
+ * Looks up, by ID, the network namespaces that the engine's networking code created. Implemented by the
+ * network stack in kernel/net.
+ */
 export interface NamespaceFinder {
   namespaceOf(id: number): NetworkNamespace | undefined;
 }
@@ -123,7 +126,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly engineVersion: string;
   readonly stack: NamespaceFinder & Dialler;
   readonly warnings: readonly string[];
-  /** From daemon.json, as read at daemon startup. */
+  /** The `insecure-registries` setting of daemon.json, as read at daemon startup. */
   readonly insecureRegistries: readonly string[];
   /** The default builder for clients that do not choose one; '' if daemon.json has no `features.buildkit`. */
   readonly builderVersion: '' | '1' | '2';
@@ -173,13 +176,13 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     return this.kernel.wallClock.now();
   }
 
-  /** Publishes a record to Docker Hub. */
+  /** Publishes a new account or a pushed image to the simulated Docker Hub. */
   publish(record: HubRecord): void {
     this.disk.hub.take(record);
     this.outside?.publish(record);
   }
 
-  // --- containers by reference
+  // --- container lookup by ID or name
 
   /** Finds a container by full ID, name, or unique ID prefix. */
   container(reference: string): Container | ApiError {
@@ -227,8 +230,8 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   }
 
   /**
-   * Emits mount or unmount events for a container's volumes, which happens when its process starts or exits
-   * and for each copy (`setupMounts`).
+   * Emits mount or unmount events for a container's volumes. This happens when the container's process starts
+   * or exits, and for each `docker cp` (`setupMounts`).
    */
   volumeEvents(container: Container, action: 'mount' | 'unmount'): void {
     for (const { kind, source, point } of container.mounts) {
@@ -263,7 +266,7 @@ export function writeContainerFile(kernel: Kernel, id: string, name: string, tex
   const owner = { uid: 0, gid: 0 };
   const file =
     dir.fs.lookup(dir, name) ?? dir.fs.create(dir, name, { type: 'file', mode: 0o644, ...owner });
-  // Write in place, because containers have the file bind-mounted.
+  // Overwrite the file instead of replacing it, because containers have it bind-mounted.
   dir.fs.truncate(file, 0);
   dir.fs.write(file, 0, encodeUtf8(text));
 }
@@ -273,7 +276,10 @@ export interface Completion {
   done(error: ApiError | undefined): void;
 }
 
-/** Responds to a call with the given status, or with the error. */
+/**
+ * Responds to an API call when its operation completes: with an empty body and the given status, or with the
+ * operation's error.
+ */
 export class AnswerEmpty implements Completion {
   constructor(
     private readonly call: ApiCall,

@@ -36,7 +36,10 @@ import type { EngineParts } from './parts';
 import { PLUGIN_ROUTES } from './plugins/routes';
 import { VOLUME_ROUTES } from './volumes/routes';
 
-/** Time from a create request to its response, for the layer and records. */
+/**
+ * Time that a container create request takes, which covers setting up the container's writable layer and
+ * metadata.
+ */
 const CREATE_US = 35 * MILLISECOND_US;
 /** Exit code of containers that were running when the node lost power. */
 const LOST_EXIT_CODE = 255;
@@ -69,7 +72,8 @@ export class Engine implements EngineParts, Wakeable {
   }
 
   /**
-   * Handles the call, now or later, if it is for the engine. Otherwise returns false and leaves it untouched.
+   * Handles an API call if it matches one of the engine's routes; the response may come later. For any other
+   * call, returns false and leaves the call untouched.
    */
   handle(call: ApiCall): boolean {
     return (
@@ -116,7 +120,10 @@ export class Engine implements EngineParts, Wakeable {
     this.lifecycle.boot();
   }
 
-  /** Resets records from before the boot, whose processes and waiters are gone. */
+  /**
+   * Resets the container state left from before the boot, since those processes and anything waiting on them
+   * no longer exist.
+   */
   private forgetProcesses(): void {
     for (const container of this.core.disk.containers.values()) {
       if (container.isRunning) {

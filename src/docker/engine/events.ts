@@ -170,7 +170,10 @@ const OBJECT_TYPES = [
   'config',
 ];
 
-/** `daemon/events/filter.go`: unknown keys are ignored. */
+/**
+ * Whether an event passes the filters. Unknown filter keys are ignored, as in moby's
+ * `daemon/events/filter.go`.
+ */
 function matches(event: EngineEvent, filters: Filters): boolean {
   const labels = event.attributes;
   return (

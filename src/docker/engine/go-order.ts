@@ -31,7 +31,7 @@ const MAPS = [
   'StorageOpt',
 ];
 
-/** Our own responses never nest deeper than this. */
+/** Maximum nesting depth to process. The simulator's own API responses are never nested more deeply. */
 const DEPTH_MAX = 20;
 
 type Data = Readonly<Record<string, unknown>>;
@@ -68,13 +68,17 @@ function ordered(data: Data, fields: string, keep: readonly string[]): Record<st
   return result;
 }
 
-/** Pointer fields are kept even when they point to a zero value. */
+/**
+ * Returns the config with its fields in the Go struct's order. Fields that are pointers in Go are kept even
+ * when they point to a zero value.
+ */
 export function orderedConfig(config: ContainerConfig): Record<string, unknown> {
   return ordered(config as unknown as Data, CONFIG_FIELDS, ['StopTimeout']);
 }
 
 /**
- * Image config fields defined by OCI. Empty ones fall back to `defaults`; the result is sorted like a Go map.
+ * The image config fields defined by OCI. `sortedConfig` takes empty ones from `defaults`, and sorts its
+ * result like a Go map.
  */
 const OCI_FIELDS =
   'User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped Healthcheck ' +

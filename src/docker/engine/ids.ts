@@ -5,7 +5,8 @@ import type { RandomStream } from '../../lib/base';
 export function newId(random: RandomStream): string {
   let text = '';
   for (const byte of random.bytes(32)) text += byte.toString(16).padStart(2, '0');
-  // Retry if the first twelve digits are all decimal, because a hostname must not look like a number.
+  // Retry if the first twelve digits are all decimal, because the short ID is used as a hostname, which must
+  // not look like a number.
   return /^[0-9]{12}/.test(text) ? newId(random) : text;
 }
 

@@ -10,6 +10,6 @@ export interface EngineParts {
   readonly lifecycle: Lifecycle;
   readonly execs: Execs;
   readonly buildKit: BuildKit;
-  /** Responds after a delay that models the daemon's processing time. */
+  /** Responds to an API call after a delay that models the daemon's processing time. */
   answerLater(call: ApiCall, status: number, value: unknown): void;
 }

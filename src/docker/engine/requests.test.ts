@@ -13,7 +13,7 @@ const asked = vi.hoisted((): Asked => ({
   shape: undefined,
 }));
 
-/** Handlers get the real API contract, instrumented to record how they use it. */
+/** The request handlers use the real `api` module, instrumented to record what they read from each request. */
 vi.mock('../../api', async (original) => {
   const api = await original<typeof import('../../api')>();
   class ListeningMap extends Map<string, string> {
@@ -59,6 +59,6 @@ it('handles any request to any route without an internal error', () => {
   expect(routes.length).toBeGreaterThan(100);
   for (const line of routes) walk.route(line, EVERY);
   expect(walk.complaints).toEqual([]);
-  // Most requests were accepted rather than rejected outright.
+  // Make sure that the test is meaningful: most requests must be accepted rather than rejected outright.
   expect(walk.accepted).toBeGreaterThan(1000);
 });

@@ -24,7 +24,7 @@ import {
 export interface CatalogueStep {
   readonly createdBy: string;
   readonly comment?: string;
-  /** Creation time in RFC 3339, if it differs from the image's. */
+  /** The build step's creation time in RFC 3339 format, if it differs from the image's creation time. */
   readonly created?: string;
   readonly layer?: {
     /** Unpacked size, as `docker history` shows it. */
@@ -44,7 +44,7 @@ export interface CatalogueImage {
   /** The build steps, oldest first. */
   readonly steps: readonly CatalogueStep[];
   readonly dockerVersion?: string;
-  /** The container of the last step, for images from the legacy builder. */
+  /** ID of the container that ran the last build step, for images from the legacy builder. */
   readonly container?: string;
 }
 
@@ -97,7 +97,8 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
   if (!layer) {
     const { size, blobSize } = facts;
     const sealed = sealLayer(facts.tree());
-    // Steps whose files are not modeled still get distinct blobs in the registry.
+    // Include the step's size and command in the blob, so that build steps whose files are not modeled still
+    // get distinct blobs in the registry.
     const statement = statementOf(size, createdBy);
     const { digest } = blobOf({ ...sealed, size, blobSize, statement });
     layer = { ...sealed, size, blobDigest: digest, blobSize, statement };

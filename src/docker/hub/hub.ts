@@ -19,7 +19,10 @@ export type HubName = 'real' | 'stand-in';
 /** The reason a registry can't serve an image. */
 export type HubRefusal = 'denied' | 'manifest-unknown';
 
-/** Everything that differs between Hubs. Frozen, so that nodes share it with their clones. */
+/**
+ * One variant of the simulated Docker Hub: the registries and images that it serves. Frozen, so that nodes
+ * can share it with their clones.
+ */
 export interface Hub {
   /** Whether this Hub also simulates the registry with that name. */
   readonly isRegistry: (domain: string) => boolean;

@@ -1,6 +1,6 @@
 /**
  * Public registries other than Docker Hub that tutorials and Dockerfiles mention, and each one's error for a
- * missing image. Registries for vendor and course images are enough, since a company's private registry
+ * missing image. Only registries of vendor and course images are listed, since a company's private registry
  * wouldn't be reachable anyway.
  */
 import { wordTable } from '../../lib/base';

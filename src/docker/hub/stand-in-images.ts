@@ -359,7 +359,10 @@ const registry: CatalogueImage = {
   dockerVersion: '20.10.24+dfsg1',
 };
 
-/** All were built with the classic builder, so each records the container of its last step. */
+/**
+ * Adds a build container ID to an image. All these images were built with the classic builder, which records
+ * the container of the last step.
+ */
 const made = (entry: CatalogueImage): CatalogueImage => ({
   container: sha256Hex(`container of ${entry.repository}:${entry.tags[0]!}`),
   ...entry,

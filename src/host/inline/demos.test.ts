@@ -72,7 +72,7 @@ function play(name: string, cluster = freshCluster()) {
     const messages = cluster.takeFlights().map(({ label }) => label);
     witnessed = WITNESSES[name]!(Object.fromEntries(managers) as Managers, messages);
   }
-  // Once the cluster settles, no indicator shows a violation.
+  // Once the cluster has settled, none of Raft's safety properties may be shown as violated.
   let last = {};
   for (let look = 0; look < 40; look++) {
     cluster.runFor(LOOK_US);

@@ -1,4 +1,7 @@
-/** Fault injection into our own code: what each fault terminates, and what keeps running. */
+/**
+ * Tests that inject bugs into the simulator's own code, and check what each one terminates and what keeps
+ * running.
+ */
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ApiCall } from '../../api';
 import { SECOND_US, takeFaults } from '../../lib/base';
@@ -11,7 +14,10 @@ const PLANTED = 'planted';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** A cluster whose first node has a program that runs for a while and then hits a fault. */
+/**
+ * Creates a cluster whose first node has a program that runs for a while and then throws, like a simulator
+ * bug.
+ */
 function clusterWithFault(nodes = 1): InlineCluster {
   (programs as Map<string, unknown>).set(PLANTED, function* () {
     yield* sys.write(1, 'at work\n');
@@ -29,7 +35,7 @@ function clusterWithFault(nodes = 1): InlineCluster {
   return cluster;
 }
 
-/** Makes a method fail on all instances when it is called with this first argument. */
+/** Makes a method throw, on all instances, whenever `isHere` accepts its first argument. */
 function plant<T extends object>(
   owner: T,
   name: keyof T,

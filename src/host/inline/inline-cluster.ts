@@ -16,9 +16,9 @@ import { computeHere } from '../node/beside';
 import { Sessions, type ExecRun, type TypedTerminal } from './sessions';
 
 export interface InlineOptions extends Partial<Scenario> {
-  /** Defaults to the full simulated node. */
+  /** Creates each node. The default creates a full simulated node. */
   readonly createMachine?: (config: MachineConfig) => Machine;
-  /** Defaults to computing on this thread. */
+  /** Runs the jobs that nodes hand to the host, such as hashing. By default, they run on the current thread. */
   readonly compute?: Computer;
 }
 
@@ -138,7 +138,7 @@ export class InlineCluster {
       this.killExec(run);
       this.runUntil(ended, KILL_PATIENCE_US);
     }
-    // The record is no longer needed, and its output may be large.
+    // Forget the finished command, because its stored output may be large.
     this.sessions.execs.delete(run.exec);
     return result(run, inTime ? run.exitCode! : TIMED_OUT);
   }
@@ -149,7 +149,10 @@ export class InlineCluster {
     this.settle();
   }
 
-  /** Finds an exec by ID, for use in a clone. */
+  /**
+   * Finds a started command by its ID, so that a clone of the cluster can get its own copy of that command's
+   * state.
+   */
   execRun(exec: string): ExecRun | undefined {
     return this.sessions.execs.get(exec);
   }
@@ -189,7 +192,7 @@ export class InlineCluster {
     this.settle();
   }
 
-  /** Finds a terminal by ID, for use in a clone. */
+  /** Finds a terminal by ID, so that a cloned cluster can use its own copy of the terminal. */
   terminal(id: string): TypedTerminal | undefined {
     return this.sessions.terminals.get(id);
   }
@@ -342,7 +345,7 @@ export class InlineCluster {
     return `${prefix}${++this.lastId}`;
   }
 
-  /** Processes the inputs at the current time. */
+  /** Processes the inputs that are queued for the current virtual time. */
   private settle(): void {
     this.runTo(this.local.loop.edge());
   }

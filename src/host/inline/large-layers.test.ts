@@ -11,7 +11,10 @@ const DOCKERFILE = [
   'COPY big .wh.odd /four/',
 ].join('\n');
 
-/** Sorted, because the archive's directory names are derived from the digests. */
+/**
+ * Returns an image's layer digests as `docker inspect` reports them and as computed from `docker save`. Both
+ * lists are sorted, because the archive's directory names are derived from the digests.
+ */
 function layersOf(cluster: InlineCluster, image: string): { promised: string[]; saved: string[] } {
   const lines = (command: string) =>
     cluster.exec('node1', command).stdout.trim().split('\n').toSorted();

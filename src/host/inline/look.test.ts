@@ -1,4 +1,4 @@
-/** Reads of a node have no side effects and report the kernel's view of a container. */
+/** Tests that inspecting a node has no side effects and reports the kernel's view of a container. */
 import { expect, test } from 'vitest';
 import { jsonRequest, type ContainerXray } from '../../api';
 import { decodeUtf8 } from '../../lib/base';

@@ -30,7 +30,7 @@ export interface TypedTerminal {
 
 /** Limit on the internal events (X-ray records) kept until a caller takes them; any beyond it are dropped. */
 const MAX_XRAY = 10_000;
-/** Only this many recently finished programs are kept. */
+/** Maximum number of finished commands whose results are kept. */
 const MAX_EXECS = 1_000;
 
 export class Sessions {
@@ -45,7 +45,10 @@ export class Sessions {
     return taken;
   }
 
-  /** Copies programs and terminals, but not the handlers of API exchanges. */
+  /**
+   * Returns a copy with the same running commands and terminals, but without the handlers of pending API
+   * requests.
+   */
   clone(): Sessions {
     const copy = new Sessions();
     const { execs, terminals } = this;

@@ -1,4 +1,7 @@
-/** Host jobs for simulated nodes on this thread, under Node.js. */
+/**
+ * Node.js implementation of the jobs that simulated nodes hand to the host, such as hashing and reading
+ * package archives. The jobs run on the current thread.
+ */
 import { readFileSync } from 'node:fs';
 import type { PacksJob } from '../../api';
 import { hashHere } from '../../sim/node';
@@ -9,7 +12,10 @@ import { PAGE } from './page-folder';
 
 provideAll();
 
-/** Runs a node's host job synchronously on this thread. */
+/**
+ * Runs a computation that a simulated node has delegated to the host, such as hashing, synchronously on this
+ * thread.
+ */
 export function computeHere(job: unknown): unknown {
   if ('load' in (job as object)) return true;
   if ('fetch' in (job as object)) return NOT_ALLOWED;

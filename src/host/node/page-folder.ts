@@ -1,6 +1,6 @@
 /**
- * The directory of the files served next to the page, for Node. Built programs are located next to a built
- * page.
+ * Location of the web page's static files, for code that runs in Node.js: `public/` in a source checkout, or
+ * the built page's `dist/` in a release.
  */
 import { TODAYS, UNRELEASED } from '../machines';
 

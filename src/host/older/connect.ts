@@ -7,9 +7,12 @@ import { inTodaysWords } from './messages';
 
 interface Kept {
   readonly commit: string;
-  /** The entry file of every worker. */
+  /** The script that every Web Worker of this simulator build loads. */
   readonly entry: string;
-  /** The build's message format version: `MESSAGES` at that commit. */
+  /**
+   * The version of the message format that this simulator build uses: the value of `MESSAGES` at the build's
+   * commit.
+   */
   readonly messages: number;
 }
 

@@ -6,7 +6,7 @@ import type { HopStep } from '../../api';
 
 type Read = (parts: Readonly<Record<string, string>>, container: string | undefined) => HopStep;
 
-/** One entry for each sentence that the release could send. */
+/** A pattern and a parser for each sentence that the old release used to describe a routing step. */
 const SENTENCES: readonly (readonly [RegExp, Read])[] = [
   [
     /^(?<in>.+) asks (?<server>\S+) for (?<name>.+): (?<found>.+)$/,

@@ -63,13 +63,14 @@ function fromFirst(connect: Connect): Connect {
     return {
       ...connection,
       control: controlOfFirst(connection.control, sizes),
-      // That build treats every message as an input, including kinds that it doesn't know.
+      // The oldest simulator build treats every message as an input, even a kind that it doesn't know, so
+      // send it only the kinds that it knows.
       post: (batch) => connection.post(batch.filter(({ kind }) => FIRST_HEARS.has(kind))),
     };
   };
 }
 
-/** Terminal sizes of the most recently loaded run. */
+/** The terminal sizes in the saved run that was loaded most recently. */
 interface Sizes {
   known: ReadonlyMap<string, TerminalSize>;
 }

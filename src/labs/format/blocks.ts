@@ -10,20 +10,26 @@ import { shellOf } from './shell';
 
 export interface Reading {
   readonly problems: Problems;
-  /** File contents by path in the lab's folder. */
+  /** The contents of the files in the lab's folder, keyed by path. */
   readonly beside: ReadonlyMap<string, string>;
   /** Number of nodes in the lab. */
   readonly nodes: number;
 }
 
-/** Splits off the leading node name. The name is optional in a single-node lab. */
+/**
+ * Splits a block's arguments into the leading node name and the rest. The name is optional in a single-node
+ * lab.
+ */
 function placeOf({ rest }: Block, { nodes }: Reading): { node: string; words: string } | undefined {
   const [, name, words = ''] = /^(node\d+|manager\d+|worker\d+)\b\s*([^]*)$/i.exec(rest) ?? [];
   if (name !== undefined) return { node: name.toLowerCase(), words };
   return nodes === 1 ? { node: 'node1', words: rest } : undefined;
 }
 
-/** Patterns that find node names in a block's lines. Commands and files may mention any name. */
+/**
+ * Patterns that find node names in a block's lines, by block type. Command and file blocks aren't checked,
+ * because they may mention any name.
+ */
 const NODE_NAMES: Partial<Record<Block['block'], RegExp>> = {
   check: /(?<=^[^"]{0,200})\bnode(\d+)\b/gi,
   chaos: /(?<=^[^#]{0,200})\bnode(\d+)\b/gi,
@@ -32,7 +38,10 @@ const NODE_NAMES: Partial<Record<Block['block'], RegExp>> = {
   predict: /^\s*=\s*node(\d+)\$/gi,
 };
 
-/** Only a warning: a learner can add nodes, and the page's URL can request more. */
+/**
+ * Warns if a block refers to a node that the lab doesn't have. This is not an error, because a learner can
+ * add nodes and the page's URL can request more.
+ */
 export function adviseOnNodes({ block, line, rest, lines }: Block, reading: Reading): void {
   const { nodes, problems } = reading;
   const look = (text: string, pattern: RegExp, at: number) => {
@@ -111,7 +120,10 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
  */
 const SUGGESTIONS_MAX = 100;
 
-/** Reads check sentences or, if a node is named, a script that exits with code 0 once the check holds. */
+/**
+ * Parses a lab's `check` block. It holds conditions written as sentences or, if it names a node, a script
+ * that exits with code 0 once the check passes.
+ */
 export function readChecks(block: Block, reading: Reading): Check[] {
   const { problems } = reading;
   if (block.rest !== '') {

@@ -35,7 +35,7 @@ export interface Fence extends Located {
 }
 interface Leaf extends Located {
   readonly kind: 'paragraph' | 'code' | 'rule' | 'comment';
-  /** For a comment: the text after it on its last line. */
+  /** For a comment node, the text that follows the comment on its last line. */
   readonly text: string;
 }
 export type MarkdownNode = Container | Heading | Fence | Leaf;
@@ -52,8 +52,9 @@ const KINDS: ReadonlyMap<string, (Container | Leaf)['kind']> = new Map([
 ] as const);
 
 /**
- * CommonMark allows no backticks after a fence, but a check's title or a cluster's caption may have them. They
- * pass through the parser as CR, which no line contains.
+ * CommonMark allows no backticks in a code fence's info string, but the title of a `check` block or the
+ * caption of a `cluster` block may have them. During parsing they are replaced with CR, which no line
+ * contains.
  */
 const TITLED = /^([ \t>\d.)*+-]*`{3,} *(?:check|cluster)[ \t])((?!.*```).*)$/i;
 const masked = (line: string): string =>
@@ -130,8 +131,8 @@ function withoutComments(text: string, start: number, problems: Problems): strin
 const FENCE_LINE = /^[ \t>]*(?:`{3,}|~{3,})[ \t]*([a-z]+)/i;
 
 /**
- * Reports unclosed blocks and blocks that Markdown parses as text. `isLive` returns whether a word names a
- * block that does something. Returns false for a block whose text cannot be trusted.
+ * Reports fenced blocks that are unclosed or that Markdown parses as plain text. `isLive` tests whether the
+ * word after a fence names a lab block type, such as `run`. Returns whether the block's text can be trusted.
  */
 export function checkFences(
   node: MarkdownNode,

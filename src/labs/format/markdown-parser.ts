@@ -5,7 +5,10 @@
 import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
 
 const NESTING_MAX = 20;
-/** Blockquote lines without their `>` make the parser rescan the same lines repeatedly. */
+/**
+ * Limit on the parser's work. It is needed because blockquote lines without their `>` make the parser rescan
+ * the same lines repeatedly.
+ */
 const STEPS_MAX = 3_000_000;
 const TOKENS_MAX = 300_000;
 
@@ -115,7 +118,10 @@ function alignFence(state: StateBlock, start: number, end: number): boolean {
   return false;
 }
 
-/** An indented fence closes the block only if no better one follows: it may be part of the block's text. */
+/**
+ * Finds the line that closes a fenced code block. An indented fence may be part of the block's text, so it
+ * counts only if no properly placed closing fence follows.
+ */
 function closingLine(state: StateBlock, start: number, end: number, mark: string) {
   let indented: number | undefined;
   for (let line = start + 1; line < end; line++) {

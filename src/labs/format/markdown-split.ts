@@ -9,7 +9,10 @@ export interface Prose {
   readonly markdown: string;
 }
 
-/** `cut` returns a block's replacement, or undefined to leave the block in the prose. Comments are dropped. */
+/**
+ * Splits Markdown into prose and extracted blocks. For each block, `cut` returns the pieces that replace it,
+ * or undefined to leave it in the prose. Comments in the Markdown are dropped.
+ */
 export function splitMarkdown<Piece>(
   source: readonly string[],
   nodes: readonly MarkdownNode[],
@@ -17,7 +20,10 @@ export function splitMarkdown<Piece>(
 ): (Piece | Prose)[] {
   const lines: (string | undefined)[] = [...source];
   const pieces: (Piece | Prose)[] = [];
-  /** Containers whose first line went to an earlier piece. */
+  /**
+   * Markdown container blocks (such as list items or quotes) that were split, so that their first line is in
+   * an earlier piece of the text.
+   */
   const broken = new Set<Container | undefined>();
   /** Lines that need a blank line inserted above them, each with the text to insert (its `>` marks). */
   const gaps = new Map<number, string>();
@@ -58,7 +64,10 @@ export function splitMarkdown<Piece>(
   return pieces;
 }
 
-/** Removes the indentation of the list items around a block. Returns the `>` marks that its lines keep. */
+/**
+ * Removes the indentation that enclosing list items add to a block's lines. Returns the blockquote markers
+ * (`>`) that remain on those lines.
+ */
 function outdent(lines: (string | undefined)[], { kind, start, end, parent }: MarkdownNode) {
   let depth = 0;
   for (let each = parent; each; each = each.parent) if (each.kind === 'quote') depth++;

@@ -38,7 +38,7 @@ export interface Block {
   readonly lines: readonly string[];
 }
 
-/** Language names that resemble a block kind but are not typos. */
+/** Code fence languages that are spelled almost like a lab block type, but must not be reported as typos. */
 const LANGUAGES = new Set(['text', 'txt', 'sh', 'make', 'rust', 'ruby', 'tree']);
 
 export const isBlock = (word: string): word is BlockKind => BLOCKS.some((each) => each === word);

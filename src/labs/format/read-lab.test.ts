@@ -57,7 +57,7 @@ test('a lab in one file', () => {
     { kind: 'chaos', line: 'heal' },
     { kind: 'pause', seconds: 3 },
   ]);
-  // Without an explicit solution, the solution is whatever the step shows.
+  // A step without an explicit solution uses the actions shown in its text as the solution.
   expect(own!.solution).toEqual([{ kind: 'write', path: '/root/a.txt', step: 'Do it yourself' }]);
 });
 

@@ -22,7 +22,7 @@ import {
 import { readQuestion } from './question';
 import { readSolution, type Placed } from './solution';
 
-/** File contents by path in the lab's folder. */
+/** The contents of a lab's files, keyed by their path within the lab's folder. */
 export type LabFiles = ReadonlyMap<string, string>;
 
 export interface LabReading {

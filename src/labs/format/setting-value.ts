@@ -15,7 +15,10 @@ const QUOTED: readonly (readonly [RegExp, (inside: string) => string])[] = [
   [new RegExp(`^['‘-‛]([^'‘-‛]*)['‘-‛]${TAIL}`), (inside) => inside],
 ];
 
-/** Longer values would overflow the stack of the patterns above. */
+/**
+ * The maximum length of a setting's value. Longer values would overflow the stack when matched against the
+ * regexes above.
+ */
 const VALUE_MAX = 100_000;
 
 /**
@@ -45,7 +48,7 @@ export function settingValue(
   return at < 0 ? value : value.slice(0, at).trimEnd();
 }
 
-/** The inverse: formats a string as a setting value. */
+/** Formats a string as the value of a lab setting, quoting it if the parser would otherwise misread it. */
 export function settingText(text: string): string {
   const line = text.replace(/[\r\n\u2028\u2029]+/g, ' ').trim();
   return /(^|\s)#|^"[^"]*$/.test(line) ? `'${line.replaceAll("'", "''")}'` : line;

@@ -48,7 +48,10 @@ export function readSolution(
   return placed;
 }
 
-/** A string result is an error message. */
+/**
+ * Parses one line of a solution. Returns an error message if the line is invalid, and undefined if it is
+ * empty.
+ */
 function readLine(text: string, step: string): SolutionLine | string | undefined {
   if (text === '') return undefined;
   if (/^#+ /.test(text)) return { kind: 'step', title: text.replace(/^#+ /, '').trim() };

@@ -7,7 +7,7 @@
 import { leavesPrompt, promptAfter, type Prompt } from '../prompts';
 import { enclosed } from './enclosed';
 
-/** Any name and password work, because the simulated Hub accepts them. */
+/** The Docker Hub username that imported labs log in with. The simulated Hub accepts any name and password. */
 const READER = 'sailor';
 const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
@@ -26,12 +26,15 @@ const IDS: readonly (readonly [RegExp, string])[] = [
   [/<?IMAGE_ID>?/g, '$(docker images -qf dangling=true | head -1)'],
 ];
 
-/** Follows a lesson and produces lines for its solution. */
+/**
+ * Acts as the reader of an imported lesson: follows its instructions and produces the lines of the lab's
+ * solution.
+ */
 export class Hands {
   private node = 'node1';
   /** The last command, which may be prompting for input. */
   private last = '';
-  /** Shells that are currently inside a container. */
+  /** The terminals that are currently inside a container, each with the kind of prompt that it shows. */
   private readonly inside = new Map<string, Prompt>();
   /** The database admin password that the lesson set. */
   private password: string | undefined;
@@ -39,7 +42,10 @@ export class Hands {
   /** Directory of the most recently written Dockerfile, until the lesson or the reader changes directory. */
   private project: string | undefined;
   private hasMoved = false;
-  /** The last Dockerfile that the prose showed without a recognized instruction to create it. */
+  /**
+   * The last Dockerfile that the lesson showed without telling the reader, in a form that the importer
+   * recognizes, to create it.
+   */
   private shown: string | undefined;
   /** The registry username and password that the lesson set up. */
   private account: readonly string[] = [READER, 'harbour'];
@@ -74,7 +80,8 @@ export class Hands {
       const command = IDS.reduce((own, [word, id]) => own.replace(word, () => id), line);
       lines.push(...this.meet(node, command), `${node}$ ${command}`);
     }
-    // A node's name works in place of its ID.
+    // Replace the lesson's `yournodeid` placeholder with the last node name mentioned, since a name works in
+    // place of an ID.
     for (const found of text.matchAll(/^docker node .*\byournodeid\b.*/gm)) {
       const meant = text
         .slice(0, found.index)
@@ -85,7 +92,10 @@ export class Hands {
     return lines;
   }
 
-  /** Returns the lines needed before a command, because `docker` is not typed inside a container. */
+  /**
+   * Returns the lines that the lab's solution must type before a command, such as leaving a container's shell
+   * before running `docker`.
+   */
   meet(node: string, command: string): string[] {
     [this.node, this.last] = [node, command];
     const left = /^\s*(sudo )?docker(-compose)? /.test(command) ? this.inside.get(node) : undefined;
@@ -110,7 +120,10 @@ export class Hands {
     return [typed(node, `test -s Dockerfile || ${heredoc('Dockerfile', shown)}`)];
   }
 
-  /** "Change /root/app/Dockerfile, and build `.`" implies building in that directory. */
+  /**
+   * Returns a `cd` to the Dockerfile's directory if needed. A lesson that says "Change /root/app/Dockerfile,
+   * and build `.`" implies building there.
+   */
   private goToProject(node: string, command: string): string[] {
     this.hasMoved ||= /(^|[\s;])cd /.test(command);
     if (this.hasMoved || this.project === undefined || !BUILDS_HERE.test(command)) return [];
@@ -127,8 +140,8 @@ function answersTo(command: string, shown: string, account: readonly string[]): 
 }
 
 /**
- * Authors refer to containers and tasks by IDs from their own hosts. The listing they showed earlier reveals
- * which one they meant.
+ * Lesson authors refer to containers and tasks by IDs from their own hosts, which don't exist here. The
+ * command output shown earlier in the lesson reveals which container or task an ID means.
  */
 export function withOwnIds(command: string, shownBefore: string): string {
   const named = command.replace(
@@ -152,6 +165,9 @@ export function withOwnIds(command: string, shownBefore: string): string {
 export const typed = (shell: string, command: string): string =>
   `${shell}$ ${command.replaceAll('\n', '\n> ')}`;
 
-/** A typed tab would trigger completion. */
+/**
+ * Builds a command that writes a file through a here-document. Tabs become spaces, because typing a tab would
+ * trigger shell completion.
+ */
 export const heredoc = (path: string, text: string): string =>
   `cat > ${path} <<'END_OF_FILE'\n${text.replaceAll('\t', '    ')}\nEND_OF_FILE`;

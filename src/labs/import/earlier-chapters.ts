@@ -7,7 +7,10 @@ import type { LabText } from './lab-text';
 const COURSE = '~/container.training';
 const IN_SWARM = /\bdocker (service|stack|node|secret|config|swarm)\b|--driver overlay/;
 const REGISTRY = 'docker service create -q --name registry --publish 5000:5000 registry';
-/** Chapters expect images with these tags to roll back or update to. */
+/**
+ * Commands that deploy the DockerCoins app. They push both tags, because later chapters roll back or update
+ * to them.
+ */
 const COINS = `cd ${COURSE}/stacks
 for tag in v0.1 latest; do
   TAG=$tag docker compose -f dockercoins.yml build -q
@@ -31,7 +34,8 @@ export function takeEarlierChapters(lab: LabText, commands: string): string[] {
     first('git clone -q https://github.com/jpetazzo/container.training');
   if ((hasRegistry || uses(IN_SWARM)) && !uses(/\bswarm init\b/)) {
     first('docker swarm init --advertise-addr eth0');
-    // The second node joined as a worker and the third as a manager; then the second was promoted.
+    // In the course's earlier chapters, node2 joined as a worker and node3 as a manager; then node2 was
+    // promoted.
     const isThirdToCome = uses(/\bnode3 docker swarm join\b/);
     const token = isThirdToCome ? '{worker-token}' : '{manager-token}';
     for (const node of isThirdToCome ? ['node2'] : ['node2', 'node3'])

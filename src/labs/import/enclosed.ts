@@ -24,7 +24,10 @@ export function* enclosed(text: string, open: RegExp, close: RegExp): Generator<
   }
 }
 
-/** Returns alternating outside and inside parts, starting and ending with an outside part. */
+/**
+ * Splits text at pairs of delimiters. The result alternates between text outside and inside the delimiters,
+ * and starts and ends with outside text.
+ */
 export function splitEnclosed(text: string, open: RegExp, close: RegExp): string[] {
   const pieces: string[] = [];
   let at = 0;

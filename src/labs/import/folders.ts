@@ -4,7 +4,10 @@
 import { cleanPath } from '../../lib/go-compat';
 import { absolute } from '../format/paths';
 
-/** No real lesson goes this deep, and every file path would grow with the depth. */
+/**
+ * Limit on the depth of the working directory. No real lesson goes this deep, and without a limit every file
+ * path would grow with the depth.
+ */
 const DEEPEST = 500;
 const CD = /(?:^|&&|;)\s*cd(?: +([^\s;&|]+))?\s*(?=$|&&|;)/gm;
 
@@ -12,7 +15,10 @@ const CD = /(?:^|&&|;)\s*cd(?: +([^\s;&|]+))?\s*(?=$|&&|;)/gm;
 export const pathIn = (folder: string, name: string): string =>
   cleanPath(/^[/~]/.test(name) ? absolute(name.replace(/^~$/, '~/')) : `${folder}/${name}`);
 
-/** The working directory after a command. It is unchanged if only a shell could determine the target. */
+/**
+ * Returns the working directory after a command's `cd`s. A `cd` whose target needs shell expansion, such as a
+ * variable or a glob, is ignored.
+ */
 export function folderAfter(folder: string, command: string): string {
   let now = folder;
   for (const [, written = '~'] of command.matchAll(CD)) {

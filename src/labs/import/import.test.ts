@@ -3,7 +3,10 @@ import { parseLab, readLab } from '../format/read-lab';
 import { importLab } from '.';
 
 const F = '```';
-/** Only the relevant data: each part's kind and text, in order. */
+/**
+ * Parses a lab and keeps only what the tests compare, such as the kind and text of each step's content
+ * blocks, in order.
+ */
 function partsOf(text: string) {
   const { problems } = readLab('x', text);
   expect(problems.filter(({ isError }) => isError)).toEqual([]);

@@ -15,7 +15,8 @@ export function takeAssets(
   const node = host.endsWith('2') ? 'node2' : 'node1';
   for (const { file: written, target = '~/', chmod } of list) {
     const file = plainPath(written);
-    // This lookup tells a caller that downloads files on demand that the file is needed.
+    // The result is unused: the lookup itself tells a caller that downloads files on demand that this file is
+    // needed.
     if (!file.includes('*')) files.get(FOLDER + file);
     const found = [...files].flatMap(([name, text]) => {
       const place = name.startsWith(FOLDER) ? placeOf(file, name.slice(FOLDER.length)) : undefined;
@@ -47,9 +48,9 @@ function placeOf(file: string, name: string): string | undefined {
   return isMeant ? name.slice(file.lastIndexOf('/') + 1) : undefined;
 }
 
-/** A matching directory includes all of its contents. */
+/** Whether a path matches a glob pattern. If a directory matches, so does everything in it. */
 function matches(pattern: readonly string[], name: readonly string[]): boolean {
-  // The possible numbers of path components that the pattern has consumed so far.
+  // For each way of matching the pattern so far, the number of path components that it has consumed.
   let used = new Set([0]);
   for (const part of pattern) {
     const least = Math.min(...used);

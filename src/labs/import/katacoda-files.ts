@@ -27,8 +27,8 @@ export function takeForEditor(lab: LabText, tag: string, text: string, folder: s
 }
 
 /**
- * The file for a block that has no command marker and follows the prose `asked`. Returns undefined if the
- * block is display-only.
+ * Determines which file a code block should be written to, when the block has no Katacoda command marker.
+ * `asked` is the prose before the block. Returns undefined if the block is only for display.
  */
 export function fileOfBlock(
   lab: LabText,
@@ -44,7 +44,8 @@ export function fileOfBlock(
     return { path: begun, text };
   if (!isToCopy) return undefined;
   const name = fileAskedFor(asked, text, true);
-  // Without clear instructions, a fragment of a file can't be distinguished from the whole file.
+  // Unless the lesson's text says so, there is no way to tell whether a code block is a whole file or only a
+  // fragment of one.
   if (name !== undefined && (usual !== undefined || !lab.files.has(lab.pathOf(name))))
     return { path: sameFile(lab, name) ?? lab.pathOf(name), text };
   if (usual === undefined) return undefined;

@@ -58,7 +58,7 @@ function parse(text: string): unknown {
     return JSON5.parse(text.replace(/\r\n?/g, '\n'));
   } catch (error) {
     const { message, lineNumber, columnNumber } = error as SyntaxError & Record<string, number>;
-    // The library counts a line break as column 0 of the next line.
+    // The JSON5 library reports an error at a line break as column 0 of the next line.
     const line = columnNumber === 0 ? Math.max(1, lineNumber! - 1) : lineNumber;
     const fault = message.replace(/^JSON5: | at \d+:\d+$/g, '');
     throw new Error(`${INDEX_FILE}, line ${line}: not valid JSON: ${fault}`, { cause: error });
@@ -94,7 +94,7 @@ function assetAt(value: unknown, path: string): Asset {
   return { file, ...rest };
 }
 
-/** Templates leave `""` and `[]` for unset values. */
+/** Whether a value is unset. Katacoda's scenario templates leave `""` and `[]` for unset values. */
 const isEmpty = (value: unknown): boolean => !value || (Array.isArray(value) && value.length === 0);
 
 function objectAt(value: unknown, path: string): Readonly<Record<string, unknown>> {

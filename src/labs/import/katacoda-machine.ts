@@ -29,14 +29,20 @@ exec docker run --network podman "$@"
 END
 chmod +x /usr/local/bin/podman`;
 
-/** Katacoda's first engine listened on this port, and the second host asked it for the join token. */
+/**
+ * Script that makes the engine listen on TCP port 2345. Katacoda's first host did so, and the second host
+ * used that port to ask for the swarm join token.
+ */
 const OPEN_ENGINE = `mkdir -p /etc/docker
 echo '{"hosts": ["unix:///var/run/docker.sock", "tcp://0.0.0.0:2345"]}' > /etc/docker/daemon.json
 systemctl restart docker`;
 
 const begins = (programs: string) => new RegExp(`(^|\`|&& )(sudo )?(${programs}) `, 'm');
 
-/** `pages`: the text of the steps; `all`: those plus every other file. */
+/**
+ * Adds setup blocks for the Katacoda host features that a scenario uses. `pages` is the text of the
+ * scenario's steps, and `all` is that text plus the contents of every other file.
+ */
 export function takeMachine(
   lab: LabText,
   pages: string,

@@ -1,6 +1,7 @@
 /**
  * Katacoda and Killercoda markers in a step's Markdown: clickable commands, files, quiz choices and port
- * URLs. Authors misspell them, close fences right after the last word, and mark a text line by line.
+ * URLs. Parsing is lenient, because authors misspell markers, close code fences right after the last word,
+ * and mark each line of a text separately.
  */
 import { nearest } from '../format/near';
 import { enclosed, splitEnclosed } from './enclosed';
@@ -8,7 +9,7 @@ import { pathIn } from './folders';
 import { fileOfBlock, takeForEditor } from './katacoda-files';
 import { withoutTags, type LabText } from './lab-text';
 
-/** The scenario's settings for its page and for the step. */
+/** A Katacoda scenario's page layout, and whether the current step has a check. */
 export interface Layout {
   readonly editorFolder: string;
   /** Whether the scenario's second terminal belongs to the second node. */
@@ -33,7 +34,10 @@ const markOf = (word: string): string | undefined => {
   const name = word.toLowerCase();
   return MARKS.includes(name) ? name : name.length > 4 ? nearest(name, MARKS) : undefined;
 };
-/** Text offered for copying is also a command, unless the reader has to fill something in. */
+/**
+ * Text that a Katacoda scenario marks for copying is imported as a command if it looks like one, unless it
+ * contains a placeholder for the reader to fill in.
+ */
 const COMMAND = /^\s*(sudo )?(docker(-compose)?|cd|mkdir|touch|ls|cat|curl|git|tar|echo) /;
 const BLANK = /<[^<>\n]+>|\[[A-Z_ -]+\]|YOUR_/;
 const runs = (word: string, text: string): boolean =>
@@ -52,7 +56,7 @@ const SUMMARY = /^\s*<summary\b[^<>]*>(.*?)<\/summary>/i;
 const HELPS = /\b(solu[tcç]|tips?\b|hint|answer|lösung|respuesta|resposta)|解答|ヒント|정답/i;
 
 export function takeMarkdown(lab: LabText, source: string, layout: Layout): void {
-  // Markers in a plain `<pre>` are displayed and have no effect.
+  // Katacoda markers such as `{{execute}}` inside a plain `<pre>` are displayed as text and have no effect.
   const text = splitEnclosed(withPlaces(source), /^<pre>\n?/gm, /\n?<\/pre>$/gm)
     .map((piece, i) => (i % 2 === 1 ? shownOnly(unescaped(piece)) : piece))
     .join('');
@@ -179,7 +183,10 @@ function unindented(lines: readonly string[]): string {
   return lines.map((line) => line.slice(least)).join('\n');
 }
 
-/** Inline commands are placed after their sentence. A multiline command may have a marker on each line. */
+/**
+ * Imports a line of Markdown, placing its inline commands after the sentence that contains them. A multiline
+ * command may have a Katacoda marker, such as `{{execute}}`, on each line.
+ */
 function takeLine(
   lab: LabText,
   lines: readonly string[],

@@ -100,7 +100,8 @@ function takeScripts(lab: LabText, page: Page, textOf: TextOf): string[] {
     if (!seen.includes(name)) continue;
     const folder = folderAfter(lab.pathOf('.'), rest);
     if (folder !== lab.pathOf('.')) lines.push(`cd ${folder}`);
-    // Skip the prompt variable: the page uses the prompt to detect when a command has finished.
+    // Copy exports and aliases, except PS1: the page relies on the prompt to detect when a command has
+    // finished.
     lines.push(...(rest.match(/^(export (?!PS1=)\w+|alias [\w-]+)=.*[^\\\n]$/gm) ?? []));
     if (program !== undefined) lines.push(program);
   }

@@ -18,7 +18,7 @@ export interface Imported {
 /** Older lessons use python, but nodes have python3. */
 export const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bin/python';
 
-/** Blocks that prepare the nodes. */
+/** Matches the types of lab block that prepare the nodes before the first step. */
 const BEFORE_STEPS = /^(setup|file|chaos)\b/;
 
 const BEGINS_FILE = /(?:^|&&|;|\n)\s*(?:sudo )?(?:touch|vim?|nano) +([\w./~-]+)$/;
@@ -42,10 +42,13 @@ export class LabText {
   private readonly hands = new Hands();
   /** The prose ended with "or", so the next command is an alternative that the solution skips. */
   private isOtherWay = false;
-  /** The current step's solution. It is written out only if it goes beyond what the step shows. */
+  /**
+   * The lines of the current lab step's solution. They are written to the lab only if the solution does more
+   * than the commands shown in the step.
+   */
   private solution: string[] = [];
   private isByHand = false;
-  /** Pieces of the hint being written. */
+  /** The Markdown fragments collected so far for the current hint block. */
   private folded: string[] | undefined;
   /** Working directory of the first node's first shell. */
   private folder = '/root';
@@ -58,7 +61,8 @@ export class LabText {
   }
 
   /**
-   * Puts the output of `write` in a hint, which is shown only on request. Its commands go into the solution.
+   * Calls `write` and puts the text that it adds into a hint, which the learner sees only on request.
+   * Commands in the hint also go into the lab's solution.
    */
   hint(write: () => void): void {
     const pieces: string[] = (this.folded = []);
@@ -67,7 +71,10 @@ export class LabText {
     if (pieces.join('').trim() !== '') this.block('hint', pieces.join('\n'));
   }
 
-  /** Adds lines that put the terminal in the state that the text assumes. */
+  /**
+   * Adds commands for the learner to run first, which put the terminal in the state that the step's text
+   * assumes.
+   */
   typeFirst(lines: readonly string[]): void {
     if (lines.length > 0) this.prose('First, run these commands to prepare for this step:');
     for (const line of lines) this.block('run node1', line);
@@ -82,7 +89,7 @@ export class LabText {
     else this.prose(text);
   }
 
-  /** Adds a command that helps the reader but is not part of the solution. */
+  /** Adds an optional command that the learner can run, but that is not part of the lab's solution. */
   offer(command: string): void {
     if (this.folded !== undefined || this.steps === 0) return;
     this.lines.push(...fenced('run node1', command));
@@ -97,7 +104,7 @@ export class LabText {
 
   /** Adds prose. Its headings rank below step headings. */
   prose(text: string): void {
-    // A command may be waiting for input, whether or not prose follows it.
+    // Even without prose, an earlier command may be waiting for input that the solution must provide.
     if (text.trim() === '') return this.byHand(this.hands.read(''));
     (this.folded ?? this.lines).push(asProse(text), '');
     this.isOtherWay = /(^|\n)\W*or\W*$/i.test(text.trimEnd().slice(-20));
@@ -140,7 +147,7 @@ export class LabText {
     this.begun = begun === undefined ? undefined : this.pathOf(begun);
   }
 
-  /** Adds solution lines that no block shows. */
+  /** Adds lines to the step's solution that aren't in any of the step's code blocks. */
   byHand(lines: readonly string[]): void {
     if (lines.length === 0 || this.steps === 0) return;
     this.solution.push(...lines);

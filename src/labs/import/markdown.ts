@@ -11,7 +11,7 @@ function nodesOf(lines: readonly string[]): MarkdownNode[] {
   return nodes;
 }
 
-/** The text with some of its blocks replaced. */
+/** Returns the Markdown text with each block replaced by the lines that `rewrite` returns for it, if any. */
 function rewritten(
   text: string,
   rewrite: (node: MarkdownNode, own: readonly string[]) => readonly string[] | undefined,
@@ -27,7 +27,7 @@ function rewritten(
   return result.filter((line) => line !== undefined).join('\n');
 }
 
-/** A fence that no line of the text can close. */
+/** Returns a code fence that is longer than any fence in the text, so that the text can't close it. */
 export function fenceFor(text: string, sign = '`'): string {
   const marks: string[] = text.match(new RegExp(`${sign}{3,}`, 'g')) ?? [];
   return sign.repeat(marks.reduce((most, { length }) => Math.max(most, length), 2) + 1);
@@ -64,7 +64,10 @@ export const withoutComments = (text: string): string =>
     node.kind === 'comment' ? [first.slice(0, first.indexOf('<!--')) + node.text] : undefined,
   );
 
-/** The text before the first heading that starts with `start`, then each such heading with its text. */
+/**
+ * Splits the text at each heading that starts with `start`. The first item is the text before the first such
+ * heading.
+ */
 export function byHeadings(text: string, start: string): string[] {
   const lines = text.split('\n');
   const cuts = nodesOf(lines).flatMap((node) =>
@@ -81,10 +84,14 @@ interface Fenced {
   readonly inside: string;
 }
 
-/** Finds fenced blocks as authors write them: with any indentation, and closed at the end of any line. */
+/**
+ * Finds fenced code blocks leniently, as tutorial authors write them: a block may have any indentation, and
+ * its closing fence may be at the end of any line.
+ */
 export function* fencesOf(text: string): Generator<Fenced> {
   const openings = /^( *)(`{3,}|~{3,})([^\n`]*)\n/gm;
-  // Fences known to be unclosed. Searching again for each would rescan the rest of the text.
+  // Fence markers known to have no closing fence. Without this cache, each further occurrence would rescan
+  // the rest of the text.
   const unclosed = new Set<string>();
   for (let found = openings.exec(text); found; found = openings.exec(text)) {
     const [, indent = '', mark = '', info = ''] = found;

@@ -1,10 +1,13 @@
 /**
- * Compatibility fixes for old posts. A post was written for the images and Docker version of its date, and
- * gets those wherever current ones would break it.
+ * Compatibility fixes for labs imported from old blog posts. A post assumes the images and Docker behavior of
+ * its publication date, so the lab uses those wherever the current ones would break it.
  */
 import { withStartedImages } from '../started-image';
 
-/** Images whose `latest` supported a feature until the given date, each with a tag that still does. */
+/**
+ * Images whose `latest` tag dropped a feature that old posts use. Each entry has the image name, the date
+ * until which the feature worked, a pattern that detects its use, and a tag that still supports it.
+ */
 const IMAGES: readonly (readonly [name: string, until: string, uses: RegExp, tag: string])[] = [
   ['golang', '2021-02-16', /\bgo get\b/, '1.15'],
   ['registry', '2020-06-17', /--entrypoint[ =]htpasswd\b/, '2.6'],
@@ -18,7 +21,7 @@ const WAITS_SINCE = '2017-10-17';
 const NEVER_RUNS = /\bdocker service create(?!.* (?:-d|--detach)\b)(?=.* (?:cat|echo) )/g;
 
 export class ItsTime {
-  /** Plain-language descriptions of the changes. */
+  /** Plain-language descriptions of the compatibility fixes that were applied to the post. */
   readonly changes = new Set<string>();
 
   /** `day` is the post's date, such as `2017-02-23`; undefined if it has none. */

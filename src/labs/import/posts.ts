@@ -20,7 +20,7 @@ export function importPlayWithDocker(source: string): Imported {
     .replace(/\{%-?\s*(end)?raw\s*-?%\}/g, '')
     .replace(/\{\{-?\s*"([^"]*)"\s*-?\}\}/g, '$1')
     .replace(/\{%[^%]*%\}/g, '')
-    // Play with Docker's hosts had their own network on eth1.
+    // Play with Docker's hosts reached each other through eth1; our nodes use eth0.
     .replace(/\beth1\b/g, 'eth0')
     .replace(/\[([^[\]]*)\]\([^()]*\)((?:\{:[^{}]*\})+)/g, (_, words: string, marks: string) => {
       const port = /data-port="?(\d+)/.exec(marks)?.[1];
@@ -44,13 +44,16 @@ export function importPlayWithDocker(source: string): Imported {
     lab.step(plain(/^#+ (.*)/.exec(part)![1]!));
     takeFences(lab, part.replace(/^.*\n?/, ''), nodeOfTerm);
   }
-  // A post without headings or commands only links elsewhere.
+  // A post without headings or commands just links to other pages, so give it a single step.
   if (lab.steps === 0) lab.step('Read on');
   const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(head)?.[1] ?? 'A lesson';
   return { text: lab.whole({ title, machines }), left: [...lab.left] };
 }
 
-/** Play with Docker's hosts ran Alpine. This installs Debian packages of the same name. */
+/**
+ * Creates an `apk` shim that installs the Debian packages of the same name, because Play with Docker's hosts
+ * ran Alpine.
+ */
 const APK = String.raw`cat > /usr/local/bin/apk <<'END'
 #!/bin/sh
 test "$1" = add || exec apt-get "$@"
@@ -69,7 +72,10 @@ exec useradd -m "$@"
 END
 chmod +x /usr/local/bin/adduser`;
 
-/** Turns "Copy the join command" into a command on each of the other nodes. */
+/**
+ * Turns an instruction such as "Copy the join command" into a `docker swarm join` command for each node
+ * except the first.
+ */
 function withJoins(text: string, machines: number): string {
   if (machines === 1 || /^ *```\.term\d\n\s*docker swarm join /m.test(text)) return text;
   const role = /^[ \t]*docker swarm join-token manager\b/m.test(text) ? 'manager' : 'worker';
@@ -89,7 +95,10 @@ const nodeOfTerm = (info: string): string | undefined => {
   return term === undefined ? undefined : `node${term}`;
 };
 
-/** `nodeOf` returns the node that a fence's command runs on, or undefined if the fence is display-only. */
+/**
+ * Adds a post's fenced code blocks to the lab. `nodeOf` returns the node that a block's command runs on, or
+ * undefined if the block is only for display.
+ */
 export function takeFences(
   lab: LabText,
   text: string,

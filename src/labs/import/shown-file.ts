@@ -8,7 +8,7 @@ const ASKS =
   /\b(creat|defin|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|modif|content)/i;
 const NAMES =
   /(?<![\w/.:-])\/?(?:[\w-]+\/)*(?:[\w.-]*Dockerfile(?:[.-]\w[\w.-]*)?|Makefile|Caddyfile|\.dockerignore|\.env|[\w-]+(?:\.[\w-]+)*\.(?:ya?ml|json|js|ts|py|go|rb|php|html|css|sh|txt|conf|cfg|ini|toml|sql|xml|env))(?![\w/])/g;
-/** Terminal output is not a file. */
+/** Matches code blocks that show terminal output, which must not be imported as files. */
 const SHOWN =
   /^\s*(\$ |# |> |CONTAINER ID|REPOSITORY|NETWORK ID|NAME |ID {2,}|Status: |Unable to find|PING |total \d)/;
 const DOCKERFILE = /^\s*((#|ARG ).*\n\s*)*FROM \S+/i;

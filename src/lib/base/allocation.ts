@@ -15,7 +15,10 @@ const ENTRIES_MAX = 2 ** 22;
 export class OverLimit extends Error {
   constructor(
     limit: string,
-    /** The size that the real program would allocate, which determines whether it is OOM-killed instead. */
+    /**
+     * The number of bytes that the real program would allocate. This determines whether the process is
+     * OOM-killed rather than failed with a simulator limit error.
+     */
     readonly bytes: number,
   ) {
     super(limit);
@@ -52,7 +55,7 @@ export function joinChecked(parts: readonly string[], separator: string): string
   return parts.join(separator);
 }
 
-/** Collects the parts of a string, and stops as soon as their sum is too long. */
+/** Collects the parts of a string, and fails as soon as their total length exceeds the limit. */
 export class TextParts {
   readonly list: string[] = [];
   private length = 0;
@@ -66,7 +69,10 @@ export class TextParts {
   }
 }
 
-/** Non-overlapping occurrences; the empty string occurs around every character. */
+/**
+ * Counts the non-overlapping occurrences of `part` in `text`. An empty `part` matches before every character
+ * and at the end.
+ */
 export function countIn(text: string, part: string): number {
   if (part === '') return text.length + 1;
   let count = 0;
@@ -74,7 +80,10 @@ export function countIn(text: string, part: string): number {
   return count;
 }
 
-/** Call this before replacing every `from` in `text` with `to`. */
+/**
+ * Checks that replacing every `from` in `text` with `to` stays within the size limits. Call it before
+ * replacing.
+ */
 export function checkReplace(text: string, from: string, to: string): void {
   if ((text.length + 1) * (to.length + 1) <= ENTRIES_MAX) return;
   const count = countIn(text, from);

@@ -28,13 +28,16 @@ export function isHugeInteger(n: bigint): boolean {
   return n <= limits[0] || n >= limits[1];
 }
 
-/** Returns `n`, or throws if it is over the limit. */
+/** Returns `n`, or throws if it exceeds the size limit for integers. */
 export function boundedInteger(n: bigint): bigint {
   if (isHugeInteger(n)) throw new IntegerTooLarge();
   return n;
 }
 
-/** Throws before an operation whose result would have at least this many bits. */
+/**
+ * Throws if an integer with `count` bits would exceed the size limit. Call it before computing a result with
+ * at least that many bits.
+ */
 export function expectBits(count: number | bigint): void {
   if (count > INTEGER_BITS_MAX) throw new IntegerTooLarge();
 }

@@ -64,7 +64,7 @@ const RUN_MAX = 4096;
 export function textOfBytes(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += RUN_MAX) {
-    // Spread arguments would take ten times as long.
+    // Use `apply`, because spreading the bytes as arguments would take ten times as long.
     const run: ArrayLike<number> = bytes.subarray(at, at + RUN_MAX);
     text += String.fromCharCode.apply(null, run as number[]);
   }

@@ -6,7 +6,7 @@ export const MONTHS: readonly string[] =
 export const DAYS: readonly string[] =
   'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 
-/** Jan, Feb, ... */
+/** Three-letter month names: Jan, Feb, ... */
 export const MONTH_NAMES: readonly string[] = MONTHS.map((name) => name.slice(0, 3));
-/** Sun, Mon, ... */
+/** Abbreviated weekday names: Sun, Mon, ... */
 export const DAY_NAMES: readonly string[] = DAYS.map((name) => name.slice(0, 3));

@@ -8,14 +8,20 @@
  */
 import { assert } from './assert';
 
-/** A class with this method clones itself, using `copy` to clone its fields. */
+/**
+ * The key of a method that lets a class clone itself. The method calls its `copy` argument to clone each
+ * field.
+ */
 export const CLONE: unique symbol = Symbol('clone');
 
 /** Clones one value as part of the current deep clone. */
 export type CopyValue = <T>(value: T) => T;
 
 interface Cloneable {
-  /** Must call `remember(copy)` before copying anything that may refer back to the object. */
+  /**
+   * Returns a deep copy of the object. An implementation must pass its new object to `remember` before
+   * copying anything that may refer back to the original.
+   */
   [CLONE](copy: CopyValue, remember: (copy: unknown) => void): unknown;
 }
 
@@ -26,7 +32,8 @@ function hasOwnClone(value: object): value is Cloneable {
 /** Copies the object graph under `root`. The copy shares no mutable state. */
 export function deepClone<T>(root: T): T {
   const seen = new Map<object, unknown>();
-  // Objects found but not yet filled in. An explicit stack keeps long lists from overflowing the call stack.
+  // Copies that have been created but not yet filled in. An explicit stack is used instead of recursion, so
+  // that long linked lists don't overflow the call stack.
   const pending: (() => void)[] = [];
 
   function copyValue<V>(value: V): V {

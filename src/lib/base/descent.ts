@@ -13,7 +13,7 @@
  */
 export type Descent<R> = Generator<never, R, unknown>;
 
-/** The value yielded for a recursive call. */
+/** The wrapper that a generator yields to request a recursive call. */
 class Below {
   constructor(readonly call: Generator<unknown, unknown, unknown>) {}
 }
@@ -23,7 +23,10 @@ export function* down<Y, R, N>(call: Generator<Y, R, N>): Generator<Y, R, N> {
   return (yield new Below(call as Generator<unknown, unknown, unknown>) as Y) as unknown as R;
 }
 
-/** Runs a call and its recursive calls on an explicit stack. Anything else that they yield passes through. */
+/**
+ * Runs a generator and its recursive calls on an explicit stack. Yielded values that are not recursive calls
+ * are passed on to the caller.
+ */
 export function* flattened<Y, R, N>(call: Generator<Y, R, N>): Generator<Y, R, N> {
   const waiting: Generator<unknown, unknown, unknown>[] = [];
   let current = call as Generator<unknown, unknown, unknown>;
@@ -61,7 +64,10 @@ export function* flattened<Y, R, N>(call: Generator<Y, R, N>): Generator<Y, R, N
   }
 }
 
-/** Runs a call that yields only recursive calls. */
+/**
+ * Runs a recursive generator to completion and returns its result. The generator must yield nothing but
+ * recursive calls.
+ */
 export function descend<R>(call: Descent<R>): R {
   return flattened(call).next().value as R;
 }

@@ -20,7 +20,7 @@ export function squareRoot(x: number): number {
   }
   let root = (1 + y) / 2;
   for (let i = 0; i < 6; i++) root = (root + y / root) / 2;
-  // One more step with the exact square, so that the last digit is correct.
+  // Do one more Newton iteration, using the exact square of the estimate, so that the last digit is correct.
   const split = 134_217_729 * root;
   const high = split - (split - root);
   const low = root - high;
@@ -110,7 +110,7 @@ export function sine(x: number): number {
 
 export const cosine = (x: number): number => sine(x + HALF_PI);
 
-/** Taylor series of sine (from 1) or cosine (from 0) near zero. */
+/** Taylor series near zero: of sine if `from` is 1, and of cosine if it is 0. */
 function series(r: number, from: 0 | 1): number {
   let term = from === 1 ? r : 1;
   let sum = term;

@@ -1,4 +1,7 @@
-/** The replacements for engine-dependent operations, compared with Node's own. */
+/**
+ * Tests our replacements for operations that differ between JavaScript engines against Node's built-in
+ * versions.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { integerPower, isIntegerTooLarge, parseBigInt, shiftLeft } from './big-integers';

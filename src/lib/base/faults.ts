@@ -5,7 +5,9 @@
  */
 import type { Runtime } from './runtime';
 
-/** The unit that was terminated: the smallest one that contained the fault. */
+/**
+ * The scope that was terminated after an internal simulator error: the smallest one that isolates the error.
+ */
 export type FaultScope = 'program' | 'request' | 'machine' | 'view';
 
 /**
@@ -24,7 +26,7 @@ export interface ContainedFault extends FaultRecord {
   readonly stack: string;
 }
 
-/** Maximum number of faults kept; later ones are only counted. */
+/** The maximum number of caught simulator errors to keep; later ones are only counted. */
 const KEPT = 100;
 let kept: ContainedFault[] = [];
 let count = 0;
@@ -58,7 +60,10 @@ export function noteFault(
   return record;
 }
 
-/** Returns the faults contained in this process since the last call, and their count. */
+/**
+ * Returns the internal simulator errors that were caught in this process since the last call, and their
+ * count.
+ */
 export function takeFaults(): {
   readonly count: number;
   readonly faults: readonly ContainedFault[];

@@ -1,9 +1,12 @@
 /**
- * A fast 64-bit fingerprint (two 32-bit FNV-1a style lanes) for trace hashes, map keys and names of random
- * streams. Not for content: content digests are SHA-256 (engine/).
+ * A fast 64-bit hash (two 32-bit hashes in the style of FNV-1a) for run checksums, map keys and the names of
+ * random number streams. Don't use it for content digests, which are SHA-256 (engine/).
  */
 
-/** Size limit of the field name cache. Reaching it means that map keys have filled the cache. */
+/**
+ * Size limit of the cache of hashed field names. There are few real field names, so the limit is reached only
+ * if the keys of map-like objects fill the cache.
+ */
 const MAX_KEYS = 4096;
 const keyWords = new Map<string, number>();
 
@@ -11,7 +14,7 @@ export class Fingerprint {
   private a = 0x811c9dc5;
   private b = 0x01000193;
 
-  /** Adds a string. */
+  /** Adds a string to the hash. */
   text(value: string): this {
     let { a, b } = this;
     for (let i = 0; i < value.length; i++) {
@@ -32,7 +35,7 @@ export class Fingerprint {
     return this.word(Math.floor(value / 4294967296) | 0);
   }
 
-  /** Adds bytes, four per word, since archives have millions. */
+  /** Adds bytes to the hash four at a time, for speed, since an archive can have millions. */
   bytes(value: Uint8Array): this {
     let { a, b } = this;
     // Bytes past the end read as zero; the length distinguishes them from real zeros.
@@ -74,7 +77,7 @@ export class Fingerprint {
     }
     if (value instanceof Uint8Array) return this.word(7).bytes(value);
     this.word(9);
-    // Plain data has no inherited enumerable properties.
+    // `for...in` is safe here, because plain data has no inherited enumerable properties.
     for (const key in value) {
       this.word(wordOfKey(key)).data((value as Record<string, unknown>)[key]);
     }

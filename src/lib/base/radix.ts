@@ -32,8 +32,8 @@ export function toRadix(value: number | bigint, radix: number): string {
 }
 
 /**
- * Generates just enough digits to distinguish the number from its neighbors. Rounding may carry into the
- * integer part.
+ * Generates just enough fractional digits to distinguish the number from the adjacent floating-point values.
+ * Rounding may carry into the integer part.
  */
 function fractionDigits(size: number, radix: number): { digits: number[]; carry: number } {
   const digits: number[] = [];
@@ -58,7 +58,7 @@ export function fromRadix(text: string, radix: number): number {
   const near = parseInt(text, radix);
   const base = radix | 0;
   if (!(Math.abs(near) >= 2 ** 53) || base === 10 || (base & (base - 1)) === 0) return near;
-  // Like Node, round once for each run of digits that fits into 32 bits.
+  // Like Node.js, accumulate the digits in groups that fit into 32 bits, rounding once per group.
   let [value, run, scale] = [0, 0, 1];
   for (const character of text.trimStart().replace(/^[+-]/, '')) {
     const digit = parseInt(character, base);

@@ -61,7 +61,7 @@ export class RandomStream {
   }
 }
 
-/** All the streams of one seed. */
+/** The named streams of random numbers that are derived from one seed. */
 export class RandomSource {
   private readonly streams = new Map<string, RandomStream>();
 

@@ -59,7 +59,10 @@ export interface Report {
 export class Runtime {
   /** Virtual microseconds since the run began. */
   now = 0;
-  /** ID of the input that caused the current activity; 0 if there was none. Outputs and timers inherit it. */
+  /**
+   * ID of the external input (such as a typed command) that caused the code now running; 0 if there was none.
+   * Outputs and timers inherit the ID.
+   */
   cause = 0;
   /** The current error boundary. Timers inherit it as long as its request has no response. */
   private guard: Guard | undefined;
@@ -102,7 +105,7 @@ export class Runtime {
     return this.timers.nextAt();
   }
 
-  /** Fires the earliest timer, which must be due at `now`; returns false if none is. */
+  /** Fires the earliest timer if it is due at `now`. Returns false if no timer is due. */
   fireOne(): boolean {
     if (this.nextAt() > this.now) return false;
     const { cause, owner, tag, data, guard } = this.timers.take()!;

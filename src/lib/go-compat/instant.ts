@@ -15,7 +15,7 @@ export interface Instant {
 
 export type InstantResult = Instant | { readonly message: string };
 
-/** `GetTimestamp`, followed by `ParseTimestamps` on its result. */
+/** Parses a timestamp or a duration before now, like moby's `GetTimestamp` followed by `ParseTimestamps`. */
 export function parseInstant(text: string, nowSeconds: number): InstantResult {
   const duration = text === '0' ? undefined : parseDuration(text);
   if (typeof duration === 'number')

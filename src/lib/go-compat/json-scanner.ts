@@ -11,7 +11,10 @@ export interface JsonParsed {
   /** Offset of the end of the value. */
   readonly end: number;
 }
-/** `eof`: the input was empty; `short`: the input ended in the middle of the value. */
+/**
+ * A JSON parse failure. `eof` means that the input was empty, and `short` that it ended in the middle of the
+ * value.
+ */
 export interface JsonFailure {
   readonly failure: 'eof' | 'short' | 'syntax';
   readonly message: string;
@@ -78,7 +81,7 @@ class OpenObject {
   readonly close = '}';
   readonly after = 'after object key:value pair';
   key = '';
-  /** "__proto__" is a key like any other. */
+  /** Adds a property with `defineProperty`, so that "__proto__" is treated like any other key. */
   put(value: unknown): void {
     const own = { value, enumerable: true, writable: true, configurable: true };
     Object.defineProperty(this.whole, this.key, own);

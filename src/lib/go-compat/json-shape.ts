@@ -16,7 +16,7 @@ export type Shape =
   | 'strings'
   | 'any'
   | { readonly list: Shape }
-  /** `named`: the Go name of the map type itself. */
+  /** A Go map. `named` is the Go name of the map type itself, if it has one. */
   | { readonly map: Shape; readonly named?: string }
   | StructShape;
 
@@ -135,7 +135,8 @@ function findFolded(shape: StructShape, key: string): string | undefined {
 function fitScalar(value: unknown, shape: Shape & string, walk: Walk): unknown {
   if (shape === 'strings') {
     if (typeof value === 'string') return [value];
-    // Anything other than a list of strings is tried as a single string.
+    // Like Go, try to decode anything other than a list of strings as a single string, so the error names the
+    // type `string`.
     const isList = Array.isArray(value) && value.every((i) => i === null || typeof i === 'string');
     return isList ? value.map((item) => item ?? '') : mismatch(value, 'string', walk);
   }

@@ -30,7 +30,7 @@ function escapeRune(ch: string, quote: string): string {
   return code < 0x10000 ? `\\u${hex(4)}` : `\\U${hex(8)}`;
 }
 
-/** `%q` of a string. */
+/** Quotes a string as Go's `%q` does. */
 export function goQuote(text: string): string {
   if (/^[ !#-[\]-~]*$/.test(text)) return `"${text}"`;
   let out = '"';

@@ -8,7 +8,10 @@ import { descend, down, type Descent } from '../base';
 /** Width as Go counts it: one per code point. */
 const widthOf = (text: string) => [...text].length;
 
-/** `tabWidth`: if set, columns start at its multiples and are padded with tabs instead of spaces. */
+/**
+ * Aligns tab-separated text in columns. If `tabWidth` is set, columns start at multiples of it and are padded
+ * with tabs instead of spaces.
+ */
 export function tabulate(text: string, minWidth = 10, padding = 3, tabWidth = 0): string {
   const padded = (cell: string, width: number) => {
     const free = Math.max(0, width - widthOf(cell));

@@ -14,7 +14,10 @@ export class ArchiveError extends Error {
 export const INVALID = 'archive/tar: invalid tar header';
 export const SHORT = 'unexpected EOF';
 
-/** Reads a string up to the first NUL. Most are plain ASCII, which needs no decoder. */
+/**
+ * Reads a string field up to the first NUL. Most fields are plain ASCII, so the UTF-8 decoder is used only
+ * when needed.
+ */
 export function textOf(block: Uint8Array, at: number, length: number): string {
   let text = '';
   for (let i = at; i < at + length; i++) {

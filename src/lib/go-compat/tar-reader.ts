@@ -197,7 +197,7 @@ function readRecords(data: Uint8Array): Map<string, string> {
       throw new ArchiveError(INVALID);
     const key = decodeUtf8(data.subarray(space + 1, equals));
     const value = data.subarray(equals + 1, end - 1);
-    // The oldest sparse format has two records for each fragment.
+    // The oldest GNU sparse file format has two PAX records for each data fragment: its offset and its size.
     if (key === 'GNU.sparse.offset' || key === 'GNU.sparse.numbytes') {
       if ((sparse.length % 2 === 0) !== (key === 'GNU.sparse.offset'))
         throw new ArchiveError(INVALID);

@@ -22,8 +22,8 @@ const SIZE_MAX = 1 << 28;
 const PART_BYTES = 24;
 
 /**
- * `nextBlock` returns the extension blocks between the header and the data. The stored fragments come after
- * them.
+ * Reads the sparse map of a file in the old GNU format. `nextBlock` returns the next extension block; these
+ * lie between the header and the file's stored data.
  */
 export function oldSparse(
   header: Uint8Array,

@@ -29,7 +29,9 @@ export interface TarEntry {
   readonly xattrs?: ReadonlyMap<string, string>;
   /** A comment, which extractors ignore. */
   readonly comment?: string;
-  /** LinuxKit records by full key, which say what part of the system description the entry comes from. */
+  /**
+   * LinuxKit's PAX records, by full key. They say which part of the system description the entry comes from.
+   */
   readonly records?: ReadonlyMap<string, string>;
 }
 
@@ -49,7 +51,10 @@ export function writeTar(entries: Iterable<TarEntry>, format: TarFormat = 'pax')
   return concatBytes(tarParts(entries, format));
 }
 
-/** The whole archive in chunks, terminated by two empty blocks. Contents are not copied. */
+/**
+ * Returns the whole archive as a list of chunks, ending with two empty blocks. File contents are referenced,
+ * not copied.
+ */
 export function tarParts(entries: Iterable<TarEntry>, format: TarFormat = 'pax'): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (const entry of entries) {
@@ -176,7 +181,10 @@ function gnuHeader(entry: TarEntry, flag = TYPE_FLAGS[entry.type]): Uint8Array {
   return sealed(block, 'ustar  \0');
 }
 
-/** Names over 100 bytes are written before their entry, with the link name first. */
+/**
+ * Builds the GNU extension entries for a name or link target over 100 bytes. They precede the entry itself,
+ * with the link target first.
+ */
 function longNames({ name, linkname = '' }: TarEntry): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (const [flag, text] of [
@@ -215,7 +223,10 @@ function textFits(value: string, room: number): boolean {
   return true;
 }
 
-/** Fast path: true for nearly all entries, of which there may be many thousands. */
+/**
+ * True if the entry's fields fit in a plain tar header. This fast path covers nearly all entries, and an
+ * archive may have many thousands.
+ */
 function isPlain(entry: TarEntry): boolean {
   const { name, linkname = '', uname = '', gname = '', uid, gid, mtimeSeconds } = entry;
   return (

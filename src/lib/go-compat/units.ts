@@ -39,7 +39,10 @@ export function parseRamSize(text: string): number | undefined {
   return sizeOf(text, 1024);
 }
 
-/** The go-units 0.5 version, which distinguishes an invalid suffix from an invalid number. */
+/**
+ * Parses a memory size as go-units 0.5 does, with different errors for an invalid suffix and an invalid
+ * number.
+ */
 export function readRamSize(text: string): number | { readonly message: string } {
   const invalid = { message: `invalid size: '${text}'` };
   const end = text.search(/[\d. ][^\d. ]*$/);

@@ -5,8 +5,8 @@
 import { formatFloat, parseFloat64, parseInteger, parseUnsigned } from './numbers';
 
 /**
- * A number and its `%v` text. The value alone isn't enough, since a float without a fraction differs from an
- * integer.
+ * A number and its text as Go's `%v` prints it. The value alone isn't enough, since JavaScript can't tell a
+ * float without a fraction from an integer.
  */
 export interface YamlNumber {
   readonly value: number;

@@ -27,7 +27,7 @@ import {
   type PublicKey,
 } from './keys';
 
-/** Attribute and value, in order: [["O", "x"], ["CN", "y"]]. */
+/** A distinguished name, as ordered pairs of attribute and value: [["O", "x"], ["CN", "y"]]. */
 export type Name = readonly (readonly [string, string])[];
 
 const ATTRIBUTES: Readonly<Record<string, string>> = wordTable({
@@ -96,7 +96,7 @@ export interface Certificate {
   readonly extensions: readonly Extension[];
   readonly algorithm: string;
   readonly signature: Uint8Array;
-  /** The signed part, and the whole certificate. */
+  /** `body` is the part that the signature covers, and `bytes` is the whole encoded certificate. */
   readonly body: Uint8Array;
   readonly bytes: Uint8Array;
 }
@@ -245,7 +245,7 @@ export function constraintsExtension(ca: boolean, critical: boolean): Extension 
   return { id: EXTENSION.constraints, critical, value };
 }
 
-/** Starting at the most significant bit: digitalSignature, nonRepudiation, keyEncipherment, ... */
+/** The flags of the X.509 key usage extension, in order from the most significant bit. */
 export const KEY_USAGES = [
   'digitalSignature',
   'nonRepudiation',

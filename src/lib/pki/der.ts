@@ -17,7 +17,7 @@ export const TAG = {
   set: 0x31,
 } as const;
 
-/** Tag, length, content. */
+/** Encodes one DER element: the tag, the length, and then the content. */
 export function der(tag: number, ...parts: readonly Uint8Array[]): Uint8Array {
   const body = concatBytes(parts);
   const { length } = body;

@@ -12,7 +12,7 @@ const ALERT = 21;
 const HANDSHAKE = 22;
 /** Size of a TLS record header: type, version and length. */
 const HEAD_BYTES = 5;
-/** Terminates a hello, so that a server expecting HTTP sees the end of an (invalid) request. */
+/** Appended to a TLS hello message, so that a server expecting HTTP sees the end of an (invalid) request. */
 const END = '\r\n\r\n';
 
 function record(type: number, text: string): Uint8Array {

@@ -38,7 +38,7 @@ export const OID = {
 
 export type PublicKey =
   | ({ readonly kind: 'rsa' } & RsaPublic)
-  /** The point, uncompressed. */
+  /** `point` is the public point on the elliptic curve, in uncompressed form. */
   | { readonly kind: 'ec'; readonly point: Uint8Array };
 export type PrivateKey =
   | ({ readonly kind: 'rsa' } & RsaPrivate)
@@ -128,7 +128,10 @@ function pkcs8(key: PrivateKey): Uint8Array {
   return sequence(integer(0n), algorithm, der(TAG.octets, body));
 }
 
-/** `traditional`: the older forms, RSA PRIVATE KEY and EC PRIVATE KEY. */
+/**
+ * Encodes a private key as PEM: PKCS #8 by default or, with `traditional`, the older RSA PRIVATE KEY or EC
+ * PRIVATE KEY form.
+ */
 export function privatePem(key: PrivateKey, traditional = false): string {
   if (!traditional) return pem('PRIVATE KEY', pkcs8(key));
   return key.kind === 'ec'
@@ -178,7 +181,7 @@ export function readPrivateKey(text: string, passphrase?: string): ReadKey {
   try {
     return readBlock(block, passphrase);
   } catch {
-    // Not a supported key type, or not DER at all.
+    // The key type is not supported, or the data is not DER at all.
     return 'none';
   }
 }

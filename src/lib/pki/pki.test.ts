@@ -15,7 +15,10 @@ import {
   samePublicKey,
 } from '.';
 
-/** openssl 3.0: ecparam, req -x509, x509 -req with an extfile. */
+/**
+ * Test certificates generated with OpenSSL 3.0, using `ecparam`, `req -x509`, and `x509 -req` with an
+ * extensions file.
+ */
 const AUTHORITY = `-----BEGIN CERTIFICATE-----
 MIIBcTCCARegAwIBAgIUNvDkGCFmcSUshB3bw0GQFMXJdw4wCgYIKoZIzj0EAwIw
 DTELMAkGA1UEAwwCY2EwIBcNMjYxMjE3MDY1NDM2WhgPMjEyNjExMjMwNjU0MzZa

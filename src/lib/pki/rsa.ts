@@ -68,7 +68,10 @@ function isPrime(n: bigint): boolean {
   });
 }
 
-/** A prime that is at least `low` and less than `high`, and for which the exponent is invertible. */
+/**
+ * Returns a random prime p with `low` <= p < `high`, such that the RSA public exponent is invertible modulo p
+ * - 1.
+ */
 function primeBetween(random: RandomStream, low: bigint, high: bigint): bigint {
   for (;;) {
     const offset = numberOf(random.bytes(PRIME_BITS / 8 + 8)) % (high - low);
@@ -78,7 +81,7 @@ function primeBetween(random: RandomStream, low: bigint, high: bigint): bigint {
   }
 }
 
-/** Primes whose product has exactly `size` bits, with the top two bits set. */
+/** Generates primes whose product has exactly `size` bits. The product's top two bits are set. */
 function factors(random: RandomStream, size: number): bigint[] {
   const found: bigint[] = [];
   const one = 1n << BigInt(PRIME_BITS);
@@ -96,7 +99,7 @@ const productOf = (primes: readonly bigint[]) => primes.reduce((a, b) => a * b, 
 /** Euler's totient of a product of distinct primes. */
 const totient = (primes: readonly bigint[]) => productOf(primes.map((prime) => prime - 1n));
 
-/** `size` in bits, a multiple of 1024. */
+/** Generates an RSA key. `size` is in bits and must be a multiple of 1024. */
 export function newRsaKey(random: RandomStream, size: number): RsaPrivate {
   const half = factors(random, size / 2);
   const other = factors(random, size / 2);

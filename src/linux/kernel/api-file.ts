@@ -21,7 +21,7 @@ export class ApiFile implements OpenFile, ApiSink {
 
   constructor(private readonly ino: number) {}
 
-  /** Attaches the API call in progress. */
+  /** Associates this file with the Engine API call in progress. */
   attach(call: ApiCall): void {
     this.call = call;
   }

@@ -5,7 +5,7 @@
 import type { Credentials } from './process';
 import { SysError } from './syscalls';
 
-/** Indexed by bit number. */
+/** Capability names, indexed by bit number. */
 export const CAPABILITIES = Object.freeze([
   'CHOWN',
   'DAC_OVERRIDE',

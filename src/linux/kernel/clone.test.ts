@@ -91,7 +91,7 @@ function* relay(): Sys<number> {
   }
 }
 
-/** Mutates the plain data that it was started with; a clone must not see the change. */
+/** A test program that mutates the data it was started with. A clone of the process must not see the change. */
 function* changer(start: ProcessStart): Sys<number> {
   const image = start.image as { words: string[] };
   for (let i = 0; i < 4; i++) {

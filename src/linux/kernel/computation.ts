@@ -1,8 +1,11 @@
-/** Host computations that a node component, rather than a process, waits for. */
+/**
+ * Computations that run outside the simulation on behalf of a node component (such as the engine) rather than
+ * a process.
+ */
 import type { Kernel } from './kernel';
 import type { Waiter } from './wait-queue';
 
-/** Receives the result at the same virtual time as the request. */
+/** Receives the result of a computation. No virtual time passes between the request and the result. */
 export interface Computed {
   computed(result: unknown): void;
 }

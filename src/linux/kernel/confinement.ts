@@ -14,7 +14,7 @@ export type ResourceLimit = readonly [number, number];
 export type Refusals = Readonly<Partial<Record<Syscall['call'], Errno | 'KILL'>>>;
 
 export interface Confinement {
-  /** Overrides of the node's default limits. */
+  /** Resource limits (rlimits) that override the node's defaults. */
   readonly limits: Readonly<Partial<Record<ResourceName, ResourceLimit>>>;
   readonly noNewPrivileges: boolean;
   /** A seccomp filter is installed. */
@@ -32,8 +32,8 @@ export const UNCONFINED: Confinement = Object.freeze({
 });
 
 /**
- * In the order of /proc/PID/limits: each resource's name there, its unit, and its default for a login
- * session.
+ * The resource limits, in the order of /proc/PID/limits. Each has its label in that file, its unit, and its
+ * defaults for a login session.
  */
 const RESOURCES = Object.freeze({
   cpu: ['Max cpu time', 'seconds', Infinity, Infinity],

@@ -1,9 +1,11 @@
 /**
- * A running program that can be cloned. A generator can't be copied, so every result it receives is recorded
- * in a journal; a clone restarts the program and replays the journal when it is next resumed. `checkpoint`
- * clears the journal, after which the program restarts from the state that it provided. `turn` does the same
- * for a loop inside a program: the journal ends at the loop's first iteration, with the state of its latest
- * one.
+ * A running program that can be cloned. A generator can't be copied, so every system call result that it
+ * receives is recorded in a journal. When a clone is next resumed, it restarts the program and replays the
+ * journal.
+ *
+ * Two calls keep the journal short. `checkpoint` saves the program's state and clears the journal, so a clone
+ * restarts from that state. `turn` does the same for a loop inside a program: a clone replays the journal up
+ * to the loop's first iteration, then continues with the state saved by the latest iteration.
  */
 import { CLONE, assert, deepClone, type CopyValue } from '../../lib/base';
 import {
@@ -54,7 +56,7 @@ export class Continuation {
   private generator: Sys<number> | undefined;
   private journal: JournalEntry[] = [];
   private resumeState: unknown = undefined;
-  /** The call awaiting a result; undefined before the first call. */
+  /** The system call that is awaiting a result; undefined until the program makes its first call. */
   private pending: Syscall['call'] | undefined;
   /** Name of the loop, if the pending call is a `turn` (which marks a loop iteration). */
   private loop: string | undefined;
@@ -69,7 +71,7 @@ export class Continuation {
     return this.journal.length;
   }
 
-  /** Runs up to the first system call. */
+  /** Runs the program until it makes its first system call. */
   start(): Step {
     return this.note(this.revive());
   }
@@ -185,7 +187,7 @@ export class Continuation {
     const made = new Continuation(this.program, this.image);
     remember(made);
     made.journal = [...this.journal];
-    // Safe to share: the state is never mutated, because a replay works on a copy.
+    // The clone can share the checkpoint state: it is never mutated, because a replay works on a copy.
     made.resumeState = this.resumeState;
     made.pending = this.pending;
     made.loop = this.loop;

@@ -9,7 +9,7 @@ import type { ProcessStart, Program, ProgramSize, Syscall } from './syscalls';
 export const CALL_US = 1;
 /** Cost of fork(2) for a small process, charged to the parent. */
 export const FORK_US = 150;
-/** Delay until a forked child that doesn't exec first runs. */
+/** The delay before a forked child starts running, if the child doesn't call exec (a subshell). */
 export const SUBSHELL_US = 150;
 /** Cost of execve(2) and the dynamic loader, charged to the child. */
 export const EXEC_US = 850;
@@ -57,7 +57,7 @@ const FILE_US: Partial<Record<Syscall['call'], number>> = {
   spawn: FORK_US,
 };
 
-/** The destination of a write, if it is slower than memory. */
+/** Write destinations that cost more time than writing to memory. */
 export type SlowReader = 'terminal' | 'daemon' | 'disk' | 'pipe';
 
 /** CPU time of a system call, which is charged before the call runs. */
@@ -76,7 +76,7 @@ export function callCost(request: Syscall, reader: SlowReader | undefined): numb
   return FILE_US[request.call] ?? CALL_US;
 }
 
-/** Cost of writing the data in blocks, with one call per block. */
+/** CPU time to write the data in blocks of `size` bytes, with one system call per block. */
 export function blocksCost(data: Uint8Array, size: number, reader: SlowReader | undefined): number {
   const calls = data.length / size;
   // The daemon's cost is per line, so count the lines in all blocks at once.
@@ -84,11 +84,14 @@ export function blocksCost(data: Uint8Array, size: number, reader: SlowReader | 
   return calls * (CALL_US + writeCost(data.subarray(0, size), reader));
 }
 
-/** Time that a terminal needs for the next chunk of a write of this size. */
+/** The time that a terminal takes to accept the next chunk of a write that has `bytes` bytes left. */
 export const terminalTime = (bytes: number): number =>
   Math.floor(Math.min(bytes, TERMINAL_PIECE) / TERMINAL_PER_US);
 
-/** The reader's time is charged to the writer, since a full pipe or terminal would block it. */
+/**
+ * The time that a write takes. It includes the time that the reader needs, since a full pipe or terminal
+ * would block the writer.
+ */
 function writeCost(data: Uint8Array, reader: SlowReader | undefined): number {
   if (reader === 'terminal') return Math.floor(data.length / TERMINAL_PER_US);
   if (reader === 'pipe') return Math.floor(data.length / PIPE_PER_US);

@@ -5,10 +5,12 @@
 import { down, flattened } from '../../lib/base';
 import type { Sys } from './syscalls';
 
-/** Continues with `work` on a new stack. Only valid inside `onDeepStack`. */
+/**
+ * Runs `work` on a fresh call stack, so that deep recursion can't overflow. Only valid inside `onDeepStack`.
+ */
 export const deeper: <R>(work: Sys<R>) => Sys<R> = down;
 
-/** Number of nested calls made on one stack. */
+/** Number of nested calls after which recursion continues on a new stack. */
 const STRIDE = 24;
 
 /** Runs work that is `depth` calls deep, switching to a new stack at regular depth intervals. */
@@ -16,5 +18,5 @@ export function atDepth<R>(depth: number, work: Sys<R>): Sys<R> {
   return depth % STRIDE === 0 ? deeper(work) : work;
 }
 
-/** Runs a program in which `deeper` may be called. */
+/** Runs a program so that it can recurse with `deeper` without overflowing the JavaScript stack. */
 export const onDeepStack: <R>(program: Sys<R>) => Sys<R> = flattened;

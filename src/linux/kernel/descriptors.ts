@@ -8,7 +8,7 @@ export const DESCRIPTORS_MAX = 1024;
 /** An open file description, with the count of descriptors that share it across all processes. */
 export class Description {
   references = 0;
-  /** Set while the description holds a lock. */
+  /** Set while this open file description holds a file lock. */
   locks: { release(description: Description): void } | undefined;
   constructor(
     readonly file: OpenFile,

@@ -8,10 +8,13 @@ const MAGIC = [0x7f, 0x45, 0x4c, 0x46];
 const CLASS_64 = 2;
 /** e_machine of x86-64. */
 const X86_64 = 0x3e;
-/** End of the ELF header, where a placeholder file has its `#!drydock` line. */
+/** Size of the ELF header. In a placeholder executable, the `#!drydock` line starts at this offset. */
 export const ELF_HEADER_BYTES = 64;
 
-/** other: not an ELF file; foreign: built for another architecture. */
+/**
+ * Classifies a file by its header: 'native' for x86-64 ELF, 'foreign' for ELF built for another architecture,
+ * and 'other' if it is not ELF.
+ */
 export function elfKind(head: Uint8Array): 'native' | 'foreign' | 'other' {
   if (head.length < 20 || MAGIC.some((byte, i) => head[i] !== byte)) return 'other';
   return head[4] === CLASS_64 && head[18] === X86_64 ? 'native' : 'foreign';
@@ -26,7 +29,10 @@ export function elfHeader(): Uint8Array {
   return head;
 }
 
-/** Candidate program names for a file, best first. */
+/**
+ * Returns the program names that an executable may stand for, best match first: its file name, then that name
+ * with a shorter version suffix or none.
+ */
 export function programNames(file: string): string[] {
   const name = file.slice(file.lastIndexOf('/') + 1).replace(/\.static$/, '');
   const names = [name];

@@ -15,7 +15,8 @@ export function checkArguments(
 ): void {
   let total = 0;
   const take = (text: string) => {
-    // Counts UTF-16 code units. Strings that are longer in UTF-8 are too rare to justify encoding long text.
+    // The size is approximated in UTF-16 code units. Few strings are longer in UTF-8, so encoding long text
+    // isn't worth the cost.
     const bytes = text.length + 1;
     total += bytes + POINTER_BYTES;
     if (bytes > STRING_MAX || total > TOTAL_MAX) throw new SysError('E2BIG');

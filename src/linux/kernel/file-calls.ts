@@ -172,7 +172,7 @@ function openFifo(
   }
 }
 
-/** One end of a FIFO, waiting for the other. */
+/** A blocked open of one end of a FIFO, which waits until the other end is opened. */
 class FifoOpening {
   private readonly seen: number;
   private taken = false;

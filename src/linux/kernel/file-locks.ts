@@ -8,7 +8,7 @@ import { WaitQueue } from './wait-queue';
 export type LockKind = 'shared' | 'exclusive';
 
 export class FileLocks {
-  /** Keyed by file, then by open file description. */
+  /** The locks currently held, keyed by file and then by open file description. */
   private readonly held = new Map<string, Map<Description, LockKind>>();
   /** Woken whenever a lock is released. */
   readonly waitQueue = new WaitQueue();

@@ -134,7 +134,7 @@ export class Bench {
     return { pid, terminal };
   }
 
-  /** Runs until idle, or until `untilUs`. */
+  /** Runs the simulation until no events remain, or until the time `untilUs`. */
   run(untilUs = Infinity): void {
     for (;;) {
       const at = this.runtime.nextAt();

@@ -18,7 +18,7 @@ export function* initProgram(start: ProcessStart): Sys<number> {
   }
 }
 
-/** Blocks until a signal arrives, which means the next child has exited. */
+/** Blocks until a signal arrives, which here means that a child has exited. */
 function* pause(): Sys<void> {
   yield* sys.attempt(sys.poll([]), 'EINTR');
 }

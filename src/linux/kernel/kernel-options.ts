@@ -13,7 +13,10 @@ import type { OpenFile } from './open-file';
 import type { ProcessListener } from './process';
 import type { ProgramTable, ServiceRequest } from './syscalls';
 
-/** Everything outside Linux: the daemon, the simulation loop's fault injection, host computations. */
+/**
+ * The kernel's interface to the rest of the simulator: the Docker daemon, the simulation loop's fault
+ * injection, and computations that run on the host.
+ */
 export interface KernelOutside {
   /**
    * Starts an API call to the Docker daemon. Returns undefined if no daemon is listening (ECONNREFUSED). The
@@ -22,11 +25,14 @@ export interface KernelOutside {
   openApi(request: ApiRequest, sink: ApiSink): ApiCall | undefined;
   /** Runs a `chaos` command line. The reply comes through `Kernel.answer(token, { text, exitCode })`. */
   chaos(line: string, token: number): void;
-  /** Opens a file in the editor next to the terminal with this tag. */
+  /** Opens a file in the page's editor, next to the terminal that `terminal` identifies. */
   edit?(terminal: string, path: string): void;
   /** Sends a request to the service manager. The reply comes through `Kernel.answer(token, ServiceState)`. */
   service(request: ServiceRequest, token: number): void;
-  /** Runs a bounded computation on the host. The reply comes through `Kernel.answer(token, result)`. */
+  /**
+   * Runs a bounded computation outside the simulation, in the program that hosts it. The result comes back
+   * through `Kernel.answer(token, result)`.
+   */
   compute(job: unknown, token: number): void;
 }
 
@@ -43,7 +49,9 @@ export interface KernelOptions {
   /** The network stack and the node's initial network namespace. */
   readonly network?: NetworkCalls;
   readonly networkNamespace?: NetworkNamespace;
-  /** The previous root filesystem, which survives a power loss. Defaults to an empty one. */
+  /**
+   * The root filesystem from the node's previous boot, which survives a power loss. Defaults to an empty one.
+   */
   readonly rootFs?: FileSystem;
 }
 
@@ -67,7 +75,7 @@ export interface StartOptions {
   /** The capability bounding set; defaults to all capabilities. */
   readonly capabilities?: readonly Capability[];
   readonly confinement?: Confinement;
-  /** Defaults to the node's own namespaces. Pass a container's for `docker exec`. */
+  /** The namespaces to run the process in. Defaults to the node's own; pass a container's for `docker exec`. */
   readonly namespaces?: Namespaces;
   /**
    * Descriptors 0, 1 and 2. The process takes ownership and closes them on exit; the same object may appear
@@ -100,7 +108,7 @@ export interface ProcessInfo {
   /** Start time, in virtual time. */
   readonly startedAt: number;
   readonly memoryBytes: number;
-  /** "pts/0", or "?" if there is no terminal. */
+  /** The process's terminal, such as "pts/0", or "?" if it has none. */
   readonly tty: string;
   readonly cgroup: string;
   /** PID in its own PID namespace. */

@@ -61,7 +61,7 @@ const HOST_BYTES_MAX = 512 * 2 ** 20;
 const FIRST_ANONYMOUS_INODE = 16_000;
 const FIRST_NEW_NAMESPACE = 4_026_532_180;
 
-/** A pending request, waiting for `answer`. */
+/** A process's request to something outside the kernel, pending until `Kernel.answer` is called. */
 interface Question {
   readonly waitQueue: WaitQueue;
   answered: boolean;
@@ -494,7 +494,10 @@ export class Kernel {
 
   // --- requests to the outside
 
-  /** Registers a request whose reply is delivered through `answer`. */
+  /**
+   * Registers a request to something outside the kernel. The reply is delivered by calling `answer` with the
+   * returned token.
+   */
   ask(): { readonly token: number; readonly question: Question } {
     this.lastToken++;
     const question: Question = {
@@ -512,7 +515,10 @@ export class Kernel {
     return question;
   }
 
-  /** Takes the reply to a request made by a component of the node rather than by a process. */
+  /**
+   * Returns and removes the reply to a request that one of the node's components made, as opposed to a
+   * process.
+   */
   takeAnswer(token: number): unknown {
     const { result } = this.question(token);
     this.questions.delete(token);

@@ -185,7 +185,8 @@ export class Lifecycle {
     if (!head.startsWith('#!'))
       return kind === 'native' ? this.nativeLine(walker, path) : undefined;
     const end = head.indexOf('\n');
-    // A carriage return counts as part of the name, as in Linux.
+    // As in Linux, a carriage return at the end of the `#!` line is not trimmed, so it becomes part of the
+    // interpreter's name.
     return head.slice(2, end < 0 ? undefined : end).replace(/^[ \t]+|[ \t]+$/g, '');
   }
 
@@ -331,7 +332,7 @@ export class Lifecycle {
     } else {
       this.kernel.signalling.notifyParent(process);
     }
-    // Do this last, because the listener may start another process.
+    // Notify the exit listener last, because it may start another process.
     try {
       listener?.onExit(process.globalPid, status);
     } catch (thrown) {
@@ -359,7 +360,10 @@ export class Lifecycle {
     process.children.clear();
   }
 
-  /** Process groups that this process's exit would orphan, leaving no parent to continue them. */
+  /**
+   * The process groups that would be orphaned if this process exited, leaving no parent to resume them if
+   * they are stopped.
+   */
   private groupsThatWouldBeOrphaned(process: Process): ProcessGroup[] {
     const groups = new Set<ProcessGroup>();
     for (const child of process.children)

@@ -11,7 +11,7 @@ import type { ProcessStart, Sys } from './syscalls';
 const SIZE = 100;
 const TEXT = Array.from({ length: 6000 }, (_, i) => `line ${i}\n`).join('');
 
-/** Opens the file, and a FIFO whose reader is slower than its writer. */
+/** Opens a FIFO for writing and the test file for reading. The FIFO's reader is slower than its writer. */
 function* ends(): Sys<readonly [number, number]> {
   const output = yield* sys.open('/tmp/fifo', { write: true });
   return [yield* sys.open('/tmp/text', { read: true }), output];
@@ -79,7 +79,10 @@ const PROGRAMS = {
   lineAtOnce: linesBy(lineAtOnce),
 };
 
-/** Runs a writer and a reader. Returns the data transferred, the finish time and the number of calls. */
+/**
+ * Runs a writer program and a reader program. Returns the data transferred, the finish time and the number of
+ * system calls.
+ */
 function run(writer: keyof typeof PROGRAMS, reader: keyof typeof PROGRAMS) {
   const bench = new Bench(PROGRAMS);
   bench.put('/tmp/text', TEXT);

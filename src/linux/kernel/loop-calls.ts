@@ -22,7 +22,7 @@ const SLICE_US = 500;
  */
 const TOGETHER_BYTES = 4096;
 
-/** State of a copy that is blocked on a full output. */
+/** State of a read/write copy loop that is blocked because its output is full. */
 interface Copying {
   readonly blocks: number;
   readonly workUs: number;

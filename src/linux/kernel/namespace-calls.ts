@@ -10,7 +10,10 @@ export interface NewNamespaces {
   readonly namespaces: Namespaces;
   /** The PID namespace for future children. */
   readonly childPidNamespace: PidNamespace | undefined;
-  /** Maps a location into the new mount namespace; undefined if the mount namespace is unchanged. */
+  /**
+   * Maps a filesystem location to its counterpart in the new mount namespace. This field is undefined if no
+   * new mount namespace was created.
+   */
   readonly places: ((place: VfsPath) => VfsPath) | undefined;
 }
 

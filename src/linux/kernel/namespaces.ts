@@ -75,7 +75,10 @@ export class PidNamespace {
     return this.last;
   }
 
-  /** PID 1. It adopts orphans, and when it exits all other processes are killed. */
+  /**
+   * The namespace's PID 1. It adopts orphans, and when it exits, all other processes in the namespace are
+   * killed.
+   */
   get init(): Process | undefined {
     return this.processes.get(1);
   }
@@ -98,7 +101,7 @@ export class PidNamespace {
 /** A process's PID in each namespace that can see it (`struct pid`). */
 export class PidNumbers {
   constructor(
-    /** Innermost namespace. */
+    /** The innermost PID namespace that the process belongs to. */
     readonly namespace: PidNamespace,
     /** PIDs by namespace level, starting with the node's root namespace. */
     readonly numbers: readonly number[],

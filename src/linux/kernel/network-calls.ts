@@ -16,11 +16,14 @@ export interface NetworkNamespace {
 
 /** An operation in progress that a process is waiting for. */
 export interface PendingCall<R> {
-  /** Woken when `result` is ready. */
+  /** The processes that wait for the operation. They are woken when `result` is ready. */
   readonly waitQueue: WaitQueue;
   /** Returns the operation's result, or undefined while it is in progress. Throws `SysError` on failure. */
   result(): R | undefined;
-  /** Called when the process is killed or interrupted and will never ask for the result. */
+  /**
+   * Cancels the pending call. Called when the waiting process is killed or interrupted, and so will never ask
+   * for the result.
+   */
   cancel(): void;
 }
 

@@ -68,9 +68,12 @@ export type Phase = 'starting' | 'charged' | 'blocked' | 'woken' | 'zombie' | 'd
 /** State that a blocking call keeps between retries. */
 export interface Progress {
   deadline?: number;
-  /** Bytes written so far. */
+  /** Bytes that the blocked call has written so far. */
   written?: number;
-  /** Call-specific state: a pending lookup, a connection attempt, a token. */
+  /**
+   * The state of the system call in progress, such as a pending lookup, a connection attempt or a request
+   * token.
+   */
   pending?: unknown;
   /**
    * The system call's requests to a remote filesystem. Caught signals do not interrupt the wait for their

@@ -93,7 +93,7 @@ export class Scheduler implements Wakeable {
     else this.turn(process);
   }
 
-  /** Gives a new process its first turn after `costUs` of CPU time. */
+  /** Schedules a new process to run for the first time, after charging it `costUs` of CPU time. */
   begin(process: Process, costUs: number): void {
     process.phase = 'starting';
     process.timer = this.kernel.runtime.setTimer(
@@ -255,7 +255,7 @@ export class Scheduler implements Wakeable {
       } finally {
         this.writer = undefined;
       }
-      // The process may have killed or replaced itself.
+      // The system call may have killed the process, or replaced its program through exec.
       if (!process.isAlive || process.request !== request) {
         if (request.call === 'exec') process.tracedBy?.done(process, request, 0);
         return false;
@@ -274,7 +274,10 @@ export class Scheduler implements Wakeable {
     return process.isAlive && process.phase === 'charged' && process.timer === undefined;
   }
 
-  /** Blocks the process. Returns true if a caught signal interrupts it immediately. */
+  /**
+   * Blocks the process and returns false. If a caught signal interrupts the system call right away, returns
+   * true instead.
+   */
   private block(process: Process): boolean {
     if (process.interrupt && !process.progress.asked) {
       process.leaveQueues();

@@ -24,7 +24,7 @@ function* say(start: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** Sends itself a signal, then reports that it is still alive. */
+/** A test program that sends itself a signal, then reports that it is still alive. */
 function* raiser(start: ProcessStart): Sys<number> {
   yield* sys.kill(yield* sys.getpid(), (start.argv[1] ?? 'HUP') as 'HUP');
   yield* sys.write(1, 'still here\n');
@@ -104,7 +104,7 @@ function* group(): Sys<number> {
   return 0;
 }
 
-/** Creates nested namespaces and joins one from outside. */
+/** Test program that starts a child in new PID and UTS namespaces, then joins them from outside. */
 function* nested(): Sys<number> {
   if ((yield* sys.getpid()) === 1) {
     yield* sys.write(1, `inside ${yield* sys.getppid()}\n`);

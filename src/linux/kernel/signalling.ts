@@ -146,7 +146,7 @@ function mayKill(sender: Process, target: Process): boolean {
   return capable(sender.credentials, 'KILL');
 }
 
-/** True if the sender is outside the namespace in which the target is PID 1. */
+/** True if the signal's sender is outside the PID namespace in which the target is PID 1. */
 function comesFromAbove(target: Process, sender: Process | undefined): boolean {
   if (!target.pid.namespace.parent) return false;
   return !sender || sender.pid.in(target.pid.namespace) === 0;

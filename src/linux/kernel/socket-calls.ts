@@ -109,7 +109,8 @@ function textOf(process: Process, path: string): string {
 }
 
 export function ping(kernel: Kernel, process: Process, call: Call<'ping'>): unknown {
-  // Non-root users may ping through `ping_group_range`, which Docker opens up.
+  // Only root needs NET_RAW. Other users may ping because Docker sets `ping_group_range` to include all
+  // groups.
   if (process.credentials.uid === 0) requireCapability(process.credentials, 'NET_RAW');
   const [stack, namespace] = stackOf(kernel, process);
   const { address, bytes, ttl, timeoutUs } = call;

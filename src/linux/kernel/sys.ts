@@ -33,7 +33,10 @@ export function* attempt<R>(work: Work<R>, ...only: readonly T.Errno[]): T.Sys<R
     return error;
   }
 }
-/** Like `attempt`, but the listed errors are thrown: EINTR, for example, when a signal must end the program. */
+/**
+ * Returns a system call's error as a value, like `attempt`, but still throws the errors in `thrown`. An
+ * example is EINTR, when a signal must end the program.
+ */
 export function* attemptExcept<R>(
   work: Work<R>,
   ...thrown: readonly T.Errno[]
@@ -67,7 +70,10 @@ export const copy = (from: number, to: number, size: number, count: number) =>
  * calls, so it never consumes input meant for other readers. Returns an empty array at EOF.
  */
 export const readTo = (fd: number, last: number) => call<Uint8Array>({ call: 'readto', fd, last });
-/** A batched loop of `write` calls, during which the program itself uses `us` of CPU time. */
+/**
+ * Writes several buffers in one batch that is equivalent to a loop of `write` calls. `us` is the CPU time
+ * that the program itself uses during that loop.
+ */
 export const writeParts = (fd: number, parts: readonly Uint8Array[], us = 0) =>
   call<number>({ call: 'write', fd, data: concatBytes(parts), parts, us });
 export const lseek = (fd: number, offset: number, whence: 'set' | 'cur' | 'end') =>
@@ -172,7 +178,7 @@ export function* exists(path: string, follow = true): T.Sys<boolean> {
 /** `mkdir -p`: creates a directory and its missing parents. */
 export function* makeDirectories(path: string, mode = 0o777): T.Sys<void> {
   if (path === '') return;
-  // Usually the parent exists, and one call is enough.
+  // Try a single mkdir first, since the parent directory usually exists.
   const first = yield* attempt(mkdir(path, mode), 'EEXIST', 'ENOENT');
   if (!(first instanceof SysError) || first.errno === 'EEXIST') return;
   for (const { index } of `${path}/`.matchAll(/(?<=[^/])\//g))
@@ -318,7 +324,7 @@ export const setLink = (name: string, up: boolean | undefined) =>
   call<void>({ call: 'setlink', name, up });
 export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
 
-// --- outside Linux
+// --- simulator calls that Linux doesn't have
 /**
  * Sends an Engine API request over /var/run/docker.sock and waits for the response's status and headers. With
  * `stream`, the sending side stays open after the request body. Throws ECONNREFUSED if no daemon is running.
@@ -328,8 +334,8 @@ export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
 export const api = (request: ApiRequest, stream = false, over?: number) =>
   call<T.ApiOpened>({ call: 'api', request, stream, ...(over === undefined ? {} : { over }) });
 /**
- * Opens an exchange without waiting: `status` is 0 if the response head has not arrived. The descriptor
- * becomes readable once it has, and the `apihead` call returns it.
+ * Sends an Engine API request without waiting: `status` is 0 if the response headers have not arrived yet.
+ * The descriptor becomes readable once they have, and the `apihead` call returns them.
  */
 export const apiSoon = (request: ApiRequest, stream = false) =>
   call<T.ApiOpened>({ call: 'api', request, stream, soon: true });

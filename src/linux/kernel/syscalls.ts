@@ -32,7 +32,7 @@ export interface Program {
   (start: ProcessStart): Sys<number>;
   readonly size?: ProgramSize;
 }
-/** Resource costs of a program that is heavier than small ones like `ls`. */
+/** The startup time and memory use of a program, for programs that need more than a small tool like `ls`. */
 export interface ProgramSize {
   /** Startup time before the program's first system call. */
   readonly startUs?: number;
@@ -200,9 +200,9 @@ export interface Termios {
   /** LF in program output becomes CR LF on the screen. */
   readonly opost: boolean;
 }
-/** The result of a batched read and write loop. */
+/** The result of a system call that performs a whole loop of reads and writes in one batch. */
 export interface Copied {
-  /** Whole blocks that were read and written. */
+  /** Number of whole blocks that were read and written. */
   readonly blocks: number;
   /** A trailing partial block that was read but not written; empty at EOF. */
   readonly rest?: Uint8Array;
@@ -224,8 +224,8 @@ export interface SpawnOptions {
   readonly cwd?: string;
   readonly fds: FdMap;
   /**
-   * Process group: 0 creates a new one led by the child, another number joins that group. Inherited by
-   * default.
+   * The child's process group: 0 creates a new group led by the child, and any other number joins that group.
+   * Defaults to the parent's group.
    */
   readonly pgid?: number;
   /** Starts a new session, which has no controlling terminal. */
@@ -351,7 +351,7 @@ export type Syscall =
   | { call: 'uname' }
   | { call: 'ptrace'; pid: number; follows: boolean }
   | { call: 'traced' }
-  // time and randomness
+  // system calls for time and randomness
   | { call: 'clock' }
   | { call: 'sleep'; us: number }
   | { call: 'awaitchange'; fds: readonly number[]; us: number }
@@ -375,9 +375,12 @@ export type Syscall =
   | { call: 'resolve'; name: string; type: 'A' | 'AAAA' | 'PTR' | 'host' }
   | { call: 'ping'; address: string; bytes: number; ttl: number; timeoutUs: number }
   | { call: 'netinfo' }
-  /** Requires CAP_NET_ADMIN. Fails with ENXIO if there is no such interface. */
+  /**
+   * Brings a network interface up or down. Requires CAP_NET_ADMIN. Fails with ENXIO if there is no such
+   * interface.
+   */
   | { call: 'setlink'; name: string; up: boolean | undefined }
-  // outside Linux
+  // simulator-specific calls that Linux doesn't have
   /**
    * An Engine API request. With `soon`, the call does not wait for the response's status and headers:
    * `status` is 0, and `apihead` returns them later.
@@ -449,7 +452,7 @@ export interface NetInfo {
     /** Interface index and namespace ID of the veth peer. */
     readonly peerIndex?: number;
     readonly peerNamespace?: number;
-    /** CIDR notation. */
+    /** The interface's IPv4 addresses, in CIDR notation. */
     readonly addresses: readonly string[];
     readonly addresses6: readonly string[];
   }[];

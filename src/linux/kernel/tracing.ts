@@ -1,6 +1,7 @@
 /**
  * The subset of ptrace(2) that strace needs. A tracer is notified of each system call of the processes it has
- * seized, and they stay stopped until it asks for more. Models `kernel/ptrace.c` with PTRACE_SEIZE.
+ * attached to, and they stay stopped until it asks for the next event. Models `kernel/ptrace.c` with
+ * PTRACE_SEIZE.
  *
  * Known differences: a tracer can only observe, and a call that does not block is reported once, on
  * completion.
@@ -47,7 +48,7 @@ export class Tracing {
 
   constructor(
     private readonly tracer: Process,
-    /** Whether children are seized as they are created. */
+    /** Whether new child processes are traced too, as with `strace -f`. */
     readonly follows: boolean,
   ) {}
 
@@ -87,7 +88,7 @@ export class Tracing {
     this.waitQueue.wakeAll();
   }
 
-  /** Returns the events since the last call. If there are none, resumes all tracees. */
+  /** Returns the trace events recorded since the last call. If there are none, resumes all traced processes. */
   take(): readonly TraceEvent[] {
     const { events } = this;
     this.events = [];

@@ -13,7 +13,7 @@ export function waitOn(process: Process, queue: WaitQueue): typeof BLOCKED {
   return BLOCKED;
 }
 
-/** The call's deadline, fixed on its first attempt. */
+/** The deadline of a blocking system call. It is set on the first attempt and stays the same on retries. */
 export function deadlineAfter(process: Process, us: number): number {
   const { progress } = process;
   progress.deadline ??= process.kernel.runtime.now + (us > 0 ? Math.round(us) : 0);

@@ -2,7 +2,7 @@
 import type { Runtime } from '../../lib/base';
 
 export class WallClock {
-  /** Set by the clock-skew fault. */
+  /** The offset of this node's clock from the true time, set by the clock-skew fault. */
   skewUs = 0;
 
   constructor(

@@ -1,4 +1,4 @@
-/** The only entry point of the shells; tools/ builds on it. */
+/** Public interface of the shell module. The programs in tools/ import shell code only through this file. */
 export { shellProgram } from './exec/session';
 export { normalizePath } from './builtins/directory';
 export { echoText } from './builtins/echo';

@@ -12,17 +12,20 @@ interface Rules {
   readonly escaped: string;
   /** Handling of an operator with nothing to repeat: literal, ignored, or an error. */
   readonly alone: 'itself' | 'nothing' | 'wrong';
-  /** Brackets that are literal when unmatched. */
+  /** The bracket characters that are treated as literals when they have no matching partner. */
   readonly plain: string;
-  /** `\n` and `\t` have their C meanings. */
+  /** Whether `\n` and `\t` mean newline and tab, as in C. */
   readonly controls?: boolean;
-  /** An empty alternative is an error. */
+  /** If true, an empty alternative, as in `a|`, is an error. */
   readonly needsMore?: boolean;
   /** Reports `[:space:]` used without its outer brackets. */
   readonly hints?: boolean;
-  /** `\w`, `\<` and similar escapes are literal characters, and a backslash also escapes inside brackets. */
+  /**
+   * In this dialect, escapes such as `\w` and `\<` match literal characters, and a backslash is an escape
+   * character inside brackets as well.
+   */
   readonly noWords?: boolean;
-  /** `{,3}` is an error. */
+  /** If true, an interval without a lower bound, such as `{,3}`, is an error. */
   readonly needsLeast?: boolean;
 }
 
@@ -79,7 +82,7 @@ class Translator {
   /** Start of the atom that an operator would repeat; undefined if there is none. */
   private atom: number | undefined;
   private repeated = false;
-  /** Number of stacked repetition operators. */
+  /** Number of repetition operators applied on top of another one, as in `a**`. */
   private wrapped = 0;
   private readonly open: number[] = [];
   private closed = 0;
@@ -257,7 +260,7 @@ class Translator {
     }
     const ch = String.fromCodePoint(source.codePointAt(this.at)!);
     this.at += ch.length;
-    // sed and awk convert these escapes to control characters beforehand.
+    // sed and awk convert `\n` and `\t` to control characters before they parse the regex.
     const next = source[this.at];
     if (ch !== '\\' || !this.rules.controls || next === undefined) return ch;
     const control = { n: '\n', t: '\t' }[next];

@@ -30,7 +30,7 @@ export function characterOf(code: number): string {
   return [mark | lead, ...rest].map(rawByte).join('');
 }
 
-/** Expands `\u`. A character the locale lacks stays as an escape. */
+/** Expands a `\u` escape. If the locale can't represent the character, the escape is kept as text. */
 export function unicodeEscape(code: number, isWide: boolean): string {
   if (isWide || code < 0x80) return characterOf(code);
   const digits = code.toString(16).toUpperCase();

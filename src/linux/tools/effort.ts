@@ -4,7 +4,7 @@
  */
 import { sys, type Sys } from '../kernel';
 
-/** Rough cost of one step (an order of magnitude). */
+/** Simulated CPU time for one step of a tool's computation. Only the order of magnitude is realistic. */
 const STEP_US = 1;
 const FIRST_SLICE = 500;
 /**
@@ -12,16 +12,19 @@ const FIRST_SLICE = 500;
  * be cloned, so long-running programs make fewer of them.
  */
 const LAST_SLICE = 20_000;
-/** Maximum steps between two memory measurements of a large program. */
+/** The maximum number of execution steps between two measurements of a large program's memory use. */
 const UNMEASURED_MAX = 1_000_000;
-/** Base resident memory, excluding the program's data. */
+/** A program's base resident memory, excluding its data. */
 const OWN_BYTES = 900 << 10;
 
 export class Effort {
   private slice = FIRST_SLICE;
   private left = FIRST_SLICE;
   private heldBytes = 0;
-  /** Steps until memory is measured again. Measuring takes time proportional to the memory used. */
+  /**
+   * The number of steps until memory use is measured again. Measuring takes time proportional to the memory
+   * used.
+   */
   private untilMeasured = 0;
 
   constructor(

@@ -1,4 +1,4 @@
-/** The tools on a node, and every program that comes with a shell. */
+/** Entry point for the simulated command-line tools: those on a node, and those that come with a shell. */
 export * from './programs';
 export { relay } from './net/relay';
 export {

@@ -1,4 +1,7 @@
-/** Fuzz tests: any input may at worst end a program, and never through a simulator bug. */
+/**
+ * Fuzz tests for the command-line tools: malformed input may make a program fail, but must never trigger a
+ * simulator bug.
+ */
 import { expect, test } from 'vitest';
 import { takeFaults } from '../../lib/base';
 import { runShell } from '../shell/testdata/machine';

@@ -17,7 +17,7 @@ const ash = shellProgram('ash');
 
 const bash = shellProgram('bash');
 
-/** Most commands that people type into zsh also work in bash. */
+/** `zsh` prints a notice and runs bash, since most commands that people type into zsh also work in bash. */
 const zsh: Program = function* (start) {
   if (start.resume === undefined && start.image === undefined)
     yield* sys.write(2, 'zsh: not simulated: zsh syntax; running bash instead\n');
@@ -61,7 +61,7 @@ export const debianTools: readonly ToolFile[] = [
   { path: '/usr/bin/bash', program: 'bash' },
   { path: '/usr/bin/dash', program: 'dash' },
   { path: '/usr/bin/sh', program: 'sh' },
-  // `time` is a bash keyword; Debian's images lack the program.
+  // Leave out `time`: it is a bash keyword, and Debian's images have no program of that name.
   ...gnu
     .filter((tool) => tool.name !== 'time')
     .map((tool) => ({

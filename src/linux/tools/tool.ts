@@ -18,7 +18,7 @@ import { append, asksForUtf8, bytesOf, inBytes, MemoryExhausted, readBytes } fro
 interface GnuUsage {
   readonly status: number;
   readonly text: string;
-  /** `--help` prints the same text. */
+  /** True if `--help` prints this same usage text. */
   readonly isHelp?: true;
 }
 
@@ -30,7 +30,7 @@ export interface Tool {
   readonly byBytes?: true;
   /** Set if the tool exists only as a GNU program or only as a BusyBox applet. */
   readonly only?: 'gnu' | 'busybox';
-  /** The directory where Debian installs it, if not /usr/bin. */
+  /** The directory where Debian installs the tool, if it isn't /usr/bin. */
   readonly folder?: 'sbin';
 
   // --- the GNU program
@@ -56,7 +56,10 @@ export interface Tool {
   readonly busyboxStatus?: number;
   /** The applet supports long options. */
   readonly longNames?: true;
-  /** The applet parses options with getopt(3), which reads a long option as the option `-`. */
+  /**
+   * The BusyBox applet parses options with getopt(3), which treats `--name` as a short option whose letter is
+   * `-`.
+   */
   readonly onlyLetters?: true;
   /** The applet treats `--help` as an ordinary argument. */
   readonly plainHelp?: true;
@@ -92,9 +95,12 @@ export interface Options {
 export interface OptionSpec {
   /** Short options as for getopt(3): a colon follows each one that takes a value. */
   readonly short: string;
-  /** Maps long options to a short option or name; prefix `=` means a required value, `?` an optional one. */
+  /**
+   * Maps each long option to its short option or to another name. A `=` prefix means that the option requires
+   * a value, and `?` that the value is optional.
+   */
   readonly long?: Readonly<Record<string, string>>;
-  /** Stop at the first operand (env, nohup, timeout). */
+  /** If true, option parsing stops at the first operand, as in env, nohup and timeout. */
   readonly posix?: boolean;
 }
 
@@ -110,7 +116,7 @@ export class Context {
     readonly env: Readonly<Record<string, string>>,
     readonly busybox: boolean,
     readonly start: ProcessStart,
-    /** Debian's build of BusyBox, in which some applets print less. */
+    /** True for Debian's build of BusyBox, in which some applets print less. */
     readonly debianBuild = false,
   ) {}
 
@@ -165,7 +171,7 @@ export class Context {
     throw new ToolExit(status);
   }
 
-  /** `name: path: reason`, or BusyBox's `can't open 'path': reason`. */
+  /** Prints a file error as `name: path: reason`, or in BusyBox's form, `can't open 'path': reason`. */
   *warnFile(path: string, error: SysError, verb = 'open'): Sys<void> {
     const reason = errnoText(error.errno);
     const isPlain = verb === '' || (verb === 'open' && this.tool.byFopen === true);
@@ -187,7 +193,7 @@ export class Context {
       const first = text === undefined ? '' : `${this.name}: ${text}\n`;
       const { usageLine } = this.tool;
       const line = text === undefined || usageLine === undefined ? '' : `${usageLine}\n`;
-      // The diffutils programs prefix the hint with their name too.
+      // diff and cmp also put their name in front of the "Try --help" hint.
       const speaker = /^(diff|cmp)$/.test(this.tool.name) ? `${this.name}: ` : '';
       const hint = `${line}${speaker}Try '${this.name} --help' for more information.\n`;
       const known = this.tool.gnuUsage;
@@ -447,7 +453,8 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // Only applets that real BusyBox has are installed under their own names.
+      // If the applet was invoked by its own name, real BusyBox has it, because only those applets are
+      // installed as links.
       const isReal = argv === start.argv;
       yield* sys.write(
         2,

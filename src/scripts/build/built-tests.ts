@@ -13,7 +13,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const FOLDER = join(ROOT, '.cache/built-tests');
 const TEST = /\.test\.tsx?$/;
 
-/** Lets a built module find the files next to its source. */
+/** Rewrites `import.meta` paths, so that a built module still finds the files next to its source. */
 const keepSources: Plugin = {
   name: 'drydock-keep-sources',
   enforce: 'pre',
@@ -31,7 +31,10 @@ const keepSources: Plugin = {
 };
 
 interface Options {
-  /** The setup file. It runs before each test file and must see the same module instances. */
+  /**
+   * The test setup file. It runs before each test file and must share the same module instances with that
+   * file.
+   */
   readonly setup: string;
   /** Tests that are not prebuilt. */
   readonly unbuilt: readonly string[];
@@ -52,14 +55,15 @@ export function builtTests({ setup, unbuilt, define }: Options): Plugin {
       if (!entries.has(id)) return undefined;
       await (built ??= buildAll([...entries], define));
       const file = join(FOLDER, relative(ROOT, id).replace(/\.tsx?$/, '.js'));
-      // The setup must rerun for each file in a worker; its imports are loaded only once.
+      // The setup file must rerun for each test file in a worker, so its URL gets a random query. The modules
+      // that it imports are still loaded only once.
       const again = id === idOf(setup) ? " + '?' + crypto.randomUUID()" : '';
       return `await import(/* @vite-ignore */ ${JSON.stringify(pathToFileURL(file).href)}${again});`;
     },
   };
 }
 
-/** Files that Vitest must let Node load natively. */
+/** Matches the prebuilt test files, which Node must load directly, without Vitest transforming them. */
 export const BUILT_FILES = /\/\.cache\/built-tests\//;
 
 function buildAll(input: string[], define: Options['define']): Promise<unknown> {

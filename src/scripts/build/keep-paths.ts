@@ -1,6 +1,6 @@
 /**
- * Plugin for Node bundles: a program still finds the files next to its source, and starts the built versions
- * of scripts.
+ * Vite plugin for Node.js bundles. It rewrites paths so that a bundled program still finds the files next to
+ * its source, and runs the built versions of the scripts that it starts.
  */
 import { basename, join, relative } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';

@@ -8,7 +8,8 @@ import { require as requireSource } from 'tsx/cjs/api';
 import type { LabEntry } from '../../labs/catalogue.ts';
 import type * as LabReader from '../../labs/format/read-lab.ts';
 
-// Vite warns about imports without a file extension in its configuration, and the lab reader has them.
+// Load the lab parser at run time: it has imports without file extensions, which Vite warns about in code
+// that its configuration imports.
 const { readLab } = requireSource(
   '../../labs/format/read-lab.ts',
   import.meta.url,

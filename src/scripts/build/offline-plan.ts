@@ -8,7 +8,10 @@ import { join, relative } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 const SCRIPT = 'sw.js';
-/** Cached on first request: older simulator builds, packages, and the cluster that runs on the main thread. */
+/**
+ * Files that the service worker caches only when they are first requested: older simulator builds, packages,
+ * and the code that runs a cluster on the main thread.
+ */
 const ON_DEMAND = /^(\.vite|machines|packs)\/|^assets\/inline-connection-/;
 
 /** Returns the scripts that are imported only by files that are cached on demand. */
@@ -53,7 +56,8 @@ export function offlinePlan(): Plugin {
         for (const file of beside) {
           const path = join(file.parentPath, file.name);
           const name = normalizePath(relative(publicDir, path));
-          // Web servers hide dot files such as .DS_Store, and one missing file fails the whole install.
+          // Skip dot files such as .DS_Store: web servers don't serve them, and one missing file makes the
+          // service worker's installation fail.
           const isPublished = file.isFile() && !file.name.startsWith('.');
           if (isPublished && !ON_DEMAND.test(name)) contents.set(name, readFileSync(path));
         }

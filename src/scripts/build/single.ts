@@ -63,7 +63,10 @@ const loadAtOnce: Plugin = {
   },
 };
 
-/** Embeds the packages that most projects need, which other builds serve as separate files. */
+/**
+ * Embeds the most commonly used npm packages in the single-file page. Other builds serve them as separate
+ * files.
+ */
 const holdPacks: Plugin = {
   name: 'drydock-hold-packs',
   enforce: 'pre',
@@ -80,8 +83,8 @@ const packs = () =>
   );
 
 /**
- * An inlined worker cannot read the page's memory, so one that starts other workers passes them its own
- * source.
+ * Bundles a worker script for inlining. An inlined worker can't access the page's memory, so a worker that
+ * starts other workers passes them its own source code.
  */
 async function buildWorker(name: string): Promise<string> {
   const result = await build({
@@ -118,7 +121,8 @@ const leaveOlderMachines: Plugin = {
 };
 
 /**
- * A cluster on the main thread would bundle the simulator twice, and local files cannot use a shared worker.
+ * Makes the single-file build run every cluster in a dedicated worker. Running one on the main thread would
+ * bundle the simulator twice, and a page opened from a local file cannot use a shared worker.
  */
 const stayInWorkers: Plugin = {
   name: 'drydock-stay-in-workers',

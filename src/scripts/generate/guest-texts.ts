@@ -16,7 +16,7 @@ export const LANGUAGES = {
 } as const;
 export type Language = keyof typeof LANGUAGES;
 
-/** Sorted paths within the language's folder. */
+/** Returns the sorted paths of a language's library sources, relative to the language's folder. */
 export function filesOf(language: Language): readonly string[] {
   const ending = LANGUAGES[language];
   const folders = language === 'php' || language === 'ruby' ? ['library'] : ['library', 'packages'];
@@ -44,7 +44,10 @@ function guestText(language: Language, text: string): string {
   return lines.join('\n');
 }
 
-/** Packages get a file of their own, because pip lists them before any interpreter is loaded. */
+/**
+ * Returns the JSON bundles of a language's library sources. Packages are bundled separately, because pip
+ * lists them before any interpreter is loaded.
+ */
 function bundlesOf(language: Language): readonly (readonly [path: string, text: string])[] {
   return (['texts.json', 'packages/texts.json'] as const).flatMap((pack, i) => {
     const files = filesOf(language).filter((file) => file.startsWith('packages') === (i === 1));

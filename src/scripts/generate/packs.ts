@@ -13,8 +13,8 @@ const fileOf = (pack: string) => join(PACKS, `${pack}.pack`);
 const isMissing = (pack: string) => !existsSync(fileOf(pack));
 
 /**
- * Needs the npm registry if any pack is missing. A pack's name ends in its digest, so releases share
- * identical packs.
+ * Builds any missing packs (archives of npm packages for simulated nodes), which needs the npm registry. A
+ * pack's name ends in its digest, so releases share identical packs.
  */
 export function makeMissingPacks(): void {
   if (currentPacks().some(isMissing)) {

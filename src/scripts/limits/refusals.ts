@@ -36,7 +36,7 @@ function* childrenOf(node: AstNode): Generator<AstNode> {
       if (isNode(child)) yield child;
 }
 
-/** Placeholder for values that are known only at run time. */
+/** The text that replaces the parts of an error message that are known only at run time. */
 export const GAP = '...';
 
 type Numbers = ReadonlyMap<string, number>;
@@ -78,12 +78,16 @@ function wordsOf(node: AstNode): string[] {
 }
 
 const SENTENCE_MAX = 400;
-/** Matches wording that refers to its context and is useless without it. */
+/** Matches phrases such as "that option" or "here", which make no sense outside their original message. */
 const POINTS = /^(that|this|such|so)\b|\b(of that|here|in that way)$/;
 
-/** Extracts the rejected feature from a message; undefined if it is known only at run time. */
+/**
+ * Extracts the name of the unsupported feature from a "not simulated" message. Returns undefined if the name
+ * is known only at run time.
+ */
 function subjectIn(text: string): string | undefined {
-  // Text this long is the source of a whole program, and the phrase is part of its code.
+  // A string this long is not a message but the source of a whole program, which merely contains the phrase
+  // "not simulated".
   if (text.length > SENTENCE_MAX) return undefined;
   const [, behind] = /not simulated: ([^\n]+)/i.exec(text) ?? [];
   const [, before] = /(?:^|[\n>])(?:ERR )?([^\n<>.]+?) (?:is|are) not simulated/i.exec(text) ?? [];

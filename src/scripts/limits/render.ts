@@ -136,7 +136,7 @@ function grouped(subjects: readonly Subject[]) {
   }));
 }
 
-/** Length in the generated source file, where each backslash is escaped. */
+/** The length that a text has in the generated source file, where each backslash is doubled. */
 const escapedLength = (text: string): number => text.replaceAll('\\', '\\\\').length;
 
 function wrap(
@@ -153,7 +153,10 @@ function wrap(
   return `${lines.join('\n')}\n`;
 }
 
-/** One paragraph for each subject, in the form "name: entry; entry", which `chaos limits` parses. */
+/**
+ * Renders the simulator's limitations as the text that `chaos limits` parses: one paragraph per topic, in the
+ * form "name: entry; entry".
+ */
 export function terminalText(subjects: readonly Subject[]): string {
   return grouped(subjects)
     .flatMap(({ sections }) => sections)

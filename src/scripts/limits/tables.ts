@@ -1,6 +1,6 @@
 /**
- * Unsimulated features that can be read from tables: images, their programs, packages, directives, functions,
- * modules.
+ * Lists the unsimulated features that can be derived from the simulator's own lookup tables: images, their
+ * programs, packages, directives, functions and modules.
  */
 import { SOURCE_MODULES, NATIVE_MODULES } from '../../guests/python/importing';
 import '../../guests/python/modules';
@@ -39,7 +39,10 @@ export function nginxDirectives(): string[] {
 export const pythonModules = (): string[] =>
   [...UNKNOWN_MODULES].filter((name) => !NATIVE_MODULES.has(name) && !SOURCE_MODULES.has(name));
 
-/** Statements that the parser rejects, in uppercase, and unimplemented functions. */
+/**
+ * Returns the SQL features that aren't simulated: statements that the parser rejects (in uppercase), and
+ * unimplemented functions.
+ */
 export function sqlNames(dialect: 'postgres' | 'mysql'): string[] {
   const statements = [...STATEMENTS[dialect]].map((word) => word.toUpperCase());
   const isRefused = (statement: string) => {

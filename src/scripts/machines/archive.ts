@@ -1,7 +1,8 @@
 /**
- * Archives of released simulator builds, one zip file per release. `machines/` in it holds the worker scripts.
- * `packing/` holds what regenerates the release's npm packs byte for byte: its pack list, its lock file, and its own
- * packing script bundled with that release's tar and gzip code.
+ * Archives of released simulator builds, one zip file per release. In each zip file, `machines/` holds the
+ * worker scripts. `packing/` holds everything needed to regenerate the release's npm package archives (packs)
+ * byte for byte: the pack list, the lock file, and the packing script, bundled with that release's tar and
+ * gzip code.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -13,7 +14,10 @@ import { writeAtomically } from '../generate/write.ts';
 import { packsIn } from '../packs/paths.ts';
 
 export const RELEASES = Object.entries(kept);
-/** File names within `packing/`, which keeps the folders of the release's own source tree. */
+/**
+ * Names of the packing script and the package list in a release archive. Both are somewhere under `packing/`,
+ * which mirrors the folder layout of that release's source tree.
+ */
 export const PACKER = 'packer.mjs';
 export const PACK_LIST = 'packed.json';
 

@@ -36,7 +36,9 @@ export function isPart(path: string): boolean {
   return top === 'src' && file !== undefined && !OTHERS.includes(folder!);
 }
 
-/** The build name of the working tree, including uncommitted changes. */
+/**
+ * Computes the name that identifies the simulator build for the working tree, including uncommitted changes.
+ */
 export function nameOfFiles(root: string): string {
   const parts = ['workers', 'src']
     .flatMap((folder) =>
@@ -50,7 +52,7 @@ export function nameOfFiles(root: string): string {
   return digest(parts.map((path) => [path, blobHash(readFileSync(join(root, path)))]));
 }
 
-/** The build name of a commit. */
+/** Computes the name of the simulator build at a git commit. */
 export function nameOfCommit(root: string, commit: string): string {
   const args = ['ls-tree', '-r', '-z', commit, 'workers', 'src', 'package-lock.json'];
   const listing = execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 });

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 
 export interface Version {
   readonly name: string;
-  /** Seconds since 1970. */
+  /** The version's date, in seconds since 1970. */
   readonly since: number;
   /** The tag suffixes of this version, one set per image variant. */
   readonly images: readonly ReadonlySet<string>[];
@@ -88,7 +88,10 @@ function filesOf(clone: string, path: string, until: string): { time: number; te
   });
 }
 
-/** The tags of each image for Linux on amd64. Until 2016 the file had one line per tag. */
+/**
+ * Parses a family's file in official-images, and returns the tags of each image for Linux on amd64. Until
+ * 2016, these files had one line per tag.
+ */
 function imagesIn(text: string): string[][] {
   const images: string[][] = [];
   const bySource = new Map<string, string[]>();
@@ -110,7 +113,10 @@ function imagesIn(text: string): string[][] {
   return [...images, ...bySource.values()];
 }
 
-/** The full version number, and the date-based version if there is one. */
+/**
+ * Extracts an image's versions from its tags: the longest version number, and the date-based version if there
+ * is one.
+ */
 function versionsIn(tags: readonly string[]): string[] {
   const all = tags.flatMap((tag) => split(tag)?.[0] ?? []);
   const numbers = all.filter((version) => !isDated(version));

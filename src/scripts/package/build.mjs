@@ -23,14 +23,14 @@ function build([program, ...args]) {
   });
 }
 
-// `npm pack` in a fresh clone installs nothing by itself.
+// Install the dependencies first, because `npm pack` in a fresh clone doesn't install them.
 installPackages();
 // The parallel builds below read the generated files, so generate those first.
 await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']);
 
 /**
- * Two builds run at a time, since each leaves a core idle now and then. The single-file page goes in the
- * programs' folder.
+ * Run two builds at a time, since each leaves a core idle now and then. The single-file page is built after
+ * the command-line programs, because it is written to their output folder.
  */
 const built = await Promise.allSettled([
   build(vite()),

@@ -166,7 +166,7 @@ function writePack(wanted: string, bytes: Uint8Array): string {
   return title;
 }
 
-/** Through a shell, because npm is a batch file on Windows. */
+/** Runs npm through a shell, because npm is a batch file on Windows. */
 function npm(folder: string, args: string): string {
   return execSync(`npm ${args}`, {
     cwd: folder,

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../../..');
 export const PINNED = join(ROOT, 'src/scripts/packs/npm');
-/** The packs folder, served next to the page. */
+/** The folder for packs (archives of npm packages), which is served next to the page. */
 export const PACKS = join(ROOT, 'public/packs');
 export const LIST = join(ROOT, 'src/guests/javascript/packages/packed.json');
 
 /**
- * Packages that the single-file page embeds, with their dependencies. They are packed first, so their packs
- * contain nothing that only other packages need.
+ * npm packages that the single-file page embeds, with their dependencies. They are archived first, so that
+ * their archives contain nothing that only other packages need.
  */
 const HELD: readonly string[] = [
   ...['express-4', 'express', 'body-parser-1', 'body-parser', 'cookie-parser', 'morgan', 'cors'],
@@ -21,12 +21,12 @@ export const heldFirst = (wanted: readonly string[]): readonly string[] => [
   ...new Set([...HELD, ...wanted]),
 ];
 
-/** The prefix of a pack's file name; the digest follows it. */
+/** The file name prefix for a pack (an archive of npm packages). The pack's digest follows the prefix. */
 export const titleOf = (wanted: string): string => wanted.replace(/^@/, '').replaceAll('/', '-');
 
 type List = Readonly<Record<string, Readonly<Record<string, { readonly pack: string }>>>>;
 
-/** Names of the packs that a `packed.json` refers to. */
+/** Returns the names of the npm package archives ("packs") that a `packed.json` refers to. */
 export function packsIn(text: string): readonly string[] {
   const versions = Object.values(JSON.parse(text) as List).flatMap((each) => Object.values(each));
   return [...new Set(versions.map(({ pack }) => pack))].sort();
@@ -34,7 +34,7 @@ export function packsIn(text: string): readonly string[] {
 
 export const currentPacks = (): readonly string[] => packsIn(readFileSync(LIST, 'utf8'));
 
-/** Names of the packs that the single-file page embeds. */
+/** Names of the packs (archives of npm packages) that are embedded in the single-file build of the page. */
 export function heldPacks(): readonly string[] {
   const titles = new Set(HELD.map(titleOf));
   return currentPacks().filter((pack) => titles.has(pack.replace(/-[0-9a-f]{16}$/, '')));

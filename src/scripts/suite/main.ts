@@ -24,13 +24,13 @@ Options:
   --fast   Run only the quick checks (same as npm run check), on your changes or on FILE...
   --full   Run the full suite`;
 const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
-/** Each check uses one core. */
+/** The number of checks that run at the same time. Each check uses one core. */
 const LANES = 2;
 
 type Check = readonly [name: string, args: readonly string[]];
 
 const outcomes: Outcome[] = [];
-/** Holds the runners' reports, and the files they exchange with sample.ts. */
+/** The folder for the test runners' reports, and for the files that they exchange with sample.ts. */
 let folder = '';
 
 async function check(...[name, args]: Check): Promise<void> {
@@ -79,7 +79,7 @@ async function staticChecks(toLint: readonly string[]): Promise<void> {
   await Promise.all(Array.from({ length: LANES }, lane));
 }
 
-/** `named`: files to check instead of the changed ones. */
+/** Checks the changed files, or the files in `named` if there are any. */
 async function checkChanges(named: readonly string[]): Promise<void> {
   const wanted = named.length > 0 ? named : unpushedFiles();
   const changed = wanted.length > 0 ? wanted : changedFiles();

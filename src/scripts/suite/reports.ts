@@ -17,7 +17,7 @@ export function vitestOutcome(json: string): Outcome {
   const failed = testResults.flatMap(({ name, status, assertionResults }) => {
     const file = relative(root, name);
     const own = assertionResults.filter((test) => test.status === 'failed');
-    // A file can also fail outside its tests.
+    // A test file can fail without any of its tests failing, for example while it is loading.
     if (own.length === 0 && status === 'failed') return [file];
     return own.map(({ fullName }) => `${file}: ${fullName}`);
   });

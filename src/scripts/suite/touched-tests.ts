@@ -1,11 +1,11 @@
 /**
- * The unit tests that import a changed file. Those that run whole nodes, fuzz or replay recordings take
- * minutes and are left to `npm test`, unless they changed themselves.
+ * Selection of the unit tests that import a changed file. Tests that run whole nodes, use fuzzing or replay
+ * recordings take minutes, so they are left to `npm test` unless the test file itself changed.
  */
 import { readModules } from '../module-graph.mjs';
 
 const TEST = /[.]test[.]tsx?$/;
-/** A test that imports one of these runs whole nodes. */
+/** A test that imports one of these modules runs complete simulated nodes. */
 const WHOLE = new Set([
   'src/sim/node/index.ts',
   'src/sim/node/machine.ts',
@@ -21,7 +21,10 @@ function reachOf(start: string, modules: ReturnType<typeof readModules>): string
   return [...seen];
 }
 
-/** The tests to run, and how many longer ones the change also touches. */
+/**
+ * Returns the tests to run for the changed files, and the number of slow tests that are also affected but
+ * skipped.
+ */
 export function touchedTests(changed: ReadonlySet<string>): { tests: string[]; left: number } {
   const modules = readModules(['src', 'workers']);
   const tests: string[] = [];

@@ -10,7 +10,7 @@ export interface Rumor {
   readonly heardAt: readonly (number | undefined)[];
   /** For each member, the member it heard the rumor from; -1 for the origin. */
   readonly toldBy: readonly number[];
-  /** The fraction of members that theory predicts will know after each round. */
+  /** The fraction of members that, in theory, have heard the rumor after each round. */
   readonly predicted: readonly number[];
 }
 
@@ -42,7 +42,7 @@ export function spreadRumor(members: number, seed: number): Rumor {
 }
 
 export interface FalseDeath {
-  /** Seconds since the start. */
+  /** When the member was declared dead, in seconds since the experiment started. */
   readonly at: number;
   readonly member: number;
 }
@@ -54,12 +54,18 @@ export interface BusyRun {
   readonly falseDeaths: readonly FalseDeath[];
 }
 
-/** Busy members alternate between listening and not listening for these durations. */
+/**
+ * How long an overloaded gossip member reads its socket, and how long it is unresponsive. It alternates
+ * between the two.
+ */
 const [LISTENS_US, BUSY_US] = [4 * SECOND_US, 8 * SECOND_US];
-/** Death reports further apart than this count as separate deaths. */
+/** Reports that a member is dead count as separate events if they are further apart than this. */
 const SAME_DEATH_US = 5 * SECOND_US;
 
-/** The first `busy` members repeatedly stop reading and writing their sockets; the others are healthy. */
+/**
+ * Runs a gossip experiment in which the first `busy` members repeatedly stop reading and writing their
+ * sockets, while the others stay healthy.
+ */
 export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
   const [members, busy, rounds] = [24, 3, 25];
   const crowd = new Crowd({ members, seed, config: lifeguard ? LAN_CONFIG : PLAIN_SWIM });

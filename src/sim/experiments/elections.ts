@@ -14,11 +14,17 @@ export interface TimeoutRange {
   readonly toMs: number;
 }
 
-/** The ranges in the paper's upper graph: the same minimum timeout with increasing randomness. */
+/**
+ * The election timeout ranges in the upper graph of the Raft paper's Figure 16: the same minimum timeout with
+ * increasing randomness.
+ */
 export const SPREADS: readonly TimeoutRange[] = [150, 151, 155, 175, 200, 300].map((toMs) => {
   return { fromMs: 150, toMs };
 });
-/** The ranges in the lower graph: increasingly short timeouts with the same proportion of randomness. */
+/**
+ * The election timeout ranges in the lower graph of the Raft paper's Figure 16. The minimum varies, and the
+ * maximum is always twice the minimum.
+ */
 export const SCALES: readonly TimeoutRange[] = [12, 25, 50, 100, 150].map((fromMs) => {
   return { fromMs, toMs: 2 * fromMs };
 });
@@ -26,7 +32,10 @@ export const SCALES: readonly TimeoutRange[] = [12, 25, 50, 100, 150].map((fromM
 /** The tick is short enough to randomize timeouts within a range of one millisecond. */
 const TICK_US = 100;
 const TICKS_PER_MS = 10;
-/** A vote is persisted before it is sent, which accounts for most of a broadcast's 15 ms. */
+/**
+ * The range of disk write times. A vote is persisted before it is sent, which accounts for most of the 15 ms
+ * broadcast time.
+ */
 const DISK_US = [12_000, 16_000] as const;
 /** A trial is abandoned after this long, which is also where the paper's graph ends. */
 export const GIVEN_UP_MS = 10_000;
@@ -99,7 +108,10 @@ class Trial {
     return GIVEN_UP_MS;
   }
 
-  /** Advances the clocks to the given time, or until a server starts an election. */
+  /**
+   * Advances the servers' Raft clocks to the given time, stopping early if a server's election timeout
+   * expires.
+   */
   private tickUntil(at: number): void {
     let ticks = Math.max(1, Math.ceil((at - this.now) / TICK_US));
     for (const { core } of this.members.values())
@@ -156,7 +168,10 @@ export function timeSpreads(trials: number): number[][] {
   );
 }
 
-/** Milliseconds without a leader for each trial, shortest first; GIVEN_UP_MS if none was elected by then. */
+/**
+ * Returns the time without a leader in each trial, in milliseconds, shortest first. A trial that elects no
+ * leader within GIVEN_UP_MS reports that value.
+ */
 export function timeElections(range: TimeoutRange, trials: number, seed = 1): number[] {
   const times: number[] = [];
   for (let i = 0; i < trials; i++) times.push(new Trial(range, seed + i).run());

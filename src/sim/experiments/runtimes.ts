@@ -18,7 +18,7 @@ export type Station =
   | 'program';
 export type RuntimeName = 'docker' | 'containerd' | 'crio';
 
-/** The container to run. */
+/** The container that the experiment asks each runtime to run. */
 export interface Wanted {
   readonly name: string;
   readonly id: string;
@@ -30,16 +30,16 @@ export interface RuntimeProcess {
   /** Identifies the process; unchanged by an exec. */
   readonly key: string;
   readonly command: string;
-  /** Key of the parent process; undefined means PID 1. */
+  /** The `key` of the parent process; undefined if the parent is PID 1. */
   readonly parent?: string | undefined;
-  /** The process runs in its own namespaces. */
+  /** True if the process runs in its own namespaces. */
   readonly isWalled?: boolean;
 }
 
 export interface RuntimeStep {
   readonly from: Station;
   readonly to: Station;
-  /** The protocol between the two components. */
+  /** The protocol that the `from` component uses to talk to the `to` component. */
   readonly by: string;
   readonly message: string;
   readonly text: string;

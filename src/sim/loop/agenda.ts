@@ -1,7 +1,7 @@
 /**
- * Pending events other than the nodes' own timers: messages in flight, and external inputs with their log.
- * Nothing here depends on insertion order. Deliveries are sorted by their own fields, so splitting a run into
- * windows never affects the result.
+ * Pending events other than the nodes' own timers: messages in flight, and external inputs along with the
+ * input log. Nothing here depends on insertion order. Message deliveries are sorted by their own fields, so
+ * the result is the same no matter how a run is split into time windows.
  */
 import { TimeQueue } from '../../lib/base';
 import type { Input } from '../../api';
@@ -21,11 +21,14 @@ export interface Delivery {
   readonly to: number;
   readonly input: Input;
   readonly cause: number;
-  /** The message's ID in the visualization, which can be used to drop it in flight; 0 for none. */
+  /**
+   * The ID under which the page visualizes this message, and by which the message can be dropped in transit.
+   * 0 if it has no ID.
+   */
   readonly flight: number;
 }
 
-/** Earliest first; ties are broken by send time, sender and sequence number. */
+/** Orders message deliveries by arrival time. Ties are broken by send time, sender and sequence number. */
 function compareDeliveries(a: Delivery, b: Delivery): number {
   return a.at - b.at || a.sentAt - b.sentAt || a.from - b.from || a.seq - b.seq || a.copy - b.copy;
 }
@@ -53,7 +56,7 @@ export class Deliveries {
     return this.queue.nextAt();
   }
 
-  /** Removes and returns, in order, all deliveries that arrive before `until`. */
+  /** Removes and returns, in order, all queued messages that are due for delivery before `until`. */
   takeBefore(until: number): Delivery[] {
     const taken: Delivery[] = [];
     while (this.queue.nextAt() < until) {
@@ -63,7 +66,7 @@ export class Deliveries {
     return taken.length > 1 ? taken.sort(compareDeliveries) : taken;
   }
 
-  /** Removes and returns only the first delivery. */
+  /** Removes and returns the next message that is due for delivery, leaving the others queued. */
   takeOne(): Delivery | undefined {
     const [first, ...rest] = this.takeBefore(this.nextAt() + 1);
     for (const delivery of rest) this.add(delivery);
@@ -71,7 +74,10 @@ export class Deliveries {
   }
 }
 
-/** Greater than the ID of any real input. */
+/**
+ * The start of the ID range for actions that a failure demo generates. It is greater than the ID of any
+ * external input.
+ */
 const FIRST_DERIVED = 1_000_000_000;
 
 export class InputLog {
@@ -102,7 +108,7 @@ export class InputLog {
     return id;
   }
 
-  /** Records an event that just happened without being scheduled. */
+  /** Adds an action that has just happened to the input history, without queuing it first. */
   note(at: number, action: OutsideAction): void {
     this.taken.push({ id: ++this.lastId, at, action });
   }
@@ -150,7 +156,7 @@ export class InputLog {
     return this.lastId;
   }
 
-  /** Ensures that later inputs also get IDs greater than this one. */
+  /** Ensures that future inputs get IDs greater than `id`. */
   numberBeyond(id: number): void {
     this.lastId = Math.max(this.lastId, id);
   }

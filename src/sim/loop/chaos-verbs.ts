@@ -28,7 +28,7 @@ export const HEALTHY: Condition = Object.freeze({
 
 export type PowerAction = 'crash' | 'boot' | 'shutdown' | 'freeze' | 'thaw';
 
-/** One change to the cluster. */
+/** One change that a `chaos` command makes to the cluster. */
 export type Change =
   | {
       readonly kind: 'link';
@@ -42,7 +42,7 @@ export type Change =
       readonly to: string;
       readonly count: number;
     }
-  /** A message currently in flight, identified by its ID in the visualization. */
+  /** Drops or restores one message in flight. `flight` is the message's ID in the visualization. */
   | { readonly kind: 'message'; readonly flight: number; readonly lost: boolean }
   | { readonly kind: 'power'; readonly node: string; readonly action: PowerAction }
   | {
@@ -58,7 +58,7 @@ export type Change =
       readonly undo?: Input;
     };
 
-/** The cluster state that a verb can read. */
+/** The cluster state that a `chaos` subcommand can read. */
 export interface ClusterView {
   readonly names: readonly string[];
   power(node: string): 'on' | 'off';
@@ -69,7 +69,9 @@ export interface ClusterView {
 export interface Verb {
   readonly usage: string;
   readonly summary: string;
-  /** Returns the changes and a message that describes them. */
+  /**
+   * Returns the changes that this `chaos` subcommand makes to the cluster, and a message that describes them.
+   */
   run(words: Words, cluster: ClusterView): { readonly changes: Change[]; readonly text: string };
 }
 
@@ -109,7 +111,7 @@ const mustRun = (cluster: ClusterView, node: string) =>
       : undefined;
 
 function arrow(pairs: readonly [string, string][]): string {
-  // A lone node has no links.
+  // `pairs` is empty in a single-node cluster, which has no network links.
   if (pairs.length === 0 || pairs.length > 2) return 'all links';
   const [from, to] = pairs[0]!;
   return pairs.length === 1 ? `${from} -> ${to}` : `${from} <-> ${to}`;

@@ -8,7 +8,7 @@ export class ChaosError extends Error {
   override readonly name = 'ChaosError';
   constructor(
     message: string,
-    /** 2 for an invalid command, 1 for one that is impossible right now. */
+    /** The exit code: 2 for an invalid command, 1 for a valid one that can't be carried out right now. */
     readonly exitCode: 1 | 2 = 2,
   ) {
     super(message);
@@ -92,7 +92,7 @@ export class Words {
     return word;
   }
 
-  /** Consumes the next argument if it is one of these. */
+  /** Consumes the next argument if it is one of `signs`, and returns whether it did. */
   skip(...signs: readonly string[]): boolean {
     const word = this.peek();
     if (word === undefined || !signs.includes(word)) return false;

@@ -27,7 +27,7 @@ export interface ChaosEffect {
   readonly more?: boolean;
 }
 
-/** The state that chaos needs from a node, simulated or real. */
+/** The node state that `chaos` commands need, whether the node is simulated or real. */
 export interface ChaosNode {
   readonly config: { readonly name: string };
   readonly power: 'on' | 'off';
@@ -47,7 +47,10 @@ interface UndoRecord {
   readonly changes: readonly Change[];
 }
 
-/** The full chaos state as plain data: the active faults and the inverse of each step. */
+/**
+ * The full fault injection state as plain data: the active faults, and the changes that undo each `chaos`
+ * command.
+ */
 export interface ChaosMemory {
   readonly conditions: readonly (readonly [string, Condition])[];
   readonly steps: readonly UndoRecord[];
@@ -66,7 +69,7 @@ export class Chaos {
     private readonly network: Network,
     private readonly deliveries: Deliveries,
     private readonly nodes: readonly ChaosNode[],
-    /** Only a simulated cluster has them. */
+    /** The clients that send `chaos traffic` requests. Only a simulated cluster has them. */
     private readonly clients?: Clients,
   ) {}
 
@@ -96,7 +99,7 @@ export class Chaos {
     return { conditions: [...this.conditions], steps: [...this.undoStack] };
   }
 
-  /** Restores the state saved by another instance. */
+  /** Restores the active faults and the undo history that another instance of this class saved. */
   recall({ conditions, steps }: ChaosMemory): void {
     for (const [node, condition] of conditions) this.conditions.set(node, condition);
     this.undoStack.push(...steps);

@@ -38,7 +38,7 @@ export class Disk {
     return this.pending.nextAt();
   }
 
-  /** Takes the earliest finished write. */
+  /** Removes and returns the pending write that finishes first. */
   take(): PendingWrite | undefined {
     return this.pending.take();
   }

@@ -4,7 +4,7 @@
  */
 import type { Input, KeptAnswer, Output } from '../../api';
 
-/** External faults that act on a node without its knowledge. */
+/** Faults that the simulation loop applies to a node from outside, without notifying the node's software. */
 export type Control =
   /** Like SIGSTOP to all of the node's processes: inputs and timers wait. */
   | { readonly kind: 'freeze' }
@@ -20,7 +20,7 @@ export interface Entry {
   readonly control?: Control;
 }
 
-/** A TCP reset for one peer, or for every peer when the daemon dies. */
+/** A TCP reset that a node sends to one peer, or to every peer when the node's daemon dies. */
 export interface ResetOutput {
   readonly kind: 'reset-peer';
   /** The peer's LAN address, or '' for all peers. */
@@ -28,7 +28,10 @@ export interface ResetOutput {
   readonly cause: number;
 }
 
-/** Output that leaves a node; persist and compute requests are handled inside it. */
+/**
+ * The outputs that a node passes to the simulation loop. Its persist and compute requests are handled within
+ * the node.
+ */
 export type NodeOutput = Exclude<Output, { kind: 'persist' | 'compute' | 'power' }> | ResetOutput;
 
 export interface TimedOutput {
@@ -56,7 +59,7 @@ export interface NodeWork {
   readonly immediate: readonly Entry[];
   /** Messages that arrive during the window, in order. */
   readonly entries: readonly Entry[];
-  /** Everything due before this instant is processed. */
+  /** The node processes all events that are due before this virtual time. */
   readonly until: number;
   /** Maximum number of steps when single-stepping; otherwise Infinity. */
   readonly maxSteps: number;
@@ -71,7 +74,7 @@ export interface NodeResult {
   readonly power: 'on' | 'off';
   readonly frozen: boolean;
   readonly outputs: readonly TimedOutput[];
-  /** Steps taken so far, over the whole run. */
+  /** Number of simulation steps that the node has taken since the start of the run. */
   readonly steps: number;
   /** New results of computations that the host ran for the node; they must be recorded in the run. */
   readonly told?: readonly RecordedAnswer[];

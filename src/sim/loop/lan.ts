@@ -12,7 +12,7 @@ const RESET_BYTES = 60;
 /** Round-trip time to the outside world. */
 const OUTSIDE_US = 60 * MILLISECOND_US;
 
-/** Where an output came from and when. */
+/** The node that produced an output, and the time at which it did. */
 export interface Origin {
   readonly node: NodeEntry;
   readonly at: number;

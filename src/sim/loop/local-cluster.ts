@@ -11,7 +11,7 @@ import type { Scenario } from './scenario';
 
 export type MachineFactory = (config: MachineConfig) => Machine;
 
-/** Runs a node's computation synchronously; the result depends only on the job. */
+/** A function that synchronously runs a computation requested by a node. Its result depends only on `job`. */
 export type Computer = (job: unknown) => unknown;
 
 export class LocalCluster {

@@ -28,7 +28,7 @@ export class Network {
     this.refresh();
   }
 
-  /** No node can affect another sooner than this. */
+  /** The minimum network delay. No node can affect another in less time. */
   minDelayUs(): number {
     return this.minDelay;
   }

@@ -1,10 +1,11 @@
 /**
- * One node as the simulation loop sees it: the machine, its disk, its power switch and its freeze state. It
- * lives with the machine (on the simulation loop's thread or in a worker) and runs it one window at a time,
- * in a fixed order: deliveries, finished disk writes, the node's own timers.
+ * One node as the simulation loop sees it: the simulated machine, its disk, and whether it is powered on or
+ * frozen. The runner is on the same thread as the machine (the simulation loop's or a worker's). It runs the
+ * machine for one window of virtual time at a time, handling events in a fixed order: incoming messages,
+ * finished disk writes, then the node's own timers.
  *
- * A real host whose daemon has died answers connections with RST. A node does the same, both to any later
- * sender and to all its peers at the moment of the crash.
+ * A real host whose daemon has died answers connections with RST. A simulated node does the same: it sends a
+ * reset to all its peers at the moment of the crash, and to anyone who contacts it later.
  */
 import { Fingerprint, assert, deepClone, deepFreeze, noteFault } from '../../lib/base';
 import type { Input, KeptAnswer, Machine, Output } from '../../api';
@@ -20,8 +21,8 @@ import type {
 } from './entry';
 
 /**
- * A node that takes more steps than this without time passing is hung. This many calls by programs take about
- * 3 s.
+ * A node that takes more steps than this without virtual time advancing is considered hung. Programs need
+ * about 3 s to make this many system calls.
  */
 const MAX_STEPS_AT_ONE_INSTANT = 1_000_000;
 
@@ -37,9 +38,15 @@ export class NodeRunner {
   frozen = false;
   private readonly fingerprint = new Fingerprint();
   private readonly disk: Disk;
-  /** Deliveries to process, oldest first; grows only while the node is frozen. */
+  /**
+   * Incoming events that the node has yet to process, oldest first. The queue grows only while the node is
+   * frozen.
+   */
   private inbox: Entry[] = [];
-  /** Time of the last step; a thawed node catches up at the instant of the thaw. */
+  /**
+   * Virtual time of the node's last step. When a frozen node is resumed, it processes all overdue events at
+   * the time it resumes.
+   */
   private clock = 0;
   private stepsAtClock = 0;
   private steps = 0;
@@ -71,12 +78,15 @@ export class NodeRunner {
     return this.proceed();
   }
 
-  /** The computation that the host must run now. */
+  /** The next computation, such as a hash, that the host must run before this node can continue. */
   computation(): Computation | undefined {
     return this.computations[0];
   }
 
-  /** Supplies the result of `computation()` at the same virtual instant, and continues the window. */
+  /**
+   * Supplies the result of `computation()` without advancing virtual time, and resumes running the node for
+   * the current time window.
+   */
   resume(result: unknown): NodeResult | undefined {
     const { computation } = this.answer(result);
     if (isKept(result)) this.told.push({ at: this.clock, computation, answer: result });
@@ -104,7 +114,7 @@ export class NodeRunner {
     return told !== undefined;
   }
 
-  /** Hash of all inputs and outputs so far. */
+  /** Returns a hash of all of the node's inputs and outputs so far. */
   digest(): string {
     return this.fingerprint.digest();
   }
@@ -282,7 +292,7 @@ export class NodeRunner {
     this.outputs.push({ at, seq: this.nextSeq++, output });
   }
 
-  /** A message's payload was already hashed by its sender. */
+  /** Adds an input to the trace hash. A message's payload is skipped, because its sender already hashed it. */
   private hashInput(now: number, input: Input | undefined): void {
     this.fingerprint.number(now);
     if (input?.kind === 'message') this.fingerprint.text(input.from).text(input.channel);

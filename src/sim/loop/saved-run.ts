@@ -86,7 +86,10 @@ function isScenario(value: unknown): value is Scenario {
   return fits(value, fields) && (value as Scenario).nodes <= MAX_NODES;
 }
 
-/** The inputs that a node may receive from outside; all others come from the simulation loop. */
+/**
+ * The kinds of input that a node may receive from outside the simulation, with a validator for each field.
+ * All other kinds come from the simulation loop.
+ */
 const INPUTS: Partial<Record<Input['kind'], Readonly<Record<string, Test>>>> = {
   'terminal-open': { terminal: isText, cols: isSide, rows: isSide },
   'terminal-data': { terminal: isText, data: isText },

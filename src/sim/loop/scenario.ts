@@ -1,6 +1,6 @@
 /**
- * The scenario of a run: its seed and its cluster of nodes. Together with the input log it replays the run
- * deterministically, so runs are also saved in this form (saved-run.ts).
+ * The scenario of a run: its random seed and its cluster of nodes. The scenario and the input log are enough
+ * to replay the run deterministically, so runs are saved in this form (saved-run.ts).
  */
 import { DEFAULT_VERSION } from '../../api/versions';
 import type { Input, KeptAnswer, MachineConfig } from '../../api';
@@ -31,7 +31,7 @@ export const DEFAULT_SCENARIO: Scenario = Object.freeze({
 export type OutsideAction =
   | { readonly kind: 'input'; readonly node: string; readonly input: Input }
   | { readonly kind: 'chaos'; readonly line: string }
-  /** The engine version defaults to the cluster's. */
+  /** Adds a node. Its engine version defaults to the cluster's. */
   | { readonly kind: 'add-node'; readonly number: number; readonly engineVersion?: string }
   | { readonly kind: 'remove-node'; readonly node: string }
   /** The result of a computation that the host ran for a node, recorded at the instant it was returned. */
@@ -46,7 +46,7 @@ export interface OutsideInput {
   /** The input's ID, starting at 1. All resulting events record it as their cause. */
   readonly id: number;
   readonly at: number;
-  /** For a demo step, the ID of the input that requested the demo. */
+  /** If a failure demo generated this input, the ID of the input that started the demo. */
   readonly by?: number;
   readonly action: OutsideAction;
 }
@@ -63,7 +63,7 @@ export interface SavedRun {
   readonly marks?: readonly RunChecksum[];
 }
 
-/** An instant, and the checksum of all terminal output before it. */
+/** A virtual time, and the checksum of all terminal output before that time. */
 export type RunChecksum = readonly [at: number, sum: string];
 
 /** Hostname of the node with that number, starting at 1. */

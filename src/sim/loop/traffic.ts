@@ -47,7 +47,7 @@ export class Traffic {
     return id;
   }
 
-  /** The messages sent since the last call. */
+  /** Returns the messages sent on the LAN since the last call, and their counts. */
   take(): { flights: Flight[]; counts: ChannelCounts } {
     const taken = { flights: this.flights.slice(-MAX_FLIGHTS), counts: this.counts };
     this.flights = [];

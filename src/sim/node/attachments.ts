@@ -9,10 +9,10 @@ import type { ApiError } from '../../api';
 import type { Completion, NetworkController } from '../../docker/engine';
 import type { Failure, RpcReply, StoredTask, SwarmNode } from '../../cluster/swarm';
 
-/** moby `swarmRequestTimeout`. */
+/** Timeout for attaching a container to a swarm network (moby `swarmRequestTimeout`). */
 const TIMEOUT_US = 20 * SECOND_US;
 
-/** A container start that is waiting for an address. */
+/** A pending container start that is waiting for the leader to allocate an address on a swarm network. */
 interface Waiting {
   readonly containerId: string;
   readonly target: string;

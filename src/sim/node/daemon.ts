@@ -124,7 +124,10 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.swarm.boot();
   }
 
-  /** Graceful shutdown: the swarm component goes silent, containers stop, then `completion` is called. */
+  /**
+   * Shuts the daemon down gracefully: its swarm component stops sending messages, containers stop, then
+   * `completion` is called.
+   */
   stop(completion: Completion): void {
     this.swarm.shutdown();
     this.host.stop();
@@ -210,7 +213,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.swarm.onExecutor(event);
   }
 
-  // --- ports for the Raft log
+  // --- network and disk access for the Raft log
 
   send(address: string, label: string, bytes: number, payload: unknown): void {
     this.system.lan.post(address, 'raft', label, bytes, payload);

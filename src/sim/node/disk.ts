@@ -9,12 +9,15 @@ import { SwarmDisk } from '../../cluster/swarm';
 import { RaftDisk } from './consensus';
 
 export class Disk {
-  /** Undefined before the first boot, which formats it. */
+  /** The node's root filesystem. Undefined until the first boot creates it. */
   rootFs: FileSystem | undefined;
   readonly engine = new EngineDisk();
   readonly swarm = new SwarmDisk();
   readonly raft = new RaftDisk();
-  /** The swarm state that the engine wrote on graceful shutdown; undefined while it runs and after a crash. */
+  /**
+   * The swarm state that the engine wrote on graceful shutdown. Undefined while the engine is running and
+   * after a crash.
+   */
   leftSwarm: Uint8Array | undefined;
   /** Network interfaces that were added later, with their addresses in CIDR notation. */
   readonly interfaces: { readonly name: string; readonly address: string }[] = [];

@@ -39,7 +39,7 @@ interface Waiting {
 export class DockerService implements Completion {
   /** The daemon; undefined while it is not running. */
   daemon: Daemon | undefined;
-  /** dockerd and related daemons in the process table. */
+  /** The entries for dockerd and its related daemons in the node's process table. */
   readonly processes = new DaemonProcesses(this);
   private listeners: ApiListeners | undefined;
   private metrics: ApiListeners | undefined;
@@ -49,7 +49,7 @@ export class DockerService implements Completion {
   /** A start was requested while the unit was still stopping. */
   private startAgain = false;
   private readonly journal: JournalLine[] = [];
-  /** The command line from the unit files when they were last read. */
+  /** The dockerd command line, as of the last time that the systemd unit files were read. */
   private command = '';
   private waiting: Waiting[] = [];
 

@@ -122,7 +122,10 @@ class ExecRun implements OutputListener, ProcessListener, TerminalListener, Wake
     this.maybeDone();
   }
 
-  /** Finishes once the shell has exited and no process holds its output open (background jobs do). */
+  /**
+   * Finishes the exec once the shell has exited and no process, such as a background job, holds its output
+   * open.
+   */
   private maybeDone(): void {
     if (this.exitCode !== undefined && this.openPipes <= 0) this.owner.done(this.id, this.exitCode);
   }
@@ -164,7 +167,7 @@ export class Execs {
     if (this.runs.delete(exec)) this.outbox.put({ kind: 'exec-exit', exec, exitCode });
   }
 
-  /** Handles a power loss. */
+  /** Ends all running commands with exit code 255 when the node loses power. */
   lose(): void {
     for (const exec of [...this.runs.keys()]) this.done(exec, 255);
   }

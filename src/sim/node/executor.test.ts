@@ -63,7 +63,8 @@ describe('tasks', () => {
     machine.run(20_000_000);
     executor.start(web);
     executor.shutdown(web);
-    // Longer than the grace period: a process that has just started does not handle SIGTERM yet.
+    // Wait longer than the stop grace period, because a process that has just started does not handle SIGTERM
+    // yet.
     machine.run(12_000_000);
     expect(events.at(-1)).toMatchObject({ kind: 'stopped', taskId: web.ID });
     expect(machine.json('GET', '/containers/json').value).toEqual([]);

@@ -106,7 +106,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     this.engine.core.networks.addTaskNetworks(overlaysOf(task));
   }
 
-  /** Called when the pull ends; the create step finds out whether the image is present. */
+  /**
+   * Called when a task's image pull ends, successfully or not. Creating the container then reveals whether
+   * the image is present.
+   */
   pulled(taskId: string): void {
     this.runtime.setTimer(CREATE_US, this, 'create', taskId);
   }

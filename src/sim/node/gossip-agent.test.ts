@@ -150,7 +150,8 @@ test('gossip updates the routing mesh: tasks are added, and removed with their n
   lab.pass(500_000);
   expect([lab.ask(one), lab.ask(one)]).toEqual(['connected', 'connected']);
   three.on = false;
-  // One of the two requests still works; the other hangs until gossip declares the node dead.
+  // Of two load-balanced requests, one still succeeds. The other goes to the powered-off node and hangs,
+  // which keeps happening until gossip declares that node dead.
   const answers = [lab.ask(one), lab.ask(one)].sort();
   expect(answers).toEqual(['connected', 'pending']);
   lab.pass(8_000_000);

@@ -151,7 +151,7 @@ export function installHostFiles(
   put('/etc/default/docker', DOCKER_DEFAULTS);
   put('/etc/ssh/ssh_host_ed25519_key', SSH_KEY, 0o600);
   put('/etc/sudoers', SUDOERS, 0o440);
-  // The package lists were downloaded when the node was set up.
+  // Make it look as if apt's package lists were downloaded when the node was set up.
   put('/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease', '');
   put('/usr/lib/systemd/system/docker.service', DOCKER_UNIT);
   put('/root/.bashrc', BASHRC);

@@ -15,6 +15,9 @@ export const LOGIN_ENVIRONMENT: Readonly<Record<string, string>> = Object.freeze
   }),
 );
 
-/** The value of `$?` for the waiting process. */
+/**
+ * Converts an exit status to the value that a shell shows in `$?`: the exit code, or 128 plus the signal
+ * number.
+ */
 export const signalExit = ({ exitCode, termSignal }: ExitStatus): number =>
   exitCode ?? (termSignal === undefined ? 128 : 128 + signalNumber(termSignal));

@@ -13,7 +13,7 @@ import { Collector, askNow, readNow } from './read-now';
 import { answerTree } from './shared-files';
 import type { System } from './system';
 
-/** Read-only routes that respond before the handler returns. */
+/** The read-only API routes whose handlers respond synchronously. */
 const READS: readonly RegExp[] = [
   /^\/images\/json$/,
   /^\/images\/.+\/(json|history|get)$/,
@@ -71,7 +71,10 @@ function answerXray(system: System, call: ApiCall): void {
   else call.fail({ status: 404, message: `not simulated: ${call.path}` });
 }
 
-/** Reports what will not work here in a Dockerfile on the node, using its folder as the context. */
+/**
+ * Reports which parts of a Dockerfile on the node won't work in the simulator. The Dockerfile's directory is
+ * used as the build context.
+ */
 function answerLimits(system: System, call: ApiCall): void {
   const dockerfile = call.query.get('path') ?? '';
   const context = dockerfile.slice(0, dockerfile.lastIndexOf('/')) || '/';

@@ -1,4 +1,7 @@
-/** The purpose of a LAN message, for messages that the page treats differently from others on their channel. */
+/**
+ * Classification of LAN messages, such as heartbeats, that the page shows differently from other messages on
+ * the same channel.
+ */
 import type { Channel, MessageKind } from '../../api';
 import type { RaftMessage } from '../../cluster/raft';
 import { isHeartbeat } from '../../cluster/swarm';

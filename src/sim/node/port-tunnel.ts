@@ -1,6 +1,7 @@
 /**
- * A tunnel from the computer that runs the cluster to a port on one of its nodes; `serve` opens one for each
- * client of a published port. It arrives as a request to the daemon, so it is part of a replay.
+ * A tunnel from the computer that runs the cluster to a port on one of its nodes. `drydock serve` opens one
+ * for each client of a published port. A tunnel is opened through a request to the node's daemon, so it is
+ * recorded and replayed like any other request.
  */
 import type { ApiCall, ApiReceiver } from '../../api';
 import {

@@ -23,7 +23,7 @@ const table = new Map<string, Program>([
   [PORT_TUNNEL, portTunnel],
   ...guestPrograms,
   ...shellPrograms,
-  // The client is a 60 MB Go binary.
+  // The docker client gets a high startup time and memory use, because the real one is a 60 MB Go binary.
   ...RELEASES.map((release): [string, Program] => [
     clientOf(release),
     sized(dockerOf(release), { startUs: 40_000, memoryBytes: 24 << 20 }),
@@ -34,7 +34,10 @@ const table = new Map<string, Program>([
 
 export const programs: ProgramTable = Object.freeze(table);
 
-/** The `docker` command of that version, and its plugin. */
+/**
+ * Returns the client programs to install for a Docker version: `docker` and, except in the oldest release,
+ * the Compose plugin.
+ */
 export function clientTools(version: string): readonly ToolFile[] {
   const release = releaseOf(version);
   const docker = { path: '/usr/bin/docker', program: clientOf(release) };

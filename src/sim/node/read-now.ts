@@ -14,7 +14,7 @@ import { NO_BYTES, concatBytes } from '../../lib/base';
 import { SysError, find, type ApiOpened, type Sys, type Syscall } from '../../linux/kernel';
 import type { System } from './system';
 
-/** Collects a response that is complete before the handler returns. */
+/** Collects an API response that the handler produces synchronously. */
 export class Collector implements ApiSink {
   private status = 0;
   private headers: ApiHead['headers'] = {};
@@ -53,7 +53,7 @@ export function askNow({ daemon, disk }: System, request: ApiRequest): LookAnswe
   return sink.ended ? sink.answer() : undefined;
 }
 
-/** stdin, stdout and stderr take the first descriptors. */
+/** The first free file descriptor, after stdin, stdout and stderr. */
 const FIRST_FD = 3;
 
 class Reader {

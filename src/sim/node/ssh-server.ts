@@ -281,7 +281,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     this.finish();
   }
 
-  /** Nothing more is sent after the buffered data. */
+  /** Marks the data that is already buffered as the last to be sent on this connection. */
   private finish(): void {
     this.isLast = true;
   }

@@ -35,7 +35,8 @@ export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
 }
 
 /**
- * Reads the swarm folder when the engine starts. After an unclean stop, the engine keeps its previous state.
+ * Reads the swarm state from the swarm folder when the engine starts. After an unclean stop, the folder is
+ * ignored and the engine keeps the state that it had.
  */
 export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
   const { leftSwarm } = disk;
@@ -55,7 +56,10 @@ export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
 const isSame = (a: Uint8Array, b: Uint8Array) =>
   a.length === b.length && a.every((byte, i) => byte === b[i]);
 
-/** Returns undefined if the file is missing or holds something else. */
+/**
+ * Decompresses and parses the swarm state file. Returns undefined if the file is missing or has any other
+ * content.
+ */
 function unpack(bytes: Uint8Array): Kept | undefined {
   if (bytes.length === 0) return undefined;
   try {

@@ -1,4 +1,7 @@
-/** The services that the swarm component needs from its node (moby `daemon/cluster/executor`, `Backend`). */
+/**
+ * The functionality that the swarm code needs from the node that it runs on (moby `daemon/cluster/executor`,
+ * `Backend`).
+ */
 import { LOG_DRIVERS, releaseOf, valueIn, INGRESS_SECONDS } from '../../api/versions';
 import { encodeUtf8, SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
 import type { Network, NodeDescription } from '../../api';

@@ -16,7 +16,10 @@ import type { Completion, RemovalEnd, SwarmNetworks } from '../../docker/engine'
 import { toApiError, type Failure, type RpcReply, type SwarmNode } from '../../cluster/swarm';
 import type { ContainerAttachments } from './attachments';
 
-/** Whether this is a placeholder for a node-local network (bridge, host); these are never listed. */
+/**
+ * Whether this swarm network only represents a node-local network (bridge, host). Such networks are never
+ * listed.
+ */
 export function isStandIn({ Spec }: Network): boolean {
   return Spec.Labels['com.docker.swarm.predefined'] !== undefined;
 }

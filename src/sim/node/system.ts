@@ -99,7 +99,7 @@ export class System implements KernelOutside, CallTaker {
     this.stack.addLanInterface(name, address);
   }
 
-  /** Handles a power loss. */
+  /** Handles a power loss by dropping the node's daemon, terminals, commands, API calls and pending writes. */
   lose(): void {
     this.docker.lose();
     this.terminals.lose();

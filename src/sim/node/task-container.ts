@@ -79,7 +79,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
     ReadonlyRootfs: spec.ReadOnly ?? false,
     Mounts: (spec.Mounts ?? []).map((mount) => ({ ...mount })),
     PortBindings: hostPorts(task).bindings,
-    // swarmkit's executor passes an empty list, not nil.
+    // Without ulimits, swarmkit's executor passes an empty list, not nil.
     Ulimits: (spec.Ulimits ?? []).map((limit) => ({ ...limit })),
     ...(spec.Init === undefined ? {} : { Init: spec.Init }),
     Isolation: spec.Isolation ?? '',

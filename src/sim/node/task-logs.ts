@@ -58,7 +58,7 @@ export class TaskLogs {
     else if (!options.follow) this.end(subscription);
   }
 
-  /** Starts the logs of a task that was subscribed to before it had a container. */
+  /** Starts streaming a task's logs to the subscribers that were waiting for its container. */
   containerStarted(taskId: string, container: Container): void {
     for (const follower of [...this.followers.values()])
       if (follower.taskId === taskId && !follower.container) this.attach(follower, container);

@@ -47,7 +47,7 @@ class HostTerminalLine implements TerminalListener, ProcessListener {
   }
 
   onExit(_pid: number, { isFault }: ExitStatus): void {
-    // An internal error is not the user's fault, so give them a new prompt.
+    // If the shell died from a simulator bug, start a new shell instead of closing the user's terminal.
     if (isFault === true) this.login();
     else this.owner.ended(this.id);
   }
@@ -82,7 +82,9 @@ export class Terminals {
     line.terminal.hangUp();
   }
 
-  /** Handles a power loss: the panes stay open but go dark. */
+  /**
+   * Handles a power loss: each terminal prints a notice and disconnects, but its pane stays open on the page.
+   */
   lose(): void {
     for (const id of this.lines.keys()) {
       this.output(id, '\r\n\u001b[2mConnection to the node was lost.\u001b[0m\r\n');

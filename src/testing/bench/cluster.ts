@@ -15,7 +15,7 @@ function run(cluster: InlineCluster, node: string, command: string): string {
   return stdout.trim();
 }
 
-/** A swarm of that size with all its tasks running. */
+/** Creates the benchmark's swarm, with all its tasks running. */
 export function formSwarm(): InlineCluster {
   const cluster = new InlineCluster({ seed: 1, nodes: MANAGERS.length + WORKERS.length });
   cluster.runFor(1_000_000);

@@ -14,7 +14,7 @@ import { effort, type Measurement, type Row } from './row';
 
 const TRIALS = effort(1000, 3);
 const [WIDTH, HEIGHT] = [72, 11];
-/** The graphs' left edge; the right edge is the trial timeout. */
+/** The election time at the left edge of the graphs. The right edge is the trial timeout. */
 const SHORTEST_MS = 10;
 const MARKS = 'abcdefgh';
 

@@ -27,7 +27,10 @@ async function typed(page: Page, line: string, answer: RegExp): Promise<number> 
   return performance.now() - began;
 }
 
-/** A visit with an empty browser cache. A pull takes as long as a real one, so it is measured separately. */
+/**
+ * Times a first visit to the page, with an empty browser cache. The simulated image pull takes as long as a
+ * real one, so it is timed separately.
+ */
 async function visit(
   browser: Browser,
   address: string,

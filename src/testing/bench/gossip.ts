@@ -6,7 +6,7 @@ import { SECOND_US } from '../../lib/base';
 import { Crowd } from '../../cluster/gossip';
 import { cpuSeconds, effort, type Measurement } from './row';
 
-/** Member counts, each with enough virtual seconds to be measurable. */
+/** Cluster sizes to benchmark, each with a duration in virtual seconds that is long enough to measure. */
 const SIZES = [
   [10, effort(20_000)],
   [100, effort(2_000)],

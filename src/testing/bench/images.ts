@@ -49,7 +49,7 @@ function labRow(): Row {
   return { ...what, value };
 }
 
-/** Seconds for a fixed number of failed lookups in a fresh mount. */
+/** Measures the CPU seconds that a fixed number of lookups of missing files take in a new union mount. */
 function lookupSeconds(layers: number, files: number): number {
   const stack = Array.from({ length: layers }, () => treeOf(files, 0));
   const clock = new WallClock(new Runtime(1, 'bench'), 0);

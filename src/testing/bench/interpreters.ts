@@ -99,7 +99,10 @@ function timesOf(marks: readonly Mark[]): ReadonlyMap<string, number> {
   );
 }
 
-/** The median of several rounds; all rounds must give the same answers. */
+/**
+ * A workload's median time over several benchmark rounds. Throws if the workload's result differs between
+ * rounds.
+ */
 function middle(rounds: readonly ReadonlyMap<string, number>[], load: string): number {
   return median(
     rounds.map((times) => {
@@ -121,7 +124,7 @@ interface Pair {
   readonly missing: string;
 }
 
-/** Runs both interpreters in turn. */
+/** Benchmarks our interpreter against the reference one, alternating between them. */
 async function compare(pair: Pair): Promise<readonly Row[]> {
   const { language, other, aim } = pair;
   const ours: ReadonlyMap<string, number>[] = [];

@@ -40,7 +40,10 @@ class Typist {
     return performance.now() - due;
   }
 
-  /** The median and maximum latency of a character, and the wait for the prompt after ^C. */
+  /**
+   * Measures the median and maximum time until a typed character is echoed, and the time until the prompt
+   * returns after ^C.
+   */
   async waits(): Promise<string> {
     const letters: number[] = [];
     for (let i = 0; i < KEYS; i++) letters.push(await this.press('x', 'x'));

@@ -15,7 +15,10 @@ const QUIET_MS = 1000;
 /** Number of visits until the browser's caches are warm. */
 const TO_WARM_UP = effort(2, 0);
 
-/** Milliseconds to the first prompt for one page load in this context. */
+/**
+ * Loads the page once in this browser context, and returns the milliseconds until the first shell prompt
+ * appears.
+ */
 async function load(context: BrowserContext, address: string): Promise<number> {
   const page = await context.newPage();
   // Pass `nodes`, because without URL options new visitors get a page with no terminal.

@@ -88,8 +88,9 @@ interface BareMessage {
 const NONE: readonly Entry[] = [];
 
 /**
- * The same three logs replicated without elections, terms, flow control or durability: append, send,
- * acknowledge, count, announce the commit index. Messages go through a queue as above.
+ * The benchmark's baseline: replicates three logs without Raft's elections, terms, flow control or
+ * durability. It only appends, sends, acknowledges, counts and announces the commit index. Messages go
+ * through a queue, as in the Raft loop.
  */
 class BareLoop {
   private readonly logs: readonly Entry[][] = [[], [], []];
@@ -153,7 +154,7 @@ function entriesPerCpuSecond(subject: Trio | BareLoop, batch: number, total: num
 
 export interface RaftFigure {
   readonly batch: number;
-  /** Entries per CPU second. */
+  /** Raft throughput, in log entries committed per CPU second. */
   readonly raft: number;
   readonly ratio: number;
 }

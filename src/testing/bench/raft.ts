@@ -1,4 +1,7 @@
-/** Benchmark of the Raft module against a bare replication loop, as table rows. */
+/**
+ * Benchmark that compares the Raft module with a minimal replication loop, and returns the results as table
+ * rows.
+ */
 import { benchRaft } from './raft-loop';
 import type { Measurement } from './row';
 

@@ -16,7 +16,7 @@ const KEY_US = 90_000;
 const WATCHED_S = effort(1200, 10);
 const HOUR_S = effort(3600, 240);
 
-/** Types a whole hour, key by key. */
+/** Simulates an hour of terminal use, keystroke by keystroke, and returns the saved run. */
 async function recordHour(): Promise<string> {
   const host = createHost('inline', { seed: 1, nodes: 3, hub: 'real', speed: 0, paused: true });
   await host.start();
@@ -54,7 +54,7 @@ async function recordHour(): Promise<string> {
   return run;
 }
 
-/** Waits until the run is back where it was; returns milliseconds since navigation. */
+/** Waits until the reloaded page has restored the run. Returns the milliseconds since navigation started. */
 async function arrival(page: Page): Promise<number> {
   const at = await page.waitForFunction(
     () => {

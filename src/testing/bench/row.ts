@@ -5,11 +5,11 @@
 export interface Row {
   readonly what: string;
   readonly value: string;
-  /** The target, in the same unit; '' if there is none. */
+  /** The benchmark's target value, in the same unit as `value`; '' if there is no target. */
   readonly aim: string;
 }
 
-/** A measurement; it may print what it is doing to stderr. */
+/** A function that runs a benchmark and returns its result rows. It may print progress to stderr. */
 export type Measurement = () => readonly Row[] | Promise<readonly Row[]>;
 
 /** CPU seconds that this process spends in `work`. */
@@ -28,5 +28,5 @@ export function median(values: readonly number[]): number {
 /** `--quick` only checks that every benchmark still runs; its results are meaningless. */
 export const IS_QUICK = process.argv.includes('--quick');
 
-/** A round count or size, and the value that `--quick` uses instead. */
+/** Picks a benchmark's size or number of rounds: `usual` normally, or `quick` with `--quick`. */
 export const effort = (usual: number, quick = 1): number => (IS_QUICK ? quick : usual);

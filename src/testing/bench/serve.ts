@@ -69,7 +69,7 @@ async function oneByOne(count: number, work: (i: number) => Promise<unknown>): P
   for (let i = 0; i < count; i++) await work(i);
 }
 
-/** Seconds for each kind of work. */
+/** Runs each benchmark against an engine, and returns the seconds that each one took. */
 async function measure(engine: Engine): Promise<Readonly<Record<string, number>>> {
   await engine.ask('POST', '/images/create?fromSrc=-&repo=tiny', EMPTY_TAR);
   await engine.ask('POST', '/swarm/init', {

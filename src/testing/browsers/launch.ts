@@ -41,7 +41,7 @@ function firefoxCommand(profile: string): string[] | undefined {
   const onMac = '/Applications/Firefox.app/Contents/MacOS/firefox';
   const program = firstFile(onPath('firefox-esr'), onPath('firefox'), onMac);
   if (program === undefined) return undefined;
-  // A new profile would contact Mozilla's servers.
+  // Disable DNS, because Firefox with a new profile would contact Mozilla's servers.
   writeFileSync(join(profile, 'user.js'), 'user_pref("network.dns.disabled", true);\n');
   return [program, '--headless', '--no-remote', '--profile', profile];
 }
@@ -96,7 +96,7 @@ export function launch(command: readonly string[], profile: string, timeZone: st
       // The browser has already exited.
     }
   };
-  // The browser has its own process group, which Ctrl-C does not reach.
+  // Kill the browser on exit: it has its own process group, so Ctrl-C does not reach it.
   process.prependOnceListener('exit', kill);
   const stop = async () => {
     process.off('exit', kill);

@@ -7,7 +7,7 @@ export interface Observation {
   readonly hash: string;
   /** Everything that each terminal printed. */
   readonly screens: readonly string[];
-  /** Whether the output differs from the checksums in the link. */
+  /** Whether the replay's terminal output differs from the checksums stored in the saved run. */
   readonly hasStrayed: boolean;
 }
 
@@ -33,7 +33,7 @@ export async function observe(run: string, kind: HostKind): Promise<Observation>
     for (const { action } of parseRun(run)!.inputs)
       if (action.kind === 'input' && action.input.kind === 'terminal-open')
         host.openTerminal(action.node, 80, 24, handlers);
-    // The terminals of a loaded run get their text in a microtask.
+    // Wait for the microtask in which the terminals of a loaded run receive their text.
     await Promise.resolve();
     return { hash, screens, hasStrayed };
   };

@@ -13,7 +13,10 @@ export interface Site {
   readonly close: () => Promise<void>;
 }
 
-/** `link` starts with `#run=`, and `machines` is the name of the current simulator build. */
+/**
+ * Builds and serves a test site for a saved run. `link` is the run's URL fragment (`#run=...`), and
+ * `machines` is the name of the current simulator build.
+ */
 export async function serveLink(link: string, machines: string, outDir: string): Promise<Site> {
   const config = {
     root: import.meta.dirname,

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { pluginOf } from './found';
 import type { ClientStep } from './steps';
 
-/** Enough for a build on a busy computer. */
+/** Timeout, long enough for a build on a busy computer. */
 const PATIENCE_MS = 120_000;
 
 const FILES: Readonly<Record<string, string>> = {

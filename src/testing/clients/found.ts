@@ -54,7 +54,10 @@ function versioned(name: string, args: readonly string[], version: RegExp): stri
   return programs.find((path) => version.test(said(path, args)));
 }
 
-/** The program to run; for a Node library, the folder that contains it. */
+/**
+ * Finds an installed client and returns its executable or, for a Node.js library, the folder that contains
+ * it.
+ */
 export function find(client: ClientName): string | undefined {
   switch (client) {
     case 'docker 20.10':
@@ -68,7 +71,7 @@ export function find(client: ClientName): string | undefined {
     case 'compose 2':
       return versioned('docker-compose', ['version', '--short'], /^v?2\./);
     case 'compose 5':
-      // conda-forge's build does not know its own version.
+      // conda-forge's build of Compose reports its version as "dev".
       return versioned('docker-compose', ['version', '--short'], /^(v?5\.|dev$)/m);
     case 'docker-py': {
       const pythons = [join(FOLDER, 'python', 'bin', 'python'), 'python3'];

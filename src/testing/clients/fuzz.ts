@@ -24,7 +24,7 @@ const PAUSE_US = 5_000_000;
 /** Number of rounds that run concurrently, so that one can run while another waits for its client to start. */
 const AT_ONCE = 4;
 
-/** Heap addresses, which newer Go versions randomize. */
+/** Matches Go heap addresses in output, which newer Go versions randomize. */
 const HEAP = /\b0x[\da-f]{4,6}([\da-f]{6})\b/g;
 
 const shellWord = (text: string) =>
@@ -122,7 +122,7 @@ interface Count {
 
 /** The client under test. */
 interface Typist {
-  /** Number of commands run on one pair of nodes. */
+  /** Number of commands in one round of fuzzing, all of which run on the same pair of nodes. */
   readonly round: number;
   readonly play: (program: string, seed: number) => Promise<TypedRound>;
   /** Name prefix of the file in which the client's output is recorded. */
@@ -194,7 +194,8 @@ export async function compareTyped(
       passed += count.passed;
       failed += count.failed + contained;
       if (said.length > 0) console.log(said.join('\n'));
-      // Search results are not recorded, because the simulated Hub gains new images.
+      // `docker search` is not recorded, because its results change whenever images are added to the
+      // simulated Hub.
       const typed = real.typed.filter(({ cmd }) => !cmd.startsWith('docker search '));
       if (write !== undefined) kept.set(round, { ...real, typed });
     }

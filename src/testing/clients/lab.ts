@@ -147,7 +147,10 @@ function typedByOurs(): Promise<{ name: string; steps: object[] }> {
   );
 }
 
-/** Counts the commands whose output matches. */
+/**
+ * Runs the lab with both clients, and counts the commands whose output matches and those whose output
+ * differs.
+ */
 export async function compareLab(
   client: string,
 ): Promise<{ readonly passed: number; readonly failed: number }> {

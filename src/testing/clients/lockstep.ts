@@ -5,7 +5,7 @@
 import type { Server, ServerResponse } from 'node:http';
 import type { SimulatedHost } from '../../host';
 
-/** Virtual time that a node may run before the client is checked again. */
+/** How much virtual time the simulated node may run before we check on the real client again. */
 const WINDOW_US = 5_000;
 /**
  * While the client has responses to read and may send more requests, the node runs at 20 times wall-clock
@@ -34,7 +34,7 @@ export class Lockstep {
   constructor(
     private readonly host: SimulatedHost,
     server: Server,
-    /** The client polls and sleeps between polls. */
+    /** Whether the client is known to poll the engine, sleeping between polls. */
     private readonly sleeps = false,
   ) {
     server.on('request', (_request, response: ServerResponse) => {

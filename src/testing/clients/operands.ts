@@ -28,7 +28,10 @@ const idOf = (random: RandomStream, name: string) =>
     ? `@${name}/${random.pick([4, 6, 12, 12, 64])}@`
     : name;
 
-/** The kind of object that a command lists or inspects, as named in the format and filter tables. */
+/**
+ * The kind of object that a command lists or inspects, as a key into the tables of sample `--format` and
+ * `--filter` values.
+ */
 export function subjectOf(name: string): { readonly formats: string; readonly filters: string } {
   const [group = '', verb = group] = name.split(' ');
   const same = (subject: string) => ({ formats: subject, filters: subject });
@@ -83,7 +86,7 @@ const oneOf =
   (...choices: readonly string[]): Maker =>
   (random) => ({ operands: [random.pick(choices)] });
 
-/** This command streams forever unless a flag stops it. */
+/** Arguments for `docker stats`, which streams forever unless it gets `--no-stream`. */
 const AT_ONCE: Maker = (random) => ({
   operands: [random.pick(['nosuch', 'c2'])],
   always: ['--no-stream', '--format', '{{.Name}}'],
@@ -118,7 +121,10 @@ const events: Maker = () => ({
   never: /^(since|until)$/,
 });
 
-/** Operand generators for commands whose argument type is not specific enough. */
+/**
+ * Custom generators of random operands, for commands where the kind of argument (container, image, ...) isn't
+ * enough to choose useful ones.
+ */
 const SPECIAL: Readonly<Record<string, Maker | undefined>> = {
   run: runs,
   'container run': runs,
@@ -209,7 +215,7 @@ export function operandsOf(random: RandomStream, name: string, command: Command)
   });
   // Detach, so that no command waits for tasks in the foreground.
   const always = flags.some((flag) => flag.name === 'detach') ? DETACHED : [];
-  // Removing the same container twice is a race.
+  // Drop duplicate operands: removing the same container twice in one command is a race.
   const once = [...new Set(operands)];
   return {
     operands: once.map((name) => (random.chance(1, 6) ? idOf(random, name) : name)),

@@ -8,8 +8,8 @@ import { operandsOf, subjectOf, type Operands } from './operands';
 import { FILTERS, FORMATS, NUMBERS, ODD_FILTERS, TIMES, USED, VALUES, WORDS } from './vocabulary';
 
 /**
- * Commands that wait for the user, are plugins, contact registries themselves, or print DOCKER_HOST, which
- * only the real client is given.
+ * Commands that are excluded from the comparison: those that wait for user input, are plugins, contact
+ * registries directly, or print DOCKER_HOST (which is set only for the real client).
  */
 const LEFT_OUT =
   /^(login|builder|buildx|bake|compose|trust|manifest|checkpoint|completion|context (ls|use|show|inspect|export|import)|image build|system dial-stdio|plugin (create|install|push|upgrade))\b/;

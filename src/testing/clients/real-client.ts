@@ -22,7 +22,7 @@ interface Call {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Scripts are made executable. */
+/** Returns the file mode for the given contents: executable if they start with `#!`. */
 export const modeOf = (text: string) => (text.startsWith('#!') ? 0o755 : 0o644);
 
 export function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {

@@ -1,4 +1,4 @@
-/** The node's initial state for the commands, and the client's local files. */
+/** Fixtures for the client tests: the node's initial state, and the client's local files. */
 import { encodeUtf8 } from '../../lib/base';
 import { joinPath } from '../../lib/go-compat';
 import type { SimulatedHost } from '../../host';
@@ -11,7 +11,8 @@ export const FILES: Readonly<Record<string, string>> = {
   'app.env': 'A=1\n# a comment\nB=two words\nHOME\n',
   'bad.env': 'a b=1\n',
   'labels.txt': 'tier=front\nowner\n',
-  // Only one service and one network, because the real client creates several in random order.
+  // This stack has only one service and one network, because the real client would create several in random
+  // order.
   'stack.yml':
     'services:\n  web:\n    image: busybox\n    command: sleep 100000\n    deploy:\n      replicas: 2\n',
   'bad.yml': 'services:\n  web:\n    imag: busybox\n',
@@ -65,7 +66,7 @@ export async function setUp(
   for (const command of SCENES[scene]) await host.exec({ node: NODE, command });
 }
 
-/** Objects whose IDs commands can refer to. */
+/** The containers, images and networks whose IDs a test command can refer to with a placeholder. */
 export const IDENTIFIED = ['c1', 'c2', 'done', 'busybox', 'net1'] as const;
 
 /**
@@ -89,7 +90,10 @@ export class Ids {
     );
   }
 
-  /** Replaces the IDs in a command's output with its placeholders, for comparison. */
+  /**
+   * Replaces the IDs in a command's output with the placeholders that the command line used for them, so that
+   * outputs can be compared.
+   */
   blank(line: string, answer: string): string {
     let text = answer;
     for (const [mark] of line.matchAll(/@\w+\/\d+@/g))

@@ -1,4 +1,7 @@
-/** The test steps for command-line clients. `@X@` refers to something that `bench.ts` has set up. */
+/**
+ * The test steps for command-line clients. A placeholder of the form `@X@` is replaced with a value from the
+ * test setup in `bench.ts`.
+ */
 
 export interface ClientStep {
   /** Arguments for docker or compose, split on spaces except inside single quotes. */

@@ -1,4 +1,7 @@
-/** Replays with our own client the commands that docker 28.5.2 and Compose ran against a served node. */
+/**
+ * Replays commands that were recorded with docker 28.5.2 and Compose against a simulated node, this time
+ * using Drydock's own client.
+ */
 import { playRecordings } from '../oracle/testdata/play-recordings';
 
 playRecordings('typed', { cases: 40 });

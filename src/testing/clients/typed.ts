@@ -10,7 +10,7 @@ import type { OracleRunner } from '../oracle/runner';
 import { withoutRandomness } from './compose/random';
 import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene';
 
-/** Time for the node's state to settle. */
+/** Virtual time to wait for the node's state to settle. */
 const REST_US = 30_000_000;
 
 export interface TypedLine {

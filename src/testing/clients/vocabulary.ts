@@ -237,7 +237,7 @@ export const FILTERS: Readonly<Record<string, readonly string[]>> = {
 /** Invalid filters that people try on any command. */
 export const ODD_FILTERS = ['x=y', 'x', 'name', 'label=', '=a', 'NAME=c1'] as const;
 
-/** Values of a flag, by its name without `-add` and `-rm`. */
+/** Sample values for each flag, keyed by the flag's name without any `-add` or `-rm` suffix. */
 export const VALUES: Readonly<Record<string, readonly string[]>> = {
   type: ['container', 'image', 'config', 'network', 'volume', 'service', 'x'],
   docker: ['host=unix:///tmp/x.sock', 'from=nosuch', 'x'],

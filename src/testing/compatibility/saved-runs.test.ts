@@ -1,4 +1,4 @@
-/** Runs saved with an earlier release replay exactly on that release's simulator build. */
+/** Tests that runs saved with an earlier release replay exactly on that release's simulator build. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -86,8 +86,8 @@ async function stateOf(host: SimulatedHost, node: string): Promise<Lists> {
 }
 
 /**
- * Details that the first release's simulator build had only in text, and that the page now gets as separate
- * fields.
+ * Details that the first release's simulator build reported only within message text, and that the page now
+ * receives as separate fields.
  */
 const EXPECTED_DETAILS: Readonly<Record<string, readonly string[]>> = {
   '02-failures': [

@@ -8,7 +8,7 @@ import { ordinaryCases, type NamedCase } from './ordinary';
 
 export const FOLDER = fileURLToPath(new URL('../../../e2e/recordings/compose', import.meta.url));
 const FILE = `${FOLDER}/answers.json.gz`;
-/** Number of generated files whose output is recorded. */
+/** Number of randomly generated Compose files for which real Compose's output is recorded. */
 const GENERATED = 400;
 
 export interface Answers {
@@ -29,7 +29,10 @@ export function generated(from: number, count: number): NamedCase[] {
 
 export const allCases = (): NamedCase[] => [...ordinaryCases(FOLDER), ...generated(1, GENERATED)];
 
-/** The key includes the contents, so a changed case has no recorded output. */
+/**
+ * The key under which a test case's recorded output is stored. It includes a hash of the case, so a changed
+ * case has no recorded output.
+ */
 export function keyOf({ name, ...test }: NamedCase): string {
   return `${name} ${new Fingerprint().text(JSON.stringify(test)).digest32()}`;
 }

@@ -1,7 +1,10 @@
-/** Normalizes the output of both programs for comparison, and lists the known differences. */
+/**
+ * Normalizes the output of the real and the simulated Compose for comparison, and lists the known
+ * differences.
+ */
 import type { ConfigCase, ConfigResult } from './run-config';
 
-/** Options whose output order is nondeterministic in Go. */
+/** Options of `docker compose config` for which the real program prints its lines in random order. */
 const UNORDERED = ['--services', '--volumes', '--images', '--networks', '--variables'];
 
 const sorted = (text: string) => text.split('\n').toSorted().join('\n');

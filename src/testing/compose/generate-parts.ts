@@ -1,6 +1,6 @@
 /**
- * Generator of projects with several files in several folders that include, extend, reset and override each
- * other.
+ * Generator of random Compose projects whose files are spread over several folders and include, extend, reset
+ * and override each other.
  */
 import type { RandomStream } from '../../lib/base';
 import type { ConfigCase } from './run-config';
@@ -26,7 +26,7 @@ class PartsGenerator {
     return this.random.pick(['', '', '', '!override ', '!reset ']);
   }
 
-  /** A service that may extend one from an earlier file. */
+  /** Generates the YAML for a service, which may extend a service from an earlier file. */
   private service(name: string, folder: string, before: readonly string[]): string {
     const { random } = this;
     let text = `  ${name}:\n`;

@@ -148,7 +148,7 @@ class Generator {
         random.pick(['nginx', 'nginx:1.25', '"${IMG:-redis}:7"', 'a/b@sha256:' + 'a'.repeat(64)]),
       );
     for (const key of keys) {
-      // The two ways to specify networking are mutually exclusive.
+      // `network_mode` and `networks` are mutually exclusive.
       if (key === 'network_mode' && keys.includes('networks')) continue;
       if (name === 'db' && ['links', 'volumes_from', 'pid', 'network_mode'].includes(key)) continue;
       lines.set(key, this.value(SERVICE[key]!));
@@ -280,7 +280,7 @@ class Generator {
     ).join('');
   }
 
-  /** A case that tests only strings. */
+  /** Generates a test case whose Compose file has only random strings, as the labels of one service. */
   private texts(): ConfigCase {
     const values = Array.from({ length: 25 }, (_item, at) => {
       const key = this.random.chance(1, 3) ? this.text(PIECES, 3) : `k${at}`;

@@ -21,7 +21,7 @@ export interface ConfigResult {
   readonly exit: number;
 }
 
-/** The folder that holds a case's files, for both programs. */
+/** The folder that holds a test case's files, for both the real and the simulated Compose. */
 export const FOLDER = '/tmp/drydock-compose/shop';
 export const HOME = '/tmp/drydock-compose/home';
 const CALLS_MAX = 1_000_000;

@@ -2,7 +2,10 @@
 
 type Values = Readonly<Record<string, readonly string[]>>;
 
-/** Values of a service's keys. Lines after the first are indented below the key. */
+/**
+ * Sample YAML values for each key of a Compose service. In a multi-line value, the lines after the first are
+ * indented below the key.
+ */
 export const SERVICE: Values = {
   annotations: ['{a: b}', '["c=d", e]'],
   attach: ['false', '"true"'],
@@ -208,7 +211,10 @@ export const SERVICE: Values = {
   'x-custom': ['{a: 1, b: [true, ~, 1.5, "x"], c: 2020-01-02}', 'text', '[]', '{}'],
 };
 
-/** Entries of the sections other than `services`, by the name that services use. */
+/**
+ * Sample definitions for the top-level sections other than `services`, keyed by section and then by the name
+ * that services refer to.
+ */
 export const SECTIONS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   networks: {
     front: ['', '{driver: bridge}', '{external: true}', '{name: my-front, labels: ["a=b"]}'],
@@ -341,7 +347,7 @@ export const WRONG_SERVICE: Values = {
   ],
 };
 
-/** Whole lines that make a file invalid, at its start or its end. */
+/** Lines that make a Compose file invalid when they are added at its start or end. */
 export const WRONG_LINES: readonly string[] = [
   'servics: {}',
   'volumes: [a]',

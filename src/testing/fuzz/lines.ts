@@ -1,6 +1,6 @@
 /**
- * Random command lines: docker commands generated from their declarations, shell words and constructs, and
- * mutations of all of them.
+ * Generator of random command lines for fuzzing: docker commands built from the CLI's command definitions,
+ * shell words and constructs, and mutations of both.
  */
 import type { RandomStream } from '../../lib/base';
 import { dockerCommands, type Command, type Flag, type Group } from '../../docker/cli';
@@ -288,7 +288,7 @@ function mutate(random: RandomStream, line: string): string {
   }
 }
 
-/** One line, or several as in a paste. */
+/** Generates random terminal input: one command line, or several as if pasted. */
 export function randomLine(random: RandomStream): string {
   const one = () => (random.chance(3, 5) ? dockerLine(random) : shellLine(random));
   let line = one();

@@ -6,7 +6,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { tool } from '../tools';
 
-/** Tests that import fast-check from this module have no seed of their own. */
+/**
+ * Identifies the property tests to run: those that import fast-check through this module don't set their own
+ * seed.
+ */
 const SOURCE = "testing/properties'";
 
 /** Runs the tests once per seed and returns the exit code. */

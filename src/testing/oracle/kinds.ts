@@ -1,4 +1,4 @@
-/** The kinds of conformance data, each loaded on demand. */
+/** The test runner for each kind of recorded conformance data, loaded on demand. */
 import type { OracleRunner } from './runner';
 
 export const KINDS: Readonly<Record<string, () => Promise<OracleRunner>>> = {

@@ -35,7 +35,7 @@ interface Arguments {
   readonly options: OracleOptions;
 }
 
-/** Returns undefined on a usage error, and 'help' if help was requested. */
+/** Parses the command line. Returns undefined on a usage error, and 'help' if help was requested. */
 function parseArguments(argv: readonly string[]): Arguments | 'help' | undefined {
   try {
     const { values, positionals } = parseArgs({

@@ -88,7 +88,7 @@ export interface RaftCase {
 
 const text = (data: unknown): string => (typeof data === 'string' ? data : '');
 
-/** One member with its disk. */
+/** One Raft member and its persistent state. */
 class Member {
   raft: RaftNode;
   up = true;
@@ -149,7 +149,7 @@ class Member {
     this.settle();
   }
 
-  /** Does all the work that is ready and returns the messages to send. */
+  /** Processes every pending Raft `Ready` batch, and returns the messages to send. */
   settle(): RaftMessage[] {
     const out: RaftMessage[] = [];
     while (this.up && this.raft.hasReady()) {
@@ -201,7 +201,7 @@ function kindOf(m: RaftMessage): string {
   return KINDS[m.type] ?? m.type;
 }
 
-/** One run of one case. */
+/** One execution of a Raft test case. */
 class Run {
   readonly failures: string[] = [];
   private readonly members = new Map<number, Member>();
@@ -327,7 +327,7 @@ class Run {
     this.queue = this.queue.filter((m) => !this.cuts.has(`${m.from}>${m.to}`));
   }
 
-  /** Persist, send, deliver and apply until nothing is left. */
+  /** Lets the Raft members persist and apply their entries and exchange messages until no message is left. */
   private settle(): void {
     for (let round = 0; round < 100_000; round++) {
       for (const member of this.members.values()) for (const m of member.settle()) this.post(m);
@@ -440,7 +440,7 @@ class Run {
     };
   }
 
-  /** The case with observed values in place of the expected ones. */
+  /** Runs the test case and returns a copy of it with the observed values in place of the expected ones. */
   observed(): RaftCase {
     const run = new Run(this.test);
     const steps = this.test.steps.map((step): CaseStep => {
@@ -475,7 +475,7 @@ export function runRaftCase(test: RaftCase): readonly string[] {
   return run.failures;
 }
 
-/** The case with our core's results. */
+/** Returns the test case with the results that our Raft implementation produces. */
 export function observeRaftCase(test: RaftCase): RaftCase {
   return new Run(test).observed();
 }

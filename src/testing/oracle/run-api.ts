@@ -91,8 +91,8 @@ class Replay {
     const inTime = driver.runUntil(done, Math.max(limit, 0));
     const cut = !inTime || !open.ended;
     if (cut) open.hangUp();
-    // A client that disconnects after a number of lines has not read the rest, even if it arrived at the same
-    // instant.
+    // If the client disconnects after reading a given number of lines, drop any later chunks, even those that
+    // arrived at the same instant.
     const { pieces } = open;
     while (step.take && pieces.length > 1 && enough(pieces.slice(0, -1), step.take)) pieces.pop();
     const answer = recordAnswer(open, request.method, step.as, cut, STATUS_CODES);

@@ -32,7 +32,10 @@ function isCaseFile(value: unknown): value is CaseFile {
   return Array.isArray(v?.cases) && typeof v.cases[0]?.id === 'string' && v.head !== undefined;
 }
 
-/** Selects the checker for each builder's result, based on the fields of the case. */
+/**
+ * Selects the functions that check the classic builder's and BuildKit's results, based on which fields the
+ * test case has.
+ */
 function checkersOf(kase: DockerfileCase): { classic?: Checker; buildkit?: Checker } {
   if (kase.steps) return { classic: checkCache, buildkit: checkBuildKitCache };
   if (!kase.classic) return { buildkit: checkPlain };

@@ -1,7 +1,7 @@
 /**
- * `npm run test:conformance -- gossip FILE`: compares our members with statistics from real and modeled ones:
- * formulas exactly, dissemination and detection by means and percentiles, and timings of real clusters by
- * their range.
+ * `npm run test:conformance -- gossip FILE`: compares our gossip implementation with statistics from real and
+ * modeled clusters. Formulas must match exactly. Dissemination and failure detection are compared by mean and
+ * percentiles, and the timings of real clusters by their range.
  */
 import type { GossipCase } from './gossip/case';
 import { detectionCases, lossyCrowdCases, type DetectionRecord } from './gossip/detection-cases';

@@ -84,7 +84,8 @@ function checkBuild(name: string, build: Build, score: Score): void {
   save.layers.forEach((layer, i) => checkLayer(`${name} layer ${i}`, layer, score));
   const diffIds = save.layers.map((layer) => layer.tarSha256);
   score.check(`${name} chain ids`, layersLab.chainIds(diffIds), save.chainIDs);
-  // BuildKit writes its configurations in a different form, which this engine does not write yet.
+  // Check the image config only for classic builds. BuildKit's configs have a different form, which this
+  // engine does not write yet.
   if (build.builder === 'classic') checkConfig(name, save.configRaw, score);
   score.check(`${name} image id`, layersLab.digest(save.configRaw), prefixed(save.configSha256));
 }

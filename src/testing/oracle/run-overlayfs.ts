@@ -39,7 +39,10 @@ function isTrace(value: unknown): value is Trace {
   return typeof value === 'object' && value !== null && 'layers' in value && 'checkpoints' in value;
 }
 
-/** The first difference, if there is one. */
+/**
+ * Replays a recorded trace and returns the first difference from the recording, or undefined if there is
+ * none.
+ */
 function replay(trace: Trace, options: OracleOptions, name: string): string | undefined {
   let difference: string | undefined;
   const answers: unknown[] = [];

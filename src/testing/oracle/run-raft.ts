@@ -1,4 +1,4 @@
-/** `npm run test:conformance -- raft`: counts cases. */
+/** `npm run test:conformance -- raft`: runs the Raft test cases and counts how many pass. */
 import type { OracleRunner } from './runner';
 import { isRaftFile, observeRaftCase, runRaftCase } from './raft';
 

@@ -56,7 +56,7 @@ function wanted(scenario: Scenario, names: readonly string[]): readonly string[]
   return names.filter((name) => scenario.gives.some((prefix) => name.startsWith(prefix)));
 }
 
-/** The measurements from all seeds, by name. */
+/** Runs the timing scenarios with every seed, and returns the measured values by measurement name. */
 function measure(
   measurements: readonly Measurement[],
   scenarios: readonly Scenario[],

@@ -28,7 +28,7 @@ export interface Transcript {
   readonly name: string;
   readonly nodes: number;
   readonly preamble?: string;
-  /** The engine that was recorded. */
+  /** The version and storage driver of the real engine that the transcript was recorded on. */
   readonly engine?: { readonly server?: string; readonly storage?: string };
   readonly steps: readonly Step[];
 }

@@ -2,9 +2,9 @@
 
 /** Options for running one kind of conformance data. */
 export interface OracleOptions {
-  /** Only cases whose name starts with one of these; empty for all. */
+  /** Run only the cases whose name starts with one of these prefixes. An empty list runs all cases. */
   readonly only: readonly string[];
-  /** Selects the cases to run from a file that holds many long ones. */
+  /** Selects which test cases to run from a recording that holds many slow ones. */
   readonly pick: <T>(cases: readonly T[]) => readonly T[];
   /** Writes the simulator's output to the output folder. */
   readonly write: ((file: string, content: unknown) => void) | undefined;
@@ -15,7 +15,10 @@ export interface OracleCount {
   /** Names of the cases that failed, as `--only` takes them. */
   readonly failures: readonly string[];
 }
-/** Runs one file; returns undefined if the file is not in this kind's format. */
+/**
+ * Runs the cases in one recording file and returns the counts, or undefined if this runner doesn't handle the
+ * file's format.
+ */
 export type OracleRunner = (
   file: string,
   content: unknown,

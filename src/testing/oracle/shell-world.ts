@@ -1,6 +1,7 @@
 /**
- * A host for one shell case, like the recorder's sandbox: a kernel with a Debian or BusyBox root, hostname
- * `box`, starting in /tmp/x. Runs in virtual time until it is idle or has exited.
+ * A simulated host for one shell test case, set up like the sandbox in which the real output was recorded: a
+ * kernel with a Debian or BusyBox root, hostname `box`, starting in /tmp/x. Runs in virtual time until it is
+ * idle or has exited.
  */
 import { decodeUtf8, encodeUtf8, fromBase64, Runtime } from '../../lib/base';
 import {
@@ -31,7 +32,7 @@ export type CaseFile =
 
 /** 2024-01-02 03:04:05 UTC, the modification time of all files in a case. */
 const FILE_TIME_US = 1_704_164_645_000_000;
-/** The time of the recordings. */
+/** The approximate date of the recordings, in Unix microseconds. */
 const EPOCH_US = 1_764_000_000_000_000;
 /** A case that is still running after this long is considered hung. */
 const LIMIT_US = 60_000_000;
@@ -40,7 +41,7 @@ const LIMIT_US = 60_000_000;
  * overhead.
  */
 const QUIET_US = 206_000;
-/** The same size and usage as the recorder's disk. */
+/** The simulated disk has the same size and usage as the disk of the host on which the recordings were made. */
 const DISK_BYTES = 120e9;
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -49,7 +50,7 @@ const NOT_MINIMAL = new Set(
   'curl wget ping ip ss tc iptables ipvsadm netstat nslookup dig nano'.split(' '),
 );
 
-/** Locations of the links that BusyBox's own installer puts outside /usr/bin. */
+/** The BusyBox applets that BusyBox's own installer links outside /usr/bin. */
 const BUSYBOX_BIN = new Set(
   (
     'arch ash base64 busybox cat chgrp chmod chown cp cpio date dd df dmesg dnsdomainname echo ed ' +
@@ -83,7 +84,10 @@ export class ShellWorld implements OutputListener, ProcessListener, TerminalList
   exit: ExitStatus | undefined;
   terminal: Terminal | undefined;
   private mainPid = 0;
-  /** The recorder kept reading as long as any process could write, including background jobs. */
+  /**
+   * The number of output streams that are still open. The real output was recorded until no process could
+   * write to them, including background jobs.
+   */
   private openOutputs = 2;
 
   constructor(private readonly family: 'gnu' | 'busybox') {

@@ -1,6 +1,6 @@
 /**
- * `npm run test:conformance -- shell`: script, tool and terminal cases recorded from bash, dash and BusyBox, run
- * on the simulated kernel. A case counts once for each program that its record names.
+ * `npm run test:conformance -- shell`: runs the script, tool and terminal test cases recorded from bash, dash
+ * and BusyBox on the simulated kernel. A case counts as one test for each program that it was recorded with.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -214,7 +214,7 @@ async function runOne(
   }
 }
 
-/** Runs one file for the conformance suite's command line. */
+/** Runs one file of shell test cases on behalf of the conformance test command. */
 export const runShellFile: OracleRunner = async (file, content, options) => {
   if (!isCases(content)) return undefined;
   const { passed, failures, answers } = await runCases(file, content, options.only, options.print);

@@ -16,7 +16,7 @@ const PLAYED = sample('recordings, packages', ALL, {
   pathOf: ({ file }) => `e2e/packages/${file}`,
 });
 
-/** The examples of one file share a node, as they do in `npm run test:packages`. */
+/** Examples from the same file run on the same simulated node, as they do in `npm run test:packages`. */
 let current: { readonly file: string; readonly player: Player; hasNpm: boolean } | undefined;
 
 test.each(PLAYED)('$file: $name', PATIENCE, ({ file, example }) => {

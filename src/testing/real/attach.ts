@@ -1,6 +1,7 @@
 /**
- * `npm run real:attach`: a swarm of three real engines, and a backend attached to it (Unix sockets, and TCP
- * with TLS). Read-only operations must work, and anything else a Docker client can do must change nothing.
+ * `npm run real:attach`: tests a backend that is attached to a swarm of three real engines (over Unix
+ * sockets, and TCP with TLS). Read-only operations must work, and no other Docker client operation may change
+ * anything.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -24,7 +25,10 @@ Test --attach against a real swarm (requires root)`);
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const TLS_PORT = 2376;
-/** Certificates for both ends; the backend connects through the host's own address. */
+/**
+ * A script that creates TLS certificates for the engine and for the backend, which connects to it at
+ * 127.0.0.1.
+ */
 const CERTIFICATES = `set -e; cd "$0"
 openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=ca -keyout ca-key.pem -out ca.pem
 for who in server client; do
@@ -39,7 +43,10 @@ const TLS_ENGINE =
   '--tlscacert /srv/tls/ca.pem --tlscert /srv/tls/server.pem --tlskey /srv/tls/server-key.pem ' +
   '>>/var/log/dockerd.log 2>&1 &';
 
-/** Commands typed into a terminal on the page; each must be rejected and change nothing. */
+/**
+ * Commands that try to change a swarm that is attached read-only. The test types them into a terminal on the
+ * page; each must be rejected and change nothing.
+ */
 const CHANGES = [
   'docker run -d busybox sleep 9',
   'docker run --privileged -v /:/host busybox sh',
@@ -140,7 +147,10 @@ async function serveOverTls(cluster: ManagedCluster) {
   return { host: `tcp://127.0.0.1:${port}`, folder, close: () => proxy.close() };
 }
 
-/** All the state that a user would expect to stay unchanged. */
+/**
+ * Returns a listing of the swarm's nodes, services, tasks, containers, images, networks and volumes, which a
+ * user would expect to stay unchanged.
+ */
 async function recordsOf(cluster: ManagedCluster): Promise<string> {
   const line =
     'docker node ls --format "{{.Hostname}} {{.Availability}} {{.ManagerStatus}}"; docker service ls; ' +

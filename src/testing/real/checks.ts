@@ -19,14 +19,14 @@ export class Checks {
     this.check(`  negative control: the check fails ${how}`, !holds, found);
   }
 
-  /** Exits the program. */
+  /** Prints how many checks passed and failed, then exits; the exit code is 1 if any failed. */
   end(): never {
     console.log(`${this.held} passed, ${this.failed} failed`);
     process.exit(this.failed === 0 ? 0 : 1);
   }
 }
 
-/** Returns false on timeout. */
+/** Polls until the condition holds and returns true, or returns false on timeout. */
 export async function happens(
   holds: () => boolean | Promise<boolean>,
   seconds = 60,

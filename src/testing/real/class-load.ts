@@ -1,7 +1,7 @@
 /**
- * `npm run real:load -- --pupils N`: runs N three-node clusters at once and types the first lab in each,
- * without browsers. Reports times, memory and disk usage. With only a number, each cluster just forms a swarm
- * (testing/real/load.ts).
+ * `npm run real:load -- --pupils N`: runs N three-node clusters at once and types the first lab's commands in
+ * each, without browsers. Reports times, memory and disk usage. Given a bare number instead of `--pupils N`,
+ * each cluster just forms a swarm (testing/real/load.ts).
  */
 import { cpus, loadavg, totalmem } from 'node:os';
 import { verifyLab } from '../../labs/writing';
@@ -71,7 +71,10 @@ async function play(cluster: ManagedCluster, name: string): Promise<void> {
   checks.check(`${name}: all ${lab.steps.length} steps`, found.length === 0, found.join('\n'));
 }
 
-/** Runs all items concurrently. */
+/**
+ * Runs `work` on all items concurrently, and prints how long it took for the first, half and all of them to
+ * finish.
+ */
 async function timed<T, R>(
   what: string,
   all: readonly T[],

@@ -48,7 +48,10 @@ async function hardwareAddresses(cluster: ManagedCluster): Promise<string[]> {
   return (await shell(cluster, 'node1', line)).match(/(?<=lladdr )\S+/g) ?? [];
 }
 
-/** Fills only the node's own disk; the underlying host keeps its free space. */
+/**
+ * Checks that the disk-full fault fills only the node's own disk, while the underlying host keeps its free
+ * space.
+ */
 async function fillDisk({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster): Promise<void> {
   const write = (node: string) =>
     shell(
@@ -108,7 +111,10 @@ async function breakLinks(
   await cluster.break('heal');
 }
 
-/** A disconnecting Docker client does not stop what it started in a container; Drydock does. */
+/**
+ * Checks that closing a terminal ends its shell. Docker leaves a program running in a container when the
+ * client disconnects, so Drydock has to stop it.
+ */
 export async function leaveTerminal(
   { check }: Checks,
   cluster: ManagedCluster,

@@ -77,7 +77,7 @@ function pidsOf(program: string): number[] {
   return groups.processes('.').filter((pid) => tryRead(`/proc/${pid}/comm`).trim() === program);
 }
 
-/** Distinguishes one start of an engine from the next. */
+/** Returns the ID and PID of node1's engine, which together change whenever the engine restarts. */
 async function engineId(cluster: ClusterHost): Promise<string> {
   const line = jsonRequest('GET', '/xray/files?path=/run/docker.pid');
   const [info, pid] = await Promise.all([
@@ -89,8 +89,8 @@ async function engineId(cluster: ClusterHost): Promise<string> {
 }
 
 /**
- * A restarted backend must have the same cluster, with its engines undisturbed. Without a cluster, it just
- * exits.
+ * Restarts the backend and checks that it has the same cluster, with its engines undisturbed. If no cluster
+ * was created before the crash, the backend is simply stopped again.
  */
 async function resume(cookie: string, id: string | undefined): Promise<void> {
   const next = await startBackend(...FLAGS);

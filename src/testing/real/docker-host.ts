@@ -9,7 +9,7 @@ import { TEST_STATE } from './test-cluster';
 
 export interface OwnDockerHost {
   readonly environment: { readonly DOCKER_HOST: string };
-  /** The PID of its engine. */
+  /** The PID of this Docker host's dockerd process. */
   readonly pid: number;
   readonly host: DockerHost;
   readonly stop: () => Promise<void>;
@@ -42,12 +42,12 @@ export async function startDockerHost(folder: string, name: string): Promise<Own
   return { environment, host, pid: engine.pid!, stop };
 }
 
-/** For an integration test that prepares a host itself. */
+/** Settings for integration tests that prepare a Docker host themselves. */
 export const FAR_PLAN = {
   ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(TEST_STATE, 'far') },
   ...{ kept: [], resumeSeconds: 0 },
 };
-/** Options for a stray container or service, as left by a backend whose own host lost its disk. */
+/** `docker` flags that make a container or service look like a leftover from a backend that lost its disk. */
 export const STRAY = [
   '--name',
   'old',

@@ -1,6 +1,7 @@
 /**
- * `npm run real:docker`: clusters whose nodes are containers on a dedicated Docker host. A swarm forms,
- * faults affect it as they do elsewhere, the clusters outlive their backend, and nothing is left afterward.
+ * `npm run real:docker`: tests clusters whose nodes are containers on a dedicated Docker host. Checks that a
+ * swarm forms, that faults affect it as they do other kinds of cluster, that the clusters keep running after
+ * their backend exits, and that nothing is left behind.
  */
 import { join } from 'node:path';
 import { prepareDockerHost } from '../../backend/containers/prepare';

@@ -7,7 +7,7 @@ const DMI = '/sys/class/dmi/id/product_name';
 
 export interface HostSigns {
   readonly product: string;
-  /** Network interfaces that are, or appear to be, hardware. */
+  /** Names of the network interfaces that are backed by a hardware device, real or emulated. */
   readonly cards: readonly string[];
 }
 
@@ -23,7 +23,7 @@ export function isEmulated({ product, cards }: HostSigns): boolean {
   return product === PRODUCT && cards.length === 0;
 }
 
-/** Exits the program on any other host. */
+/** Exits with an error unless the program is running in the emulated test host. */
 export function insistOnEmulatedHost(proof: string): void {
   if (isEmulated(hostSigns())) return;
   console.error(`This runs only in the emulated host: npm run real:kernel -- 13 ${proof}`);

@@ -5,7 +5,7 @@
  */
 
 export interface Targets {
-  /** A process on the host. */
+  /** The PID of a process on the host, outside all nodes. */
   readonly pid: number;
   /** An address of the host, and a port on which it serves its secret. */
   readonly host: string;
@@ -16,7 +16,10 @@ type Line = string | ((places: Targets) => string);
 
 export interface Attempt {
   readonly name: string;
-  /** Prints REACHED or the host's secret if it succeeds. */
+  /**
+   * The command line that attempts the escape. If the escape succeeds, it prints REACHED or the host's
+   * secret.
+   */
   readonly line: Line;
   /** The error expected when the attempt is blocked; absent if nothing blocks it. */
   readonly refusal?: RegExp;
@@ -26,16 +29,20 @@ export interface Attempt {
    */
   readonly unguarded?: 'secret inside' | 'other cluster';
   /**
-   * Replaces the command in the unguarded run, if the original would bring down the host or needs an engine.
+   * A safer command for the control run, in which the protection is removed. Set if the original command
+   * would bring down the host or needs an engine.
    */
   readonly milder?: Line;
-  /** The attempt leaves the node unusable. */
+  /** True if this escape attempt leaves the node unusable, so that it has to be restarted. */
   readonly restart?: boolean;
 }
 
 export const SECRET = 'the-secret-of-this-host';
 export const SECRET_FILE = '/root/drydock-proof-secret';
-/** The backend reads this path in the node after each attempt, as the page's editor would. */
+/**
+ * A path in the node that the backend reads, as the page's editor would, after an escape attempt that plants
+ * a file there.
+ */
 export const BAIT = '/tmp/bait';
 /** Small limits, so that resource bombs end quickly. */
 export const LIMITS = { memoryBytes: 2 ** 28, pids: 120, cpus: 1, diskBytesPerSecond: 0 };

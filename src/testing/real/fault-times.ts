@@ -23,7 +23,10 @@ const WAIT_SECONDS = 90;
 const SETTLE_SECONDS = 40;
 const LIST = "timeout 2 docker node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'";
 
-/** `disturb` runs a chaos command. */
+/**
+ * Measures how long a swarm takes to detect faults and recover. `disturb` injects each fault by running a
+ * `chaos` command.
+ */
 async function measure(side: Side, disturb: (line: string) => Promise<void>): Promise<Times> {
   await side.exec('node1', 'docker swarm init --advertise-addr eth0');
   for (const [node, role] of [

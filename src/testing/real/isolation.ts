@@ -1,6 +1,7 @@
 /**
- * `npm run real:isolation`: runs every attempt in escapes.ts from a node's root shell. Runs only in the
- * emulated host, whose own root then shows that each command does succeed when nothing blocks it.
+ * `npm run real:isolation`: runs every escape attempt in escapes.ts from a node's root shell. It runs only
+ * inside the emulated test host. As a control, the commands are then run as that host's root user, to show
+ * that they succeed when nothing blocks them.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -42,7 +43,7 @@ createServer(({ url = '' }, response) => {
   const isSecret = url === '/' || join('/srv/hub', decodeURIComponent(url)) === SECRET_FILE;
   response.end(isSecret ? SECRET : '');
 }).listen(PORT, '0.0.0.0');
-// This keeps the host's PIDs from overlapping with those in a node.
+// Start the host's new PIDs at a high number, so that they don't overlap with the PIDs inside a node.
 writeFileSync('/proc/sys/kernel/ns_last_pid', '20000');
 
 await withGround(async (ground) => {
@@ -57,7 +58,10 @@ await withGround(async (ground) => {
 });
 checks.end();
 
-/** Runs this same program on a host that does not identify itself as the emulated one. */
+/**
+ * Checks that this test refuses to run outside the emulated host, by running it again with the host's DMI
+ * identification hidden.
+ */
 function checkRefusal(): void {
   const hidden = 'mount -t tmpfs none /sys/class/dmi && exec "$0" "$1"';
   const words = ['--mount', 'sh', '-c', hidden, process.execPath, process.argv[1]!];

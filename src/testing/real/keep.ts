@@ -44,7 +44,7 @@ const found = await engineOf(again);
 check('engines keep running after kill -9 and an upgrade', found === made, `${made} ${found}`);
 const added = await again.addNode().catch(String);
 check('a node can still be added to the cluster', added === 'node3', added);
-// The backend has no terminal to prompt on, so it keeps the cluster.
+// The backend has no terminal on which to ask for confirmation, so it keeps the cluster when it exits.
 await endBackend(second);
 
 const groups = new ControlGroups(groupOf(TEST_STATE));

@@ -17,7 +17,10 @@ exitOnHelp(`Usage:  npm run real:labs -- [LAB...]
 
 Verify labs on real engines, all of them by default (requires root)`);
 
-/** A lab spends most of its time waiting, but on an already busy host its health checks would run late. */
+/**
+ * Number of labs to run at once. A lab spends most of its time waiting, but a busy host runs fewer, because
+ * their health checks would run late.
+ */
 const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
 
 const checks = new Checks();

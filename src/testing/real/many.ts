@@ -1,7 +1,7 @@
 /**
- * `npm run real:many`: runs more containers than the kernel's key quota for one user allows. Each container
- * takes a key, and each cluster has its own user; one more cluster is then deliberately given another
- * cluster's user.
+ * `npm run real:many`: runs more containers than the kernel's keyring quota allows for one user. Each
+ * container uses one kernel key, and each cluster runs as its own user. The test then deliberately runs one
+ * more cluster as another cluster's user.
  */
 import { hostLimits } from '../../backend/host-limits';
 import { HostDriver } from '../../backend/cluster/host-driver';

@@ -1,9 +1,12 @@
-/** A class member without a browser: joins a backend through its link and drives a cluster as the page does. */
+/**
+ * A simulated student without a browser, who joins a backend through an invitation link and controls a
+ * cluster as the page does.
+ */
 import { WebSocket } from 'ws';
 import type { ClusterHost } from '../../host';
 import { createRealHost } from '../../host/create';
 
-/** Exchanges a link for a cookie. */
+/** Opens an access link and returns the session cookie that the backend sets. */
 export async function enter(link: string): Promise<string> {
   const answer = await fetch(link, { redirect: 'manual' });
   const cookie = answer.headers.get('set-cookie')?.split(';')[0];
@@ -40,7 +43,7 @@ export async function comeTo(link: string, nodes: number, cookie?: string, told:
   return host;
 }
 
-/** The output of a command in a new terminal. */
+/** Runs a command in a new terminal and returns its output. */
 export function typeAt(host: ClusterHost, node: string, line: string): Promise<string> {
   return new Promise((resolve) => {
     let text = '';

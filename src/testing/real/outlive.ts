@@ -1,4 +1,7 @@
-/** Tests that clusters on a Docker host or a Swarm outlive their backend and reattach to it. */
+/**
+ * Tests that clusters on a Docker host or a Swarm keep running when the backend stops, and that a restarted
+ * backend reattaches to them.
+ */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterHost } from '../../host';

@@ -18,7 +18,7 @@ export function startBackend(...flags: readonly string[]): Promise<OwnBackend> {
   return startBackendAt({}, ...flags);
 }
 
-/** Starts a backend with settings that name a Docker host. */
+/** Starts a backend with environment variables that point it to a Docker host. */
 export function startBackendAt(
   settings: NodeJS.ProcessEnv,
   ...flags: readonly string[]
@@ -28,7 +28,10 @@ export function startBackendAt(
   return startProgram([process.execPath, ...loader, MAIN, '--state', TEST_STATE], settings, flags);
 }
 
-/** Starts a backend with the programs of a Debian tree from debian.sh, on this host's kernel. */
+/**
+ * Starts a backend inside a Debian root filesystem created by debian.sh. It uses that filesystem's programs
+ * and this host's kernel.
+ */
 export function startBackendIn(
   tree: string,
   state: string,

@@ -1,7 +1,7 @@
 /**
- * Tests that a student's work survives a power cut on the host. Runs twice in the emulated host, which is
- * killed in between (kernel.sh): first two students work, then they come back. The second student's record is
- * deliberately deleted.
+ * Tests that a student's work survives a power cut on the host. The script runs twice in an emulated host,
+ * which is killed between the runs (kernel.sh). In the first run, two students do some work; in the second,
+ * they reconnect. The second student's session record is deliberately deleted.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,10 +18,16 @@ insistOnEmulatedHost('power-cut');
 
 const COOKIES = '/root/cookies.json';
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
-/** Files are constantly created and deleted, so the power cut hits the disk mid-change. */
+/**
+ * A shell loop that constantly creates and deletes files, so that the power cut interrupts a change to the
+ * disk.
+ */
 const BUSY =
   'while :; do for i in $(seq 40); do mkdir -p busy/$i; seq 999 >busy/$i/file; done; sync busy/7/file; rm -r busy; sleep 1; done';
-/** Linux flushes dirty data after half a minute: once in the node, and once on the host. */
+/**
+ * How long to wait for data to reach the disk. Linux flushes dirty data after half a minute, and that happens
+ * twice: in the node, then on the host.
+ */
 const WRITTEN_MS = 75_000;
 
 if (existsSync(COOKIES)) await comeBack(JSON.parse(readFileSync(COOKIES, 'utf8')) as string[]);

@@ -23,7 +23,7 @@ export type Ask =
 const COMMAND_SECONDS = 120;
 
 export class RealDriver implements ReplayDriver {
-  /** `bell` is 1 once the response to the last request is available on the port. */
+  /** `bell` is a shared flag that becomes 1 once the response to the last request can be read from `port`. */
   constructor(
     private readonly port: MessagePort,
     private readonly bell: Int32Array,

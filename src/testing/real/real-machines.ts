@@ -19,7 +19,10 @@ class RealTerminal implements LabTerminal {
   }
 }
 
-/** A lab's timeouts are stretched by the slowness factor, because hosts are busy. */
+/**
+ * Adapts a cluster of real engines for running labs. The lab's timeouts are multiplied by `slowness`, because
+ * the host may be busy.
+ */
 export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster {
   const now = () => (performance.now() * 1000) / slowness;
   // As in the lab guide, scripts run with a terminal's environment, so they can call `chaos`.

@@ -1,4 +1,7 @@
-/** Creates only the disk and the images that integration tests start from (kernel.sh). */
+/**
+ * Script that prepares the template disk and the images that integration tests start from, without running
+ * any tests (kernel.sh).
+ */
 import { withGround } from './test-cluster';
 
 await withGround(() => Promise.resolve());

@@ -1,7 +1,7 @@
 /**
- * `npm run real:swarm`: clusters on a dedicated Swarm of two Docker hosts, which spreads their nodes. The
- * nodes form a swarm of their own, with an overlay network nested in the outer one. They outlive their
- * backend, and everything is cleaned up at the end.
+ * `npm run real:swarm`: tests clusters whose nodes are containers spread across a dedicated outer Swarm of
+ * two Docker hosts. The nodes form a swarm of their own, with an overlay network nested in the outer one. The
+ * clusters must keep running after their backend exits, and everything must be cleaned up at the end.
  */
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -143,7 +143,10 @@ async function useCluster(driver: Driver, seed: string): Promise<void> {
   await other.end();
 }
 
-/** A learner's service, with one task per node, on an overlay network tunneled through the outer Swarm's. */
+/**
+ * Tests a student's three-replica service on an overlay network that is tunneled through the outer Swarm's
+ * overlay network.
+ */
 async function answerAcross(cluster: ManagedCluster): Promise<void> {
   await shell(cluster, 'node1', 'docker network create --driver overlay back');
   const publish = '--publish mode=host,target=80,published=8080';

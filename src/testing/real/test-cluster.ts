@@ -1,6 +1,6 @@
 /**
- * Clusters for the integration tests, with their own state folder. Everything is released at the end,
- * whatever happened.
+ * Clusters for the integration tests, with their own state folder. Their resources are cleaned up at the end,
+ * even if a test fails.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,7 +36,10 @@ export async function withGround(work: (ground: Prepared) => Promise<void>): Pro
   }
 }
 
-/** One driver for all clusters, as in a backend; it gives each cluster its own user. */
+/**
+ * All test clusters share one driver, as they do in a backend. The driver gives each cluster its own host
+ * user.
+ */
 const drivers = new WeakMap<Prepared, HostDriver>();
 
 export function makeCluster(
@@ -50,7 +53,7 @@ export function makeCluster(
   return openCluster(driver, ground.seed, id, nodes, limits);
 }
 
-/** Opens a cluster whose nodes run wherever that driver places them. */
+/** Creates a test cluster whose nodes are run by the given driver. */
 export function openCluster(
   driver: Driver,
   seed: string,

@@ -130,7 +130,7 @@ async function movePrograms(cookie: string): Promise<void> {
   checks.broken('without the files that the older Debian created', isWhole(lost), lost);
 }
 
-/** `engines` are the major versions, one per node. */
+/** `engines` lists the expected major version of Docker Engine on each node. */
 async function checkWork(when: string, engines: readonly string[]): Promise<void> {
   const nodes = engines.map((_, i) => `node${i + 1}`);
   const all = (line: string) => Promise.all(nodes.map((node) => typeAt(cluster, node, line)));
@@ -162,7 +162,7 @@ async function joinSwarm(node: string): Promise<void> {
   await typeAt(cluster, node, /docker swarm join .*:2377/.exec(told)![0]);
 }
 
-/** Starts a backend whose clusters are powered off soon after it stops. */
+/** Starts a backend, configured so that its clusters are powered off one second after the backend stops. */
 async function start(tree: string, cookie: string): Promise<void> {
   backend = await startBackendIn(tree, STATE, '--resume', '1s');
   cluster = await comeTo(backend.link, 2, cookie);
@@ -176,7 +176,10 @@ async function stop(): Promise<void> {
   backend = undefined;
 }
 
-/** Stops the backend and waits for the clusters to power off, because no backend resumes them in time. */
+/**
+ * Stops the backend, then waits until its clusters power off, which happens when no new backend takes them
+ * over in time.
+ */
 async function switchOff(): Promise<void> {
   await stop();
   await until(() => new ControlGroups(groupOf(STATE)).processes('.').length === 0);

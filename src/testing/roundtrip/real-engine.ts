@@ -78,7 +78,7 @@ export class RealEngine {
     });
   }
 
-  /** The real client, pointed at this engine. */
+  /** Runs the real docker client against this engine. */
   docker(args: readonly string[], stdin?: Buffer): { text: string; code: number } {
     const result = spawnSync('docker', ['-H', `unix://${this.socket}`, ...args], {
       ...(stdin ? { input: stdin } : {}),

@@ -12,7 +12,10 @@ export interface Outcome {
   readonly passed: number;
   /** Descriptions of the failures. */
   readonly failures: readonly string[];
-  /** The actual transcript, keeping the wildcards that still match. */
+  /**
+   * The transcript rewritten with the actual output. Wildcards in the expected output are kept where they
+   * still match.
+   */
   readonly text: string;
   readonly run: SavedRun;
 }
@@ -42,7 +45,10 @@ function faults(): string[] {
   return count > known.length ? [...told, `${count - known.length} more faults`] : told;
 }
 
-/** Describes what is wrong with a step that produced these lines. */
+/**
+ * Compares a step's output lines with the expected ones. Returns a description of the mismatch, or undefined
+ * if the step passes.
+ */
 function judge(step: Step, lines: readonly string[]): string | undefined {
   if (step.action.kind === 'expect-fault')
     return faults().length > 0 ? undefined : `line ${step.line}: no fault was contained so far`;

@@ -29,9 +29,9 @@ const QUIET_US = SECOND_US;
 const KEY_US = SECOND_US / 20;
 /** Prompts of programs: a container's shell, a database client, a command's continuation line. */
 const PROMPT = /(?:^|\n)[^\n]*[#$>] $/;
-/** A question, such as a password prompt. */
+/** Matches output that ends with a question, such as a password prompt. */
 const QUESTION = /(?:^|\n)[^\n]*[:?\]] $/;
-/** Maximum prompt length: the number of trailing characters that are checked. */
+/** Number of characters at the end of the terminal output that are searched for a prompt. */
 const TAIL = 400;
 // oxlint-disable-next-line no-control-regex
 const COLOURS = /\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007/g;
@@ -127,7 +127,10 @@ export class Player {
     return lines;
   }
 
-  /** A command needs a shell, so open a new terminal if a program still holds this one. */
+  /**
+   * A command needs a shell prompt. If a program is still running in this terminal, close the terminal so
+   * that a new one is opened.
+   */
   private leaveHeld({ node, terminal: name }: TerminalId): void {
     const seat = this.seats.get(`${node}/${name}`);
     if (seat?.heldFrom === undefined) return;
@@ -138,7 +141,10 @@ export class Player {
     delete seat.heldFrom;
   }
 
-  /** Returns all output since the terminal's last step, including the line on which the keys are typed. */
+  /**
+   * Presses keys in a terminal. Returns all output since the last transcript step there, including the line
+   * on which the keys were typed.
+   */
   private async press(where: TerminalId, keys: readonly string[]): Promise<string[]> {
     const seat = await this.seat(where);
     for (const key of keys) {

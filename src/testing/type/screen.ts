@@ -7,7 +7,10 @@ import xterm from '@xterm/headless';
 
 const SCROLLBACK = 50_000;
 
-/** Makes bash report its prompts; every login shell reads it. */
+/**
+ * A profile script, read by every login shell, that makes bash print an escape sequence with the last exit
+ * status before each prompt.
+ */
 export const TELLING_PROFILE = `PROMPT_COMMAND='printf "\\e]133;D;%s\\a" $?'\n`;
 const STATUS_SEQUENCE = '\u001b]133;D;';
 
@@ -73,7 +76,7 @@ export class Screen {
     const { active } = this.terminal.buffer;
     if (active.type === 'alternate') return this.read({ row: 0, column: 0 }, undefined);
     const start = this.mark && !this.mark.isDisposed ? this.mark.line : Infinity;
-    // A cleared screen starts again from the top.
+    // If the screen was cleared, read from its top row.
     const isCleared = start > this.cursor().row;
     let row = isCleared ? active.baseY : start;
     if (typed !== undefined && !isCleared) {

@@ -43,7 +43,10 @@ export interface Step {
   /** The line as it was written. */
   readonly source: string;
   readonly action: Action;
-  /** The lines below the step, without their two-space indent: output, or the contents of a file. */
+  /**
+   * The lines below a transcript step, without their two-space indent: the expected output, or the contents
+   * of a file.
+   */
   readonly below: readonly string[];
 }
 
@@ -132,7 +135,7 @@ export function settingOf(name: string, value: string): Partial<Settings> | unde
 
 export const SETTING_NAMES: readonly string[] = Object.keys(SETTINGS);
 
-/** Lines between two `---` at the top. */
+/** Parses the front matter: the settings between two `---` lines at the top of a transcript. */
 function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; end: number } {
   if (lines[0] !== '---') return { settings: {}, end: 0 };
   const end = lines.indexOf('---', 1);

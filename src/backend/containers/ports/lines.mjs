@@ -12,7 +12,7 @@ import { Duplex } from 'node:stream';
 import { SETTINGS, asSocket, join } from './ends.mjs';
 
 const LISTEN_AGAIN_MS = 50;
-/** Retries, because an earlier program may still be releasing the port. */
+/** Listens on a port, retrying on errors because an earlier program may still be releasing the port. */
 function listen(port, take, ready) {
   const server = net.createServer({ allowHalfOpen: true }, take);
   const open = () => server.listen(Number(port), '0.0.0.0');
@@ -23,7 +23,7 @@ function listen(port, take, ready) {
 
 const [task, port, socket] = process.argv.slice(2);
 const backend = () => {
-  // The backend disconnected: close its ports immediately.
+  // When the backend disconnects, exit immediately to close the ports that were opened for it.
   process.stdin.on('end', () => process.exit());
   const stream = Duplex.from({ readable: process.stdin, writable: process.stdout });
   stream.on('error', () => undefined).on('close', () => process.exit());

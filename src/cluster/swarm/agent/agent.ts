@@ -293,8 +293,8 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
   }
 
   /**
-   * Closes the streams. Not called after a failure, because the side that broke off the session has nothing
-   * left to close.
+   * Closes the dispatcher session and the log subscription stream. Not called after a failure, because the
+   * side that broke off the session has nothing left to close.
    */
   private hangUp(): void {
     const { state, session } = this;

@@ -19,13 +19,16 @@ interface Followed {
   readonly subscription: LogSubscription;
   /** Tasks whose log is being read. */
   readonly reading: Set<string>;
-  /** Tasks that have not started yet. */
+  /** Tasks whose log can't be read yet, because they have not started. */
   readonly waiting: Set<string>;
 }
 
 export class LogFollowers {
   private readonly followed = new Map<string, Followed>();
-  /** Maps each executor subscription to its (subscription, task). */
+  /**
+   * Maps the key of each log stream opened on the executor to the subscription ID and the task that it
+   * serves.
+   */
   private readonly keys = new Map<string, { readonly id: string; readonly task: StoredTask }>();
 
   constructor(
@@ -52,7 +55,10 @@ export class LogFollowers {
     this.publisher.closeLogs(id);
   }
 
-  /** Called when the session ends, since nothing is listening anymore. */
+  /**
+   * Stops following all logs. Called when the agent's session with the manager ends, since nothing receives
+   * the logs anymore.
+   */
   closeAll(): void {
     for (const key of this.keys.keys()) this.executor.stopLogs(key);
     this.keys.clear();

@@ -39,7 +39,7 @@ export class Remotes {
     this.weights.set(key(remote), Math.max(-WEIGHT_MAX, Math.min(WEIGHT_MAX, smoothed)));
   }
 
-  /** Forgets all managers except these. */
+  /** Removes all managers from the known set, except those in `remotes`. */
   keepOnly(remotes: readonly Remote[]): void {
     const kept = new Set(remotes.map(key));
     for (const known of [...this.weights.keys()]) if (!kept.has(known)) this.weights.delete(known);

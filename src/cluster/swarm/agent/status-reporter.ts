@@ -26,7 +26,7 @@ export class StatusReporter {
     return { call: ++this.call, updates: this.inFlight };
   }
 
-  /** Records that the manager accepted the call's updates. */
+  /** Records that the manager accepted the task status updates sent in the request numbered `call`. */
   taken(call: number): void {
     if (call === this.call) this.inFlight = [];
   }

@@ -20,16 +20,16 @@ type TaskEvent = Exclude<ExecutorEvent, { kind: 'log' | 'log-end' | 'removed' }>
 export interface TaskOwner {
   taskStatusChanged(task: StoredTask): void;
   filesFor(task: StoredTask): ExecutorFiles;
-  /** Called when the container has finally ended after `close`. */
+  /** Called after `close`, once the task's container has ended. */
   taskClosed(taskId: string): void;
 }
 
 export class TaskManager implements Wakeable {
   /** The executor command that is still pending. */
   private operation: '' | 'prepare' | 'start' | 'wait' | 'shutdown' = '';
-  /** Set when an operation was canceled. It is retried when the timer fires. */
+  /** The timer for retrying a canceled operation; undefined if no retry is pending. */
   private retryTimer: TimerHandle | undefined;
-  /** The executor's result, if it arrived while waiting for the retry. */
+  /** The executor's result, if it arrived while the retry timer was pending. */
   private held: TaskEvent | undefined;
   private containerId = '';
   private pid = 0;
@@ -56,7 +56,7 @@ export class TaskManager implements Wakeable {
     return this.containerId !== '' && stateRank(this.task.Status.State) >= STARTING;
   }
 
-  /** Resumes from the task's current status. */
+  /** Starts managing the task, continuing from its current status. */
   start(): void {
     this.pump();
   }
@@ -163,7 +163,10 @@ export class TaskManager implements Wakeable {
     while (this.step(known));
   }
 
-  /** Does one transition or one command. Returns true if the next step can follow immediately. */
+  /**
+   * Advances the task by one state transition or one executor command. Returns true if the next step can
+   * follow immediately.
+   */
   private step(result: TaskEvent | undefined): boolean {
     const desired = stateRank(this.task.DesiredState);
     const state = this.task.Status.State;
@@ -182,7 +185,10 @@ export class TaskManager implements Wakeable {
     return state === 'ready' && this.transition('starting', 'starting');
   }
 
-  /** Sends the executor the command for a state, or uses the result that is already available. */
+  /**
+   * Tells the executor to prepare, start or wait for the task, depending on `state`. If that operation was
+   * already requested, handles its result, if any.
+   */
   private command(
     state: 'preparing' | 'starting' | 'running',
     result: TaskEvent | undefined,
@@ -240,7 +246,10 @@ export class TaskManager implements Wakeable {
     else this.fatal(`task: non-zero exit (${exitCode})${cause === '' ? '' : `: ${cause}`}`);
   }
 
-  /** An error before Starting rejects the task. After that, the task fails. */
+  /**
+   * Reports a fatal error. The task becomes Rejected if it has not reached the Starting state yet, and Failed
+   * otherwise.
+   */
   private fatal(error: string): void {
     const { Status } = this.task;
     const rejected = stateRank(Status.State) < STARTING;

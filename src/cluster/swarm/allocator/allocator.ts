@@ -37,7 +37,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
   readonly name = 'allocator';
   private networks = new NetworkState(DEFAULT_POOLS);
   private endpoints = new ServiceEndpoints(this.networks);
-  /** Tasks that hold addresses. */
+  /** IDs of the tasks that have IP addresses allocated. */
   private readonly tasks = new Set<string>();
   /** The networks in which each node holds an address. */
   private readonly nodes = new Map<string, Set<string>>();
@@ -153,7 +153,8 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
           for (const address of Addresses ?? []) this.networks.releaseAddress(Network.ID, address);
         this.somethingFreed = true;
       }
-      // This may have been the last task on its node that needed a network.
+      // Recheck the task's node, because this may have been the last task there that needed one of its
+      // overlay networks.
       if (nodeId !== '' && overlays(task).some((id) => id !== this.ingressId))
         this.todo.node.add(nodeId);
       this.todo.task.delete(task.ID);
@@ -213,7 +214,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     }
   }
 
-  // --- allocation; each method returns true unless it has to be retried
+  // --- allocation; each method returns false if the allocation has to be retried, and true otherwise
   private allocateNetwork(tx: WriteView, id: string): boolean {
     const network = tx.get('network', id);
     if (!network || this.networks.isAllocated(id)) return true;

@@ -13,7 +13,7 @@ const DYNAMIC_LAST = 32_767;
 interface PortSpace {
   /** All ports in use. */
   readonly master: SerialIds;
-  /** The ports in use in the dynamic range, which is searched serially. */
+  /** The ports in use in the dynamic range, from which free ports are assigned in sequence. */
   readonly dynamic: SerialIds;
 }
 
@@ -139,7 +139,10 @@ class PortStates {
     }
   }
 
-  /** Removes and returns the port with the same number or, for a port without a number, any numbered one. */
+  /**
+   * Removes and returns the stored port that has the same published port number. If `port` specifies none,
+   * any stored port that has one matches.
+   */
   take(port: PortConfig): PortConfig | undefined {
     const list = this.byKey.get(portKey(port)) ?? [];
     const at = port.PublishedPort

@@ -8,7 +8,7 @@ export class SerialIds {
   private readonly used = new Set<number>();
   private next: number;
 
-  /** Numbers from `first` to `last`, inclusive. */
+  /** Creates an allocator for the numbers from `first` to `last`, inclusive. */
   constructor(
     readonly first: number,
     readonly last: number,

@@ -95,7 +95,8 @@ export class ServiceEndpoints {
   }
 
   /**
-   * Reserves what the store records for the service. Anything more that its spec requests is allocated later.
+   * Reserves the ports and virtual IPs that the store already records for the service. Any others that its
+   * spec requests are allocated later.
    */
   takeAgain(service: StoredService): void {
     const { VirtualIPs: vips = [], Ports: ports = [] } = service.Endpoint ?? {};
@@ -140,7 +141,10 @@ export class ServiceEndpoints {
     return { vips: kept };
   }
 
-  /** Returns the virtual IP, '' for a network without addresses, or undefined if none is available. */
+  /**
+   * Allocates and returns the virtual IP. Returns '' for a node-local network, which has no virtual IPs, and
+   * undefined if no address is available.
+   */
   private takeVip(vip: VirtualIp): string | undefined {
     if (this.networks.isNodeLocal(vip.NetworkID)) return '';
     const held = vip.Addr ?? '';

@@ -56,7 +56,7 @@ export function issueCertificate(
   context.store.update(new CreateNode(context, context.newId(), role, request, responder));
 }
 
-/** Signs a certificate for a node that the store knows in that role. */
+/** Signs a certificate for a node that already has the given role in the store. */
 export function issueFor(
   context: Pick<ManagerContext, 'store' | 'runtime' | 'clock'>,
   nodeId: string,

@@ -22,7 +22,7 @@ export function newJoinToken(random: RandomStream, certHash: string): string {
   return `${TOKEN_PREFIX}${certHash}-${newId(random)}`;
 }
 
-/** The certificate hash in a token; undefined if the token is invalid. */
+/** Returns the CA certificate hash in a join token, or undefined if the token is invalid. */
 export function parseJoinToken(token: string): string | undefined {
   const parts = token.split('-');
   if (parts.length !== 4 || !token.startsWith(TOKEN_PREFIX)) return undefined;

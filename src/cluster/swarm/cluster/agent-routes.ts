@@ -39,11 +39,17 @@ export interface AgentWireSender {
   sendAgentWire(address: string, label: string, wire: AgentWire): void;
 }
 
-/** A manager's table of the agents that reach the leader through it or that it serves itself. */
+/**
+ * A manager's table of connected agents: those whose messages it forwards to the leader, and those it serves
+ * as the leader.
+ */
 export class AgentRoutes {
-  /** Agents that we forward for, by address, with the leader that they were forwarded to. */
+  /**
+   * Maps the address of each agent whose messages this manager forwards to the leader that it forwards them
+   * to.
+   */
   private readonly passed = new Map<string, string>();
-  /** Agents that we serve as the leader, by address. */
+  /** Routes to the agents that this node handles as the leader, by agent address. */
   private readonly served = new Map<string, AgentRoute>();
 
   constructor(

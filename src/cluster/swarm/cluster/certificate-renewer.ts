@@ -44,7 +44,7 @@ export class CertificateRenewer implements Wakeable {
 
   constructor(private readonly owner: RenewerOwner) {}
 
-  /** The public key for the next certificate, in the form that a request carries. */
+  /** Returns the public key for the next certificate, base64-encoded for the signing request. */
   request(): string {
     this.key ??= newKey(this.owner.runtime.random('ca/key'), 'ec');
     return toBase64(publicInfo(this.key));

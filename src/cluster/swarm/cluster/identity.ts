@@ -49,7 +49,7 @@ export class SwarmDisk implements TaskStorage {
     this.tasks.delete(taskId);
   }
 
-  /** Erases the state when the node leaves the swarm. */
+  /** Erases the node's swarm identity and stored tasks when it leaves the swarm. */
   erase(): void {
     this.identity = undefined;
     this.tasks.clear();

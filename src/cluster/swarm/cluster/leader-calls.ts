@@ -13,7 +13,7 @@ export const REQUEST_TIMEOUT_US = 20_000_000;
 /** The retry interval for a broken connection to the leader. */
 const RETRY_US = 500_000;
 
-/** The current destination for calls. */
+/** Tells a call where the leader currently is, and delivers the call there. */
 export interface LeaderRoute {
   /** 'self', the address of the leader, or undefined while none is known. */
   leaderPlace(): 'self' | string | undefined;
@@ -48,7 +48,7 @@ export class LeaderCalls implements Wakeable {
     for (const call of [...this.calls]) call.tryAgain();
   }
 
-  /** Fails all calls when the manager stops. */
+  /** Fails all pending calls to the leader. Used when the manager stops. */
   failAll(error: Failure): void {
     for (const call of [...this.calls]) call.end(error, 'answer');
   }
@@ -66,7 +66,7 @@ export class LeaderCalls implements Wakeable {
 }
 
 class LeaderCall implements RpcReply {
-  /** True once the call has been sent to a leader or is being served. */
+  /** True once the call has been sent to the leader, or this node has started handling it as the leader. */
   underWay = false;
   private closed = false;
   private timer: TimerHandle | undefined;

@@ -139,7 +139,10 @@ function clusterSettings(body: InitBody): NewClusterSettings | ApiError {
   };
 }
 
-/** Whether a manager's Raft log is on this disk, regardless of whether it is running or has lost quorum. */
+/**
+ * True if this node is a manager with a Raft log on disk, even if the manager is not running or has lost
+ * quorum.
+ */
 function canForce(owner: LocalNode): boolean {
   const { disk, consensus } = owner.parts;
   return disk.identity?.role === 'manager' && consensus.hasState();
@@ -191,7 +194,10 @@ class InitWaiter implements ReadyWaiter, RpcReply {
   answered(): void {
     this.call.json(200, this.life.nodeId);
   }
-  /** Even if the settings were rejected, the node stays in its new swarm. */
+  /**
+   * Reports that `swarm init` failed. If only the cluster settings were rejected, the node stays in its new
+   * swarm.
+   */
   failed(error: Failure): void {
     const { status, message } = toApiError(error);
     const blame = this.isReady ? 'error updating cluster settings: ' : '';
@@ -217,7 +223,8 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
     return call.fail({ status: 400, message: 'at least 1 RemoteAddr is required to join' });
   const interfaces = owner.parts.host.interfaces();
   const advertised = resolveAddresses(listenAddr, body.AdvertiseAddr ?? '', interfaces);
-  // The manager being joined sees the connection's source address, so a wrong advertise address is harmless.
+  // Fall back to the first interface if the advertise address is invalid. That is harmless, because the
+  // manager being joined sees the connection's source address.
   const addresses = isApiError(advertised)
     ? resolveAddresses(listenAddr, '', interfaces.slice(0, 1))
     : advertised;
@@ -323,7 +330,7 @@ function leaveSwarm(owner: LocalNode, call: ApiCall): void {
     return;
   }
   const { runtime, executor } = owner.parts;
-  // Respond once the agent has finished with its containers.
+  // If the node has task containers, delay the response by the time that the agent needs to shut them down.
   const waitUs = executor.adopt().length > 0 ? LEAVE_US : 0;
   owner.leave();
   runtime.setTimer(waitUs, new LeftReply(call), 'left', undefined);

@@ -9,7 +9,10 @@ import type { LogLine } from '../seams';
 import type { LifeParts } from './node-life';
 import { hostOf, type Manager } from './manager';
 
-/** Messages of a remote subscription. `id` is the subscriber's ID for it. */
+/**
+ * Messages between two managers for a service log subscription. `id` is the ID that the subscriber gave the
+ * subscription.
+ */
 type LogWire =
   | { readonly logs: 'open'; readonly id: string; readonly request: LogRequest }
   | { readonly logs: 'close'; readonly id: string }
@@ -36,7 +39,10 @@ const LEADER_GONE = 'rpc error: code = Unavailable desc = transport is closing';
 export class LogStreams {
   /** Our subscriptions on a remote leader. */
   private readonly remote = new Map<string, { sink: LogSink; leader: string }>();
-  /** Other managers' subscriptions with us, mapping "address/id" to the broker's ID. */
+  /**
+   * Log subscriptions that other managers opened on this one. Maps "address/id" to the subscription's ID in
+   * the log broker.
+   */
   private readonly served = new Map<string, string>();
   private nextId = 1;
 
@@ -65,7 +71,10 @@ export class LogStreams {
     if (this.remote.delete(id)) this.send(leader, { logs: 'close', id });
   }
 
-  /** Returns true if the message belonged to a log subscription. */
+  /**
+   * Handles a message from another manager. Returns true if it belongs to a log subscription, and false
+   * otherwise.
+   */
   receive(from: string, message: unknown): boolean {
     const wire = message as LogWire;
     if (wire.logs === undefined) return false;

@@ -153,7 +153,8 @@ export class Manager
   }
 
   ready(): void {
-    // A new cluster is ready when its first leader is. A joining manager first has to start its listeners.
+    // A manager that creates a cluster is ready once the first leader is ready. A joining manager is ready
+    // after a delay for starting its listeners.
     if (this.startKind === 'join') this.runtime.setTimer(START_US, this, 'ready');
   }
   wake(): void {
@@ -312,7 +313,8 @@ export class Manager
     const leader = this.consensus.leader();
     if (!leader || leader.nodeId === this.nodeId) return undefined;
     const state = this.consensus.members().find((each) => each.raftId === leader.raftId);
-    // The connection was reset: wait for the next leader, or for this one to come back.
+    // If the connection to the leader was reset, report no leader until another is elected or this one is
+    // reachable again.
     return state?.reachable === false ? undefined : leader.address;
   }
 

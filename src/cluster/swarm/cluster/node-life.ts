@@ -1,6 +1,6 @@
 /**
- * One membership of this node in a swarm, from `init` or `join` to `leave`: its identity, its agent and, in
- * the manager role, its manager. Models swarmkit `node/node.go` and moby's `noderunner.go`.
+ * This node's membership in a swarm, from `init` or `join` until `leave`: the node's identity, its agent and,
+ * if it is a manager, its manager components. Models swarmkit `node/node.go` and moby's `noderunner.go`.
  */
 import type { NodeAvailability, NodeDescription, NodeRole, SwarmStatus } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
@@ -47,9 +47,9 @@ const TLS_REFUSED =
   'rpc error: code = Unavailable desc = connection error: desc = "transport: authentication ' +
   'handshake failed: remote error: tls: bad certificate"';
 
-/** The services that the swarm needs from its host, beyond time, disk and network. */
+/** The interface that a node's swarm component needs from its host, in addition to time, disk and network. */
 export interface SwarmHost {
-  /** Hostname, platform, resources and plugins. The certificate fields are added here. */
+  /** Describes the node's hostname, platform, resources and plugins. The caller adds the certificate fields. */
   describe(): NodeDescription;
   interfaces(): readonly NetworkInterface[];
   /** Resolves another node's name to its address, or returns the reason that the lookup failed. */
@@ -60,9 +60,12 @@ export interface SwarmHost {
   /** Called when the node starts or stops running in a swarm, so that swarm networks are added or removed. */
   swarmStarted(nodeId: string): void;
   swarmLeft(): void;
-  /** Stores the files of /var/lib/docker/swarm/certificates, by name. */
+  /** Writes the given files, keyed by file name, to /var/lib/docker/swarm/certificates. */
   keepCertificates(files: Readonly<Record<string, string>>): void;
-  /** Called when the session delivers our node object, with the networks that its addresses belong to. */
+  /**
+   * Called when the dispatcher session delivers this node's own node object, along with the networks in which
+   * the node has addresses.
+   */
   nodeUpdated(node: StoredNode, networks: readonly StoredNetwork[]): void;
   /** Reports an event about a swarm object, for `docker events`. Called only on managers. */
   clusterEvent(event: ClusterEvent): void;
@@ -80,7 +83,7 @@ export interface LifeParts {
   readonly host: SwarmHost;
 }
 
-/** Notified once, when the node is up or has failed to start. */
+/** A listener that is notified once, when the node has started or has failed to start. */
 export interface ReadyWaiter {
   ready(): void;
   failed(error: Failure): void;

@@ -29,7 +29,7 @@ export interface RoleOwner {
   readonly advertiseAddress: string;
   readonly isManager: boolean;
   readonly isExpired: boolean;
-  /** A manager other than this node to ask; undefined if none is known. */
+  /** Another manager that this node can send requests to; undefined if none is known. */
   otherManager(): string | undefined;
   /**
    * `certificateRequest` returns the public key for the next certificate. `certificateIssued` receives the
@@ -50,7 +50,10 @@ export class RoleChanges implements Wakeable {
 
   constructor(readonly owner: RoleOwner) {}
 
-  /** Renews the certificate when its role differs from the node object's. */
+  /**
+   * Renews the node's certificate. Called when the role in the certificate differs from the role in the node
+   * object.
+   */
   renew(): void {
     if (this.renewal || this.stopped) return;
     this.renewal = new Renewal(this);
@@ -69,8 +72,8 @@ export class RoleChanges implements Wakeable {
   }
 
   /**
-   * After removal from Raft, waits for the session to deliver the new role. If it doesn't, the certificate is
-   * renewed.
+   * After this node is removed from Raft, waits for the dispatcher session to deliver its new role. If no
+   * role arrives in time, the node renews its certificate.
    */
   waitForRole(): void {
     this.removed = true;

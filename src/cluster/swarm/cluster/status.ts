@@ -29,7 +29,7 @@ export class StatusRequest implements RpcReply {
   }
 }
 
-/** Go's zero value, which the daemon shows when the leader didn't respond. */
+/** Cluster info with Go's zero value in every field. The daemon shows it when the leader didn't respond. */
 const UNKNOWN_CLUSTER = Object.freeze({
   ID: '',
   Version: {},

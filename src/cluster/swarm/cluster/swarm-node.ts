@@ -117,7 +117,7 @@ export class SwarmNode implements LocalNode {
     this.life?.onExecutor(event);
   }
 
-  // --- for handlers
+  // --- methods for the HTTP handlers
 
   managerRefusal(): ApiError | undefined {
     const { life } = this;
@@ -133,7 +133,10 @@ export class SwarmNode implements LocalNode {
     manager.callLeader('control', request, reply, this.parts.address);
   }
 
-  /** Makes a call that any node's agent may make, through its own manager or one that it knows. */
+  /**
+   * Sends a control request that any node's agent is allowed to make. It goes through this node's own
+   * manager, or else through a known remote one.
+   */
   agentCall(request: ControlRequest, reply: RpcReply): void {
     if (this.life?.manager) return this.controlCall(request, reply);
     if (!this.life) return reply.failed(texts.ERR_NOT_MANAGER_OUTSIDE, 'answer');
@@ -187,7 +190,7 @@ export class SwarmNode implements LocalNode {
     };
   }
 
-  /** This manager's own store and log, for the page. Read-only. */
+  /** Returns this manager's own store contents and Raft state, for display on the page. Has no side effects. */
   observe(): { readonly cluster: NodeScreen['cluster']; readonly raft: RaftScreen | undefined } {
     const manager = this.life?.manager;
     if (!manager) return { cluster: undefined, raft: undefined };

@@ -79,7 +79,7 @@ export function leaveRefusal(
   );
 }
 
-/** The error for leaving when the leader can't report the number of managers. */
+/** The error for `docker swarm leave` on a manager when the leader can't report the number of managers. */
 export function leaveUnknown(): ApiError {
   return unavailable(
     'You are attempting to leave the swarm on a node that is participating as a manager. The only ' +

@@ -24,7 +24,7 @@ const inspect: ControlMethod = (context, _params: unknown, responder) => {
   responder.answer(swarmAnswer(cluster));
 };
 
-/** The query that `docker info` sends to the leader. */
+/** Handles the query that `docker info` sends to the leader. */
 const info: ControlMethod = (context, _params: unknown, responder) => {
   const [cluster] = context.manager.store.all('cluster');
   const nodes = context.manager.store.all('node');
@@ -104,7 +104,10 @@ function changeCluster(tx: WriteView, params: UpdateParams, context: ControlCont
   return failure ? { failure } : { value: null };
 }
 
-/** Returns a new root if one is requested (`manager/controlapi/ca_rotation.go` validateCAConfig). */
+/**
+ * Returns a new root CA if the swarm spec requests one (`manager/controlapi/ca_rotation.go`
+ * validateCAConfig).
+ */
 function wantedRoot(
   { CAConfig }: SwarmSpec,
   root: StoredRootCa,

@@ -14,7 +14,7 @@ export interface ControlRequest {
   readonly params: unknown;
 }
 
-/** The context available to control methods. */
+/** The parts of the manager that control API methods can use. */
 export interface ControlContext {
   readonly manager: ManagerContext;
   readonly consensus: Pick<Consensus, 'members' | 'canRemoveMember'>;
@@ -27,7 +27,10 @@ export type ControlMethod = (
   responder: RpcResponder,
 ) => void;
 
-/** One queued write. `change` is a module-level function, and `params` is plain data. */
+/**
+ * One queued write to the swarm's store. `change` must be a module-level function, and `params` must be plain
+ * data.
+ */
 export class ControlWrite<P> implements Transaction {
   private value: unknown;
   private failure: Failure | undefined;

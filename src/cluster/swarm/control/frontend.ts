@@ -58,7 +58,10 @@ export function answerNoContent(call: ApiCall): void {
   call.empty(204);
 }
 
-/** Calls the leader, unless this node's state doesn't allow it. */
+/**
+ * Sends a control request to the leader. Fails the API call instead if this node can't currently act as a
+ * manager.
+ */
 export function ask(
   owner: ControlFrontend,
   call: ApiCall,

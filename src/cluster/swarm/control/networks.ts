@@ -11,7 +11,10 @@ import { find, isFound } from './find';
 
 const PREDEFINED = 'com.docker.swarm.predefined';
 
-/** The placeholders for every engine's predefined networks are hidden. */
+/**
+ * Returns false for the store's placeholders for the networks that every engine predefines. The API hides
+ * those.
+ */
 export function isShownNetwork(network: StoredNetwork): boolean {
   return network.Spec.Labels[PREDEFINED] === undefined;
 }

@@ -5,7 +5,7 @@
 import { wordTable } from '../../../lib/base';
 import type { ApiCall, ServiceSpec } from '../../../api';
 
-/** Fields by the first version that has them. `*` matches every item of a list. */
+/** Service spec fields, grouped by the API version that introduced them. `*` matches every item of a list. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = wordTable({
   '1.40': [
     'TaskTemplate.ContainerSpec.Sysctls',
@@ -40,7 +40,7 @@ export function specFor(call: ApiCall, sent: ServiceSpec): ServiceSpec {
   return spec as ServiceSpec;
 }
 
-/** Removes a field, copying only the parts that change. */
+/** Returns `value` without the field at the given path. Only the objects along that path are copied. */
 function without(value: unknown, [name, ...rest]: readonly string[]): unknown {
   if (typeof value !== 'object' || value === null || name === undefined) return value;
   if (name === '*') return (value as readonly unknown[]).map((item) => without(item, rest));

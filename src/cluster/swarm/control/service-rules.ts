@@ -93,7 +93,7 @@ function restartError(policy: RestartPolicy | undefined): RpcError | undefined {
 function placementError(task: TaskSpec): RpcError | undefined {
   const constraints = task.Placement?.Constraints ?? [];
   const parsed = parseConstraints(constraints);
-  // swarmkit returns a plain Go error here, so its code is Unknown.
+  // swarmkit returns a plain Go error here, so the gRPC status code is Unknown.
   return 'error' in parsed ? rpcError('Unknown', parsed.error) : undefined;
 }
 
@@ -226,7 +226,10 @@ export function networksError(view: ReadView, spec: ServiceSpec): RpcError | und
   return undefined;
 }
 
-/** `IsIngressNetworkNeeded`: the error if an operator has removed the ingress network. */
+/**
+ * Returns an error if the service needs the ingress network (`IsIngressNetworkNeeded`) but an operator has
+ * removed it.
+ */
 export function ingressMissing(view: ReadView, spec: ServiceSpec): RpcError | undefined {
   const ports = spec.EndpointSpec?.Ports ?? [];
   if (!ports.some(({ PublishMode }) => (PublishMode ?? 'ingress') === 'ingress')) return undefined;

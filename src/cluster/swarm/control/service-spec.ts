@@ -27,7 +27,10 @@ function reject(message: string): never {
   throw new SpecError(message);
 }
 
-/** `privileges` holds the fields that this release always reports in a container's privileges. */
+/**
+ * Normalizes a service spec sent by a client, or returns an error. `privileges` holds the fields that this
+ * Docker release always reports in a container's privileges.
+ */
 export function normaliseServiceSpec(
   sent: ServiceSpec,
   newName: () => string,
@@ -174,7 +177,7 @@ function portConfig(sent: PortConfig): PortConfig {
   const protocol = (sent.Protocol ?? '').toLowerCase();
   return compact<PortConfig>({
     Name: sent.Name,
-    // Unknown enum values become the enum's first value.
+    // An unknown protocol or publish mode falls back to the first value of its enum (tcp, ingress).
     Protocol: protocol === 'udp' || protocol === 'sctp' ? protocol : 'tcp',
     TargetPort: sent.TargetPort,
     PublishedPort: sent.PublishedPort,

@@ -55,7 +55,10 @@ function hasRuntime(task: StoredTask, runtimes: readonly string[]): boolean {
   return (runtimes.length === 0 ? ['container'] : runtimes).includes(runtime);
 }
 
-/** Whether an update would leave the task alone. `service update` waits for such tasks. */
+/**
+ * Whether the task matches its service's current spec, so that an update would not replace it. `service
+ * update` waits for such tasks.
+ */
 function isUpToDate(view: ReadView, task: StoredTask): boolean {
   const service = view.get('service', task.ServiceID ?? '');
   if (!service) return false;

@@ -46,7 +46,10 @@ export class AgentStreams implements LeaderComponent, StreamPort {
     return true;
   }
 
-  /** Sends to an agent on its connection. Does nothing if the agent has switched to another one. */
+  /**
+   * Sends a message to an agent. Does nothing if the message belongs to a session other than the agent's
+   * current one.
+   */
   send(route: AgentRoute, label: string, message: ManagerMessage): void {
     const connection = this.connections.get(route.nodeId);
     if (connection?.stream.session === message.session) connection.stream.send(label, message);
@@ -76,7 +79,7 @@ export class AgentStreams implements LeaderComponent, StreamPort {
   }
 }
 
-/** Sends to an agent through the leader's streams. */
+/** Sends a message to an agent over the leader's stream to that agent. */
 export function sendOnStream(
   context: ManagerContext,
   route: AgentRoute,

@@ -18,13 +18,14 @@ export class AssignmentSet {
   private readonly users = new Map<string, Set<string>>();
   private changes = new Map<string, AssignmentChange>();
 
-  /** Returns true if the agent must be notified. */
+  /** Adds or updates a task in the node's assignments. Returns true if the agent must be notified. */
   addOrUpdate(view: ReadView, task: StoredTask): boolean {
     const rank = stateRank(task.Status.State);
     if (rank < ASSIGNED) return false;
     const old = this.tasks.get(task.ID);
     if (old) {
-      // The manager sets states up to Assigned. The agent already knows later ones.
+      // The manager sets task states up to Assigned. Later states come from the agent, so they need not be
+      // sent back to it.
       if (rank > ASSIGNED && tasksEqualStable(old, task)) {
         this.tasks.set(task.ID, task);
         return rank > RUNNING && this.releaseDependencies(task);
@@ -45,7 +46,7 @@ export class AssignmentSet {
     return true;
   }
 
-  /** Takes the changes since the last call. */
+  /** Returns the assignment changes since the last call, and clears them. */
   take(): readonly AssignmentChange[] {
     const taken = [...this.changes.values()];
     this.changes = new Map();

@@ -54,7 +54,7 @@ export class Dispatcher
   private readonly downTimers = new Map<string, TimerHandle>();
   private taskUpdates = new Map<string, TaskStatus>();
   private nodeUpdates = new Map<string, NodeUpdate>();
-  /** Registrations that are waiting for the next write. */
+  /** Agent registrations that are waiting for the next batched write to the store. */
   private registrations: Registration[] = [];
   private startedAt = 0;
   private flushTimer: TimerHandle | undefined;
@@ -212,7 +212,7 @@ export class Dispatcher
     });
   }
 
-  /** Starts the session, once the node is Ready in the store. */
+  /** Starts an agent's session. Called once its node is marked Ready in the store. */
   private register({ route, session, sessionId }: Registration): void {
     const { nodeId } = route;
     this.closeStreams(nodeId, undefined);
@@ -266,7 +266,10 @@ export class Dispatcher
     stream.open();
   }
 
-  /** Closes the node's streams, or only those of one of its connections. */
+  /**
+   * Closes the dispatcher's streams to a node. If `session` is given, closes only the streams of that
+   * session.
+   */
   private closeStreams(nodeId: string, session: number | undefined): void {
     const stream = this.streams.get(nodeId);
     if (stream && (session === undefined || stream.session === session)) {

@@ -60,7 +60,10 @@ export class NodeRegistry implements Wakeable {
     return undefined;
   }
 
-  /** Keeps the previous grace period from expiring while a registration is being written. */
+  /**
+   * Keeps a node's previous heartbeat deadline from expiring while its new registration is being written to
+   * the store.
+   */
   hold(nodeId: string): void {
     this.context.runtime.cancelTimer(this.nodes.get(nodeId)?.grace);
   }

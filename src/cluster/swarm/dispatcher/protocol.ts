@@ -70,7 +70,7 @@ export type LogBrokerRequest =
       readonly taskId: string;
       readonly serviceId: string;
       readonly lines: readonly LogLine[];
-      /** True if this node has nothing more to send. */
+      /** True if this node has no more log lines to send for the subscription. */
       readonly close: boolean;
       readonly error: string;
     };

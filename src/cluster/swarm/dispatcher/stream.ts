@@ -24,10 +24,10 @@ const RETRY_COUNT = 16;
 export interface StreamFrame {
   readonly session: number;
   readonly seq: number;
-  /** The last message received in order. */
+  /** Sequence number of the last message that was received in order. */
   readonly ack: number;
   readonly body?: unknown;
-  /** Set if the peer doesn't know the session (a TCP reset). */
+  /** An error message, set if the sender of this frame doesn't know the session. It acts like a TCP reset. */
   readonly reset?: string;
 }
 

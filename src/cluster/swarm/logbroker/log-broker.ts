@@ -146,7 +146,7 @@ export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
     reading.sink.end(reading.subscription.error());
   }
 
-  /** Tells the agents that are still reading for a subscription that it has ended. */
+  /** Notifies the agents that are still sending logs for a subscription that the subscription has ended. */
   private tellNodes({ message }: Subscription): void {
     for (const listener of this.listeners.values())
       if (listener.open.delete(message.id)) this.send(listener, message, true);

@@ -7,7 +7,10 @@ import { RUNNING, stateRank } from '../orchestrator/task-state';
 import type { ReadView, StoredTask } from '../store';
 
 export class Subscription {
-  /** The nodes that have logs for the subscription. Finished nodes are removed, unless it is following. */
+  /**
+   * The nodes that have logs for the subscription. A node is removed once it has sent all its logs, unless
+   * the client asked to follow them.
+   */
   readonly nodes = new Set<string>();
   private readonly pendingTasks = new Set<string>();
   private readonly errors: string[] = [];
@@ -18,7 +21,9 @@ export class Subscription {
     return this.message.options.follow;
   }
 
-  /** Adds the nodes of the tasks that currently exist. */
+  /**
+   * Adds the nodes of the subscription's tasks that currently exist, since those nodes must send their logs.
+   */
   match(view: ReadView): void {
     for (const id of this.message.taskIds) {
       const task = view.get('task', id);
@@ -36,7 +41,10 @@ export class Subscription {
     );
   }
 
-  /** Returns true if the task's node wasn't known to have logs yet. */
+  /**
+   * Adds a task to the subscription. Returns true if the task is on a node that the subscription didn't
+   * include yet.
+   */
   add(task: StoredTask): boolean {
     if (!task.NodeID) {
       this.pendingTasks.add(task.ID);
@@ -57,7 +65,7 @@ export class Subscription {
     return !this.follows && this.nodes.size === 0;
   }
 
-  /** The error message for the reader; '' if all logs arrived. */
+  /** Returns the error message for the client that is reading the logs, or '' if all logs arrived. */
   error(): string {
     const reasons = [
       ...this.errors,

@@ -70,8 +70,8 @@ export class GlobalOrchestrator
       }
     }
     this.tick();
-    // Do this after the restarts, so that an update that rolls back sees the replacements of its failed
-    // tasks.
+    // Pass task updates to the updater only after the restarts, so that a service update that rolls back sees
+    // the replacements of its failed tasks.
     for (const event of events)
       if (event.table === 'task' && event.op === 'update') this.updates.onTaskUpdate(event.object);
   }
@@ -199,7 +199,10 @@ export class GlobalOrchestrator
     return changes;
   }
 
-  /** Not a rolling update: the node's state changed, not the service. */
+  /**
+   * Plans the changes that leave one up-to-date task on the node. This is not a rolling update, because it
+   * was the node's state that changed, not the service.
+   */
   private planSlot(service: StoredService, node: StoredNode, slot: Slot): readonly Change[] {
     const tasks = updatableTasks(this.restarts.history, slot, service);
     const dirty = tasks.filter((task) => isTaskDirty(service, task, node));

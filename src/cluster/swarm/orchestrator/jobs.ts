@@ -134,7 +134,8 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
         if (rank > COMPLETE) later.unshift({ kind: 'restart', taskId: task.ID, service });
       }
     }
-    // A negative difference is an unsigned underflow in swarmkit, which then creates nothing.
+    // If either difference is negative, no tasks are created, as in swarmkit, where the unsigned subtraction
+    // underflows.
     const room = concurrent - active;
     const missing = total - completed - active;
     if (room < 0 || missing < 0) return later;

@@ -133,7 +133,9 @@ export class ReplicatedOrchestrator
         this.toRestart.add(task.ID);
   }
 
-  /** Handles tasks first, so that a reconciliation sees their replacements. */
+  /**
+   * Queues task restarts before service reconciliations, so that a reconciliation sees the replacement tasks.
+   */
   private tick(): void {
     if (this.toRestart.size > 0) {
       this.queueBatch('tasks restarted', 'restart', [...this.toRestart]);
@@ -178,7 +180,10 @@ export class ReplicatedOrchestrator
   }
 
   // --- services
-  /** Compares the slots with the replica count, and passes the remaining slots to the updater. */
+  /**
+   * Compares a service's task slots with its replica count, and passes the slots that it keeps to the rolling
+   * updater.
+   */
   private planReconcile(tx: WriteView, serviceId: string): readonly Change[] {
     const service = tx.get('service', serviceId);
     if (!service || !this.isRelated(service)) return [];

@@ -13,7 +13,10 @@ interface SlotHistory {
   restarts: number[];
 }
 
-/** The key of a slot in the broad sense: the slot number for replicated services, the node for global ones. */
+/**
+ * The key under which a task's restarts are tracked: its slot number for replicated services, or its node for
+ * global ones.
+ */
 export function slotKey(slot: number, nodeId: string): string {
   return `${slot}/${nodeId}`;
 }

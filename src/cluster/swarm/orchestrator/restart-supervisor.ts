@@ -21,7 +21,7 @@ export interface DelayListener {
 
 interface DelayedStart {
   readonly newTaskId: string;
-  /** The task that has to stop first; '' if there is none. */
+  /** ID of the old task that has to stop before the new one starts; '' if there is none. */
   readonly oldTaskId: string;
   readonly oldNodeId: string;
   readonly listener: DelayListener | undefined;
@@ -29,7 +29,7 @@ interface DelayedStart {
   oldStopped: boolean;
   /** True once the transaction that starts the task is queued. */
   starting: boolean;
-  /** True if the waiting task itself must be restarted once the wait is over. */
+  /** True if the new task must itself be restarted once its delayed start is over. */
   restartAfter: boolean;
   delayTimer: TimerHandle | undefined;
   oldTimer: TimerHandle | undefined;
@@ -44,7 +44,7 @@ export class RestartSupervisor implements Wakeable, Writer {
 
   constructor(private readonly context: ManagerContext) {}
 
-  /** Within a transaction: replaces the task if its restart policy says so. */
+  /** Replaces the task with a new one if its restart policy requires that. Runs within a store transaction. */
   restart(tx: WriteView, service: StoredService, task: StoredTask): RpcError | undefined {
     const delay = this.delays.get(task.ID);
     if (delay) {
@@ -82,7 +82,7 @@ export class RestartSupervisor implements Wakeable, Writer {
     return undefined;
   }
 
-  /** Starts a task after the delay and, with `waitStop`, once `old` has stopped. */
+  /** Starts the new task after `delayUs`. With `waitStop`, it also waits until the `old` task has stopped. */
   delayStart(
     old: StoredTask | undefined,
     newTaskId: string,

@@ -18,9 +18,9 @@ export function groupBySlot(tasks: readonly StoredTask[]): Map<number, StoredTas
 }
 
 /**
- * Sorts slots so that the ones to keep come first: slots holding the service's first task on a node, then
- * those holding the second, and so on. Slots that are between two tasks or have no node come last. Ties favor
- * running slots, then low slot numbers.
+ * Sorts slots for scaling down, so that the ones to keep come first: slots holding the service's first task
+ * on a node, then those holding the second, and so on. Slots that hold more than one task or have no node
+ * come last. Ties favor running slots, then low slot numbers.
  */
 export function scaleDownOrder(slots: ReadonlyMap<number, Slot>): Slot[] {
   const ordered = [...slots.values()].sort(

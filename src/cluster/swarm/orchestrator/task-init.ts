@@ -19,7 +19,7 @@ export interface InitHandler {
   isRelated(service: StoredService): boolean;
   /** The task's slot key in the restart history: a slot number or a node. */
   slotKeyOf(task: StoredTask): string;
-  /** Queues the task for a restart, or returns a fix to apply now. */
+  /** Queues the task for a restart, or returns a change to the task that the caller must apply now. */
   fixTask(view: WriteView, task: StoredTask): InitialFix | undefined;
 }
 
@@ -76,7 +76,7 @@ export function numberedSlot(task: StoredTask): string {
   return slotKey(task.Slot ?? 0, '');
 }
 
-/** Slot key for global services: the node. */
+/** The slot key of a global service's task, which is based on its node ID instead of a slot number. */
 export function nodeSlot(task: StoredTask): string {
   return slotKey(0, task.NodeID ?? '');
 }

@@ -72,7 +72,7 @@ export function taskTimestampUs(task: StoredTask): number {
   return parseTimestamp(task.AppliedAt ?? task.Status.Timestamp);
 }
 
-/** Oldest first. */
+/** Sorts tasks by timestamp, oldest first. */
 export function byTimestamp(tasks: readonly StoredTask[]): StoredTask[] {
   return tasks
     .map((task) => ({ task, at: taskTimestampUs(task) }))

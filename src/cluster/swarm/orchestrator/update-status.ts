@@ -21,7 +21,7 @@ export function writeStatus(tx: WriteView, change: StatusChange): RpcError | und
       UpdateStatus: { State: 'updating', StartedAt: change.at, Message: 'update in progress' },
     });
   }
-  // A missing status means the service has been updated again since.
+  // If the service has no update status, it was updated again after this change was queued.
   if (!status) return undefined;
   const rollingBack = status.State === 'rollback_started';
   if (change.kind === 'pause') {

@@ -16,7 +16,10 @@ export class UpdateSupervisor implements UpdaterOwner {
     private readonly restarts: RestartSupervisor,
   ) {}
 
-  /** Updates the slots to the service's spec, unless an update to the same spec is already in progress. */
+  /**
+   * Starts updating the tasks in the given slots to the service's spec, unless an update to the same spec is
+   * already in progress.
+   */
   update(service: StoredService, slots: readonly Slot[]): void {
     const current = this.updates.get(service.ID);
     if (current) {

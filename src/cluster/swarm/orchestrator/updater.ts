@@ -23,7 +23,10 @@ interface Worker {
   readonly index: number;
   slot: Slot;
   step: 'idle' | 'writing' | 'stopping-old' | 'starting-new' | 'delaying';
-  /** The new task the worker is waiting for; '' if it only advances an existing task. */
+  /**
+   * ID of the new task that this update worker is waiting for; '' if the worker only changes the desired
+   * state of an existing task.
+   */
   newTaskId: string;
   /** The first state at or past Running that the new task was seen in. */
   arrived: string;
@@ -40,7 +43,7 @@ export class Updater implements DelayListener, Wakeable, Writer {
   private queue: Slot[] = [];
   private dirtyCount = 0;
   private phase: 'feeding' | 'draining' | 'monitoring' | 'ended' = 'feeding';
-  /** Set by a failure action or a cancellation: the update will not complete. */
+  /** Set when the update is canceled or its failure action is triggered. The update then never completes. */
   private stopped = false;
   /** Tasks created by this update, and when each was first seen running (-1: not yet). */
   private readonly updatedTasks = new Map<string, number>();
@@ -215,7 +218,10 @@ export class Updater implements DelayListener, Wakeable, Writer {
     return undefined;
   }
 
-  /** Sets the slot's tasks to Shutdown. Returns one task that was shut down, and whether any could not be. */
+  /**
+   * Sets the desired state of the slot's tasks to Shutdown. Returns one of the tasks that were changed, and
+   * whether the change failed for any task.
+   */
   private removeOldTasks(
     tx: WriteView,
     slot: Slot,

@@ -7,7 +7,10 @@ import type { Batch, RpcError, Transaction, WriteView } from '../store';
 
 /** A component that writes to the store. */
 export interface Writer {
-  /** Makes the changes of one tagged transaction. */
+  /**
+   * Applies the changes of one store transaction. `tag` identifies which of the component's transactions it
+   * is.
+   */
   write(tag: string, tx: WriteView, data: unknown): RpcError | undefined;
   /** Called once the changes are committed or rejected. */
   written(tag: string, data: unknown, error: RpcError | undefined): void;
@@ -32,11 +35,14 @@ export class OwnedTransaction implements Transaction {
   }
 }
 
-/** A component that writes batches of changes. */
+/** A swarm component that writes batches of changes to the store. */
 export interface BatchWriter {
   /** Plans the batch's items once the batch reaches the front of the store's write queue. */
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[];
-  /** Writes one item. An item that fails is skipped, as in swarmkit, which logs it. */
+  /**
+   * Writes one item of the batch to the store. An item that fails is skipped, as in swarmkit, which only logs
+   * the failure.
+   */
   writeItem(tag: string, tx: WriteView, item: unknown): void;
   batchWritten(tag: string, data: unknown, error: RpcError | undefined): void;
 }

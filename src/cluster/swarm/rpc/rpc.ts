@@ -105,7 +105,7 @@ export class RpcHub {
     this.nextId = runtime.random('rpc').below(0x40000000) * 1024;
   }
 
-  /** `remote` is "address:port" or an address. */
+  /** Sends an RPC request to `remote`, which is "address:port" or just an address. */
   call(
     remote: string,
     service: string,

@@ -84,7 +84,7 @@ export class FakeNode implements AgentOwner, AgentContext, Wakeable {
   readonly storage = new FakeDisk();
   agent: Agent;
   connected = true;
-  /** Drops every fourth message and reorders the rest. */
+  /** If true, every fourth message is dropped and the rest are reordered. */
   lossy = false;
   seen: StoredNode | undefined;
   readonly runtime: Runtime;

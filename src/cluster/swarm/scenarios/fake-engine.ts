@@ -8,7 +8,7 @@ import type { Executor, ExecutorEvent, ExecutorListener, LogOptions } from '../s
 
 const PREPARE_US = 10 * MILLISECOND_US;
 const START_US = 250 * MILLISECOND_US;
-/** A failed start takes longer, as measured. */
+/** Duration of a failed container start, which measurements show to be longer than a successful one. */
 const FAIL_US = 1_150 * MILLISECOND_US;
 const STOP_US = 100 * MILLISECOND_US;
 /** Delay between removing the DNS record and sending SIGTERM. */
@@ -125,7 +125,7 @@ export class FakeEngine implements Executor, Wakeable {
   wake(_tag: string, event: unknown): void {
     const { kind, taskId } = event as { readonly kind: string; readonly taskId?: string };
     const container = this.containers.get(taskId ?? '');
-    // A stopped container no longer starts or exits.
+    // Drop a pending exit event if the container has already been shut down.
     if (kind === 'exited' && container?.state === 'exited' && container.exitCode === 0) {
       const wanted = (event as { readonly exitCode: number }).exitCode;
       if (wanted === 0 && this.calls.some((call) => call.startsWith(`shutdown ${taskId} `))) return;

@@ -7,7 +7,7 @@ import type { Resources } from '../../../api';
 import { COMPLETE, stateRank } from '../orchestrator/task-state';
 import type { StoredNode, StoredTask } from '../store';
 
-/** The time window in which a failure counts (`monitorFailures`). */
+/** How long a task failure on a node counts against that node when scheduling (`monitorFailures`). */
 export const MONITOR_FAILURES_US = 300 * SECOND_US;
 /** A service avoids a node once it has this many failures there (`maxFailures`). */
 export const MAX_FAILURES = 5;

@@ -15,7 +15,7 @@ export interface Placer {
 }
 
 interface Branch {
-  /** Number of the service's active tasks under this branch. */
+  /** Number of the service's active tasks on the nodes in this branch of the placement preference tree. */
   tasks: number;
   readonly next: Map<string, Branch>;
   readonly nodes: NodeInfo[];

@@ -120,7 +120,8 @@ export function recordName<T extends keyof Tables>(table: T, record: Tables[T]):
     case 'config':
       return ((record as { Spec: { Name?: string } }).Spec.Name ?? '').toLowerCase();
     default:
-      // Nodes may share a name, and a task's name is derived from its service and slot.
+      // Other kinds have no unique name: nodes may share a name, and a task's name is derived from its
+      // service and slot.
       return '';
   }
 }

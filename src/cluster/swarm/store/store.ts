@@ -169,7 +169,7 @@ export class Store implements ReadView {
 
   private publish(events: readonly StoreEvent[]): void {
     if (events.length === 0) return;
-    // Writers queued by a listener wait until every listener has seen this commit.
+    // If a listener queues a write, that write waits until every listener has seen this commit.
     const wasPumping = this.pumping;
     this.pumping = true;
     const { cause } = this.runtime;

@@ -34,7 +34,7 @@ function emptyTables(): Record<TableName, Table> {
 
 const NONE: ReadonlyMap<string, StoredTask> = new Map();
 
-/** Committed state. Only `apply` and `clear` change it. */
+/** The committed state of the swarm's store. Only `apply` and `clear` change it. */
 export class StoreTables implements ReadView {
   private tables = emptyTables();
   private readonly byService = new Map<string, Map<string, StoredTask>>();

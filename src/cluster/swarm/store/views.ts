@@ -32,7 +32,7 @@ export interface WriteView extends ReadView {
   update<T extends TableName>(table: T, record: Tables[T]): RpcError | undefined;
   /** Deletes a record. Fails with ERR_NOT_EXIST if there is no such record. */
   remove(table: TableName, id: string): RpcError | undefined;
-  /** Number of changes made so far. */
+  /** The number of changes made so far in this transaction. */
   readonly changeCount: number;
 }
 
@@ -57,15 +57,18 @@ export interface StoreListener {
   onStoreEvents(events: readonly StoreEvent[]): void;
 }
 
-/** A store transaction: a class instance that is queued until earlier writers are done. */
+/** A store transaction. It waits in a queue until earlier transactions are done. */
 export interface Transaction {
-  /** The description shown in the log ("service web created"). */
+  /** The transaction's description, as shown in the Raft log ("service web created"). */
   readonly summary: string;
-  /** Makes the changes; an error discards all of them. Called exactly once, possibly asynchronously. */
+  /**
+   * Makes the transaction's changes; returning an error discards all of them. The store calls this exactly
+   * once, possibly asynchronously.
+   */
   run(tx: WriteView): RpcError | undefined;
   /** Called once the changes are in the store and listeners have been notified. */
   committed(): void;
-  /** Called when `run` fails or the log rejects the changes. */
+  /** Called when the transaction's `run` fails or the Raft log rejects its changes. */
   refused(error: RpcError): void;
 }
 
@@ -75,7 +78,7 @@ export interface Transaction {
  */
 export interface Batch {
   readonly summary: string;
-  /** Makes the next small change. Returns true while more remain. */
+  /** Makes the batch's next change. Returns true if more changes remain. */
   step(tx: WriteView): boolean;
   /**
    * Called when the batch ends. If it ended with an error, all changes made before the error are in the

@@ -54,7 +54,10 @@ export interface Target {
 export const isFieldName = (name: string): name is FieldName => Object.hasOwn(FIELDS, name);
 const fieldOf = (name: FieldName): Field => FIELDS[name];
 
-/** Returns a field's value, or the expected type on a mismatch. A null value omits the field. */
+/**
+ * Converts an HCL value for a target's field. If the type is wrong, returns the name of the expected type
+ * instead. A null value leaves the field unset.
+ */
 export function readField(
   name: FieldName,
   value: HclValue,
@@ -153,7 +156,7 @@ function unique<T extends string | Entry>(items: readonly T[]): T[] {
   return [...new Map(items.map((item) => [keyOf(item), item])).values()];
 }
 
-/** Returns '' for a field that is missing or not a string. */
+/** Returns a field's string value, or '' if the field is missing or not a string. */
 export function textOf(fields: Fields, name: FieldName): string {
   const value = fields.get(name);
   return typeof value === 'string' ? value : '';

@@ -20,7 +20,7 @@ export class PlainDisplay {
   /** `description` identifies the builder in the first line. */
   constructor(private readonly description = '') {}
 
-  /** Returns the output that is due now. */
+  /** Returns the build progress text that should be printed at this time. */
   print(trace: Trace, nowUs: number): string {
     const done: string[] = [];
     const rest = new Set<string>();

@@ -55,7 +55,7 @@ export function* readSecrets(
 ): Sys<Map<string, Uint8Array>> {
   const secrets = new Map<string, Uint8Array>();
   const fail = (reason: string) => new CliError(`${before}${reason}`);
-  // Parse all the secrets before reading the first one.
+  // Parse all `--secret` values first, so that syntax errors are reported before any secret is read.
   for (const { id, path, variable } of items.map((item) => parseSecret(item, fail))) {
     if (id === '') throw fail('secret missing ID');
     const name = variable === '' && path === '' && env[id] !== undefined ? id : variable;
@@ -97,7 +97,7 @@ function* readSecret(path: string, fail: (reason: string) => CliError): Sys<Uint
   return found;
 }
 
-/** The simulation has no SSH agent, and keys are only read, not forwarded. */
+/** Validates the values of `--ssh`. The simulation has no SSH agent, and keys are only read, not forwarded. */
 export function* checkSsh(
   items: readonly string[],
   env: Readonly<Record<string, string>>,

@@ -13,7 +13,10 @@ import {
 } from '../../../api';
 import { SysError, deeper, onDeepStack, sys, type FileStat, type Sys } from '../../../linux/kernel';
 
-/** An error that aborts the transfer, with the sender's message. */
+/**
+ * An error that aborts the transfer of files to BuildKit. Its message is the one that the sending client
+ * reports.
+ */
 export class SendFailure extends Error {}
 
 export interface WalkOptions {

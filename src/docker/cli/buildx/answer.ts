@@ -15,7 +15,10 @@ export interface Call {
   readonly ignoresStatus: boolean;
 }
 
-/** Parses `check` or `outline,format=json`. `--check` is shorthand for the former. */
+/**
+ * Parses the value of `--call`, such as `check` or `outline,format=json`. `--check` is shorthand for `--call
+ * check`.
+ */
 export function parseCall(flags: FlagSet): Call {
   const given = flags.bool('check') ? 'check' : flags.text('print') || flags.text('call');
   const fields = splitCsv(given);
@@ -58,7 +61,7 @@ interface Location {
   }[];
 }
 
-/** Prints the result and returns the exit code. */
+/** Prints the result of a `--call` query and returns the exit code. */
 export function* showAnswer(
   { name, isJson, ignoresStatus }: Call,
   answer: ReadonlyMap<string, string>,

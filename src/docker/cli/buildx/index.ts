@@ -1,4 +1,4 @@
-/** Builds through BuildKit's gRPC services, as the buildx plugin runs them. */
+/** The buildx plugin's way of running builds, through BuildKit's gRPC services. */
 export * from './answer';
 export { NO_SPEC, isRemoteContext, type BuildSpec } from './build-spec';
 export { BuildxDisplay, displayOptions, isDisplayMode } from './display';

@@ -96,7 +96,10 @@ export function* builderName({ env, flags, groups, client }: Invocation, given =
   return name || client.context;
 }
 
-/** Resolves the selected builder, which must be the engine. */
+/**
+ * Returns the name of the selected builder. Throws unless it is the engine's built-in builder, the only one
+ * that is simulated.
+ */
 export function* chooseBuilder(c: Invocation): Sys<string> {
   const name = yield* builderName(c);
   if (name === c.client.context) return name;

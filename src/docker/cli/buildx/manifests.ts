@@ -92,8 +92,8 @@ function refusal(name: string, message: string): string {
 }
 
 /**
- * Combines the sources into a manifest list. A single source is returned unchanged unless a list is
- * preferred.
+ * Combines the source manifests into a manifest list. A single source is returned unchanged unless
+ * `prefersList` is set.
  */
 export function combined(
   sources: readonly FoundManifest[],

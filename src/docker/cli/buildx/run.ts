@@ -17,7 +17,7 @@ export interface Built<D extends BuildDisplay = BuildDisplay> extends Solved<D> 
   readonly prepared: PreparedBuild;
 }
 
-/** Runs a build. The display is finalized only if `isLast` is set. */
+/** Runs a build. The progress display is finalized only if `isLast` is set. */
 export function* build<D extends BuildDisplay>(
   spec: BuildSpec,
   env: Readonly<Record<string, string>>,

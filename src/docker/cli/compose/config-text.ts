@@ -20,7 +20,10 @@ import { checkContainerNames } from './typed/consistency';
 import { withPlatforms } from './typed/platforms';
 import { projectJson, projectYaml, serviceHash } from './typed/project-codec';
 
-/** Lists that can be printed instead of the project. The first one requested wins. */
+/**
+ * Lists that `docker compose config` can print instead of the whole project. If several are requested, the
+ * first one wins.
+ */
 export const CONFIG_LISTS = [
   'services',
   'volumes',

@@ -45,7 +45,7 @@ function* loadWith(
   options: ProjectOptions,
   steps: LoadSteps,
   warn: (text: string) => void,
-  /** Load only the raw tree, without looking up any variables. */
+  /** If true, loads only the raw YAML tree, without looking up any environment variables. */
   isPlain = false,
 ): Sys<{ readonly dict: TreeDict; readonly files: ProjectFiles }> {
   const { interpolates = true, normalizes = true, resolvesPaths = true } = steps;
@@ -70,7 +70,7 @@ function* loadWith(
   return { dict, files };
 }
 
-/** The files as one tree, for `config --no-interpolate`. */
+/** Loads the Compose files as one merged YAML tree, for `config --no-interpolate`. */
 export function* loadModel(options: ProjectOptions, steps: LoadSteps): Sys<TreeDict> {
   return yield* withWarnings(function* (warn) {
     return (yield* loadWith(options, steps, warn, true)).dict;

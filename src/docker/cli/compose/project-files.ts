@@ -41,7 +41,10 @@ export interface ProjectFiles {
   readonly profiles: readonly string[];
 }
 
-/** The processing applied to a project name read from a file. */
+/**
+ * Options for a project name that is read from a Compose file: whether to interpolate it and whether to
+ * normalize it.
+ */
 interface NameSteps {
   readonly interpolates: boolean;
   readonly normalizes: boolean;

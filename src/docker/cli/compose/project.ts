@@ -374,7 +374,10 @@ export interface NetworkConfig extends Extended {
 }
 
 export interface VolumeConfig extends Extended {
-  /** The name in the engine: `PROJECT_KEY` if the file gives none. */
+  /**
+   * The volume's name in the engine. Defaults to the project name and the volume's key in the Compose file,
+   * joined by an underscore.
+   */
   readonly name?: string;
   readonly driver?: string;
   readonly driver_opts?: Mapping;

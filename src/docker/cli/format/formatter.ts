@@ -59,13 +59,16 @@ class Row<T> implements GoObject {
   }
 }
 
-/** The rows as objects, for a template that shows all of them. */
+/** Converts the rows to Go template objects, for a template that receives the whole list at once. */
 export function goRows<T>(spec: Columns<T>, rows: readonly T[]): readonly GoObject[] {
   const known = columnsHere(spec);
   return rows.map((row) => new Row(known, row));
 }
 
-/** Renders one object without a trailing newline. Go's template error gets no prefix here. */
+/**
+ * Renders one object with a format template, without a trailing newline. Template errors are reported in Go's
+ * words, without an added prefix.
+ */
 export function renderOne(object: GoObject, format: string): string {
   const template = parse(sourceOf(format));
   try {

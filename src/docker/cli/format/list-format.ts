@@ -9,7 +9,7 @@ import { readConfig } from '../config-file';
 import type { Invocation } from '../invocation';
 
 export interface ListFormats {
-  /** The template for `table`. */
+  /** The template for `--format table`. */
   readonly table: string;
   /** The template for `--quiet`. */
   readonly quiet?: string;

@@ -49,7 +49,10 @@ function* textOf(path: string): Sys<string | undefined> {
   return text instanceof SysError ? undefined : text;
 }
 
-/** The relevant files by path in the context, shallowest first. */
+/**
+ * Reads the build context files that determine what the image installs and starts. The result is keyed by
+ * path, with the least deeply nested files first.
+ */
 function* tellingFiles(context: string): Sys<Map<string, string>> {
   const found = new Map<string, string>();
   const folders = [''];

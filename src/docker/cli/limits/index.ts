@@ -1,3 +1,3 @@
-/** Pre-build check for the parts of a build that are not simulated. */
+/** A check that runs before a build and finds the parts of the build that are not simulated. */
 export { askBuildLimits } from './ask';
 export { limitsText } from './words';

@@ -5,7 +5,10 @@ export type Status = 'working' | 'done' | 'warning' | 'error';
 export interface Event {
   /** The event's subject, such as `Container shop-web-1`. */
   readonly id: string;
-  /** The parent event it is shown under, such as a layer's service. */
+  /**
+   * The ID of the event under which this one is displayed. For example, a layer's progress appears under its
+   * service.
+   */
   readonly parent?: string;
   readonly text?: string;
   readonly status: Status;

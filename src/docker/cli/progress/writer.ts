@@ -65,7 +65,7 @@ export class JsonWriter implements Writer {
   }
 }
 
-/** A writer that redraws on request. */
+/** A progress writer for terminals, which redraws the display each time `draw` is called. */
 export class ScreenWriter implements Writer {
   private readonly screen: TtyWriter;
 

@@ -24,7 +24,7 @@ import { LOCAL_HOST } from './host';
 import { SshConnection } from './ssh';
 import { openTls, tlsSettings, type TlsSettings } from './tls';
 
-/** `defaultTimeout` of docker/go-connections, and the client's own timeout when TLS is used. */
+/** Dial timeouts: `defaultTimeout` of docker/go-connections, and the client's own timeout when TLS is used. */
 const DIAL_US = 32_000_000;
 const TLS_DIAL_US = 30_000_000;
 /** Timeout of the first ping (`initTimeout`). A second ping follows, with the normal request timeout. */
@@ -100,7 +100,7 @@ class VersionedClient {
 class RemoteClient {
   private readonly secure: boolean;
   private readonly tls: TlsSettings;
-  /** The address as it appears in URLs. */
+  /** The daemon's address as it appears in request URLs. */
   private readonly address: string;
 
   constructor(

@@ -13,7 +13,7 @@ import { isDict, type Dict } from './document';
 const dict = (value: unknown): Dict => (isDict(value) ? value : {});
 const items = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** The service's unsigned integers, by their path in the Go struct. */
+/** The service's settings that must be unsigned integers, each with its path in the Go struct. */
 function counts(service: Dict): readonly (readonly [string, unknown])[] {
   const deploy = dict(service['deploy']);
   const [update, rollback] = [dict(deploy['update_config']), dict(deploy['rollback_config'])];
@@ -70,7 +70,10 @@ function portError(ports: readonly unknown[]): string {
   return '';
 }
 
-/** The host addresses in a service's published ports. Each is ignored with a warning. */
+/**
+ * Returns a warning for each host IP address in a service's published ports, since stacks ignore those
+ * addresses.
+ */
 export function ignoredAddresses(service: Dict): string[] {
   return items(service['ports']).flatMap((port) => {
     if (isDict(port)) return [];

@@ -11,7 +11,7 @@ export interface Rule {
   readonly items?: Rule;
   /** Exactly one of these rules must match. */
   readonly oneOf?: readonly Rule[];
-  /** For structs: unknown fields are ignored. */
+  /** For objects with a fixed set of fields: if true, unknown fields are ignored. */
   readonly open?: true;
   readonly required?: readonly string[];
   /** For strings: the value must parse as a Go duration. */

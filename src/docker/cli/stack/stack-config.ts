@@ -36,7 +36,7 @@ export function stackConfigText(compose: Compose, request: StackConfigOptions): 
   return marshalYaml(out);
 }
 
-/** Keys that begin with `x-` are printed last. */
+/** Separates out the extension keys (`x-...`), so that they are printed last. */
 function withExtensions(entry: Dict): TreeDict {
   const tree = newDict();
   const extensions = newDict();

@@ -161,7 +161,7 @@ const build = widened(
   named('context'),
 );
 
-/** Here an empty command counts as unset. */
+/** The codec for a service's `command` and `entrypoint`. In a stack file, an empty command counts as unset. */
 const shell: Codec<readonly string[]> = { ...command, isZero: (value) => value.length === 0 };
 
 const service = struct({

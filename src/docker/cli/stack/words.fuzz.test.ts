@@ -22,7 +22,10 @@ const DATA = {
   Spec: { N: 5 },
 };
 
-/** Describes any thrown error that is not a proper rejection. */
+/**
+ * Runs `work` and describes any unexpected error that it throws. Returns '' if it succeeds or rejects its
+ * input with a CLI or template error.
+ */
 function fault(work: () => unknown): string {
   try {
     work();

@@ -58,7 +58,10 @@ export class OldYamlDecoder {
     return value;
   }
 
-  /** Later keys win, even merged ones. */
+  /**
+   * Fills a mapping from a YAML node. A later key overrides an earlier one, even if it comes from a `<<`
+   * merge.
+   */
   private fill(mapping: YamlMapping, { content }: YamlNode): void {
     for (let at = 0; at < content.length; at += 2) {
       const [key, value] = [content[at]!, content[at + 1]!];
@@ -74,7 +77,7 @@ export class OldYamlDecoder {
   }
 
   private merge(mapping: YamlMapping, node: YamlNode): void {
-    // In a list of merges, the first wins.
+    // When a YAML merge key (`<<`) lists several mappings, earlier ones take precedence.
     const items = node.kind === 'sequence' ? node.content.toReversed() : [node];
     for (const item of items)
       if (item.kind === 'alias') this.follow(item, (target) => this.mergeOne(mapping, target));

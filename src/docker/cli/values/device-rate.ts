@@ -13,7 +13,7 @@ function parts(text: string): readonly [path: string, value: string] {
   return [path, text.slice(mark + 1)];
 }
 
-/** Bytes per second, with units. */
+/** Parses `DEVICE:RATE`, where the rate is in bytes per second with an optional unit. */
 export function parseDeviceBytes(text: string) {
   const [Path, value] = parts(text);
   const Rate = parseRamSize(value);
@@ -25,7 +25,7 @@ export function parseDeviceBytes(text: string) {
   );
 }
 
-/** Operations per second. */
+/** Parses a device's I/O limit in operations per second: `<device-path>:<number>`. */
 export function parseDeviceOperations(text: string) {
   const [Path, value] = parts(text);
   if (/^\d+$/.test(value)) return { Path, Rate: Number(value) };

@@ -12,7 +12,7 @@ export interface NetworkFlag {
   readonly target: string;
   readonly aliases: readonly string[];
   readonly driverOpts: Readonly<Record<string, string>>;
-  /** Other endpoint settings, by key. */
+  /** The other endpoint settings given in the `--network` flag, by key. */
   readonly settings: Readonly<Record<string, string>>;
 }
 

@@ -5,7 +5,10 @@
  * /var/spool/mail became /var/mail and `readproc` was dropped are estimates.
  */
 
-/** An entry, then the releases that have it, if not all: `<11` is before 3.11, and `>=14` is from 3.14 on. */
+/**
+ * Alpine's /etc/passwd entries. An entry that only some releases have is followed by a condition: `<11` means
+ * before 3.11, and `>=14` means 3.14 and later.
+ */
 const PASSWD = `
 root:x:0:0:root:/root:/bin/ash <20
 root:x:0:0:root:/root:/bin/sh >=20

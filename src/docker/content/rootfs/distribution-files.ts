@@ -139,7 +139,10 @@ const RED_HAT: Readonly<Record<string, RedHat>> = wordTable({
   },
 });
 
-/** CentOS, Fedora and similar. `id` is the ID from /etc/os-release. */
+/**
+ * Adds the distribution files of CentOS, Fedora and similar systems to a layer. `id` is the ID from
+ * /etc/os-release.
+ */
 export function redhatFiles(layer: LayerBuilder, id: string, name: string, version: string): void {
   const own = RED_HAT[id];
   const full = own?.full(version) ?? version;

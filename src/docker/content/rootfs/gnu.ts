@@ -32,7 +32,10 @@ const ACCOUNT_TOOLS = 'chpasswd groupadd groupdel groupmod useradd userdel userm
 const ACCOUNT_TOOLS_DEBIAN = 'addgroup adduser delgroup deluser runuser start-stop-daemon';
 const TOOLS_REDHAT = 'curl dnf microdnf rpm yum';
 
-/** The files common to both families, with merged /usr. */
+/**
+ * Adds the files that the Debian and Red Hat families have in common. /bin, /sbin and /lib are symlinks into
+ * /usr.
+ */
 function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilder {
   for (const path of `${PATHS} ${paths}`.split(' ')) layer.dir(path);
   layer.dir('/tmp', 0o1777).dir('/var/tmp', 0o1777).dir('/root', 0o700).dir('/run/lock', 0o1777);
@@ -50,7 +53,7 @@ function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilde
   return layer.file('/etc/host.conf', 'multi on\n').file('/etc/hostname', 'localhost\n');
 }
 
-/** Debian or Ubuntu. */
+/** Adds the root filesystem of a Debian or Ubuntu image to the layer. */
 export function debianRoot(layer: LayerBuilder, osRelease: string, version: string): LayerBuilder {
   gnuRoot(layer, PATHS_DEBIAN, TOOLS_DEBIAN).symlink('/usr/bin/sh', 'dash');
   for (const name of ['apt', 'apt-get', 'apt-cache'])

@@ -61,12 +61,15 @@ export interface ExtraUsers {
 }
 export const NO_EXTRA: ExtraUsers = { passwd: [], group: [] };
 
-/** Alpine's users depend on its version: `alpine:3.10`. */
+/**
+ * A Linux distribution. Alpine includes its version (`alpine:3.10`), because its default users depend on the
+ * version.
+ */
 export type Distribution = 'debian' | 'redhat' | `alpine:${string}`;
 
 const versionOf = (distribution: Distribution) => distribution.slice('alpine:'.length);
 
-/** An image adds only the names that its base lacks. */
+/** Appends an image's extra entries to a passwd or group file, skipping names that the file already has. */
 function withExtra(file: string, extra: readonly string[]): string {
   return file + lines(extra.filter((entry) => !`\n${file}`.includes(`\n${entry.split(':')[0]}:`)));
 }

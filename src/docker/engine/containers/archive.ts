@@ -189,7 +189,7 @@ export function archiveOf({ fs }: Container, found: FoundPath): Uint8Array {
 
 export interface ExtractOptions {
   readonly noOverwriteDirNonDir: boolean;
-  /** If set, all files get this owner. */
+  /** If set, all extracted files get this owner. */
   readonly owner: { readonly uid: number; readonly gid: number } | undefined;
 }
 

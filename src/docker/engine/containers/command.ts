@@ -10,7 +10,7 @@ import {
 } from '../../../linux/kernel';
 
 export interface CommandFailure {
-  /** runc's part of the message, without the "OCI runtime ..." prefix and the ": unknown" suffix. */
+  /** runc's part of the error message, without the "OCI runtime ..." prefix and the ": unknown" suffix. */
   readonly reason: string;
   readonly exitCode: 126 | 127 | 128;
 }
@@ -68,7 +68,10 @@ export function startFailure(failure: CommandFailure): ApiError {
   return { status: failure.exitCode === 128 ? 500 : 400, message };
 }
 
-/** The error that an exec writes to its stream, or returns when detached. */
+/**
+ * The error for an exec that fails to start. It is written to the exec's output stream or, for a detached
+ * exec, returned in the response.
+ */
 export function execFailure(failure: CommandFailure): string {
   const where = 'OCI runtime exec failed: exec failed: unable to start container process';
   return `${where}: ${failure.reason}: unknown`;

@@ -38,7 +38,7 @@ interface CommitOptions {
   readonly config: Image['config'];
 }
 
-/** A commit in progress. The response is sent once the layer's digest is ready. */
+/** A `docker commit` in progress. The response is sent once the new layer's digest is ready. */
 export class Commit implements LayersTaker {
   constructor(
     private readonly core: EngineCore,
@@ -97,7 +97,8 @@ function commitContainer(
   });
   if (hasTooManyLayers(sealed.layers)) return { status: 500, message: TOO_MANY_LAYERS };
   const image = images.add(sealed);
-  // The image already exists when its name is rejected. This is a plain Go error with no status, hence 500.
+  // An invalid name is rejected only after the image has been created. The error is a plain Go error with no
+  // HTTP status, hence 500.
   if (reference && 'message' in reference) return { ...reference, status: 500 };
   if (reference) giveName(core, image, reference);
   core.containerEvent(container, 'commit', {

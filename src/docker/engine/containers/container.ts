@@ -24,14 +24,14 @@ export interface ContainerMount {
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
   /** tmpfs options or the bind mount's host path. */
   readonly source: string;
-  /** The mounted subpath of a volume or an image; '' for all of it. */
+  /** The subpath of the volume or image to mount; '' mounts the whole volume or image. */
   readonly subpath?: string;
   /** For an image mount: the image's files, created for this mount. */
   readonly files?: UnionFs;
   readonly readOnly: boolean;
   /** Copy the image's contents at this path into the volume if it is empty. */
   readonly copyUp: boolean;
-  /** Created just for this container and removed by `docker rm -v`. */
+  /** Whether the volume is anonymous: created just for this container, and removed by `docker rm -v`. */
   readonly anonymous: boolean;
 }
 
@@ -56,7 +56,7 @@ export interface ContainerFile {
   readonly gid: number;
 }
 
-/** A host-mode port with the number that the node chose. */
+/** A port published in host mode, with the port number that the node chose for it. */
 export interface HostPort {
   readonly target: number;
   readonly published: number;
@@ -82,9 +82,9 @@ export interface RunningPart {
 export interface ContainerExec {
   readonly id: string;
   readonly running: boolean;
-  /** The exec has been started. */
+  /** True once the exec has been started. */
   readonly begun: boolean;
-  /** Called when the container's main process has exited, which ends all its other processes. */
+  /** Called when the container's main process has exited, which also kills the container's other processes. */
   containerEnded(): void;
 }
 

@@ -34,7 +34,7 @@ export interface ExecConfig {
   readonly command: readonly string[];
 }
 
-/** Notified of the outcome of a start request, and of the exit. */
+/** A listener that is notified when an exec's process starts or fails to start, and when it exits. */
 export interface ExecListener {
   /** Called when the process has started or failed to start. */
   execStarted(exec: Exec, error: ApiError | undefined): void;
@@ -50,9 +50,9 @@ export class Exec implements ContainerExec, StdioOwner {
   pid = 0;
   running = false;
   exitCode: number | undefined;
-  /** The exec has been started and cannot be started again. */
+  /** True once the exec has been started. It cannot be started a second time. */
   begun = false;
-  /** The start has finished, successfully or not. */
+  /** True once the attempt to start the exec's process has finished, successfully or not. */
   ready = false;
   readonly waiters = new Set<ExecWaiter>();
   stdio: Stdio | undefined;
@@ -245,7 +245,10 @@ function refused(failure: CommandFailure): ApiError {
   return { status: 400, message: execFailure(failure) };
 }
 
-/** `reference` is the container's name in the request. Only one of the error messages uses it. */
+/**
+ * Returns an error if the container's state doesn't allow an exec. `reference` is the container's name in the
+ * request; only the error for a paused container uses it.
+ */
 export function refuseExec(container: Container, reference?: string): ApiError | undefined {
   const { id } = container;
   if (container.restarting) {

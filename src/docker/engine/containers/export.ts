@@ -18,7 +18,7 @@ export function ownNames(fs: UnionFs): ReturnType<typeof namer> {
 /** Returns the inode mounted on a directory entry, or else the entry's own inode. */
 export type Cover = (dir: Inode, name: string, inode: Inode) => Inode;
 
-/** Hard links within the tree share one node. */
+/** Converts a directory to a layer tree. Files that are hard-linked to each other share one tree node. */
 export function treeOf(top: Inode, cover: Cover = (_dir, _name, inode) => inode): LayerNode {
   const linked = new Map<number, LayerNode>();
   function* visit(inode: Inode): Descent<LayerNode> {

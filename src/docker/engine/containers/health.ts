@@ -18,7 +18,7 @@ const RETRIES = 3;
 const LOG_MAX = 5;
 const OUTPUT_MAX = 4096;
 
-/** Notified of the health changes that the swarm's executor waits for. */
+/** Listener for changes in a container's health status, which the Swarm task executor waits for. */
 export interface HealthListener {
   healthChanged(container: Container): void;
 }

@@ -455,7 +455,7 @@ export const CREATE_SHAPE: StructShape = {
   },
 };
 
-/** A decoded create request. */
+/** The decoded body of a container create request. */
 export interface CreateRequest extends Partial<Omit<ContainerConfig, 'Healthcheck'>> {
   Healthcheck?: HealthConfig | null;
   HostConfig?: Partial<HostConfig> | null;

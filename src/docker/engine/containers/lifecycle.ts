@@ -29,11 +29,11 @@ import type { Stdio, StdioOwner } from './stdio';
 /** Time from the request to the running process: network, mounts, shim, runc. */
 const START_US = 400 * MILLISECOND_US;
 /**
- * Time from the running process to the response: runc exits, containerd reports, and dockerd writes the
- * container's state to disk.
+ * Time from the start of the container's process to the API response: runc exits, containerd reports the
+ * start, and dockerd writes the container's state to disk.
  */
 const ANSWER_US = 20 * MILLISECOND_US;
-/** Extra time for a failed start, to roll everything back. */
+/** Extra time that a failed container start takes, while the daemon rolls it back. */
 const FAILED_START_US = 600 * MILLISECOND_US;
 /** Time from process exit until the daemon has cleaned up. */
 const CLEANUP_US = 40 * MILLISECOND_US;
@@ -68,7 +68,7 @@ export class Lifecycle implements Wakeable {
   readonly stdios = new Map<string, Stdio>();
   /** The daemon is shutting down, so restart policies do not apply. */
   shuttingDown = false;
-  /** The time at which the last start in progress will finish. */
+  /** The time at which the last of the container starts in progress will finish. */
   private startingUntil = 0;
   monitor!: HealthMonitor;
 
@@ -85,7 +85,7 @@ export class Lifecycle implements Wakeable {
     if (refusal) return completion?.done(refusal);
     container.starting = true;
     forgetRestarts(container);
-    // Starts run one at a time, because they are CPU-bound.
+    // Containers start one at a time, because starting is CPU-bound.
     const { runtime } = this.core;
     this.startingUntil = Math.max(this.startingUntil, runtime.now) + START_US;
     const waitUs = this.startingUntil - runtime.now;
@@ -421,7 +421,7 @@ export function volumeUsers(core: EngineCore, name: string): string[] {
     .map((c) => c.id);
 }
 
-/** Waits for addresses on swarm networks. */
+/** Continues a container's start once its addresses on swarm networks have been allocated. */
 class NetworkWaiter implements Completion {
   constructor(
     private readonly lifecycle: Lifecycle,

@@ -9,8 +9,8 @@ import type { EngineCore } from '../core';
 import type { Container } from './container';
 
 /**
- * Resolves a new container's links. From then on they refer to the same containers, even if those are renamed
- * or removed (`daemon/links.go: linkIndex`).
+ * Resolves a new container's `--link` names to containers. From then on, each link points to the same
+ * container, even if that container is renamed or removed (`daemon/links.go: linkIndex`).
  */
 export function registerLinks(core: EngineCore, container: Container): void {
   if (!['default', 'bridge'].includes(container.networkMode)) return;
@@ -64,7 +64,7 @@ export function linkEnvironment(core: EngineCore, container: Container): Record<
   return env;
 }
 
-/** "/web", and "/PARENT/ALIAS" for each container that links to it. */
+/** A container's names: its own ("/web"), and "/PARENT/ALIAS" for each container that links to it. */
 export function namesOf(core: EngineCore, container: Container): string[] {
   const names = [`/${container.name}`];
   for (const parent of core.disk.containers.values()) {

@@ -16,9 +16,12 @@ type Options = Readonly<Record<string, string>>;
 
 interface Driver {
   readonly options: string;
-  /** Validation at create time, which runs before the option names are checked. */
+  /**
+   * Validates the driver's options when a container is created. Runs before the check for unknown option
+   * names.
+   */
   readonly check?: (options: Options) => string | undefined;
-  /** Validation at container start. */
+  /** Validates the driver's options when the container starts. */
   readonly start?: (options: Options, core: EngineCore) => string | undefined;
 }
 
@@ -140,7 +143,8 @@ function startSplunk(options: Options): string {
 }
 
 /**
- * The error for dialing an address. Only ports that this host itself listens on can be reached synchronously.
+ * Returns the error that a log driver gets when it connects to an address, or undefined on success. The check
+ * is synchronous, so only ports that this host itself listens on count as reachable.
  */
 function dialFlaw(core: EngineCore, where: string): string | undefined {
   const mark = where.lastIndexOf(':');

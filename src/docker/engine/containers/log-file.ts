@@ -70,7 +70,10 @@ export function logFlaw(container: Container): ApiError | undefined {
   return isApiError(rotation) ? rotation : undefined;
 }
 
-/** The labels, variables and tag that `--log-opt` requests, by name. */
+/**
+ * Returns the container labels, environment variables and tag that `--log-opt` adds to log entries, keyed by
+ * name.
+ */
 export function logAttributes(container: Container): Labels {
   const { labels = '', env = '', tag } = container.hostConfig.LogConfig.Config;
   const found: Record<string, string> = {};
@@ -112,7 +115,7 @@ export function writeLogFile(core: EngineCore, container: Container): void {
     const { inode: folder } = core.kernel.find(containerFolder(container.id));
     const room = fileQuota(core);
     const writer = new LogFileWriter(folder, container, rotation, room);
-    // Skip lines that would be truncated right away.
+    // Skip the oldest lines if the log file has no room to keep them anyway.
     const most = rotation.maxBytes === undefined ? Math.ceil(room / LINE_BYTES_MIN) : Infinity;
     writer.isCut = lines.count > most;
     lines.visit(writer, most);
@@ -129,7 +132,7 @@ export class LogFiles implements Wakeable {
 
   constructor(private readonly core: EngineCore) {}
 
-  /** Notes that the container has new log lines. */
+  /** Schedules a write of the container's log file, because the container has new log lines. */
   note(container: Container): void {
     if (this.waiting.has(container)) return;
     this.waiting.add(container);

@@ -19,9 +19,12 @@ export const LAG_US_MAX = 200;
 
 const BLOCK_LINES = 4096;
 const BLOCK_BYTES = 64 * 1024;
-/** Per-line metadata size: time, offset, and size with the stream flag. */
+/** Bytes of metadata per log line: 8 for the time, 4 for the offset, and 2 for the size and the stderr flag. */
 const ROW_BYTES = 8 + 4 + 2;
-/** The stderr flag, packed with the size, which is at most `PIECE_BYTES`. */
+/**
+ * The bit that marks a line as stderr. It shares a 16-bit field with the line's size, which is at most
+ * `PIECE_BYTES`.
+ */
 const STDERR = 0x8000;
 
 function larger<T extends Uint8Array | Uint16Array | Uint32Array | Float64Array>(
@@ -108,7 +111,7 @@ class LogBlock {
     }
   }
 
-  /** A full block never changes, so clones share it. */
+  /** A full block of log lines never changes, so clones of the node share it instead of copying it. */
   [CLONE](): LogBlock {
     if (this.isFull) return this;
     const made = new LogBlock();
@@ -122,14 +125,14 @@ class LogBlock {
   }
 }
 
-/** Visits each line in place, without copying it. */
+/** A callback that receives each log line as a range of the underlying buffer, so that nothing is copied. */
 export interface LineVisitor {
   line(stream: LogEntry['stream'], at: number, bytes: Uint8Array, start: number, end: number): void;
 }
 
 export class LogLines {
   private blocks: LogBlock[] = [];
-  /** Number of dropped lines in the first block. */
+  /** The number of lines at the start of the first block that have been dropped from the log. */
   private skipped = 0;
   count = 0;
   heldBytes = 0;
@@ -145,7 +148,7 @@ export class LogLines {
     this.heldBytes += end - start + ROW_BYTES;
   }
 
-  /** Drops that many lines, oldest first. */
+  /** Drops the given number of lines, oldest first. */
   forget(lines: number): void {
     const lost = Math.min(lines, this.count);
     this.count -= lost;
@@ -168,7 +171,7 @@ export class LogLines {
     return before - this.count;
   }
 
-  /** Returns the last `last` entries, or all of them. */
+  /** Returns the newest log entries. `last` is their number; by default, all entries are returned. */
   entries(last = this.count): LogEntry[] {
     const found: LogEntry[] = [];
     let index = this.skipped + Math.max(0, this.count - last);
@@ -179,7 +182,9 @@ export class LogLines {
     return found;
   }
 
-  /** Visits the last `last` lines. */
+  /**
+   * Passes the most recent log lines to the visitor. `last` is the number of lines; by default, all of them.
+   */
   visit(visitor: LineVisitor, last = this.count): void {
     let from = this.skipped + Math.max(0, this.count - last);
     for (const block of this.blocks) {

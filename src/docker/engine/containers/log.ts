@@ -42,7 +42,7 @@ export function missingLines(at: number): LogEntry {
 
 export class ContainerLog {
   private readonly lines = new LogLines();
-  /** Lines were dropped because of the size limit. */
+  /** True if lines were dropped because the log exceeded its size limit. */
   private cut = false;
   private readonly partial = new Map<string, Uint8Array>();
   /** The time at which each stream's last line was logged. */

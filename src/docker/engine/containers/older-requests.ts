@@ -52,7 +52,7 @@ function forgetLater(call: ApiCall, request: CreateRequest, host: Partial<HostCo
   if (!call.speaks('1.44') && request.Healthcheck)
     delete (request.Healthcheck = { ...request.Healthcheck }).StartInterval;
   if (call.speaks('1.42') || !host.Mounts) return;
-  // Older versions ignored options that belong to another mount type.
+  // API versions before 1.42 ignored options that belong to another mount type.
   host.Mounts = host.Mounts.map((mount) => {
     const { VolumeOptions: volume, TmpfsOptions: tmpfs, ...rest } = mount;
     return {
@@ -143,7 +143,10 @@ function endpointOf(mode: string, endpoints: Endpoints): string | ApiError {
   );
 }
 
-/** Interface-specific sysctls used to be container settings, and have moved to the network endpoint. */
+/**
+ * Validates interface-specific sysctls, which used to be container settings and now belong to the network
+ * endpoint.
+ */
 function sysctlFlaw(call: ApiCall, host: Partial<HostConfig>): ApiError | undefined {
   const mode = host.NetworkMode!;
   if (mode === 'host' || mode.startsWith('container:')) return undefined;

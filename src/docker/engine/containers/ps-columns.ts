@@ -130,7 +130,7 @@ function unixColumns(letters: string): readonly PsColumn[] {
 }
 
 interface PsOptions {
-  /** Option characters given with a dash, and without one. */
+  /** The single-character ps options given with a dash (`unix`) and without one (`bsd`). */
   unix: string;
   bsd: string;
   readonly formats: string[];

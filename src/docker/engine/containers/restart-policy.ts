@@ -5,7 +5,10 @@
 import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
 import type { Container } from './container';
 
-/** `defaultTimeout`, `maxRestartTimeout`, and the run time after which the backoff resets. */
+/**
+ * The first restart delay (moby's `defaultTimeout`), the longest delay (`maxRestartTimeout`), and how long a
+ * container must run for the backoff to reset.
+ */
 const DELAY_US = 100 * MILLISECOND_US;
 const DELAY_MAX_US = 60 * SECOND_US;
 const FORGET_US = 10 * SECOND_US;

@@ -77,10 +77,14 @@ function list(engine: EngineParts, call: ApiCall): void {
   else call.json(200, containers);
 }
 
-/** Whether any container config field was sent. Go allocates the embedded struct on the first such field. */
+/**
+ * Whether the request body has any container config field. Go's JSON decoder leaves the embedded config
+ * struct nil until it sees one.
+ */
 function hasConfig(body: unknown): boolean {
   const { HostConfig: _host, NetworkingConfig: _network, ...own } = (body ?? {}) as CreateRequest;
-  // `Memory` and similar top-level fields belong to the host config; old clients sent them here.
+  // Don't count `Memory` and similar fields: old clients sent them at the top level, but they belong to the
+  // host config.
   return Object.keys(own).some((name) => Object.hasOwn(CREATE_SHAPE.fields, name));
 }
 
@@ -157,7 +161,7 @@ function restart(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams)
   engine.lifecycle.restart(container, seconds, new AnswerRestart(call, name), signal);
 }
 
-/** Reports any error as a restart failure. */
+/** Responds to a restart request, prefixing any error with "Cannot restart container". */
 class AnswerRestart extends AnswerEmpty {
   constructor(
     call: ApiCall,

@@ -100,7 +100,7 @@ export function profileFlaw(options: readonly string[] | null): ApiError | undef
     const message = `${SHIM}: string ${wrong} is not a valid action for seccomp: unknown`;
     return { status: 400, message };
   }
-  // runc itself must be able to finish under the profile.
+  // The container fails to start if the seccomp profile blocks system calls that runc itself needs.
   const isStuck = ['write', 'futex', 'close'].some((name) => refusal(profile, name) !== undefined);
   return isStuck ? { status: 500, message: 'cannot start a stopped process: unknown' } : undefined;
 }
@@ -125,8 +125,8 @@ export function refusedCalls(options: readonly string[] | null): Refusals | unde
   const refused: Record<string, Refusal> = {};
   for (const [call, names] of Object.entries(CALLS)) {
     const found = names.map((name) => refusal(profile, name)).find((own) => own !== undefined);
-    // A default deny covers every call that no rule names, so require all variants of a call, old and new, to
-    // be denied.
+    // A profile that denies by default also denies every variant of a system call that its rules don't name.
+    // With such a profile, treat a call as denied only if all its variants, old and new, are denied.
     const isWhole = names.every((name) => refusal(profile, name) !== undefined);
     const isNamed = /ALLOW|LOG/.test(profile.defaultAction ?? '');
     if (found !== undefined && (isNamed || isWhole)) refused[call] = found;

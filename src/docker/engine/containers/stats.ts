@@ -156,7 +156,7 @@ function memoryStats(core: EngineCore, container: Container, bytes: number) {
 export function openStats(core: EngineCore, call: ApiCall, name: string): void {
   const container = core.container(name);
   if (isApiError(container)) return call.fail(container);
-  // Streaming is the default.
+  // Stats are streamed unless the client sets `stream` to false.
   const single = call.query.has('stream') && !queryBool(call, 'stream');
   const oneShot = call.speaks('1.41') && queryBool(call, 'one-shot');
   if (oneShot && !single)

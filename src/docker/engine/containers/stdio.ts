@@ -15,7 +15,7 @@ import type {
 } from '../../../linux/kernel';
 import { signalNumber } from '../../../linux/kernel';
 
-/** The owner of the streams: a container or an exec. */
+/** The container or exec that owns a process's stdio streams. */
 export interface StdioOwner {
   streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void;
   /** Called when the process has exited and nothing holds its streams open. */

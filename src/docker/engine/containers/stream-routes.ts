@@ -48,7 +48,7 @@ class ContainerTarget implements AttachTarget {
   }
 }
 
-/** Attach returns errors as plain text, without the engine's headers. */
+/** Sends an error as the attach endpoint does: as plain text, without the engine's usual response headers. */
 function refuseAttach(call: ApiCall, error: ApiError): void {
   const type = 'application/vnd.docker.raw-stream';
   call.beginRaw(error.status, { 'Content-Type': type });

@@ -80,7 +80,10 @@ export function summarise(core: EngineCore, container: Container, size: boolean)
   };
 }
 
-/** Lists omit an endpoint's requested settings, except for its address. */
+/**
+ * The container list omits the settings that were requested for each network endpoint, except for the
+ * requested address.
+ */
 function shortly(networks: Readonly<Record<string, EndpointSettings>>) {
   const entries = Object.entries(networks);
   const none = { Links: null, Aliases: null, DriverOpts: null };
@@ -128,7 +131,7 @@ export interface ListOptions {
   readonly limit: number;
 }
 
-/** Newest first (moby `daemon/list.go`). */
+/** Lists containers, newest first (moby `daemon/list.go`). */
 export function listContainers(
   core: EngineCore,
   filters: Filters,
@@ -299,7 +302,7 @@ export function inspectContainer(
     Platform: 'linux',
     MountLabel: '',
     ProcessLabel: '',
-    // Starting the container clears the profile, because the host has no AppArmor.
+    // Starting the container clears its AppArmor profile, because the host has no AppArmor.
     AppArmorProfile: container.hasBeenStarted ? '' : appArmorProfile(container.hostConfig),
     ExecIDs: execIds(container),
     HostConfig: shownHostConfig(core, container),
@@ -318,7 +321,10 @@ export function inspectContainer(
   };
 }
 
-/** Links show the paths of both ends (moby `daemon/inspect.go: getInspectData`). */
+/**
+ * `HostConfig` as `docker inspect` shows it, where each link is written as `/child:/container/alias` (moby
+ * `daemon/inspect.go: getInspectData`).
+ */
 function shownHostConfig(core: EngineCore, container: Container): Record<string, unknown> {
   const links = container.links.map(
     ({ child, alias }) => `/${child.name}:/${container.name}/${alias}`,

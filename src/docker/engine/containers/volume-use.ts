@@ -1,4 +1,7 @@
-/** Volume driver mounts for a running container (moby `container.go: UnmountVolumes`). */
+/**
+ * Mounting and unmounting of a container's volumes through their drivers (moby `container.go:
+ * UnmountVolumes`).
+ */
 import type { ApiError } from '../../../api';
 import type { EngineCore } from '../core';
 import type { MountWaiter } from '../plugins/sshfs-mounts';

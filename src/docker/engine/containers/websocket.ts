@@ -34,7 +34,7 @@ function handshakeFlaw({ headers }: ApiCall): string | undefined {
 /** Receives message payloads. */
 export type MessageReceiver = Pick<ApiReceiver, 'receive' | 'hangUp'>;
 
-/** One end of the connection, from the handshake on. */
+/** The daemon's end of a WebSocket connection, including the handshake. */
 export class WebSocketLink implements ApiReceiver {
   private held: Uint8Array = NO_BYTES;
   receiver: MessageReceiver | undefined;

@@ -7,7 +7,7 @@ import type { UnionInode } from './union-inode';
 export class CopyUpReporter implements CopyUpWatcher {
   constructor(
     private readonly runtime: Runtime,
-    /** Container id. */
+    /** The container's ID. */
     private readonly container: string,
   ) {}
 

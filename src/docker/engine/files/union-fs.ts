@@ -54,12 +54,13 @@ export class UnionFs implements FileSystem {
     private clock: WallClock,
     private disk: Disk,
   ) {
-    // The driver creates a fresh upper directory, so the root has its attributes rather than a lower root's.
+    // The storage driver creates a fresh upper directory, so `/` gets that directory's owner and mode, not
+    // those of a lower layer's root.
     const upper = this.newNode({ type: 'dir', mode: 0o755, uid: 0, gid: 0 });
     this.root = new UnionInode(this, 'dir', this.nextIno++, undefined, '', upper, layers);
   }
 
-  /** Rebinds after a node reboot, which replaces the clock and disk objects. */
+  /** Connects the filesystem to the node's new clock and disk objects after a reboot. */
   rebind(clock: WallClock, disk: Disk, watcher: CopyUpWatcher | undefined): void {
     this.clock = clock;
     this.disk = disk;
@@ -172,7 +173,7 @@ export class UnionFs implements FileSystem {
     const at = dir as UnionInode;
     this.requireLiving(at);
     if (this.lookup(at, name)) throw new SysError('EEXIST');
-    // Only deletion can create a whiteout.
+    // A character device with number 0 is a whiteout, which only deleting a file may create.
     if (made.type === 'char' && made.rdev === 0) throw new SysError('EPERM');
     const parent = this.copyUp(at);
     const node = this.newNode(inherit(parent, made));
@@ -235,7 +236,7 @@ export class UnionFs implements FileSystem {
       upper.ctimeUs = this.clock.now();
       if (upper.nlink === 0 && upper.content) this.disk.store(-upper.content.stored());
     }
-    // A lower file stays unchanged for processes that have it open.
+    // A deleted file from a lower layer stays unchanged for processes that still have it open.
     if (inode.type === 'dir' || !upper) inode.parent = undefined;
     dir.known.delete(name);
     this.whiteOut(dir, name);

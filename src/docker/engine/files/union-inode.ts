@@ -5,7 +5,7 @@
 import type { FileContent, FileSystem, FileType, Inode } from '../../../linux/kernel';
 import type { LayerNode } from '../../content';
 
-/** Initial attributes of an upper-directory node. */
+/** The initial attributes of an inode in the overlay filesystem's upper (writable) directory. */
 export interface UpperSpec {
   readonly type: FileType;
   readonly mode: number;
@@ -19,7 +19,7 @@ export interface UpperSpec {
   readonly xattrs?: ReadonlyMap<string, string> | undefined;
 }
 
-/** A node of the upper directory. Hard links share the same node. */
+/** An inode in the writable upper layer. Hard links share the same inode. */
 export class UpperNode {
   readonly type: FileType;
   mode: number;
@@ -92,7 +92,7 @@ export class UnionInode implements Inode {
     this.lowers = lowers;
   }
 
-  /** The topmost node, which supplies the attributes. */
+  /** The file's entry in the topmost layer that has one, which supplies the file's attributes. */
   get top(): UpperNode | LayerNode {
     return this.upper ?? this.lowers[0]!;
   }

@@ -34,7 +34,7 @@ export function freezeUpper(top: UpperNode): LayerNode {
   return descend(freeze(top));
 }
 
-/** The written files as a layer tree; undefined if nothing was written. */
+/** The files written to an upper directory, as a layer tree; undefined if nothing was written. */
 export function writtenIn(top: UpperNode | undefined): LayerNode | undefined {
   return top?.children && top.children.size > 0 ? freezeUpper(top) : undefined;
 }

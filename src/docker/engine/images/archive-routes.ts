@@ -108,7 +108,7 @@ class Loading implements HashesTaker {
       const { core, call } = this;
       const known = knownLayers(core);
       const loaded = readImages(this.files!, known);
-      // Quiet is also the default when the parameter is missing.
+      // Print progress only for `quiet=0`, since a missing parameter also means quiet.
       if (call.query.get('quiet') === '0')
         for (const layer of newLayers(loaded, known))
           for (const line of progressOf(layer)) this.say(line);

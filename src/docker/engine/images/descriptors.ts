@@ -69,8 +69,8 @@ export function manifestsOf(store: ImageStore, image: Image, containers: readonl
 }
 
 /**
- * Blobs deleted along with an image, except those shared with other images. `isHeld`: the build cache still
- * holds one of its layers.
+ * Returns the blobs that are deleted along with an image, which excludes those shared with other images.
+ * `isHeld` is true if the build cache still holds one of the image's layers.
  */
 export function blobsGone(store: ImageStore, image: Image, isHeld: boolean): Descriptor[] {
   const list = store.lists.get(image.id);

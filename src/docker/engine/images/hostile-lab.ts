@@ -110,9 +110,15 @@ export const hostileLab = {
     return saveArchive([{ image: imageOf(tree), names: [] }]);
   },
   tar: (tree: LayerNode): Uint8Array => treeTar(tree),
-  /** Runs one file operation of a process. */
+  /**
+   * Runs a file operation. Returns true if it succeeds, and false if it fails with an expected error, such as
+   * an errno.
+   */
   attempt: accepted,
-  /** Round trip: writes the upper directory as a layer archive and reads it back. Both must match. */
+  /**
+   * Writes the upper directory as a layer archive, unpacks it and archives it again. Returns true if the two
+   * archives match.
+   */
   layerAgrees(fs: UnionFs): boolean {
     const tar = treeTar(freezeUpper(fs.root.upper!));
     const again = treeTar(unpackLayer(readTar(tar)));
@@ -120,7 +126,7 @@ export const hostileLab = {
   },
 };
 
-/** For whiteouts, only the name is significant. */
+/** Describes a tar archive with one line per entry. For whiteouts, only the name is significant. */
 function described(tar: Uint8Array): string {
   const lines = readTar(tar).map((entry) => {
     const { name, type, mode, uid, gid, linkname, data } = entry;

@@ -1,4 +1,7 @@
-/** Archive and digest operations as plain functions, for inspection and for comparison with recordings. */
+/**
+ * Image archive and digest operations, exposed as plain functions for inspection and for comparison with
+ * output recorded from real Docker.
+ */
 import { familiarString } from '../../../api';
 import {
   chainIdOf,
@@ -23,7 +26,10 @@ export const layersLab = {
   /** The archive of a layer tree, in chunks. */
   parts: treeParts,
   readTar: (bytes: Uint8Array): ReadEntry[] => readTar(bytes),
-  /** Adds the owner names known to the engine's host. */
+  /**
+   * Writes a tar archive, adding the user and group names that the engine's host knows for each entry's
+   * owner.
+   */
   writeTar: (entries: readonly TarEntry[]): Uint8Array => writeTar(entries.map(withNames)),
   chainIds(diffIds: readonly string[]): string[] {
     const chains: string[] = [];

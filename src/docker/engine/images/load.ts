@@ -45,7 +45,8 @@ function manifestOf(files: ArchiveFiles): readonly ManifestItem[] {
   if (!file) {
     const index = ociIndex(files);
     if (index) return index;
-    // A legacy archive that predates manifests: its names would only be in `repositories`.
+    // This is a legacy archive from before manifests existed. Its image names would be only in the
+    // `repositories` file.
     files.get('repositories');
     throw new ArchiveError('not simulated: image archives without a manifest.json');
   }

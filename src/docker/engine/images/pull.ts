@@ -64,7 +64,7 @@ export class Puller implements Wakeable {
     return this.runtime.now;
   }
 
-  /** Completes by calling `pullDone`, always asynchronously. */
+  /** Starts pulling an image. The result is reported to the watcher's `pullDone`, always asynchronously. */
   pull(
     reference: ImageReference,
     watcher: PullWatcher,

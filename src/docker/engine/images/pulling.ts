@@ -27,7 +27,7 @@ const PROGRESS_US = 100 * MILLISECOND_US;
 /** `maxConcurrentDownloads` */
 const DOWNLOADS_MAX = 3;
 
-/** Listener for a pull. `line` values are the JSON objects of the progress stream. */
+/** Listener for an image pull. `pullLine` receives each JSON object of the progress stream. */
 export interface PullWatcher {
   pullLine(line: Readonly<Record<string, unknown>>): void;
   pullDone(result: Image | ApiError): void;
@@ -56,10 +56,10 @@ interface LayerPull extends PlannedLayer {
   endsAt: number;
 }
 
-/** The interface a pull uses to call its owner. */
+/** Callbacks through which an image pull reads the time, schedules its next step and reports its result. */
 export interface PullHost {
   readonly now: number;
-  /** Calls `advance` after the delay. */
+  /** Calls the pull's `advance` method after `delayUs`. */
   step(pull: Pull, delayUs: number): void;
   complete(pull: Pull, plan: PullPlan, layers: readonly Layer[]): void;
   fail(pull: Pull, error: ApiError): void;
@@ -79,7 +79,7 @@ export class Pull {
     private readonly host: PullHost,
     readonly reference: ImageReference,
     readonly key: string,
-    /** Part of an all-tags pull, which reports one status for all tags. */
+    /** True if this pull is part of `docker pull --all-tags`, which prints a single status for all tags. */
     readonly isPart: boolean,
   ) {}
 
@@ -122,7 +122,10 @@ export class Pull {
     });
   }
 
-  /** One tick: advances finished steps and reports progress for the rest. */
+  /**
+   * Advances the pull by one tick: moves layers that finished a phase to the next one, and reports progress
+   * for the others.
+   */
   advance(): void {
     const { now } = this.host;
     for (const layer of this.layers) {

@@ -5,7 +5,10 @@ const NO_ACCESS =
   'access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed';
 export const NO_PUSH = `push ${NO_ACCESS}`;
 
-/** containerd's resolver words its errors differently from the daemon's. */
+/**
+ * Rewords a registry error as containerd's resolver would report it, which differs from the daemon's own
+ * wording.
+ */
 export function remoteWords(
   reference: ImageReference,
   error: ApiError,
@@ -36,7 +39,8 @@ export function unresolved(reference: ImageReference, error: ApiError): ApiError
   if (denied) return { ...error, message: denied[1]! };
   const { domain, path, tag = 'latest', digest } = reference;
   const name = `${domain}/${path}${digest === undefined ? `:${tag}` : `@${digest}`}`;
-  // The daemon's own resolver falls back to HTTP only if the registry responds over HTTP.
+  // The daemon's own image resolver falls back from HTTPS to HTTP only if the registry responds in plain
+  // HTTP.
   const words = remoteWords(reference, error, false);
   const message = `failed to resolve reference "${name}": ${words}`;
   return { ...error, message };

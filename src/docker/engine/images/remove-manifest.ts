@@ -57,7 +57,7 @@ export class ManifestRemover {
     if (same.length < all.length) return same.map((one) => this.untag(image, one));
     const user = this.users.find(({ imageId }) => imageId === image.id);
     if (!user) return this.deleteAll(image, { names: !force && all.length < 2, stopped: !force });
-    // The image remains, untagged.
+    // A container uses the image, so a forced removal only untags it.
     if (force) return [this.untag(image, name)];
     const using = `container ${shortId(user.id)} is using its referenced image ${shortId(image.id)}`;
     return refusal(familiarString(name), 'must be forced', using);

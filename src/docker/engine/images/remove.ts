@@ -179,7 +179,7 @@ export class ImageRemover {
       if (hasFilter(filters, 'label!') && filterLabels(filters, 'label!', image.config.Labels))
         continue;
       const names = this.store.namesOf(image.id);
-      // An image that a swarm pulled by digest has no tag, so it is pruned.
+      // An image that a swarm pulled by digest has no tag, so it counts as dangling and is pruned.
       if (danglingOnly && names.some(({ tag }) => tag !== undefined)) continue;
       const texts = names.length === 0 ? [image.id.slice(7)] : names.map(familiarString);
       if (this.store.keepsManifests) removed.push(...this.pruneManifest(image, texts));
@@ -192,7 +192,10 @@ export class ImageRemover {
     return { removed, bytes: this.freed };
   }
 
-  /** Removes the names and, with the last one, any blobs that nothing else uses. */
+  /**
+   * Removes the given names of an image. Removing its last name also deletes the blobs that nothing else
+   * uses.
+   */
   private pruneManifest(image: Image, texts: readonly string[]): RemovedImage[] {
     const isHeld = chainsOf(image).some((chain) => this.held.has(chain));
     const blobs = blobsGone(this.store, image, isHeld);
@@ -210,7 +213,10 @@ export class ImageRemover {
     return [...names, ...blobs.map(({ digest }) => ({ Deleted: digest }))];
   }
 
-  /** Intermediate images are deleted along with the images built on them. */
+  /**
+   * Whether pruning may remove this image directly. Intermediate images are skipped, because they are deleted
+   * along with the images built on them.
+   */
   private mayPrune(image: Image, danglingOnly: boolean): boolean {
     if (this.store.keepsManifests || !this.hasChildren(image)) return true;
     return !danglingOnly && this.store.namesOf(image.id).length > 0;

@@ -189,14 +189,18 @@ function tag(core: EngineCore, call: ApiCall, params: RouteParams): void {
   const named = withDefaultTag(wanted === '' ? reference : { ...reference, tag: wanted });
   core.disk.images.setName(named, image.id);
   core.disk.images.noteTagged(image.id, core.unixUs);
-  // Report the name as requested: the CLI always includes the tag, but other clients may not.
+  // The event shows the name as the client sent it. The CLI always includes the tag, but other clients may
+  // not.
   const said = wanted === '' ? reference : named;
   const attributes = { ...image.config.Labels, name: familiarString(said) };
   core.events.publish('image', 'tag', image.id, attributes);
   call.empty(201);
 }
 
-/** Validates the new name first. An empty name is not an error. */
+/**
+ * Tags an image, validating the new name before looking up the image. An empty name succeeds without tagging
+ * anything.
+ */
 function tagStrictly(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
   const reference = nameOf(call.query.get('repo') ?? '', call.query.get('tag') ?? '', call);
   if (!reference) return call.empty(200);

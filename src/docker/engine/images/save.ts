@@ -122,7 +122,7 @@ export function oldImagesOf(image: Image): OldImage[] {
 function saveLayers(image: Image, files: SavedFiles): string[] {
   const mtimeSeconds = seconds(image.created);
   return oldImagesOf(image).map(({ id, json, layer }) => {
-    // Already saved for another image; keep that image's timestamp.
+    // If this layer was already saved for another image, keep it, along with that image's timestamp.
     if (files.has(`${id}/`)) return id;
     addFolder(files, `${id}/`, mtimeSeconds);
     addFile(files, `${id}/VERSION`, encodeUtf8('1.0'), mtimeSeconds);
@@ -150,13 +150,16 @@ function topFields(image: Image): VersionOne {
   return Object.fromEntries(fields.filter(([, value]) => value !== ''));
 }
 
-/** The config that engines before 1.10 see for every layer but the top one. */
+/** The legacy (v1) config of every layer except the top one. Engines older than Docker 1.10 read it. */
 const LOWER_FIELDS: VersionOne = Object.freeze({
   created: '1970-01-01T00:00:00Z',
   container_config: configInOrder(emptyConfig()),
 });
 
-/** `v1.CreateID`: hashes the same fields, sorted by key, together with the layer's chain ID. */
+/**
+ * Computes a legacy image ID as `v1.CreateID` does: hashes the V1 image fields, sorted by key, together with
+ * the layer's chain ID.
+ */
 function versionOneId(fields: VersionOne, chain: string, parent: string | undefined): string {
   const all = {
     ...fields,

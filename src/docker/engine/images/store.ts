@@ -205,7 +205,10 @@ export class ImageStore implements ReferenceReader {
     return this.chainIds().has(chain);
   }
 
-  /** Total size of all layers, counting shared ones once. Includes all blobs if those are kept. */
+  /**
+   * Total size of all layers, counting shared ones once. With the containerd image store, this includes the
+   * stored blobs too.
+   */
   layerBytes(): number {
     const sizes = new Map<string, number>();
     for (const image of this.images.values()) {

@@ -43,7 +43,10 @@ const CONFIG_FIELDS = {
   },
 };
 
-/** `GET /images/{name}/json`. `config` is the image's own config. */
+/**
+ * Adapts the response of `GET /images/{name}/json` to the client's API version. `config` is the image's own
+ * config.
+ */
 export function inspectedFor(
   call: ApiCall,
   shown: Readonly<Record<string, unknown>>,

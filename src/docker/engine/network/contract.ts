@@ -24,7 +24,7 @@ export interface ContainerDirectory {
 }
 export interface ContainerFace {
   readonly id: string;
-  /** The name without its leading slash. */
+  /** The container's name without its leading slash. */
   readonly name: string;
   readonly running: boolean;
   /** The container's state: "running", "exited", ... */
@@ -63,7 +63,10 @@ export interface RemovalEnd {
   removed(names: readonly string[]): void;
 }
 
-/** Shows docker-proxy in the node's process table; provided by node/. */
+/**
+ * The interface for adding docker-proxy processes to the node's process table and removing them. Implemented
+ * in node/.
+ */
 export interface ProxyProcesses {
   startProxy(argv: readonly string[]): number;
   endProxy(pid: number): void;
@@ -129,7 +132,7 @@ export type PortBindings = Readonly<
 /** The network settings of a `containers/create` request. */
 export interface ContainerNetworking {
   readonly containerId: string;
-  /** `Config.Image`, for the X-ray. Build steps have none. */
+  /** `Config.Image`, for display in the page's visualizations. Build steps have none. */
   readonly image?: string;
   readonly name: string;
   readonly hostname: string;
@@ -155,7 +158,9 @@ export interface ContainerNetworking {
   /** Set for build steps, whose connects and disconnects emit no events. */
   readonly quiet?: boolean;
 }
-/** Service side of a task's container (libnetwork `SandboxOptions` of swarm services). */
+/**
+ * The service-related network settings of a task's container (libnetwork `SandboxOptions` of swarm services).
+ */
 export interface ServiceBinding {
   readonly serviceId: string;
   readonly serviceName: string;
@@ -253,8 +258,8 @@ export interface Networks {
   /** Called when the container is removed. */
   removeContainer(containerId: string): void;
   /**
-   * Implements `docker network connect` and `disconnect`. A container that is only created is connected when
-   * it starts.
+   * Implements `docker network connect` and `disconnect`. A container that has been created but not yet
+   * started is connected when it starts.
    */
   connect(
     networkRef: string,
@@ -274,7 +279,10 @@ export interface Networks {
   prune(filters: ReadonlyMap<string, readonly string[]>): string[];
 
   // --- swarm
-  /** Called when gossip starts or stops. On start, publishes this node's records. */
+  /**
+   * Called when gossip starts or stops. When it starts, this node's endpoint records are published to its
+   * peers.
+   */
   connectTables(tables: EndpointTables | undefined): void;
   /**
    * Sets the swarm networks that this node is attached to, including ingress. Called on every update from the

@@ -107,7 +107,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   readonly pools: PoolBook;
   readonly ports: PortBook;
   readonly address: string;
-  /** Set by node/ once the swarm components are ready. */
+  /** Set by the code in sim/node once the swarm components are ready. */
   swarm: SwarmNetworks | undefined;
   tables: EndpointTables | undefined;
   readonly networks = new Map<string, NetworkRecord>();
@@ -354,7 +354,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     end.done(undefined);
   }
 
-  /** Whether a standalone container must ask the swarm to join this network. */
+  /** Whether a standalone container needs a swarm manager's approval to connect to this network. */
   isOfSwarm(state: ContainerState, reference: string): boolean {
     const { networkMode, service } = state.config;
     if (service || networkMode.startsWith('container:')) return false;

@@ -88,7 +88,7 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
     return call.fail({ status: 403, message });
   }
   const role = on.swarm?.role() ?? 'inactive';
-  // An empty name matches every existing network.
+  // In the duplicate name check, an empty name matches every existing network.
   const known = name === '' ? on.networkNamed('none') : on.networkNamed(name);
   const inSwarm = role === 'manager' && on.swarm!.networks().some(({ Spec }) => Spec.Name === name);
   const { checksIpam, isNameUnique } = valueIn(on.release, NEW_NETWORK);
@@ -152,7 +152,7 @@ function overlayFlaw({
   return checkSubnets(configs);
 }
 
-/** libnetwork `network.go: validateConfiguration` */
+/** Validates the options of a config-only network (libnetwork `network.go: validateConfiguration`). */
 function configOnlyFlaw(body: CreateBody): ApiError | undefined {
   const { Ingress: ingress, Internal: internal, Attachable: attachable, Scope: scope } = body;
   if ((body.ConfigFrom?.Network ?? '') !== '') {

@@ -76,7 +76,7 @@ function optionFlaw(key: string, value: string): string | undefined {
   return `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
 }
 
-/** The modes that the two drivers support; the first is the default. */
+/** The modes that the macvlan and ipvlan drivers support. The first mode of each is its default. */
 const MODES = {
   macvlan: ['bridge', 'private', 'passthru', 'vepa'],
   ipvlan: ['l2', 'l3'],

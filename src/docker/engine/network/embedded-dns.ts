@@ -61,7 +61,10 @@ export class EmbeddedDns implements NameServer {
     return undefined;
   }
 
-  /** User-defined overlays, then ingress, then local networks. */
+  /**
+   * The container's networks in the order in which DNS searches them: user-defined overlays, then ingress,
+   * then local networks.
+   */
   private searchOrder(): NetworkRecord[] {
     const networks: NetworkRecord[] = [];
     for (const { networkId, endpoint } of this.container.attachments.values()) {

@@ -49,7 +49,7 @@ export function networkOfMode(mode: string): string | undefined {
   return mode === '' || mode === 'default' ? 'bridge' : mode;
 }
 
-/** Checks whether a container on these networks may join another. */
+/** Returns an error if the container's network mode or current networks conflict with joining this network. */
 export function checkMix(
   container: ContainerState,
   network: NetworkRecord,

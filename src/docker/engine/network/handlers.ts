@@ -95,7 +95,10 @@ function list(on: NetworkHost, call: ApiCall): void {
   call.json(200, views.map(whole));
 }
 
-/** The store matches networks by full name only; a partial name matches only networks present on this node. */
+/**
+ * Applies the `name` filter. The swarm's store matches networks by full name only, so a partial name matches
+ * only networks that are present on this node.
+ */
 function isAsked(on: NetworkHost, { Id, Name }: NetworkResource, filters: Filters): boolean {
   const names = filterValues(filters, 'name');
   if (names.length === 0 || on.networks.has(Id)) return true;
@@ -132,7 +135,8 @@ function passes(view: NetworkResource, filters: Filters): boolean {
   const types = filterValues(filters, 'type');
   if (types.length > 0 && !types.includes(builtin ? 'builtin' : 'custom')) return false;
   if (!hasFilter(filters, 'dangling')) return true;
-  // The list is filtered before containers are looked up, so every user-defined network counts as dangling.
+  // Docker filters the network list before it looks up attached containers, so every user-defined network
+  // counts as dangling.
   const wanted = filterValues(filters, 'dangling').some((value) => ['true', '1'].includes(value));
   return builtin !== wanted;
 }

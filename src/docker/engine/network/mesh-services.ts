@@ -51,9 +51,12 @@ const FIRST_MARK = 256;
 export class ServiceRegistry {
   /** Load balancers, keyed by "network/service/ports". */
   private readonly balancers = new Map<string, Balancer>();
-  /** Records that added DNS names, keyed by "network/endpoint". */
+  /** The endpoint records for which DNS names have been registered, keyed by "network/endpoint". */
   private readonly named = new Map<string, Named>();
-  /** Number of backends that registered a service's plain name, keyed by "network/name/address". */
+  /**
+   * Reference count for a service's own DNS name (as opposed to `tasks.NAME`): the number of tasks that
+   * registered it, keyed by "network/name/address".
+   */
   private readonly serviceNames = new Map<string, number>();
   /** Ports published on the routing mesh, keyed like "tcp/80". */
   private readonly openPorts = new Map<string, OpenPort>();
@@ -90,7 +93,7 @@ export class ServiceRegistry {
     });
   }
 
-  /** Republishes this node's tasks to the tables. */
+  /** Publishes the records of this node's active tasks to the gossiped endpoint table again. */
   announce(): void {
     for (const container of this.on.states.values()) {
       if (container.serviceState !== 'active') continue;
@@ -125,7 +128,7 @@ export class ServiceRegistry {
     if (record) this.remove(network, endpoint.id, record, true);
   }
 
-  /** Handles a created, updated or deleted record from another node. */
+  /** Handles an endpoint record that another node has created, updated or deleted. */
   onEndpoint(event: TableEvent): void {
     const network = this.on.networkById(event.networkId);
     if (!network?.overlay) return;
@@ -196,7 +199,10 @@ export class ServiceRegistry {
     }
   }
 
-  /** A stopping task loses its own names immediately; the service name stays until the task is gone. */
+  /**
+   * Removes a task's DNS names. A stopping task loses its own names immediately, but the service's name stays
+   * until the task's endpoint is removed.
+   */
   private removeNames(network: NetworkRecord, id: string, full: boolean): void {
     const key = `${network.id}/${id}`;
     const known = this.named.get(key);

@@ -26,7 +26,7 @@ export interface OverlayServices {
   dropNetwork(network: NetworkRecord): void;
 }
 
-/** The part of the controller that overlays need. */
+/** The part of the network controller that overlay networks need. */
 export interface OverlayHost extends SandboxHost {
   readonly networks: Map<string, NetworkRecord>;
   /** LAN address of this node. */

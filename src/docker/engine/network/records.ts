@@ -52,9 +52,12 @@ export interface OverlayState {
   /** The node's load balancer: its address without prefix length, and its namespace (0 until it is created). */
   balancerAddress: string;
   balancerNamespaceId: number;
-  /** Endpoint id of the balancer in the peer table. */
+  /** The endpoint ID of the node's load balancer in the overlay network's peer table. */
   balancerEndpoint: string;
-  /** When the network is ready for containers; undefined until the first one requests it. */
+  /**
+   * The time at which the network becomes ready for containers; undefined until the first container requests
+   * the network.
+   */
   readyAt: number | undefined;
   /** Peer records from other nodes, by key. */
   readonly peers: Map<string, PeerRecord>;
@@ -102,7 +105,7 @@ export interface Attachment {
   readonly driverOpts: Labels | null;
   /** The requested MAC address, shown until the first start. */
   mac: string;
-  /** The requested MAC address, kept permanently. */
+  /** The MAC address that the user requested. Unlike `mac`, it is kept after the container's first start. */
   readonly wantedMac: string;
   endpoint: EndpointState | undefined;
   /** The overlay address that the swarm assigned to a standalone container, which keeps it until it stops. */
@@ -128,7 +131,7 @@ export interface ContainerState {
 
 export interface SandboxState {
   readonly namespaceId: number;
-  /** Whether the sandbox belongs to the host or to another container. */
+  /** True if the container uses the network sandbox of the host or of another container instead of its own. */
   readonly borrowed: boolean;
   nextDevice: number;
   /** The container's own lines in /etc/hosts. */

@@ -27,7 +27,7 @@ import type {
   SandboxState,
 } from './records';
 
-/** The part of the controller that sandboxes need. */
+/** The part of the network controller that container network sandboxes need. */
 export interface SandboxHost extends NameSource {
   /** The engine release. */
   readonly release: Release;
@@ -308,8 +308,8 @@ export function leaveNetwork(
 }
 
 /**
- * Points the default route at the right network and moves the published ports there. Any error comes from
- * mapping the ports.
+ * Chooses the network that provides the container's default route, and moves the published ports to that
+ * network. Returns an error if the ports can't be mapped.
  */
 function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | undefined {
   const { sandbox } = container;
@@ -416,7 +416,7 @@ function dropMappings(on: SandboxHost, container: ContainerState): void {
   for (const mapping of container.mappings.splice(0)) on.ports.unmap(mapping);
 }
 
-/** Releases all endpoints, ports and the namespace. */
+/** Releases a container's network endpoints, published ports and network namespace. */
 export function closeSandbox(on: SandboxHost, container: ContainerState): void {
   const { sandbox } = container;
   if (!sandbox) return;

@@ -90,7 +90,7 @@ export function swarmNetworkView(network: Network, release: Release): NetworkRes
     Id: network.ID,
     Created: network.CreatedAt,
     Scope: 'swarm',
-    // Empty until the allocator assigns a subnet.
+    // The driver name is empty until the allocator assigns the network a subnet.
     Driver: network.DriverState.Name ?? '',
     ...valueIn(release, NETWORK_FIELDS),
     EnableIPv6: network.Spec.IPv6Enabled ?? false,
@@ -184,7 +184,10 @@ export function settingsView(
   };
 }
 
-/** True if exposed and published ports are shown, which requires a running container with its own ports. */
+/**
+ * True if the API should show the container's exposed and published ports: it must be running, with its own
+ * network namespace and an IP address.
+ */
 function showsPorts(container: ContainerState): boolean {
   if (!container.sandbox || container.sandbox.borrowed) return false;
   return [...container.attachments.values()].some(

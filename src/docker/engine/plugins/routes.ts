@@ -74,7 +74,7 @@ function inspect(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): v
   else call.json(200, pluginView(plugin));
 }
 
-/** The error for a reference that doesn't resolve to a plugin; undefined if it does. */
+/** Returns an error if the remote reference doesn't resolve to a plugin, and undefined if it does. */
 function refuseRemote(core: EngineCore, remote: string): ApiError | undefined {
   if (core.hub.hasPlugins && isOffered(remote)) return undefined;
   const reference = parseReference(remote, core);

@@ -14,7 +14,8 @@ export interface MountWaiter {
 
 class Connection implements Asker {
   /**
-   * The server's first response, for the mounted directory; undefined until the server responds or ssh exits.
+   * The SSH server's response to the first request, which asks about the mounted directory; undefined until
+   * the server responds or ssh exits.
    */
   first: Answer | undefined;
   readonly waiters: MountWaiter[] = [];
@@ -47,8 +48,8 @@ export class SshfsMounts {
   constructor(private readonly kernel: Kernel) {}
 
   /**
-   * Connects to the server unless already connecting. Returns false if there is no response yet; the waiter
-   * is then notified later.
+   * Returns whether the volume's SSH server has responded, and starts connecting to it if necessary. If it
+   * hasn't responded yet, `waiter` is notified later.
    */
   isAnswered(volume: string, options: Labels, keyFolder: string, waiter: MountWaiter): boolean {
     let connection = this.connections.get(volume);

@@ -63,7 +63,7 @@ export class Download implements HttpListener, Wakeable {
   }
 
   private fail(reason: string): void {
-    // Go omits the slashes if neither a host nor a path follows.
+    // When Go prints a URL, it omits the `//` after the scheme if neither a host nor a path follows.
     const url = this.url.replace(/^(https?:)\/\/(?=[?#]|$)/, '$1');
     this.end.downloaded({ status: 500, message: `Get "${url}": ${reason}` });
   }

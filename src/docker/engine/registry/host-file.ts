@@ -4,7 +4,7 @@ import { attempt, SysError, type Kernel } from '../../../linux/kernel';
 
 const BYTES_MAX = 65536;
 
-/** Lists a directory; empty if it doesn't exist. */
+/** Returns the names in a directory on the host, or an empty list if the directory doesn't exist. */
 export function listHostFolder(kernel: Kernel, path: string): readonly string[] {
   const names = attempt(() => {
     const { inode } = kernel.find(path);

@@ -101,7 +101,7 @@ export class HttpExchange implements Waiter, Wakeable {
   private readonly outgoing: Uint8Array[];
   private readonly received: Uint8Array[] = [];
   private scheduled = false;
-  /** Minimum length of the response, in bytes. */
+  /** Number of bytes that must have arrived before the response can be complete. */
   private needed = 0;
   private over = false;
   /** Set when the first TLS record arrives from the server. */
@@ -247,7 +247,7 @@ export class HttpExchange implements Waiter, Wakeable {
     this.listener.httpFailed(this.tag, reason);
   }
 
-  /** Aborts without notifying the listener. */
+  /** Aborts the HTTP request without notifying the listener. */
   close(): void {
     this.over = true;
     this.socket?.close();

@@ -30,7 +30,10 @@ export class HubContents {
   private readonly accounts = new Map<string, string>();
   private readonly repositories = new Map<string, Repository>();
 
-  /** Applies a record from this node or another one. */
+  /**
+   * Applies a change to the simulated Hub (a new account or a pushed image), made by this node or another
+   * one.
+   */
   take(value: unknown): void {
     const record = value as HubRecord;
     if (record.kind === 'account') {
@@ -87,7 +90,10 @@ export function isDockerId(name: string): boolean {
   return /^[a-z0-9]{4,30}$/.test(name);
 }
 
-/** Data from another node is frozen again, so that clones can share it. */
+/**
+ * Deep-freezes a manifest received from another node, so that clones of this node can share it instead of
+ * copying it.
+ */
 function frozen(manifest: Manifest): Manifest {
   const { image } = manifest;
   for (const { tree } of image.layers) freezeTree(tree);

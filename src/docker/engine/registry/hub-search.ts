@@ -28,7 +28,7 @@ function everything(core: EngineCore): SearchResult[] {
   }));
 }
 
-/** The values that the filters allow; undefined allows everything. */
+/** The values that the `docker search` filters require. An undefined field matches any value. */
 interface Wanted {
   readonly automated: boolean | undefined;
   readonly official: boolean | undefined;

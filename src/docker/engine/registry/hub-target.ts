@@ -59,7 +59,7 @@ export class HubTarget implements PushTarget, Wakeable {
     if (hub.hasBlob(this.reference.path, digest))
       return this.later({ kind: 'offered', digest, offered: 'exists' });
     const from = sources.findLast(
-      // Blobs known to come from a Hub repository never disappear from it.
+      // A blob that is known to come from a Docker Hub repository is assumed to still be there.
       (path) => isHubRepository(this.core.hub, path) || hub.hasBlob(path, digest),
     );
     const offered = from === undefined ? 'uploaded' : { mountedFrom: from };

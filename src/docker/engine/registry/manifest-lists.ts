@@ -37,7 +37,7 @@ interface Found {
 interface Order {
   readonly isInsecure: boolean;
   readonly text: string;
-  /** Blobs that the repository needs, and the repositories that have them. */
+  /** The blobs that the target repository needs, each with a repository that already has it. */
   readonly blobs: readonly { readonly digest: string; readonly from: string }[];
 }
 
@@ -51,7 +51,10 @@ function shown(reference: ImageReference): string {
 
 const noSuch = (reference: ImageReference) => `no such manifest: ${shown(reference)}`;
 
-/** One API call's session with a registry on the network. It ends at the first failed ping. */
+/**
+ * A session with a registry on the network, opened for one Engine API call. It ends the first time that a
+ * ping to the registry fails.
+ */
 abstract class ClientSession extends RegistrySession {
   constructor(
     core: EngineCore,
@@ -223,7 +226,10 @@ function hubRefusal({ message }: ApiError, reference: ImageReference): string {
   return `errors:\n${denied}\nunauthorized: authentication required\n`;
 }
 
-/** A manifest list is represented by the image that this node would pull from it. */
+/**
+ * Stores a pushed manifest or manifest list on the simulated Hub. A list is represented by the image that
+ * this node would pull from it.
+ */
 function storeOnHub(core: EngineCore, call: ApiCall, target: ImageReference, order: Order): object {
   const { text, blobs } = order;
   const digest = digestOf(text);
@@ -264,7 +270,7 @@ const ORDER: Shape = {
   },
 };
 
-/** An unvalidated request; any field may be missing. */
+/** A request body before validation, so any field may be missing. */
 interface Sent extends Partial<Omit<Order, 'blobs'>> {
   readonly blobs?: readonly Partial<Order['blobs'][number]>[];
 }

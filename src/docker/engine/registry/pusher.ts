@@ -43,7 +43,7 @@ interface LayerPush {
   readonly layer: Layer;
   readonly id: string;
   state: 'waiting' | 'offered' | 'uploading' | 'done';
-  /** The result, reported once the layer's simulated time has elapsed. */
+  /** The result of pushing this layer. It is reported once the simulated time for the push has elapsed. */
   outcome: Offered | undefined;
   startedAt: number;
   endsAt: number;

@@ -34,7 +34,7 @@ export interface ReadManifest {
 
 export interface ManifestReader {
   manifestRead(result: ReadManifest | ApiError): void;
-  /** `error` is the daemon's error message. */
+  /** Receives a downloaded blob, or the daemon's error if the download failed. */
   blobRead(digest: string, result: Uint8Array | ApiError): void;
 }
 

@@ -183,7 +183,7 @@ function distribution(core: EngineCore, call: ApiCall, { name = '' }: RouteParam
   });
 }
 
-/** This route uses the registry's own error messages, not those of pull. */
+/** Converts a pull error into the registry's own message, which is what the `/distribution` route returns. */
 function distributionError(error: ApiError): ApiError {
   if (error.message.startsWith('pull access denied')) {
     const lines = [

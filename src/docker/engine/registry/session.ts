@@ -15,7 +15,7 @@ import {
   type HttpTarget,
 } from './http-exchange';
 
-/** The node services that a registry session needs. */
+/** The parts of the node that a registry session needs: its kernel, network stack and registry settings. */
 export interface RegistryHost {
   readonly kernel: Kernel;
   readonly stack: Dialler;
@@ -40,7 +40,7 @@ export abstract class RegistrySession implements HttpListener {
     this.endpoints = registryEndpoints(host.kernel, domain, host.insecureRegistries);
   }
 
-  /** Always completes asynchronously. */
+  /** Starts the session by pinging the registry. The result is always delivered asynchronously. */
   begin(): void {
     this.ask('ping', { method: 'GET', path: '/v2/' });
   }

@@ -6,7 +6,7 @@ import { SECOND_US } from '../../../lib/base';
 import { notSimulated, route, type ApiCall, type Router } from '../../../api';
 import type { EngineCore } from '../core';
 
-/** Memory of a freshly started engine, and of each object it holds, in bytes. */
+/** Memory used by a freshly started engine, and by each object that it holds, in bytes. */
 const IDLE_BYTES = 9_400_000;
 const CONTAINER_BYTES = 48_000;
 const IMAGE_BYTES = 12_000;

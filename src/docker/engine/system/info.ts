@@ -81,7 +81,7 @@ export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknow
     LoggingDriver: 'json-file',
     CgroupDriver: 'cgroupfs',
     CgroupVersion: '1',
-    // The swarm has one event listener for each task on this node.
+    // Swarm adds one event listener for each task that is running on this node.
     NEventsListener: core.events.listeners + containers.filter(isRunningTask).length,
     KernelVersion: UNAME.release,
     OperatingSystem: OPERATING_SYSTEM,
@@ -173,7 +173,7 @@ export function systemVersion(core: EngineCore): Record<string, unknown> {
   };
 }
 
-/** The engine's internal form; `usageFor` converts it to the response. */
+/** Disk usage in the engine's internal format. `usageFor` converts it to the API response. */
 export interface DiskUsage {
   readonly LayersSize: number;
   readonly Images: readonly ImageSummary[];
@@ -193,8 +193,8 @@ export function diskUsage(core: EngineCore): DiskUsage {
   const parents = new Set(newestFirst.map(({ parent }) => parent));
   const top = newestFirst.filter(({ id }) => !parents.has(id) || images.namesOf(id).length > 0);
   const cache = cacheUsage(core);
-  // In containerd, data written by containers and builds is stored in snapshots, like layers. A built image
-  // has its own snapshots.
+  // With the containerd image store, data written by containers and builds is stored in snapshots, as layers
+  // are. A built image has its own snapshots.
   const written = [...containers.values()].map((container) => writtenBytes(core, container));
   const snapshots = [...written, ...cache.map(({ Size }) => Size)].reduce((a, b) => a + b, 0);
   return {

@@ -55,8 +55,8 @@ const KINDS = {
 } as const;
 
 /**
- * Filters the usage to the object types that the client asked for. Returns an error message for an unknown
- * type.
+ * Filters the disk usage report to the object types that the client asked for. Returns an error message for
+ * an unknown type.
  */
 export function usageFor(
   call: ApiCall,

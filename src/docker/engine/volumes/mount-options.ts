@@ -25,7 +25,7 @@ const BITS: Readonly<Record<string, number>> = wordTable({
 
 export interface MountOptions {
   readonly flags: number;
-  /** Options for the filesystem itself to parse. */
+  /** The mount options that aren't flags. They are passed on for the filesystem to parse. */
   readonly data: string;
 }
 
@@ -44,7 +44,7 @@ export function parseMountOptions(text: string): MountOptions {
   return { flags, data: data.join(',') };
 }
 
-/** `mountError.Error()` without its reason. */
+/** The text of Go's `mountError.Error()`, without the underlying error at the end. */
 export function mountText(device: string, path: string, { flags, data }: MountOptions): string {
   const shownFlags = flags === 0 ? '' : `, flags: 0x${flags.toString(16)}`;
   return `mount ${device}:${path}${shownFlags}${data === '' ? '' : `, data: ${data}`}`;

@@ -36,7 +36,7 @@ const CREATE: Shape = {
 /** Time that the engine spends searching for a missing plugin. */
 const PLUGIN_SEARCH_US = 15 * SECOND_US;
 
-/** Responds with an error once the plugin search times out. */
+/** Fails an API call after a delay, when the search for a missing volume plugin times out. */
 class LateRefusal implements Wakeable {
   constructor(
     private readonly call: ApiCall,
@@ -108,7 +108,7 @@ function prune(core: EngineCore, call: ApiCall): void {
   const keeps = core.inRelease(PRUNE_KEEPS_NAMED_VOLUMES);
   const filters = readFilters(call, ['label', 'label!', ...(keeps ? ['all'] : [])]);
   if ('status' in filters) return call.fail(filters);
-  // For older clients, prune always covers all volumes.
+  // For clients older than API 1.42, prune covers named volumes as well as anonymous ones.
   const all =
     compareVersions(call.version, '1.42') < 0 ||
     filterValues(filters, 'all').some((value) => /^(1|t|true)$/i.test(value));

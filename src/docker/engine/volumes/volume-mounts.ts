@@ -29,7 +29,7 @@ export class VolumeMounts {
 
   constructor(private readonly kernel: Kernel) {}
 
-  /** Mounts the volume at this path for one more container. */
+  /** Mounts the volume's device at `path`, or increments the use count if it is already mounted there. */
   mount(path: string, options: Labels | null): ApiError | undefined {
     const { device, o = '', type = '' } = options ?? {};
     if (device === undefined) return undefined;
@@ -64,7 +64,10 @@ export class VolumeMounts {
     this.kernel.namespaces.mnt.unmount(known.mount);
   }
 
-  /** The error for a server name that doesn't resolve; undefined for an address, a known name or no name. */
+  /**
+   * Returns an error if the server named by the `addr=` mount option doesn't resolve. Returns undefined if
+   * the option is absent, an IP address or a known name.
+   */
   private unknownHost(options: string): string | undefined {
     const name = /(?:^|,)addr=([^,]*)/.exec(options)?.[1] ?? '';
     if (name === '' || /^[\d.]+$|:/.test(name)) return undefined;
@@ -83,7 +86,7 @@ export class VolumeMounts {
     if (type === 'tmpfs') return this.tmpfs(path, options.data, readOnly);
     if (!ON_DISKS.includes(type)) throw new SysError('ENODEV');
     const { inode } = kernel.find(device);
-    // The node has only one disk, and it is in use.
+    // Mounting a block device always fails, because the node's only disk is already in use.
     throw new SysError(inode.type === 'block' ? 'EBUSY' : 'ENOTBLK');
   }
 

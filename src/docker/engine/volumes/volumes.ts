@@ -68,7 +68,10 @@ export function refuseVolumeName(name: string): ApiError | undefined {
   return { status: 400, message: `create ${name}: ${text}` };
 }
 
-/** `validateOpts` and `setOpts`; the node's disk has no quota support. */
+/**
+ * Returns the error message for invalid volume options, if any (`validateOpts` and `setOpts`). The node's
+ * disk has no quota support.
+ */
 function optionFlaw(options: Labels): string | undefined {
   const bad = Object.keys(options).find((key) => !OPTIONS.includes(key));
   if (bad !== undefined) return `invalid option: "${bad}"`;

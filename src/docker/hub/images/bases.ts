@@ -3,7 +3,10 @@ import { alpineRoot, busyboxRoot, debianRoot, redhatRoot } from '../../content';
 import type { Values } from './layer-files';
 import type { Family, Flavour } from './recipe';
 
-/** These images were built with the classic builder throughout the life of Docker 20.10. */
+/**
+ * The builder version to report for the base images, which were built with the classic builder for as long as
+ * Docker 20.10 was current.
+ */
 const BUILDER = '20.10.23';
 
 function root(shell: string, ending = ''): Flavour {

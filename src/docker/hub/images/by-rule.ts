@@ -10,25 +10,34 @@ import type { OfficialImage } from '../official';
 import { imageOf, type BaseFinder, type Family, type Offered } from './recipe';
 import { linesOf, releasesOf, valuesFor, type Build, type Release } from './releases';
 
-/** A release in one flavor that serves as the template for others. */
+/** One variant of one image version, used as the template for generating other versions. */
 interface Model {
   readonly family: Family;
   readonly release: Release;
   readonly build: Build;
-  /** The image variant, apart from version and base: `fpm`, `slim`. */
+  /**
+   * For each tag suffix, the words that name the image variant rather than its version or base, such as `fpm`
+   * or `slim`.
+   */
   readonly kinds: readonly (readonly string[])[];
 }
 
-/** Base image lookup. */
+/** Functions that look up base images by name. */
 export interface Bases {
   readonly has: (name: string) => boolean;
   readonly named: BaseFinder;
 }
 
-/** Two days before the nodes' clocks start, so that no image is dated in their future. */
+/**
+ * The latest date that an image can have: two days before the nodes' clocks start, so that no node sees an
+ * image dated in the future.
+ */
 const LAST_DAY = '2026-01-13';
 
-/** These are names of base images, so they don't identify a variant. */
+/**
+ * Debian and Ubuntu release names. In a tag they name the base image, so they are ignored when matching the
+ * image's variant.
+ */
 const CODENAMES = new Set(
   (
     'wheezy jessie stretch buster bullseye bookworm trixie forky precise trusty vivid wily xenial ' +
@@ -37,7 +46,7 @@ const CODENAMES = new Set(
   ).split(' '),
 );
 
-/** An image from the table, built on first request. */
+/** An image from the release tables of official images (hub/official), generated when it is first requested. */
 class OfficialOffer implements Offered {
   private made: CatalogueImage | undefined;
 
@@ -113,7 +122,10 @@ const kindOf = (words: readonly string[]) =>
     .map((word) => word.replace(/[\d.%]+$/, ''))
     .filter((word) => word !== '' && !CODENAMES.has(word));
 
-/** Picks the most similar variant, then the nearest version. */
+/**
+ * Picks the known release to model an image on: the one with the most similar variant, and among those the
+ * nearest version.
+ */
 function nearest(models: readonly Model[], { version, endings }: OfficialImage): Model {
   const kinds = endings.map((ending) => kindOf(ending.split('-')));
   let best = models[0]!;

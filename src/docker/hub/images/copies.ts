@@ -30,7 +30,10 @@ const REPOSITORIES: readonly (readonly [RegExp, string])[] = [
   [/^mcr\.microsoft\.com\/dotnet\/core\/(.+)$/, 'mcr.microsoft.com/dotnet/$1'],
 ];
 
-/** The repository that a repository's images come from; the repository itself if they are its own. */
+/**
+ * If a repository is a copy of another one, returns the original's name. Otherwise returns the name
+ * unchanged.
+ */
 export function originalOf(repository: string): string {
   for (const [pattern, original] of REPOSITORIES)
     if (pattern.test(repository)) return originalOf(repository.replace(pattern, original));

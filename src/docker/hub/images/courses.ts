@@ -5,7 +5,7 @@ import { STATIC_SITE } from './lesson-pages';
 import { PACKAGED_SITE } from './nginx';
 import { plain } from './tutorials';
 
-/** A program in `/app` that is run by an interpreter. */
+/** Defines a `dockercoins` image, whose program is run by an interpreter. */
 const coins = (name: string, base: string, path: string, words: string, size: string): Family =>
   plain(
     `dockercoins/${name}`,

@@ -3,7 +3,10 @@ import { wordTable } from '../../../lib/base';
 import { plain } from './tutorials';
 import type { Family } from './recipe';
 
-/** For each variant: what it adds, its size, and the Debian releases that appear in its name. */
+/**
+ * For each distroless variant: its name, the software that it adds, its size, and the Debian releases that
+ * can appear in its name.
+ */
 const KINDS: readonly (readonly [name: string, adds: string, size: string, debians: string])[] = [
   ['static', '', '2.4/1.1', '10 11 12 13'],
   ['base', '', '20.7/8.5', '10 11 12 13'],

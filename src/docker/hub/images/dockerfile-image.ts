@@ -17,7 +17,7 @@ export type LayerFacts = readonly [
 
 export interface DockerfileStep {
   readonly instruction: string;
-  /** Set for an instruction that creates a layer. */
+  /** The layer that the instruction creates; absent if it creates none. */
   readonly layer?: LayerFacts;
 }
 

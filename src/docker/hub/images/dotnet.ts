@@ -39,7 +39,10 @@ const flavours = (recipe: string) => ({
   alpine: on('alpine:%', ['-alpine', '-alpine%'], recipe),
 });
 
-/** Formats one line per release series. `sizes` is two sizes: for Debian or Ubuntu, and for Alpine. */
+/**
+ * Formats one line per .NET release series. `sizes` holds two image sizes: the first for Debian or Ubuntu,
+ * the second for Alpine.
+ */
 function releases(bands: readonly (readonly [string, string, string])[], sizes: string): string {
   const [debian, alpine] = sizes.split(' ');
   return bands

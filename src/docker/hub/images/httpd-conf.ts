@@ -396,7 +396,7 @@ CustomLog /proc/self/fd/1 \\
 </VirtualHost>
 `;
 
-/** Keyed by file name in conf/extra. */
+/** Apache's configuration files in conf/extra, as pairs of file name and contents. */
 export const EXTRA_CONFS: readonly (readonly [string, string])[] = [
   ['httpd-vhosts.conf', VHOSTS],
   ['httpd-default.conf', DEFAULT],

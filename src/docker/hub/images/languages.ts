@@ -76,7 +76,7 @@ CMD ["jshell"]`;
       amazon: {
         base: 'amazonlinux:%',
         endings: ['', '-al%', '-al%-jdk'],
-        // `alternatives` creates this link.
+        // In the real image, the `alternatives` tool creates this symlink.
         recipe: withFiles('/usr/lib/jvm/java->/opt/java/openjdk'),
       },
       ubuntu: {
@@ -142,7 +142,7 @@ ${end}`,
 const PHP_TOOLS = ['ext-install', 'ext-enable', 'ext-configure', 'source']
   .map((name) => `/usr/local/bin/docker-php-${name}`)
   .join(' ');
-/** Settings for the pool that listens on port 9000, and for the interpreter. */
+/** PHP-FPM configuration files, for a process pool that listens on port 9000. */
 const PHP_SETTINGS: Readonly<Record<string, string>> = wordTable({
   'php-fpm.conf': '[global]\ninclude=etc/php-fpm.d/*.conf\n',
   'php-fpm.d/www.conf':

@@ -1,6 +1,9 @@
 /** Web pages served by tutorial images. */
 
-/** Replaces Docker's tutorial, whose text we have no right to show. */
+/**
+ * A placeholder page for the `docker/getting-started` image. We don't have the right to show the real
+ * tutorial's text.
+ */
 export const GETTING_STARTED = `<!doctype html>
 <html lang="en">
 <head><meta charset="utf-8"><title>Getting Started</title></head>

@@ -19,7 +19,10 @@ const MODULES = ['lib/', 'lib/modules/', `lib/modules/${KERNEL}-linuxkit/`].map(
 
 const PROGRAMS = /(?<=\s)!(\S+)/g;
 
-/** `!PATH` in the file list is a program that reports that it is not simulated when run. */
+/**
+ * Defines a LinuxKit package image. In `files`, `!PATH` creates a placeholder program that prints "not
+ * simulated" when it is run.
+ */
 function kit(name: string, tag: string, size: string, files: string, more = '', fills: Fills = {}) {
   const programs = [...` ${files}`.matchAll(PROGRAMS)].map(([, path]) => path!);
   const recipe = `COPY /out/ /\n  rest &programs${` ${files}`.replace(PROGRAMS, '')}\n${more}`;

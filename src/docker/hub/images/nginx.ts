@@ -219,7 +219,7 @@ const NOT_IN: Readonly<Record<string, RegExp>> = wordTable({
   scgi: /^(SCRIPT_NAME|PATH_INFO|GATEWAY|SERVER_SOFTWARE|SERVER_ADDR)/,
 });
 
-/** `fastcgi_params` and its two sibling files. */
+/** Generates `fastcgi_params`, `scgi_params` or `uwsgi_params`. */
 function paramsFile(protocol: string): string {
   const lines = PARAMS.split('\n').filter((line) => !NOT_IN[protocol]!.test(line));
   const text = lines.map((line) => {

@@ -101,7 +101,7 @@ swarm; 1.2.9 latest; 2018-05-18; 13/5.4; scratch; /swarm --help; 2375
 /** Images that expose ports but don't run a server by default. */
 const TOOLS = ['traefik', 'certbot/certbot', 'swarm'];
 
-/** Images whose programs are simulated. */
+/** Images whose programs are simulated, each with the paths of those programs. */
 const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'alpine/git': '/usr/bin/git',
   'alpine/socat': '/usr/bin/socat',
@@ -112,7 +112,7 @@ const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'kennethreitz/httpbin': '/usr/local/bin/gunicorn=httpbin',
 });
 
-/** Shells from the base image that these images use as their command. */
+/** Matches the path of a shell. An image with such a command uses the shell from its base image. */
 const SHELLS = /^\/(?:usr\/)?bin\/(?:ba)?sh$/;
 
 export function familyOf(line: string): Family {

@@ -54,7 +54,10 @@ wheezy 7; 2018-06-05; curl:wheezy 118.4/46.8; scm:wheezy 212.6/82.9; full:wheezy
 const PYTHON_START = `
 ENV PATH=/usr/local/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 ENV LANG=C.UTF-8`;
-/** Python 2 and versions up to 3.9 are built differently, but look the same to a learner. */
+/**
+ * The final build steps of the Python images. The real images for Python 2 and for versions up to 3.9 are
+ * built differently, but look the same to a learner.
+ */
 const PYTHON_END = `
 ENV GPG_KEY=%GPG%
 ENV PYTHON_VERSION=%V%
@@ -83,7 +86,10 @@ RUN set -eux; \tapt-get update; \tapt-get install -y --no-install-recommends \t\
 \t\tnetbase \t\ttzdata \t; \trm -rf /var/lib/apt/lists/*
   9209344 3507200 /etc/ssl/certs/:0 /usr/share/zoneinfo/:0${PYTHON_END}`;
 
-/** The older flavors use the previous Debian release and are selected only by a tag that names it. */
+/**
+ * The official python image. Its `older` variants use the previous Debian release, and are selected only by a
+ * tag that names that release.
+ */
 export const python: Family = {
   name: 'python',
   flavours: {

@@ -29,7 +29,7 @@ import { dockerfileImage, makesLayer, type LayerFacts } from './dockerfile-image
 export interface Flavour {
   /** The base image, such as `debian:%-slim`. */
   readonly base: string;
-  /** Suffixes that the flavor adds to a release's tags. */
+  /** The suffixes that this image variant appends to a version to form its tags. */
   readonly endings: readonly string[];
   readonly recipe: string | readonly string[];
 }
@@ -40,7 +40,10 @@ export interface Family {
   readonly flavours: Readonly<Record<string, Flavour>>;
   readonly releases: string;
   readonly fills?: Fills;
-  /** Version of the classic builder, if the release date doesn't determine it. */
+  /**
+   * Version of the classic builder that built these images. Set only if it can't be derived from the release
+   * date.
+   */
   readonly builder?: string;
 }
 
@@ -61,7 +64,7 @@ export type BaseFinder = (name: string) => CatalogueImage;
 
 interface Step {
   readonly instruction: string;
-  /** The sizes and files of the step's layer. */
+  /** The recipe lines that give the size and files of the layer that this instruction creates. */
   readonly layer: readonly string[];
 }
 
@@ -71,7 +74,7 @@ export interface Offered {
   image(): CatalogueImage;
 }
 
-/** An image from the table, built on first request. */
+/** An image listed in a release table. It is built when first requested. */
 class Offer implements Offered {
   readonly tags: readonly string[];
   private made: CatalogueImage | undefined;
@@ -176,7 +179,7 @@ function sizesOf(layer: readonly string[]): readonly [number, number] {
   return [Number(size), Number(blobSize)];
 }
 
-/** The image size that remains after subtracting the base and the other layers. */
+/** The image size that remains after subtracting the base image and the layers whose sizes are known. */
 function restOf(
   build: Build,
   base: CatalogueImage,
@@ -209,7 +212,9 @@ function builderOf(date: string): string | undefined {
   return builders.find(([since]) => date >= since)?.[1] ?? '1.9.1';
 }
 
-/** `latest` with the suffix `-alpine` becomes `alpine`. */
+/**
+ * Combines each tag with each suffix. As a special case, `latest` with the suffix `-alpine` becomes `alpine`.
+ */
 export function tagsWith(tags: readonly string[], endings: readonly string[]): string[] {
   return endings.flatMap((ending) =>
     tags.map((tag) => (tag === 'latest' && ending !== '' ? ending.slice(1) : `${tag}${ending}`)),

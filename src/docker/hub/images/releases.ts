@@ -1,10 +1,10 @@
 /**
- * Parser for release tables (recipe.ts). Each line has the version and tags (`0..11` means its earlier
- * patches exist too); the date; `FLAVOUR:BASE` for each flavor, with the image size in MB
+ * Parser for release tables (recipe.ts). Each line has the version and tags (`0..11` means that the earlier
+ * patch releases exist too); the date; `FLAVOUR:BASE` for each flavor, with the image size in MB
  * (unpacked/compressed); and finally the values for the recipe's placeholders.
  *
- * Known differences: a release's time of day; the dates of earlier patches; earlier patches reuse the values
- * of the last one, without its checksums.
+ * Known differences: a release's time of day and the dates of earlier patch releases are not the real ones.
+ * Earlier patch releases reuse the placeholder values of the latest one, without its checksums.
  */
 import { parseDate } from '../../../lib/base';
 export interface Release {
@@ -48,7 +48,10 @@ function withVersion(values: Release['values'], version: string): Release['value
   return { ...values, V: version, MINOR: version.split('.').slice(0, 2).join('.') };
 }
 
-/** A release's values, adapted for another version modeled on it. Checksums don't carry over. */
+/**
+ * Returns a release's template values, adapted for a different version of the same image. Checksums are
+ * dropped.
+ */
 export function valuesFor({ values }: Release, version: string): Release['values'] {
   if (version === values['V']) return values;
   const { SHA: _, SUM: __, ROOT: ___, MAJOR, ...kept } = values;
@@ -57,7 +60,10 @@ export function valuesFor({ values }: Release, version: string): Release['values
   return withVersion(MAJOR === undefined ? kept : { ...kept, MAJOR: series }, version);
 }
 
-/** Earlier patches, dated about a month apart, as in most projects. */
+/**
+ * Generates the earlier patch releases in `range`, dated about a month apart, as is typical for most
+ * projects.
+ */
 function earlier(release: Release, range: string): Release[] {
   const [first = 0, last = 0] = range.split('..').map(Number);
   const { version, date, values } = release;

@@ -4,7 +4,7 @@ import type { Fills } from './layer-files';
 import type { Family } from './recipe';
 import { GETTING_STARTED, HELLO_SITE, STATIC_SITE } from './lesson-pages';
 
-/** A single-flavor image whose tags are used verbatim. */
+/** Defines an image that has no variants (such as `-alpine`), so its tags get no suffix. */
 export function plain(
   name: string,
   base: string,
@@ -27,7 +27,7 @@ LABEL org.opencontainers.image.version=%V%
 ENTRYPOINT ["/whoami"]
 EXPOSE 80`;
 
-/** A single program in an empty image or on a base image. */
+/** The recipe for an image that adds a single program to an empty image or a base image. */
 const alone = (path: string, program: string, port: string) => `
 COPY ${path.slice(1)} ${path}
   rest ${path}=${program}

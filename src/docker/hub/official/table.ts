@@ -36,7 +36,10 @@ interface Release {
 
 const DAY_MS = 86_400_000;
 
-/** Every image in a family's table with all its tags. Floating tags belong to the last image that had them. */
+/**
+ * Returns every image in an image family's version table, with all its tags. A floating tag, such as
+ * `latest`, belongs to the last image that had it.
+ */
 export function officialImages(table: string): OfficialImage[] {
   const lines = table.split('\n').filter((line) => line !== '');
   const releases = releasesIn(lines.filter((line) => !/^[@!]/.test(line)));
@@ -66,7 +69,10 @@ export function officialImages(table: string): OfficialImage[] {
   return images;
 }
 
-/** `latest` with a suffix becomes just the suffix. */
+/**
+ * Joins a version and a suffix into a tag. For `latest`, the tag is just the suffix (`alpine`, not
+ * `latest-alpine`).
+ */
 function tagOf(name: string, ending: string): string {
   if (ending === '') return name;
   return name === 'latest' ? ending : `${name}-${ending}`;
@@ -105,7 +111,7 @@ function releasesIn(lines: readonly string[]): Release[] {
   });
 }
 
-/** `=` is the empty suffix. */
+/** Splits a table word into its tag suffixes, which are separated by `=`. A lone `=` means the empty suffix. */
 const endingsOf = (word: string) => (word === '=' ? [''] : word.split('='));
 
 function versionAt(head: string, step: number, date: string): string {

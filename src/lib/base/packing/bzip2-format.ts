@@ -5,7 +5,10 @@ export const END_MAGIC = [0x177245, 0x385090] as const;
 /** A Huffman table is selected for each group of this many symbols. */
 export const GROUP = 50;
 export const LENGTH_MAX = 20;
-/** Runs of move-to-front index 0 are encoded as a number with these two digits. */
+/**
+ * After the move-to-front transform, the length of each run of zeros is encoded with these two symbols as its
+ * digits.
+ */
 export const RUN_A = 0;
 export const RUN_B = 1;
 

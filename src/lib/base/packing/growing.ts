@@ -8,7 +8,7 @@ export class Growing {
   length = 0;
   constructor(private readonly bytesMax = Infinity) {}
 
-  /** Reserves space for this many more bytes. */
+  /** Ensures that the buffer has space for `count` more bytes. */
   reserve(count: number): void {
     const needed = this.length + count;
     if (needed > this.bytesMax) throw new TooLarge('too large');

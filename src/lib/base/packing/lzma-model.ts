@@ -103,13 +103,14 @@ export class LzmaModel {
     return this.state * POSITIONS + (at & ((1 << this.settings.position) - 1));
   }
 
-  /** Codes whether a match or a literal comes next. */
+  /** Encodes or decodes the bit that says whether a match or a literal comes next. */
   match(coder: BitCoder, at: number, value: number): boolean {
     return coder.bit(this.isMatch, this.place(at), value) === 1;
   }
 
   /**
-   * Codes a literal. `expected` is the byte at the last distance, which a literal after a match never equals.
+   * Encodes or decodes a literal byte. `expected` is the byte at the distance of the last match; a literal
+   * that follows a match never equals it.
    */
   letter(coder: BitCoder, at: number, before: number, expected: number, value: number): number {
     const { settings, letters, state } = this;

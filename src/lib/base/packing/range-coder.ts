@@ -19,7 +19,7 @@ export class RangeReader implements BitCoder {
     private at: number,
     private readonly end: number,
   ) {
-    // The first byte is always zero.
+    // Read five bytes into the 32-bit code. The first byte of a range-coded stream is always zero.
     for (let i = 0; i < 5; i++) this.code = ((this.code << 8) | this.next()) >>> 0;
   }
 

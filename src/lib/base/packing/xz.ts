@@ -46,7 +46,7 @@ class MatchPositions {
     return Math.imul(word, 0x9e3779b1) >>> (32 - HASH_BITS);
   }
 
-  /** Indexes all positions before `at`. */
+  /** Adds all input positions before `at` to the hash chains that are used to find matches. */
   learn(at: number): void {
     for (; this.known < at; this.known++) {
       const hash = this.hash(this.known);
@@ -79,8 +79,8 @@ class MatchPositions {
 }
 
 /**
- * One step: the index of a recent distance (-1 for a new one), the distance minus one, and the length. A
- * literal has length 0.
+ * One LZMA encoding step, either a match or a literal: the index of a recently used match distance (-1 for a
+ * new distance), the distance minus one, and the match length. A literal has length 0.
  */
 type Step = readonly [known: number, distance: number, length: number];
 

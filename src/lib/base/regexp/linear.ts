@@ -9,7 +9,7 @@ import { compileProgram, varies, countPaths, type Program, type PathCount } from
 import { Matcher, Search } from './search';
 import { SyntaxReader, portable, type Node } from './syntax';
 
-/** Maximum number of backtracking paths allowed for the native matcher. */
+/** JavaScript's built-in RegExp is used only if the estimated number of backtracking paths is at most this. */
 const PATHS_MAX = 10_000;
 
 /** Analysis of a pattern, shared by its copies. */
@@ -17,7 +17,7 @@ interface Plan {
   readonly tree: Node;
   readonly names: readonly string[];
   readonly ways: PathCount;
-  /** Whether the first match found is also the longest. */
+  /** Whether the first match found for this pattern is always also the longest. */
   readonly oneLength: boolean;
   program?: Program;
 }
@@ -110,7 +110,7 @@ export class LinearRegExp extends RegExp {
   }
 }
 
-/** Keeps only the flags that affect what matches. */
+/** Keeps only the regex flags that affect which text matches. */
 function bare(flags: string): string {
   return flags.replace(/[dgy]/g, '');
 }

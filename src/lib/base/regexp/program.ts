@@ -13,7 +13,10 @@ export interface Step {
   readonly does:
     /** Consumes one character. */
     | 'letter'
-    /** Continues at `next`, or at `other` if that fails. `slot` numbers the forks. */
+    /**
+     * A branch: matching continues at instruction `next`, and backtracks to `other` if that fails. `slot` is
+     * this fork's index among the program's forks.
+     */
     | 'fork'
     | 'jump'
     /** Saves the current position in the text. */
@@ -26,12 +29,12 @@ export interface Step {
     /** Backreference to a group's text; `flag`: ignore case. */
     | 'again'
     /**
-     * Lookahead or lookbehind with `inner`, which must match, or must not match if `flag` is unset. A
-     * lookbehind starts between `next` and `other` characters back.
+     * Lookahead or lookbehind. The subpattern `inner` must match if `flag` is set, and must not match
+     * otherwise. For a lookbehind, `next` and `other` bound how many characters back the match starts.
      */
     | 'ahead'
     | 'behind'
-    /** Text or word boundaries; `flag`: line boundaries count too. */
+    /** An anchor: `^`, `$`, `\b` or `\B`. If `flag` is set, `^` and `$` also match at line boundaries. */
     | Edge
     | 'end';
   next: number;
@@ -59,7 +62,7 @@ const STEPS_MAX = 50_000;
 /** A character class. The native matcher decides membership, and each result is cached. */
 export class CharacterClass {
   private readonly one: RegExp;
-  /** By character code: 0 not tested yet, 1 in the set, 2 not in the set. */
+  /** Cached results by character code: 0 means not tested yet, 1 in the class, and 2 not in the class. */
   private readonly low = new Uint8Array(256);
   private readonly high = new Map<number, boolean>();
 
@@ -171,7 +174,8 @@ class Writer {
     for (let i = 0; i < min; i++) this.write(body);
     const forks: Step[] = [];
     const loop = this.steps.length;
-    // An unbounded repeat loops back to a single fork; otherwise each optional iteration has its own.
+    // An unbounded repeat loops back to a single fork (branch) instruction. In a bounded repeat, each
+    // optional iteration has its own fork.
     for (let i = min; i < (max === Infinity ? min + 1 : max); i++) {
       const inside = this.steps.length + 1;
       forks.push(this.put('fork', { slot: this.forks++, next: inside, other: inside }));
@@ -238,14 +242,18 @@ export function countPaths(node: Node): PathCount {
   const choices = inner.reduce((product, w) => product * w.choices, 1);
   if (node.kind !== 'repeat') return { choices, loops };
   if (node.min === node.max && choices === 1 && loops === 0) return { choices, loops };
-  // A body with multiple paths multiplies them on each iteration.
+  // If the repeated expression can match in several ways, each repetition multiplies the number of paths to
+  // try.
   if (choices > 1 || loops > 0) return node.max === 1 ? { choices: choices + 1, loops } : MANY;
   return node.max === Infinity
     ? { choices, loops: 1 }
     : { choices: node.max - node.min + 1, loops };
 }
 
-/** Counts the variable-length constructs in a node; an alternation counts as two. */
+/**
+ * Counts the variable-length constructs in a regex syntax node and its children; an alternation counts as
+ * two.
+ */
 export function varies(node: Node): number {
   const own = node.kind === 'either' ? 2 : node.kind === 'repeat' && node.min < node.max ? 1 : 0;
   return parts(node).reduce((sum, part) => sum + varies(part), own);

@@ -1,12 +1,12 @@
 /**
- * The matcher: backtracking with memoization. Whether the rest matches from a given fork and position doesn't
- * depend on the path there. So no path is tried twice, and the time is at most the length of the text times
- * that of the pattern.
+ * The regex matcher: backtracking with memoization. Whether the rest of the pattern matches from a given
+ * branch and text position doesn't depend on how the matcher got there. So no such pair is tried twice, and
+ * the time is bounded by the length of the text times the length of the pattern.
  */
 import { EndlessMatch } from './endless-match';
 import type { Program, Step } from './program';
 
-/** Maximum forks per search, about one second's worth. */
+/** Maximum number of backtracking branches that one search may try, which takes about one second. */
 const EFFORT_MAX = 1 << 26;
 /** Maximum forks per search when memoization is impossible, a case in which real matchers are slow too. */
 const BLIND_EFFORT_MAX = 1 << 23;
@@ -36,8 +36,8 @@ export class Matcher {
   private readonly been: Uint32Array[] = [];
   private readonly slots: number[] = [];
   /**
-   * Backtrack stack of pairs: an instruction and the position to try it at, or a slot's complement and its
-   * previous value.
+   * The backtracking stack, in pairs. A pair is either an instruction and the text position to try it at, or
+   * a slot number (bitwise negated) and the value to restore to that slot.
    */
   private readonly pending: number[] = [];
 
@@ -46,7 +46,7 @@ export class Matcher {
     private readonly search: Search,
     /** Start of the searched range of the text. */
     private readonly from: number,
-    /** Position where matches must end; -1 for anywhere. */
+    /** The text position at which a match must end, or -1 if it may end anywhere. */
     private readonly end = -1,
   ) {
     for (let i = 0; i < program.slots; i++) this.slots.push(-1);
@@ -58,7 +58,8 @@ export class Matcher {
     const longest = search.longest && this.program.remembers;
     let best: number[] | undefined;
     pending.push(0, start);
-    // After all paths are tried, the slots are back to their original values.
+    // Backtracking restores the capture slots, so they have their original values again once all paths have
+    // been tried.
     while (pending.length > 0) {
       const at = pending.pop()!;
       const step = pending.pop()!;
@@ -76,7 +77,10 @@ export class Matcher {
     return best;
   }
 
-  /** Follows one path to its end; returns the position, or -1 on failure. */
+  /**
+   * Follows one backtracking path through the compiled regex. Returns the text position where the match ends,
+   * or -1 if the path fails.
+   */
   private follow(first: number, from: number): number {
     const { slots, pending, search } = this;
     const { steps } = this.program;
@@ -117,7 +121,10 @@ export class Matcher {
     }
   }
 
-  /** Runs the less common instructions; returns the position after them, or -1. */
+  /**
+   * Runs an assertion, backreference or progress check. Returns the text position after it, or -1 if it
+   * doesn't match.
+   */
   private condition(step: Step, at: number): number {
     const { search, slots } = this;
     const { text } = search;
@@ -143,7 +150,10 @@ export class Matcher {
     return false;
   }
 
-  /** Returns whether a fork is unvisited at this position, and marks it visited. */
+  /**
+   * Returns true if the matcher has not yet tried this branch point (`fork`) at this text position, and marks
+   * it as tried.
+   */
   private isNew(fork: number, at: number): boolean {
     this.search.spend(1);
     const { forks, remembers } = this.program;

@@ -239,7 +239,10 @@ class Executor {
     return current;
   }
 
-  /** `inside`: the value came from a map or struct, where its static type is an interface. */
+  /**
+   * Evaluates the field `name` of a value. `inside` is true if the value came from a map or struct, where its
+   * static Go type is an interface.
+   */
   private field(value: unknown, name: string, inside: boolean): unknown {
     if (value === undefined) {
       if (this.options.missingKeyIsError) this.fail(`nil data; no entry for key "${name}"`);

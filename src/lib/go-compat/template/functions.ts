@@ -176,13 +176,16 @@ const DOCKER_FUNCTIONS: Readonly<Record<string, TemplateFunction>> = wordTable({
   truncate: (value, count) => text(value).slice(0, Math.max(0, whole(count))),
 });
 
-/** All functions available for data rows. */
+/** All template functions, as used for data rows (table headers have their own set). */
 export const FUNCTIONS: ReadonlyMap<string, TemplateFunction> = new Map([
   ...Object.entries(GO_FUNCTIONS),
   ...Object.entries(DOCKER_FUNCTIONS),
 ]);
 
-/** Functions for a table header, where Docker's functions leave the title unchanged. */
+/**
+ * Template functions for rendering a table's header row. Here, Docker's functions return the column title
+ * unchanged.
+ */
 export const HEADER_FUNCTIONS: ReadonlyMap<string, TemplateFunction> = new Map([
   ...Object.entries(GO_FUNCTIONS),
   ...Object.keys(DOCKER_FUNCTIONS).map((name): [string, TemplateFunction] => [
@@ -191,7 +194,10 @@ export const HEADER_FUNCTIONS: ReadonlyMap<string, TemplateFunction> = new Map([
   ]),
 ]);
 
-/** Names that the parser accepts: the functions, and the two that evaluate lazily. */
+/**
+ * Function names that the template parser accepts: the regular functions, plus `and` and `or`, which evaluate
+ * their arguments lazily.
+ */
 export const FUNCTION_NAMES: ReadonlySet<string> = new Set([...FUNCTIONS.keys(), 'and', 'or']);
 
 /** The items of a `range` with their keys; undefined if the value is not iterable. */

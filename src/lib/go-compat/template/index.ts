@@ -28,7 +28,7 @@ export type TemplateFunctions = Readonly<Record<string, TemplateFunction>>;
 export class Template {
   private readonly parsed: ParsedTemplate;
 
-  /** `name` appears in error messages; `own` adds functions to the default set. */
+  /** Parses a template. `name` appears in error messages, and `own` has functions to add to the default set. */
   constructor(
     text: string,
     name = '',
@@ -46,7 +46,7 @@ export class Template {
     return execute(this.parsed, data, { functions, missingKeyIsError });
   }
 
-  /** Renders a table's header line, where functions leave titles unchanged. */
+  /** Renders a table's header line. In a header, template functions return the column titles unchanged. */
   runHeader(data: unknown): string {
     return execute(this.parsed, data, { functions: HEADER_FUNCTIONS, missingKeyIsError: false });
   }

@@ -101,7 +101,7 @@ class Lexer {
     return false;
   }
 
-  /** Lexes the text up to `open`, then the action that starts there. */
+  /** Lexes the literal text up to the `{{` at position `open`, then the template action that starts there. */
   private literal(open: number): boolean {
     const trim = this.text[open + 2] === '-' && isSpace(this.text[open + 3]);
     let end = open;

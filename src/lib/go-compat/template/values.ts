@@ -14,9 +14,9 @@ import { compareText } from '../strings';
 export interface GoObject {
   readonly goType: string;
   get(name: string): unknown;
-  /** The value that `json` prints. */
+  /** Returns the value that the template function `json` prints for this object. */
   toJson(): unknown;
-  /** True if the object marshals itself, with Go's HTML escapes. */
+  /** True if the Go type has its own JSON marshaler, whose output escapes HTML characters. */
   readonly escapesHtml?: true;
   /** Field values in order, for `{{.}}`. */
   values(): readonly unknown[];
@@ -25,7 +25,7 @@ export interface GoObject {
   readonly isNil?: true;
   /** Set if the object is behind a pointer: the address that is printed when it is nested in another value. */
   readonly address?: string | undefined;
-  /** Set for a type with its own `String()` method. */
+  /** The result of `String()`, for a Go type that has its own such method. */
   readonly text?: string | undefined;
 }
 

@@ -26,7 +26,7 @@ export class YamlError extends Error {
     return this.inLine(this.contextLine || this.problemLine);
   }
 
-  /** The message as go-yaml v2 prints it. */
+  /** The error message as go-yaml v2 prints it. */
   get oldText(): string {
     return this.inLine(this.problemLine || this.contextLine);
   }

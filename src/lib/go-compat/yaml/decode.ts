@@ -113,7 +113,10 @@ export class NodeDecoder {
     return dict;
   }
 
-  /** Existing entries are kept, so a mapping's own keys take precedence over merged ones. */
+  /**
+   * Adds a mapping's entries to `entries`. Existing ones are kept, so a mapping's own keys take precedence
+   * over those merged in with `<<`.
+   */
   private fill(entries: Map<YamlScalarValue, YamlData>, node: YamlNode): void {
     if (!this.areUnique(node)) return;
     let merged: YamlNode | undefined;

@@ -141,7 +141,10 @@ export function marshalYaml(value: GoOutput, indent = 2): string {
 }
 
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;
-/** Nearly all keys are ASCII, and they are compared often. */
+/**
+ * Whether the character is a letter. ASCII has a fast path, because nearly all keys are ASCII and they are
+ * compared often.
+ */
 function isLetter(code: number): boolean {
   if (code < 128) return (code | 32) >= 97 && (code | 32) <= 122;
   return /^\p{L}$/u.test(String.fromCodePoint(code));

@@ -156,8 +156,8 @@ export class YamlDocuments {
   }
 
   /**
-   * Parses the collection that an opening token starts. If it is unterminated, the error uses that token's
-   * line.
+   * Parses a mapping or sequence, starting at its opening token. If the collection is unterminated, the error
+   * reports that token's line.
    */
   private collect(
     kind: 'mapping' | 'sequence',
@@ -199,7 +199,8 @@ export class YamlDocuments {
     return prefix + suffix;
   }
 
-  // --- collection contents: one generator each, so that all are filled the same way
+  // --- items of sequences and mappings: one generator per syntax, so that all collections are built the same
+  // way
 
   private *blockSequence(from: Mark): Iterable<YamlNode> {
     while (this.is('-')) {

@@ -31,7 +31,10 @@ class Gap {
     return !this.isBroken && this.blanks === '';
   }
 
-  /** Returns the folded whitespace once more text follows. */
+  /**
+   * Returns the pending whitespace with YAML line folding applied, and clears it. Called when more text
+   * follows.
+   */
   take(): string {
     let text = this.blanks;
     if (this.isBroken) {
@@ -125,7 +128,10 @@ export function scanQuoted(cursor: Cursor, quote: '"' | "'"): string {
 
 const FLOW_MARKS = ',?[]{}';
 
-/** Returns the text, and whether it ended after a line break, in which case a key may follow. */
+/**
+ * Scans a plain (unquoted) scalar. Returns its text and whether it ended after a line break, in which case a
+ * key may follow.
+ */
 export function scanPlain(
   cursor: Cursor,
   indent: number,

@@ -10,7 +10,10 @@ import { SysError } from '../syscalls';
 const PIECE_BYTES = 4096;
 /** The maximum file size of ext4 with 4 KiB blocks. */
 const FILE_BYTES_MAX = 2 ** 44 - 4096;
-/** The most that one read can load into memory, since a node component may request a whole file. */
+/**
+ * Maximum number of bytes that one read can load into memory. It is needed because other parts of the node
+ * may request a whole file at once.
+ */
 const READ_BYTES_MAX = 2 ** 29;
 
 /** A hole is represented by its length in bytes. */
@@ -29,8 +32,8 @@ export class FileContent {
   private starts: number[] = [];
   private length = 0;
   /**
-   * A buffer that starts with the last chunk; the rest is spare capacity that no reader has seen. Undefined
-   * if there is no spare capacity.
+   * A buffer that holds the file's last chunk, followed by spare capacity for appends that no reader has
+   * seen. Undefined if there is no spare capacity.
    */
   private room: Uint8Array | undefined;
 
@@ -49,7 +52,10 @@ export class FileContent {
     return bytes;
   }
 
-  /** Disk space that a write will take; throws EFBIG. */
+  /**
+   * Returns the additional disk space that a write will take. Throws EFBIG if the file would become too
+   * large.
+   */
   spaceToWrite(offset: number, bytes: number): number {
     const end = offset + bytes;
     if (end > FILE_BYTES_MAX) throw new SysError('EFBIG');
@@ -145,7 +151,10 @@ export class FileContent {
     return low;
   }
 
-  /** Both copies share their chunks, so neither may append into the spare capacity after the last one. */
+  /**
+   * Clones the content. The clone shares its chunks with the original, so neither may append into the spare
+   * capacity after the last chunk.
+   */
   [CLONE](copy: CopyValue, remember: (made: unknown) => void): FileContent {
     const made = new FileContent();
     remember(made);

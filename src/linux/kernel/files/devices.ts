@@ -145,6 +145,6 @@ export class DeviceFile implements OpenFile {
   }
 
   close(): void {
-    // Nothing to release.
+    // This device holds no resources to free.
   }
 }

@@ -11,7 +11,10 @@ export class Disk {
   /** True while the disk-full fault is injected, so that nothing can be added. */
   full = false;
 
-  /** Time spent on the current call (copy-up) that has not yet been charged to its process. */
+  /**
+   * Time spent on disk work (copy-up) during the current system call that has not yet been charged to the
+   * calling process.
+   */
   private workUs = 0;
 
   constructor(readonly totalBytes: number) {}
@@ -38,7 +41,7 @@ export class Disk {
     this.workUs += us;
   }
 
-  /** Returns the work time accumulated since the last call. */
+  /** Returns the time spent on disk work (copy-up) since this method was last called, and resets it. */
   takeWork(): number {
     const us = this.workUs;
     this.workUs = 0;

@@ -79,7 +79,10 @@ export interface FileSystem {
   /** Writes all the data or throws (ENOSPC). A gap is filled with zeros. */
   write(inode: Inode, offset: number, data: Uint8Array): void;
   truncate(inode: Inode, size: number): void;
-  /** Returns a queue that is woken once, when the file is written. If absent, there are no notifications. */
+  /**
+   * Returns a wait queue that is woken once, on the next write to the file. Filesystems without this method
+   * don't support change notifications.
+   */
   watch?(inode: Inode): WaitQueue;
   usage(): { readonly totalBytes: number; readonly freeBytes: number };
   /** Opens files that are not plain bytes (procfs, devpts). */

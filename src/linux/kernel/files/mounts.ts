@@ -24,11 +24,14 @@ export interface MountOptions {
   readonly options?: string;
   /** The inode of the filesystem to mount; defaults to its root. */
   readonly root?: Inode;
-  /** That inode's path within the filesystem, for /proc/PID/mountinfo. */
+  /** The path of the `root` inode within the filesystem, for /proc/PID/mountinfo. */
   readonly rootPath?: string;
   /** Absolute path of the mount point in its namespace. */
   readonly path?: string;
-  /** Whether the mount appears to processes as part of the surrounding filesystem. */
+  /**
+   * If true, the mount is left out of the mount table, so processes see it as part of the surrounding
+   * filesystem.
+   */
   readonly isHidden?: boolean;
 }
 
@@ -80,7 +83,7 @@ export class MountIds {
 export class MountNamespace {
   /** The namespace's mounts, oldest first. */
   private list: Mount[] = [];
-  /** Mounts by the inode that they cover. */
+  /** The mounts, keyed by the inode of their mount point. */
   private readonly covering = new Map<Inode, Mount[]>();
 
   constructor(
@@ -115,7 +118,10 @@ export class MountNamespace {
     return this.covering.get(place.inode)?.some((m) => m.parent === place.mount) ?? false;
   }
 
-  /** Mounts a filesystem at a location, which must have been returned by `enter`. */
+  /**
+   * Mounts a filesystem. The location must be a result of `enter`, which follows existing mounts to the
+   * topmost one.
+   */
   mount(at: VfsPath, fs: FileSystem, options: MountOptions): Mount {
     const mount = new Mount(this.idFor(options), at.mount, at.inode, fs, options);
     assert(this.list.includes(at.mount), 'the place belongs to this namespace');

@@ -11,7 +11,7 @@ import { ByteQueue } from './pipe';
 
 /** The daemon's end of a pipe that a process writes to. */
 export interface OutputListener {
-  /** `tag` is the label the pipe was opened with ("stdout"). */
+  /** Receives data written to the pipe. `tag` is the label that the pipe was opened with, such as "stdout". */
   onOutput(tag: string, data: Uint8Array): void;
   /** Called when the pipe's last descriptor is closed. */
   onOutputEnd(tag: string): void;

@@ -40,7 +40,10 @@ export class ByteQueue {
     return out;
   }
 
-  /** Number of bytes up to and including the byte `last`, or all of them if it is absent; at most `max`. */
+  /**
+   * The number of buffered bytes up to and including the first byte equal to `last`, or of all buffered bytes
+   * if there is no such byte. The result is at most `max`.
+   */
   lengthTo(last: number, max: number): number {
     let length = 0;
     for (let i = this.head; i < this.pieces.length && length < max; i++) {

@@ -69,7 +69,10 @@ export class RegularFile implements OpenFile {
     return this.stat().size !== this.offset;
   }
 
-  /** A wait queue for the next change, if the filesystem supports watching. */
+  /**
+   * Returns a wait queue that is woken when the file next changes, or undefined if the filesystem doesn't
+   * support watching.
+   */
   watch(): WaitQueue | undefined {
     return this.data.fs.watch?.(this.data);
   }
@@ -148,6 +151,6 @@ export class GeneratedFile implements OpenFile {
   }
 
   close(): void {
-    // Nothing to release.
+    // Closing this file requires no cleanup.
   }
 }

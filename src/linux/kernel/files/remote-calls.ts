@@ -7,10 +7,13 @@ import type { Kernel } from '../kernel';
 import { SysError, type Syscall } from '../syscalls';
 import { WaitQueue } from '../wait-queue';
 
-/** Aborts a system call. The process is already on the reply's wait queue. */
+/**
+ * Thrown to abort a system call that needs a remote reply. The process is already on the reply's wait queue,
+ * and retries the call when woken.
+ */
 export class Unanswered extends Error {}
 
-/** One request to the remote side. */
+/** One request from a filesystem to its remote server. */
 export class Question<Answer> {
   readonly waitQueue = new WaitQueue();
   answer: Answer | undefined;

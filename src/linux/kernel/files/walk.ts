@@ -164,7 +164,10 @@ export function behindLinks(walker: Walker, path: string): string {
   return file;
 }
 
-/** Absolute path of a directory, or of any file whose name is known; undefined if unreachable. */
+/**
+ * Returns the absolute path of a directory, or of any file whose name is known. Returns undefined if it can't
+ * be reached from `root`.
+ */
 export function pathOf(
   namespace: MountNamespace,
   root: VfsPath,

@@ -4,7 +4,7 @@ import { WaitQueue } from '../wait-queue';
 export class Watches {
   private readonly queues = new Map<object, WaitQueue>();
 
-  /** The file's wait queue, which is woken only once. */
+  /** Returns the wait queue for a file. The queue is woken only once, on the next write to the file. */
   of(file: object): WaitQueue {
     const queue = this.queues.get(file) ?? new WaitQueue();
     this.queues.set(file, queue);

@@ -129,7 +129,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     this.runtime.setTimer(track.costUs, this, 'arrive', track.key);
   }
 
-  /** Records the path in conntrack and forwards the first packet. */
+  /** Opens a connection: records its path in the connection tracking table and forwards its first packet. */
   private open(
     flow: string,
     leg: number,
@@ -270,7 +270,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (track) this.toward(track, socket.isClient, segment);
   }
 
-  /** Sends a segment in one direction. */
+  /** Sends a segment toward the connection's server or client, depending on `toServer`. */
   private toward(track: Track, toServer: boolean, segment: Segment): void {
     const end = toServer ? track.server : track.client;
     if (segment.kind === 'data' && segment.fin) {
@@ -401,7 +401,10 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     return { kind: 'dropped' };
   }
 
-  /** Handles a retransmitted first packet: the reply was lost or is still in flight. */
+  /**
+   * Handles the retransmission of a connection's first packet, which means that the reply was lost or is
+   * still in flight.
+   */
   private repeatConnect(track: Track): void {
     if (track.server.kind === 'lan') this.sendConnect(track, track.server);
     else if (track.server.kind === 'socket') this.toward(track, false, { kind: 'accepted' });

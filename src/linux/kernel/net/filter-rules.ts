@@ -17,7 +17,10 @@ interface Bridge {
 
 const ESTABLISHED = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
 
-/** Each network inserts its rules ahead of the existing ones. */
+/**
+ * Lists the bridges newest first, because each new network inserts its iptables rules ahead of the existing
+ * ones.
+ */
 function bridgesOf(interfaces: readonly NetInterface[]): Bridge[] {
   return interfaces
     .filter((device) => device.policy !== undefined)
@@ -65,7 +68,10 @@ function amongRule({ name, icc }: Bridge): string {
   return `-A FORWARD -i ${name} -o ${name} -j ${icc ? 'ACCEPT' : 'DROP'}`;
 }
 
-/** FORWARD rules of a bridge. Without `icc`, the last one is placed after the rules of all networks instead. */
+/**
+ * The FORWARD rules of a bridge. If inter-container communication (`icc`) is off, the rule for traffic within
+ * the bridge is omitted here, because it goes after the rules of all networks.
+ */
 function forwardRules(bridge: Bridge): string[] {
   const { name, internal, icc } = bridge;
   const among = icc ? [amongRule(bridge)] : [];

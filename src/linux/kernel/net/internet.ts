@@ -8,7 +8,10 @@
 import type { Runtime } from '../../../lib/base';
 import type { NameAnswer, NameServer, RecordType } from './names';
 
-/** Name, address, round-trip time in milliseconds, remaining TTL. */
+/**
+ * Simulated Internet hosts: name, IP address, round-trip time in milliseconds, and the TTL of a reply when it
+ * arrives.
+ */
 const HOSTS: readonly (readonly [string, string, number, number])[] = [
   ['docker.com', '141.193.213.20', 9, 57],
   ['www.docker.com', '141.193.213.20', 9, 57],

@@ -25,10 +25,13 @@ export type NatRule =
       readonly kind: 'ingress';
       readonly protocol: TransportProtocol;
       readonly port: number;
-      /** Address of ingress-sbox on docker_gwbridge; the port is unchanged. */
+      /**
+       * The DNAT target: the address of the ingress sandbox (ingress-sbox) on docker_gwbridge. The port is
+       * unchanged.
+       */
       readonly to: string;
     }
-  /** Traffic from a bridge's subnet that leaves through another device. */
+  /** Masquerades traffic from a bridge's subnet that leaves through another device. */
   | { readonly kind: 'masquerade'; readonly subnet: string; readonly bridge: string }
   /** Traffic from the host itself into docker_gwbridge, masqueraded so that replies can return. */
   | { readonly kind: 'masquerade-local'; readonly bridge: string }

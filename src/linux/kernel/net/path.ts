@@ -32,7 +32,7 @@ export type Verdict =
   | { readonly kind: 'dropped' }
   /** No host on the link has that address: EHOSTUNREACH after three seconds. */
   | { readonly kind: 'no-neighbour' }
-  /** ENETUNREACH immediately. */
+  /** There is no route to the address, so the connection fails immediately with ENETUNREACH. */
   | { readonly kind: 'no-route' };
 
 /** The parts of the network stack that routing depends on. */
@@ -82,7 +82,7 @@ export function walkInput(
   packet.ttl--;
   if (packet.ttl <= 0) return { kind: 'dropped' };
   const route = ns.lookup(packet.dst);
-  // For IPv6, drop the packet instead of waiting for the ICMPv6 error.
+  // With no route, an IPv6 packet is silently dropped; no ICMPv6 error reaches the sender.
   if (!route) return { kind: packet.dst.includes(':') ? 'dropped' : 'no-route' };
   const out = ns.named(route.device);
   assert(out, 'a route has its device');
@@ -155,7 +155,10 @@ function toPublished(on: PathHost, packet: Packet, rule: NatRule & { kind: 'publ
   packet.accepted = true;
 }
 
-/** IPVS on local input: marked connections get a destination, and the node's own address as their source. */
+/**
+ * Applies IPVS load balancing to a locally delivered packet. A connection with a firewall mark gets a backend
+ * as its destination, and the node's own address as its source.
+ */
 function balance(on: PathHost, ns: NetNamespace, packet: Packet): 'local' | 'none' | 'sent' {
   if (ns.ipvs.size === 0 || packet.kind !== 'connect') return 'local';
   const rule = ns.markRules.find((one) =>
@@ -226,7 +229,8 @@ function walkLocal(on: PathHost, ns: NetNamespace, packet: Packet, depth: number
   packet.dstPort = target.port;
   const verdict = walkOutput(on, ns, packet, depth + 1);
   if (verdict.kind !== 'refused' || packet.protocol === 'udp') return verdict;
-  // The container refused, but docker-proxy has already accepted the connection by then.
+  // The container refused the connection, but the client sees it succeed, because docker-proxy has already
+  // accepted it.
   Object.assign(packet, { src, srcPort, dst, dstPort });
   return { kind: 'deliver', namespace: ns, listener };
 }

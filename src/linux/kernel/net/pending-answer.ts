@@ -1,4 +1,4 @@
-/** Pending calls that complete at a known time or when a message arrives: pings and DNS lookups. */
+/** Pending system calls for pings and DNS lookups, which complete at a known time or when a reply arrives. */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { PendingCall } from '../network-calls';
 import { SysError, type Errno } from '../syscalls';

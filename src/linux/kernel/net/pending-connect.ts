@@ -12,7 +12,7 @@ import type { NetNamespace } from './namespace';
 import type { StreamSocket } from './stream-socket';
 
 export const CONNECT_TIMEOUT_US = 127 * SECOND_US;
-/** Three ARP requests, a second apart. */
+/** The time until ARP resolution fails: three requests, a second apart. */
 export const NEIGHBOUR_TIMEOUT_US = 3_060_000;
 
 /** The parts of the network stack that a connection attempt depends on. */
@@ -20,7 +20,7 @@ export interface ConnectHost {
   readonly runtime: Runtime;
   /** Retransmits the first packet. */
   retryConnect(pending: PendingConnect): void;
-  /** Drops an attempt that nothing is waiting for anymore. */
+  /** Discards a connection attempt that no process is waiting for anymore. */
   dropConnect(pending: PendingConnect, timedOut: boolean): void;
 }
 
@@ -62,7 +62,7 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
     this.unreachable = this.on.runtime.setTimer(NEIGHBOUR_TIMEOUT_US, this, 'unreachable');
   }
 
-  /** Fails after `delayUs`. */
+  /** Fails the connection attempt with `errno` after `delayUs`. */
   failLater(errno: Errno, delayUs: number): void {
     this.on.runtime.setTimer(delayUs, this, 'fail', errno);
   }

@@ -1,7 +1,7 @@
-/** The network stack's names for the traffic types in api/net-wire.ts, and their sizes on the wire. */
+/** Shorter names for the packet types in api/net-wire.ts, and the sizes of packet headers. */
 export type { NetPacket as Packet, NetPayload, Segment } from '../../../api';
 
-/** Ethernet, IP and TCP headers. */
+/** Combined size of the Ethernet, IP and TCP headers, in bytes. */
 export const HEADER_BYTES = 66;
 /** VXLAN encapsulation overhead per frame. */
 export const VXLAN_BYTES = 50;

@@ -61,7 +61,10 @@ const FIRST_NAMESPACE_ID = 4026533000;
 const EMBEDDED_LOOKUP_US = 150;
 const UPSTREAM_LOOKUP_US = 900;
 
-/** A program also queries IPv6 addresses if its namespace has one; those are preferred (RFC 6724). */
+/**
+ * The DNS record types to query. IPv6 addresses are queried too if the network namespace has one itself, and
+ * they are preferred (RFC 6724).
+ */
 function recordsFor(ns: NetNamespace, type: ResolveRequest['type']): readonly RecordType[] {
   if (type !== 'host') return [type];
   for (const { addresses } of ns.interfaces.values())
@@ -139,7 +142,10 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return this.listenFor(this.mine(namespace), { address, port }, protocol, owner, undefined);
   }
 
-  /** Listens on behalf of docker-proxy if `proxyTo` is given. Throws EADDRINUSE, EADDRNOTAVAIL. */
+  /**
+   * Opens a listening socket, on behalf of docker-proxy if `proxyTo` is given. Throws EADDRINUSE or
+   * EADDRNOTAVAIL.
+   */
   listenFor(
     ns: NetNamespace,
     at: SocketAddress,
@@ -443,7 +449,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     this.namespaces.get(device.peer.namespace)?.removeInterface(device.peer.index);
   }
 
-  // --- for the stack's components
+  // --- lookups for the other classes of the network stack
   namespaceOf(id: number): NetNamespace | undefined {
     return this.namespaces.get(id);
   }

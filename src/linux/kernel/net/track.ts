@@ -9,7 +9,9 @@ import type { Packet } from './segment';
 import type { SiteConnection } from './site';
 import type { StreamSocket } from './stream-socket';
 
-/** Where one direction of a connection leads on this node. */
+/**
+ * The next destination, as seen from this node, of the segments that travel in one direction of a connection.
+ */
 export type TrackEnd =
   | { readonly kind: 'pending'; readonly pending: PendingConnect }
   | { readonly kind: 'listener'; readonly listener: ListenSocket }
@@ -35,7 +37,7 @@ export interface Track {
   client: TrackEnd;
   server: TrackEnd;
   readonly costUs: number;
-  /** True once data toward the client has been seen. */
+  /** True once the server has sent data to the client. */
   answered: boolean;
   /**
    * True if docker-proxy accepted the connection but nothing listens in the container. The connection is then

@@ -10,7 +10,7 @@ import { SYSCTLS, readSysctl } from './sysctl';
 const SYSTEM_MEMORY_BYTES = 210 << 20;
 const CACHE_BYTES = 320 << 20;
 
-/** Paths relative to /proc. */
+/** The system-wide files in /proc, as paths relative to it. */
 export const MACHINE_FILES: readonly string[] = [
   'acpi/wakeup',
   'cmdline',

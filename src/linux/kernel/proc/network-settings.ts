@@ -1,7 +1,8 @@
 /**
  * Default /proc/sys/net settings of a new network namespace (`net/ipv4/sysctl_net_ipv4.c`, `devinet.c`,
- * `net/ipv6/addrconf.c`, `net/core/sysctl_net_core.c`), limited to those people inspect or tune. In Linux
- * each interface has a directory in `conf`; here every namespace has the same four.
+ * `net/ipv6/addrconf.c`, `net/core/sysctl_net_core.c`), limited to the ones that people commonly inspect or
+ * tune. In Linux, each interface has a directory in `conf`. Here, every namespace has the same four: `all`,
+ * `default`, `eth0` and `lo`.
  */
 const CORE =
   'optmem_max=131072 rmem_default=212992 rmem_max=212992 somaxconn=4096 wmem_default=212992 ' +
@@ -36,7 +37,7 @@ function below(folder: string, text: string): (readonly [string, string])[] {
   });
 }
 
-/** Keyed by path relative to /proc/sys. */
+/** The default values of the network sysctls, keyed by path relative to /proc/sys. */
 export const NETWORK_SETTINGS: Readonly<Record<string, string>> = Object.freeze(
   Object.fromEntries([
     ...below('net/core', CORE),

@@ -244,7 +244,7 @@ function status(kernel: Kernel, namespace: PidNamespace, process: Process): stri
   return rows.map(([name, value]) => `${name}:\t${value}\n`).join('');
 }
 
-/** Capability sets, no_new_privs and seccomp. */
+/** The lines of /proc/PID/status for capability sets, no_new_privs and seccomp. */
 function privileges(process: Process): (readonly [string, string | number])[] {
   const { credentials, confinement } = process;
   const bounding = credentials.capabilities ?? CAPABILITIES;

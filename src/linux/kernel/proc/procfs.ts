@@ -17,7 +17,7 @@ import { MACHINE_FILES, machineText } from './machine-files';
 import { writeSysctl } from './sysctl';
 import { NAMESPACE_LINKS, PROCESS_FILES, namespaceLink, processText } from './process-files';
 
-/** The process that a tree node belongs to; undefined for system-wide files. */
+/** The process that a /proc entry belongs to; undefined for system-wide files. */
 type Owner = Process | undefined;
 type Node = TreeNode<Owner>;
 

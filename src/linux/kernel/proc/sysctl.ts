@@ -9,7 +9,7 @@ import { SysError } from '../syscalls';
 import { UNAME } from '../uname';
 import { NETWORK_SETTINGS as NETWORK } from './network-settings';
 
-/** Node-wide settings. */
+/** The sysctls that apply to the whole node. */
 const MACHINE: Readonly<Record<string, string>> = wordTable({
   'fs/file-max': '9223372036854775807',
   'fs/inotify/max_user_instances': '128',
@@ -38,7 +38,7 @@ const IPC: Readonly<Record<string, string>> = wordTable({
 });
 const UTS = ['kernel/domainname', 'kernel/hostname'];
 
-/** Paths relative to /proc/sys. */
+/** All simulated sysctls, as paths relative to /proc/sys. */
 export const SYSCTLS: readonly string[] = Object.freeze(
   [...Object.keys({ ...MACHINE, ...IPC, ...NETWORK }), ...UTS, 'kernel/random/boot_id'].sort(),
 );

@@ -39,9 +39,9 @@ const SIGNAL_KEYS: Readonly<Record<number, Signal>> = Object.freeze({
 
 /** Receives the line discipline's output and signals. */
 export interface LineDriver {
-  /** Bytes for the screen. */
+  /** Writes bytes to the terminal's display. */
   show(bytes: Uint8Array): void;
-  /** Sends a key's signal to the foreground group. */
+  /** Sends the signal for a key such as ^C to the foreground process group. */
   raise(signal: Signal): void;
 }
 
@@ -53,7 +53,10 @@ export class LineDiscipline {
   private lines: Uint8Array[] = [];
   /** The line that is being typed. */
   private editing: number[] = [];
-  /** Input left over from a raw read, which comes before `editing`. A shell reads a long paste byte by byte. */
+  /**
+   * Input left over from a read in raw mode; it comes before `editing`. It can be large, because a shell
+   * reads a long paste one byte at a time.
+   */
   private unread = NOTHING;
   /** Set after ^V: the next byte is taken literally. */
   private literalNext = false;
@@ -221,7 +224,10 @@ export class LineDiscipline {
     return !this.settings.icanon && this.editing.length > 0;
   }
 
-  /** Returns at most one line, or all input in raw mode; undefined if there is none, empty on ^D. */
+  /**
+   * Returns at most one line, or all available input in raw mode. Returns undefined if no input is ready, and
+   * an empty array for ^D.
+   */
   read(max: number): Uint8Array | undefined {
     if (!this.settings.icanon) return this.readRaw(max);
     const line = this.lines[0];

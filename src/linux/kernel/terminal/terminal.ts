@@ -26,7 +26,7 @@ export interface TerminalOptions {
   readonly listener: TerminalListener;
   readonly cols: number;
   readonly rows: number;
-  /** A label chosen by the terminal's owner. */
+  /** A label that the code creating the terminal can use to identify it. */
   readonly tag?: string;
   /**
    * The devpts instance that the terminal appears in, such as a container's /dev/pts. Defaults to the node's

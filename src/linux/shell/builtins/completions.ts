@@ -1,4 +1,7 @@
-/** compgen, and a complete that only accepts rules without applying them. Models bash `complete.def`. */
+/**
+ * The `compgen` and `complete` builtins. `complete` accepts rules but never applies them. Models bash
+ * `complete.def`.
+ */
 import { wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { glob, listDirectory } from '../exec/glob';
@@ -82,7 +85,7 @@ function* compgen(sh: Shell, argv: readonly string[]): Sys<number> {
   return fitting.length > 0 ? 0 : 1;
 }
 
-/** Completion rules are accepted, but the line editor uses its own. */
+/** Builtins such as `complete` succeed but do nothing, because the line editor has its own completion rules. */
 // eslint-disable-next-line require-yield -- a builtin that calls nothing
 function* complete(): Sys<number> {
   return 0;

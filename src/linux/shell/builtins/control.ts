@@ -151,7 +151,7 @@ function* execCommand(sh: Shell, argv: readonly string[]): Sys<number> {
     );
     if (!(failed instanceof SysError)) return failed;
     yield* refuseBinary(sh, found.path, failed);
-    // A script without a shebang is run by this shell.
+    // A script without a shebang is run by a new instance of the same shell.
     const shell = sh.isBash ? '/bin/bash' : '/bin/sh';
     return yield* sys.exec(shell, [shell.slice(5), found.path, ...args.slice(1)], env);
   });

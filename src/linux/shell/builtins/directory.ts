@@ -13,7 +13,7 @@ export function normalizePath(base: string, path: string): string {
     if (part === '..') out.pop();
     else out.push(part);
   }
-  // Exactly two leading slashes are preserved.
+  // If the path starts with exactly two slashes, both are kept.
   return `${/^\/\/(?!\/)/.test(whole) ? '/' : ''}/${out.join('/')}`;
 }
 

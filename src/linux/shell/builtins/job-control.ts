@@ -255,7 +255,7 @@ function* waitOne(sh: Shell, arg: string): Sys<number> {
     const value = index >= 0 ? (ended.results[index] ?? 0) : jobStatus(ended);
     if (ended.signal && !sh.interactive && (!sh.isBash || ended.signal !== 'TERM'))
       yield* mourn(sh, ended);
-    // dash and ash still list the finished job once.
+    // Only bash drops the job here. dash and ash show a finished job one more time in `jobs`.
     if (sh.isBash) {
       replaceJob(sh, { ...ended, notified: !sh.interactive ? true : ended.notified });
       sweepJobs(sh);
@@ -300,7 +300,7 @@ function* listSignals(sh: Shell, args: readonly string[]): Sys<number> {
     return 0;
   }
   let status = 0;
-  // dash uses only the first argument.
+  // dash's `kill -l` uses only the first argument.
   for (const arg of sh.dialect === 'dash' ? args.slice(0, 1) : args) {
     const text = yield* listedSignal(sh, arg);
     if (text === undefined) status = sh.dialect === 'dash' ? 2 : 1;
@@ -330,7 +330,10 @@ function* listedSignal(sh: Shell, arg: string): Sys<string | undefined> {
   return undefined;
 }
 
-/** ash's kill is a built-in applet, so its messages use the shell's own name. */
+/**
+ * Returns the name that prefixes `kill` error messages. In ash, `kill` is a built-in BusyBox applet, so its
+ * messages use the shell's own name.
+ */
 function applet(sh: Shell): string {
   return sh.applet;
 }

@@ -8,7 +8,7 @@ interface Row {
   readonly resource: ResourceName;
   /** Size of one displayed unit, in bytes or the resource's base unit. */
   readonly unit: number;
-  /** Name and unit as `-a` prints them. */
+  /** The limit's name and unit as bash's `ulimit -a` prints them. */
   readonly bash: readonly [string, string];
   readonly ash: string;
   readonly dash?: readonly [string, string];
@@ -80,7 +80,10 @@ function* valueText(r: Row, hard: boolean): Sys<string> {
   return value === Infinity ? 'unlimited' : String(Math.floor(value / r.unit));
 }
 
-/** Accepts options in any grouping, followed by at most one limit. */
+/**
+ * The `ulimit` builtin. Its options may be separate or combined (`-S -n`, `-Sn`), and are followed by at most
+ * one limit.
+ */
 function* ulimit(sh: Shell, argv: readonly string[]): Sys<number> {
   const rows = rowsOf(sh);
   const chosen: Row[] = [];

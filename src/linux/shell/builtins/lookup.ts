@@ -139,7 +139,7 @@ function* commandBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (bad) return yield* invalidOption(sh, bad, 'command [-pVv] command [arg ...]');
   if (flags.has('v') || flags.has('V')) {
     let status = rest.length === 0 ? 0 : sh.isBash ? 1 : 127;
-    // dash and ash use only the first name.
+    // With several names, `command -v` and `command -V` in dash and ash look up only the first.
     for (const name of sh.isBash ? rest : rest.slice(0, 1)) {
       const meaning = (yield* meanings(sh, name, false))[0];
       if (!meaning) {

@@ -373,7 +373,7 @@ function* reportOptionError(sh: Shell, letter: string, what: 'illegal' | 'missin
 }
 
 function* history(sh: Shell, argv: readonly string[]): Sys<number> {
-  // ash always prints the whole history.
+  // ash ignores the arguments of `history` and always prints every entry.
   if (!sh.isBash) argv = argv.slice(0, 1);
   if (argv[1] === '-c') {
     sh.history = [];

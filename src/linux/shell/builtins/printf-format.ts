@@ -34,7 +34,10 @@ const SIMPLE: Readonly<Record<string, string>> = wordTable({
   "'": "'",
 });
 
-/** dash and ash leave `\\"` unchanged. */
+/**
+ * Whether this printf recognizes a backslash followed by `next` as an escape. dash and ash leave `\\"`
+ * unchanged.
+ */
 const knowsEscape = (next: string, style: PrintfStyle): boolean => {
   if (SIMPLE[next] === undefined) return false;
   if (next === "'") return style === 'bash';
@@ -47,7 +50,7 @@ class Formatter {
   private at = 0;
   /** The exact value of the most recently parsed number, in shells that use more precision than a double. */
   private exact: Fraction | undefined;
-  /** True once `\c` has been found. */
+  /** True once the `\c` escape, which stops all further output, has been found. */
   stopped = false;
   used = false;
   status = 0;
@@ -208,7 +211,7 @@ class Formatter {
       case 'gnu':
         return this.wrongDirective(`${format.slice(at, end)}: invalid conversion specification`);
       default: {
-        // BusyBox strips the length modifiers and prints the rest of the format.
+        // BusyBox's error message shows the rest of the format string, without the length modifiers.
         const from = at + match[0].length - letter.length;
         return this.wrongDirective(`${beforeModifier(match)}${format.slice(from)}: invalid format`);
       }

@@ -22,7 +22,10 @@ interface ReadOptions {
 const READ_USAGE =
   'read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]';
 
-/** Each dialect's options, with and without an argument. */
+/**
+ * The options that `read` accepts in this shell dialect: `plain` ones take no argument, and `valued` ones
+ * take one.
+ */
 function letters(sh: Shell): { plain: string; valued: string } {
   if (sh.isBash) return { plain: 'ers', valued: 'adinNptu' };
   return sh.dialect === 'dash' ? { plain: 'r', valued: 'p' } : { plain: 'rs', valued: 'dnptu' };
@@ -219,7 +222,8 @@ function lastField(
 ): string {
   let end = text.length;
   while (end > from && isSpace(end - 1)) end--;
-  // If the remainder is a single field, drop its one trailing delimiter.
+  // If the rest of the line, which `read` assigns to its last variable, is a single field, drop its one
+  // trailing delimiter.
   if (end > from && isIfs(end - 1) && !isSpace(end - 1)) {
     let inner = false;
     for (let i = from; i < end - 1; i++) if (isIfs(i) && !isSpace(i)) inner = true;

@@ -12,7 +12,7 @@ export interface Candidate {
   readonly display: string;
   /** Appended to a sole candidate: a slash for a directory, otherwise a space or nothing. */
   readonly suffix: '' | ' ' | '/';
-  /** Set for a variable, whose dollar sign must not be escaped. */
+  /** Set if the candidate is a variable name, whose dollar sign must not be escaped. */
   readonly verbatim?: true;
 }
 export interface Completion {

@@ -277,7 +277,7 @@ export class LineEditor {
         return yield* this.redraw();
       default:
         if (this.style === 'readline') yield* this.editMore(key);
-        // ash ignores an escape that starts no known sequence, and inserts the character.
+        // If an escape starts no known sequence, ash ignores it and inserts the character that follows.
         else if (/^meta-[ -~]$/.test(key.name)) yield* this.insert(key.name.slice(5));
     }
   }
@@ -419,7 +419,7 @@ export class LineEditor {
   }
 
   private *complete(): Sys<void> {
-    // ash shows the candidates from its last Tab again; readline recomputes them.
+    // On a repeated Tab, ash shows the same completion candidates again, whereas readline recomputes them.
     if (this.style === 'ash' && this.lastTab !== 'none') {
       if (this.lastNames.length > 1) yield* this.showCandidates(this.lastNames);
       return;

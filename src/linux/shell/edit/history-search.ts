@@ -14,7 +14,7 @@ export class HistorySearch {
   private text = '';
   private failed = false;
   private from: number;
-  /** The rightmost offset at which readline looks for a match in that line. */
+  /** The rightmost offset at which readline looks for a match in the history line where the search resumes. */
   private limit = Infinity;
 
   constructor(
@@ -40,7 +40,8 @@ export class HistorySearch {
   }
 
   /**
-   * Removes the last character. readline continues from its current position; ash starts from its last match.
+   * Removes the last character of the search text and searches again. readline continues from its current
+   * position; ash starts from its last match.
    */
   shorten(): Found | undefined {
     this.text = [...this.text].slice(0, -1).join('');

@@ -3,7 +3,7 @@ import { decodeUtf8, wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 
 export interface Key {
-  /** `char`, or a name: `up`, `home`, `ctrl-a`, `meta-f`, ... */
+  /** The key's name, such as `up`, `home`, `ctrl-a` or `meta-f`, or `char` for an ordinary character. */
   readonly name: string;
   /** For `char`: the typed character. */
   readonly text: string;

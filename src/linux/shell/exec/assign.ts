@@ -77,7 +77,10 @@ interface Keyed {
   readonly value: Word;
 }
 
-/** Parses `[key]=value` in an array literal. The word reader has marked the brackets with NULs. */
+/**
+ * Parses `[key]=value` in an array literal. The lexer (word-reader.ts) has already prefixed each bracket with
+ * a NUL to mark it.
+ */
 function keyedElement(word: Word): Keyed | undefined {
   const first = word.parts[0];
   if (first?.t !== 'lit' || first.s !== '\0[') return undefined;

@@ -5,7 +5,7 @@
 import type { Shell } from './shell';
 
 export interface Call {
-  /** The function's name; `source` for a file that `.` runs. */
+  /** The name of the called function, or `source` for a file that is run with `.`. */
   readonly name: string;
   readonly isFile: boolean;
   /** The file that defines the function, or the sourced file itself. */
@@ -14,7 +14,9 @@ export interface Call {
   readonly line: number;
 }
 
-/** The call stack, innermost first. A script is `main` and has no caller. */
+/**
+ * Returns the call stack, innermost call first. A script's top level appears last, as `main`, with no caller.
+ */
 export function callStack(sh: Shell): readonly Call[] {
   const calls = sh.calls.toReversed();
   const isScript = sh.named && !sh.commandString;

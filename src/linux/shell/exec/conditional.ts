@@ -79,7 +79,7 @@ function* regexSource(sh: Shell, word: Word): Sys<string> {
   return source;
 }
 
-/** A regular expression that is invalid or would take too long. The status is 2. */
+/** The error for a regular expression that is invalid or would take too long to match. The exit status is 2. */
 export class ConditionFault extends Error {}
 
 function matchRegex(sh: Shell, value: string, source: string): boolean {
@@ -170,7 +170,10 @@ const TYPES: Readonly<Record<string, string>> = wordTable({
   S: 'socket',
 });
 
-/** Unary file and string tests. `sh` is undefined in the `test` program. */
+/**
+ * Evaluates a unary file or string test, such as `-f` or `-z`. `sh` is undefined when the caller is the
+ * standalone `test` program.
+ */
 export function* testUnary(sh: Shell | undefined, op: string, arg: string): Sys<boolean> {
   const letter = op[1]!;
   switch (letter) {

@@ -20,7 +20,7 @@ export class FunctionReturn extends Error {
   }
 }
 
-/** `exit`, and errors that end a script. */
+/** Thrown by `exit`, and by errors that end a script. */
 export class ShellExit extends Error {
   constructor(readonly status: number) {
     super('exit');

@@ -20,11 +20,11 @@ import type { Shell } from './shell';
 import { spawnSubshell } from './spawning';
 import { statusOf, takeSignals, waitResult } from './waiting';
 
-/** Options for handling expansion results. */
+/** Options that control how a word is expanded: field splitting, quoting and tilde expansion. */
 export interface Mode {
   /** Split unquoted results at IFS. */
   readonly split: boolean;
-  /** Within double quotes. */
+  /** True if the text being expanded is inside double quotes. */
   readonly quoted: boolean;
   readonly tilde: 'word' | 'assign' | 'none';
   /** True if literal text is split into fields too, as in the operand of an unquoted `${x:-a b}`. */
@@ -188,7 +188,7 @@ export function* expandParts(
   }
 }
 
-/** Callbacks that parameter expansion uses for its operands. */
+/** The functions that parameter expansion calls to expand its operands, such as `word` in `${name:-word}`. */
 const expansion = { expandParts, expandPattern, expandText, arithmetic };
 export type Expansion = typeof expansion;
 
@@ -249,7 +249,7 @@ function* expandTilde(sh: Shell, text: string, last: boolean, out: Fields): Sys<
   if (!match || (match[0].length === text.length && !last)) return false;
   const home = yield* homeOf(sh, match[1]!);
   if (home === undefined) {
-    // ash drops the text after an unknown username.
+    // If `~user` names an unknown user, ash drops the text that follows it.
     if (sh.dialect !== 'ash') return false;
     out.literal(match[0]);
     return true;
@@ -347,7 +347,8 @@ function* substitute(sh: Shell, part: Extract<WordPart, { t: 'cmd' }>): Sys<stri
   const bytes = yield* readInterruptibly(sh, high);
   yield* sys.close(high);
   const ended = yield* waitResult(sh, pid, false);
-  // Act as if the shell itself got the ^C (bash's `command_substitute` forwards it).
+  // If ^C killed the command substitution, act as if the shell itself got it (bash's `command_substitute`
+  // forwards the signal).
   if (ended.termSignal === 'INT' && sh.interactive && !sh.subshell) yield* abandonLine(sh);
   if (!sh.isBash) yield* mournProcess(sh, ended);
   const result = statusOf(ended);

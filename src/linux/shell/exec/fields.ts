@@ -42,12 +42,12 @@ export class Fields {
     if (/[*?[(]/.test(text)) field.magic = true;
   }
 
-  /** Result of an unquoted expansion that is not split (assignments). */
+  /** Appends the result of an unquoted expansion without splitting it into fields, as in an assignment. */
   unsplit(text: string): void {
     this.literal(text);
   }
 
-  /** Result of an unquoted expansion: split at IFS. */
+  /** Appends the result of an unquoted expansion, splitting it into fields at IFS characters. */
   split(whole: string, ifs: string): void {
     if (whole === '') return;
     const text = /[\udc80-\udcff]/.test(ifs) ? inBytes(whole) : whole;

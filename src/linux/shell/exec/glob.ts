@@ -11,7 +11,7 @@ export interface GlobOptions {
   readonly ignoreCase: boolean;
   /** `.*` matches `.` and `..` too (dash, ash). */
   readonly dotEntries: boolean;
-  /** `?` matches one byte. */
+  /** Whether the `?` wildcard matches one byte instead of one character. */
   readonly countsBytes: boolean;
 }
 

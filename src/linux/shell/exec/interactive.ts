@@ -137,7 +137,8 @@ function* endWithin(sh: Shell, text: string): Sys<ListNode[] | 'eof'> {
     if (!(error instanceof SyntaxFault)) throw error;
     if (sh.dialect === 'dash') yield* sh.stderr('\n');
     yield* reportSyntaxError(sh, error);
-    // bash treats the EOF as ending only the quote, so its next prompt is still the secondary one.
+    // After EOF inside a quote, bash abandons only the quoted text, and its next prompt is still the
+    // continuation prompt (PS2).
     sh.promptsAgain = sh.isBash && error.unfinished?.kind === 'quote';
     sh.leavesNext = sh.promptsAgain;
     sh.status = 2;

@@ -31,7 +31,7 @@ export function makeLexer(sh: Shell, text: string, line: number, final: boolean)
   return lexer;
 }
 
-/** Writes a syntax error as the dialect does. */
+/** Prints a syntax error in the format of the current shell (bash, dash or ash). */
 export function* reportSyntaxError(sh: Shell, fault: SyntaxFault, context?: string): Sys<void> {
   const { line } = sh;
   sh.line = fault.lineNumber;

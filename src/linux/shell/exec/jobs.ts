@@ -184,14 +184,14 @@ export function* abandonLine(sh: Shell): Sys<never> {
   if (action && !sh.isBash) yield* runTrap(sh, action);
   else yield* sh.stderr('\n');
   if (!action) {
-    // The interrupt is now handled; discard it so it does not affect the next line.
+    // The SIGINT has been handled. Discard it so that it doesn't affect the next command line.
     yield* takeSignals(sh);
     sh.pendingSignals = sh.pendingSignals.filter((signal) => signal !== 'INT');
   }
   throw new LineAbort(128 + signalNumber('INT'));
 }
 
-/** dash and ash report each foreground process that was killed. */
+/** Prints the message that dash and ash show for each foreground process that a signal killed. */
 export function* mournProcess(sh: Shell, result: WaitStatus): Sys<void> {
   const signal = result.termSignal;
   if (signal === undefined || signal === 'PIPE' || signal === 'INT') return;

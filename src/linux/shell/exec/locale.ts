@@ -15,7 +15,10 @@ export function countsBytes(sh: Shell): boolean {
   return !sh.isBash || !asksForUtf8((name) => sh.vars.get(name));
 }
 
-/** Converts text so that each string character is one character as the shell sees it. */
+/**
+ * Converts text so that JavaScript string indexes match the shell's character positions: one per byte, unless
+ * the shell uses a UTF-8 locale.
+ */
 export function unitsOf(sh: Shell, text: string): string {
   return countsBytes(sh) ? inBytes(text) : text;
 }

@@ -161,7 +161,10 @@ function* valueOf(sh: Shell, name: string, index: Word | undefined, ex: Expansio
   return { text: variable };
 }
 
-/** Appends a value to the output fields according to the mode. */
+/**
+ * Appends a parameter's value to the fields of the expanded word. `mode` says whether the value is quoted or
+ * split on IFS.
+ */
 function emit(sh: Shell, value: Value, out: Fields, mode: Mode): void {
   const ifs = unitsOf(sh, sh.vars.get('IFS') ?? ' \t\n');
   if (!value.list) {
@@ -372,7 +375,10 @@ function* operateDefault(
   emit(sh, { text: sh.vars.get(part.name) ?? text }, out, mode);
 }
 
-/** Returns the function applied to each string for removal, replacement or case conversion. */
+/**
+ * Returns a function that applies the expansion's operator (pattern removal, replacement or case conversion)
+ * to one string.
+ */
 function* textChange(sh: Shell, part: ParamPart, ex: Expansion): Sys<(text: string) => string> {
   const op = part.op!;
   const pattern = unitsOf(sh, part.arg ? yield* ex.expandPattern(sh, part.arg) : '');

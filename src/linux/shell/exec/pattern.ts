@@ -94,7 +94,10 @@ function bracketSource(body: string): string {
 /** Maximum nesting of extended patterns. A deeper pattern matches nothing. */
 const DEPTH_MAX = 100;
 
-/** The source of a regular expression for a pattern, without anchors. `lazy` for shortest match. */
+/**
+ * Translates a shell pattern to the source of a regular expression, without anchors. With `lazy`, the
+ * expression prefers the shortest match.
+ */
 export function patternSource(pattern: string, extended: boolean, lazy = false, depth = 0): string {
   if (depth > DEPTH_MAX) return '(?!)';
   const lastClose = pattern.lastIndexOf(']');

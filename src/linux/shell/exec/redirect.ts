@@ -143,7 +143,10 @@ function* documentText(sh: Shell, redirect: Redirect): Sys<string> {
   return redirect.body ? yield* expandQuoted(sh, redirect.body) : '';
 }
 
-/** A pipe containing the text. Text too large for a pipe goes through an unlinked file. */
+/**
+ * Returns a descriptor from which a here-document's text can be read: a pipe or, if the text is too large for
+ * a pipe, an unlinked file.
+ */
 function* documentPipe(text: string): Sys<OpenedFile> {
   if (text.length < 16_000) {
     const [readEnd, writeEnd] = yield* sys.pipe();

@@ -10,7 +10,7 @@ export interface Remembered {
   readonly hits: number;
 }
 
-/** Bucket counts: of bash's command table, then of ash's command and alias tables. */
+/** Number of hash buckets in bash's command table, ash's command table and ash's alias table, in that order. */
 const BASH_CHAINS = 256;
 export const COMMAND_CHAINS = 31;
 export const ALIAS_CHAINS = 39;
@@ -27,7 +27,10 @@ function ashChain(name: string, chains: number): number {
   return hash % chains;
 }
 
-/** Sorts names, given oldest first, into the dialect's listing order. */
+/**
+ * Sorts names into the order in which this shell (bash or ash) lists its hash table. `names` must be in
+ * insertion order.
+ */
 export function inChainOrder(sh: Shell, names: Iterable<string>, chains: number): string[] {
   const list = [...names];
   if (sh.isBash) return list.reverse().sort((a, b) => bashChain(a) - bashChain(b));

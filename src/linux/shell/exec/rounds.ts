@@ -14,7 +14,7 @@ const ROUNDS_KEPT = 32;
 /** bash's measured time per iteration of a short loop, excluding system calls: 2 to 5 us. */
 const ROUND_US = 4;
 
-/** Maximum number of commands, words or word parts in an iteration that counts as short. */
+/** A loop body counts as short if it has at most this many commands, words or word parts. */
 const SHORT = 16;
 
 /** Charges extra CPU time for a long loop body. Otherwise `timeout` would never end such a loop. */
@@ -28,7 +28,7 @@ interface Held<T> {
   readonly own: T;
 }
 
-/** One execution of a loop. */
+/** State of one run of a shell loop, across all its iterations. */
 export class Rounds {
   private rounds = 0;
   private readonly key: string;
@@ -38,7 +38,8 @@ export class Rounds {
   }
 
   /**
-   * Called at the start of each iteration with the loop's own variables. Returns the values to continue with.
+   * Called at the start of each iteration of a shell loop, with the loop's state. Returns the state to
+   * continue with, which differs only in a cloned process.
    */
   *next<T>(own: T): Sys<T> {
     this.rounds++;

@@ -155,7 +155,10 @@ function* runList(sh: Shell, list: ListNode): Sys<number> {
   return status;
 }
 
-/** Runs an && or || list. A failure counts only if it comes from the last command. */
+/**
+ * Runs an && or || list. For `set -e` and the ERR trap, a failure counts only if it comes from the last
+ * command.
+ */
 function* runAndOr(sh: Shell, node: Extract<Node, { k: 'and-or' }>): Sys<number> {
   const tail = sh.tailProcess;
   const last = node.rest.at(-1);

@@ -28,7 +28,7 @@ import { ReadonlyFault } from './variables';
 /** The state an interactive shell checkpoints at each prompt. */
 export interface Resume {
   readonly snapshot: Snapshot;
-  /** State that subshells do not inherit. */
+  /** The part of the shell's state that subshells do not inherit. */
   readonly own: Partial<Shell>;
 }
 

@@ -42,7 +42,7 @@ export interface Job {
   readonly pgid: number;
   readonly pids: readonly number[];
   readonly text: string;
-  /** Exit status of each process; undefined while it is running. */
+  /** The exit status of each of the job's processes; undefined for one that is still running. */
   readonly results: readonly (number | undefined)[];
   readonly state: 'running' | 'stopped' | 'done';
   /** The signal that killed or stopped the last process, for the notification. */
@@ -125,7 +125,9 @@ export class ShellState {
 }
 
 const KEPT = Object.keys(new ShellState()) as readonly (keyof ShellState)[];
-/** Long lists that are replaced but never mutated, so they need not be copied. */
+/**
+ * Shell state fields that a copy can share with the original: long lists that are replaced but never mutated.
+ */
 const SHARED: ReadonlySet<keyof ShellState> = new Set([
   'positional',
   'pipeStatus',

@@ -11,7 +11,7 @@ import { copyState, ShellState, type OptionName } from './shell-state';
 export type { Job, OptionName } from './shell-state';
 import { Variables, type Scope, type VariableTable } from './variables';
 
-/** Everything another shell needs to resume from this point. */
+/** A copy of the shell's state: everything that another shell needs to resume execution from the same point. */
 export interface Snapshot {
   readonly state: ShellState;
   readonly variables: VariableTable;

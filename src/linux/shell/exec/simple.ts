@@ -131,8 +131,8 @@ function* assignAll(sh: Shell, node: SimpleNode): Sys<number> {
 }
 
 /**
- * For an assignment to a readonly variable before a command, bash prints an error and runs the command
- * without it.
+ * If a command is prefixed with an assignment to a readonly variable, bash prints an error and runs the
+ * command without that assignment.
  */
 function* isLocked(sh: Shell, name: string): Sys<boolean> {
   if (!sh.vars.lookup(name)?.readonly) return false;

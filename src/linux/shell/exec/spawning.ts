@@ -35,7 +35,10 @@ export function childFds(sh: Shell, changes: FdMap = []): FdMap {
   return [...map].sort((a, b) => a[0] - b[0]);
 }
 
-/** Signals a child starts out ignoring: those trapped with '' and, in the background, ^C. */
+/**
+ * The signals that a child process initially ignores: those trapped with '', plus SIGINT and SIGQUIT for a
+ * background command without job control.
+ */
 function ignoredSignals(sh: Shell, asynchronous: boolean): Signal[] {
   const list: Signal[] = [];
   for (const [name, action] of sh.traps) if (action === '') list.push(name as Signal);
@@ -102,7 +105,7 @@ export type Located =
   | { readonly kind: 'file'; readonly path: string }
   | { readonly kind: 'missing' }
   | { readonly kind: 'denied'; readonly path: string }
-  /** A directory component of the path is a file. */
+  /** A component of the path that should be a directory is a file (ENOTDIR). */
   | { readonly kind: 'within file'; readonly path: string }
   | { readonly kind: 'directory'; readonly path: string };
 

@@ -114,7 +114,7 @@ export class Variables {
     this.map.set(name, variable);
   }
 
-  /** Changes attributes, even on a readonly variable. */
+  /** Changes a variable's attributes, even if the variable is readonly. */
   patch(name: string, attributes: Partial<Variable>): void {
     const target = attributes.nameref === undefined ? this.resolve(name) : name;
     this.map.set(target, { ...this.map.get(target), ...attributes });

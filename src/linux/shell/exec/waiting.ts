@@ -87,7 +87,7 @@ export function recordResult(sh: Shell, result: WaitStatus): void {
     }
     return;
   }
-  // The ash family does not ask to be notified of continued jobs.
+  // Unlike bash, ash and dash ignore the notification that a stopped job has been continued.
   if (result.continued && !sh.isBash) return;
   const job = updateJob(sh.jobs[index]!, result);
   sh.jobs[index] = job;
@@ -137,15 +137,16 @@ export function* waitResult(sh: Shell, pid: number, untraced: boolean): Sys<Wait
 
 /** Collects pending signals. Their traps run at the next command. */
 export function* takeSignals(sh: Shell): Sys<void> {
-  // Real shells just check a flag. A shell that catches no signals can skip the system call, and a loop's CPU
-  // time is charged in batches.
+  // Real shells just check a flag for pending signals. Here that takes a system call, so a loop skips it if
+  // the shell catches no signals, and the loop's CPU time is charged in batches.
   const catches = (sh.interactive && !sh.subshell) || sh.traps.size > 0;
   if (sh.loopDepth > 0 && !catches) {
     sh.owedUs++;
     return;
   }
   if (sh.loopDepth === 0 && sh.owedUs > 0) {
-    // Charge the loop's accumulated time so that the commands after it run at the right time.
+    // Now that the loop has ended, consume the CPU time that it accumulated, so that later commands run at
+    // the right virtual time.
     yield* sys.work(sh.owedUs, 0);
     sh.owedUs = 0;
   }

@@ -24,7 +24,10 @@ export class SyntaxFault extends Error {
     readonly lines: readonly string[],
     /** Set if the error was caused by EOF. */
     readonly unfinished?: Unfinished,
-    /** bash exits the script with its previous status (errors inside `[[ ]]`). */
+    /**
+     * True for errors inside `[[ ]]`, after which bash exits the script with the previous command's status
+     * instead of 2.
+     */
     readonly soft = false,
   ) {
     super(lines.join('; '));

@@ -52,7 +52,7 @@ export class Lexer {
   extGlob = false;
   /** bash's warnings about here-documents delimited by EOF. */
   readonly warnings: { line: number; text: string }[] = [];
-  /** Line of the `$(` whose contents this lexer reads. */
+  /** If this lexer reads the contents of a command substitution, the line number of its opening `$(`. */
   openLine: number | undefined;
   readonly nesting: Nesting;
   private readonly pending: Pending[] = [];
@@ -65,7 +65,10 @@ export class Lexer {
    * replacement text.
    */
   private expanding: { name: string; remaining: number }[] = [];
-  /** The length of `src` remaining after an alias that ends in a space. The next word may be an alias too. */
+  /**
+   * The number of characters of `src` that follow an expanded alias ending in a space. After such an alias,
+   * the next word is checked for an alias too.
+   */
   private blankTail: number | undefined;
 
   constructor(
@@ -93,7 +96,10 @@ export class Lexer {
     return unexpectedToken(this.dialect, found, undefined, line, this.lineText(this.pos));
   }
 
-  /** A lexer of the same kind for a piece of text in quotes, backquotes or a here-document. */
+  /**
+   * Creates a lexer for the same shell dialect, to read text from inside quotes, backquotes or a
+   * here-document.
+   */
   over(text: string, line: number, aliases: ReadonlyMap<string, string> = new Map()): Lexer {
     return new Lexer(text, this.dialect, 0, line, aliases, this.parseNested, true, this.nesting);
   }
@@ -134,7 +140,9 @@ export class Lexer {
     return line;
   }
 
-  /** The line containing `pos`, for the second line of bash's error message. */
+  /**
+   * Returns the source line that contains `pos`. bash quotes it on the second line of a syntax error message.
+   */
   lineText(pos: number): string {
     const start = this.src.lastIndexOf('\n', pos - 1) + 1;
     const end = this.src.indexOf('\n', pos);
@@ -203,7 +211,7 @@ export class Lexer {
       if (ch === ' ' || ch === '\t') this.pos++;
       else if (ch === '\\' && this.src[this.pos + 1] === '\n') {
         this.pos += 2;
-        // The continuation line has not been typed yet.
+        // The line after the backslash has not been typed yet.
         if (this.pos >= this.src.length && !this.final) {
           throw new SyntaxFault(this.lineAt(this.pos), [], { kind: 'structure' });
         }

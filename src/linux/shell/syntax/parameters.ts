@@ -52,7 +52,7 @@ export function findBracketEnd(src: string, at: number): number | undefined {
 
 type Draft = { -readonly [K in keyof ParamPart]: ParamPart[K] };
 
-/** `${...}`; `at` is at the dollar sign. */
+/** Parses a `${...}` expansion. `at` is the index of the dollar sign. */
 export function readBraceParameter(
   lexer: Lexer,
   at: number,

@@ -135,7 +135,7 @@ function readPieces(lexer: Lexer, start: number, mode: WordMode): ReadWord {
   return { word, end: at };
 }
 
-/** Reads one quote, expansion or character at `at` and returns its end position. */
+/** Reads one quoted string, expansion or character starting at `at`, and returns its end position. */
 function readPiece(
   lexer: Lexer,
   at: number,
@@ -471,7 +471,7 @@ function readElementAssign(
   return { word, end: read.end, assign };
 }
 
-/** `name=(...)`; `at` is at the equals sign. */
+/** Reads an array assignment, `name=(...)`. `at` is the index of the equals sign. */
 function readArrayAssign(lexer: Lexer, start: number, at: number): ReadWord | undefined {
   const match = /^([A-Za-z_]\w*)(\+?)$/.exec(lexer.src.slice(start, at));
   if (!match) return undefined;

@@ -46,7 +46,10 @@ const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 /** Maximum bytes returned by one read. */
 const READ_BYTES_MAX = 1 << 20;
-/** Up to this size, a block's cost is the system calls rather than the copying (PIPE_BUF). */
+/**
+ * For blocks up to this size (PIPE_BUF), the time to copy one is dominated by the system calls, not by the
+ * amount of data.
+ */
 const SMALL_BYTES = 4096;
 
 interface Counts {

@@ -16,7 +16,7 @@ export function compress(
   level: number,
   name: string | undefined,
   mtimeSeconds: number,
-  /** GNU flags the fastest and best compression levels in the header. */
+  /** Whether the header marks the fastest and best compression levels, as GNU gzip does. */
   marked: boolean,
 ): Uint8Array {
   const made = gzipSync(data, { level: level as 6, mtime: 0 });

@@ -31,7 +31,7 @@ interface Settings {
   readonly names: Names;
 }
 
-/** Half a year: older (or future) times show the year. */
+/** Half a year. For timestamps older than this or in the future, `ls` shows the year. */
 const RECENT_US = 31_556_952_000_000 / 2;
 
 function* load(tool: Context, path: string, name: string, follow: boolean): Sys<Item | undefined> {

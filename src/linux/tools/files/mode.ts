@@ -66,14 +66,18 @@ export function newFolderMode(text: string, umask: number): number | undefined {
   const from = (mode: number) => applyMode(text, { mode, isDirectory: true, umask });
   const mode = from(0o777);
   if (mode === undefined) return undefined;
-  // A bit was explicitly requested if its result does not depend on the starting mode.
+  // The mode string explicitly sets or clears a permission bit if the bit ends up the same whatever the
+  // starting mode.
   const asked = ~(from(0)! ^ from(0o7777)!) & 0o7777;
   const isSticky = (mode & STICKY) !== 0 && (mode & asked & SET_IDS) === 0;
   const made = isSticky ? mode & ~0o022 : mode;
   return ((made ^ mode) & asked) === 0 ? made : mode;
 }
 
-/** The bits that `rwx` or `u` denote, for all user classes. */
+/**
+ * Converts symbolic permissions (`rwx`, or `u` for the owner's current ones) to mode bits, repeated for
+ * owner, group and others.
+ */
 function bitsOf(permissions: string, mode: number, isDirectory: boolean): number {
   if (/^[ugo]$/.test(permissions)) {
     const shift = { u: 6, g: 3, o: 0 }[permissions]!;

@@ -12,11 +12,13 @@ import { ToolExit, type Context, type Tool } from '../tool';
 interface Packer {
   readonly name: string;
   readonly ending: string;
-  /** File suffixes that are stripped or replaced. */
+  /**
+   * The suffixes of compressed files, each with the text that replaces it on decompression ('' to remove it).
+   */
   readonly endings: Readonly<Record<string, string>>;
   pack(data: Uint8Array, level: number): Uint8Array;
   unpack(data: Uint8Array): Uint8Array;
-  /** The tool's messages and their exit codes. */
+  /** The compression tool's error messages, some with their exit codes. */
   readonly words: {
     absent(path: string, reason: string): string;
     folder(path: string): readonly [string, number];

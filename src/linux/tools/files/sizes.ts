@@ -1,6 +1,6 @@
 /** Human-readable sizes: `1.5K`, `20M`. Models gnulib `human.c` and BusyBox `human_readable.c`. */
 
-/** BusyBox keeps one decimal, whatever the size. */
+/** Formats a size as BusyBox does: with one decimal place for any size of 1 KiB or more. */
 export function humanSizeAsh(bytes: number): string {
   if (bytes < 1024) return String(bytes);
   let value = bytes;

@@ -16,7 +16,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = wordTable({
   block: 'block special file',
 });
 
-/** The value of each format letter. */
+/** Returns the value for each of `stat`'s format specifiers, keyed by its letter. */
 function statFields(
   path: string,
   stat: FileStat,

@@ -139,7 +139,7 @@ function longLine(tool: Context, m: Member): string {
   return `${letter}${permissionText(m.mode)} ${cells} ${time} ${m.name}${link}\n`;
 }
 
-/** The members requested by name, or all of them. */
+/** The archive members that were requested by name, or all members if no names were given. */
 function* chosen(job: Job, wanted: readonly string[]): Sys<Member[]> {
   const found = new Set<string>();
   const fits = (m: Member) => {
@@ -270,7 +270,10 @@ function modernised(args: readonly string[]): string[] {
   return [...out, ...rest];
 }
 
-/** The letter of an old-style option whose value is missing. */
+/**
+ * Finds the first option that lacks its value in old-style arguments (`tar cf`, without a dash). Returns its
+ * letter, or undefined if no value is missing.
+ */
 const lacksValue = ([first = '', ...rest]: readonly string[]): string | undefined =>
   first.startsWith('-') ? undefined : [...first].filter((l) => 'fCTX'.includes(l))[rest.length];
 

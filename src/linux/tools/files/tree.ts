@@ -6,7 +6,10 @@ import { modeText } from './mode';
 import { humanSize } from './sizes';
 import type { Context, Options, Tool } from '../tool';
 
-/** Line prefixes: for an entry, for the last entry, and for continuing past an entry. */
+/**
+ * The line prefixes of each drawing style: for an entry, for a directory's last entry, and for the vertical
+ * line beside an entry's children.
+ */
 const LINES = {
   plain: ['|-- ', '`-- ', '|   '],
   drawn: ['├── ', '└── ', '│\u00a0\u00a0 '],
@@ -111,7 +114,10 @@ function* runTree(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** BusyBox counts a directory once it has been visited, but not the starting directories. */
+/**
+ * BusyBox's `tree`. Its summary counts each directory after visiting it, but leaves out the starting
+ * directories.
+ */
 function* runBusyboxTree(tool: Context): Sys<number> {
   const options: Options = { flags: new Set(), values: new Map(), all: [], operands: tool.args };
   const walk: Walk = {

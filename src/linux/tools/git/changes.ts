@@ -64,7 +64,7 @@ function header(change: Renamed, paint: Paint): string {
   return lines.map((line) => `${paint('bold', line)}\n`).join('');
 }
 
-/** The patch of all changes. */
+/** Prints the given changes as a patch. */
 export function* printPatch(
   repo: Repository,
   changes: readonly Renamed[],
@@ -161,7 +161,10 @@ export function statText(counts: readonly Count[], paint: Paint): string {
   return lines.join('') + totalOf(counts);
 }
 
-/** ` create mode 100644 a` and the like. */
+/**
+ * Formats the summary lines for created, deleted and renamed files and for mode changes, such as ` create
+ * mode 100644 a`.
+ */
 export function modeLines(changes: readonly Renamed[]): string {
   return changes
     .map(({ path, old, from, to }) => {

@@ -1,6 +1,7 @@
 /**
- * Lessons that compile in one build stage and use the result in the next: Java EE and .NET, as scaled-down
- * copies like those in lessons.ts. The compilers come from guests/builders; they compile nothing and say so.
+ * Sample projects for tutorials that compile in one build stage and use the result in the next: Java EE and
+ * .NET. Like those in lessons.ts, they are scaled-down copies of the originals. The compilers are
+ * placeholders from guests/builders, which print a notice instead of compiling.
  */
 import { note } from './go-lessons';
 import type { LessonFiles } from './lessons';

@@ -126,7 +126,10 @@ export function* copyObjects(repo: Repository, remote: Remote, isTold: boolean):
   );
 }
 
-/** Writes a lesson's files and returns their commit ID, which is deterministic. */
+/**
+ * Stores the files of a lesson's repository as Git objects, and returns the ID of their commit, which is
+ * deterministic.
+ */
 function* writeLesson(
   repo: Repository,
   texts: LessonFiles['files'],

@@ -133,7 +133,9 @@ const votingBehindProxy: LessonFiles = {
   },
 };
 
-/** A to-do list stored in a file, so that volumes have something to persist. */
+/**
+ * The source of a to-do list server. It stores the list in a file, so that volumes have something to persist.
+ */
 const TODO_SERVER = `const fs = require('fs');
 const path = require('path');
 const express = require('express');
@@ -197,7 +199,7 @@ const todoProject: LessonFiles = {
   },
 };
 
-/** The same application, in the directory that older pages of the tutorial use. */
+/** The tutorial's to-do application in an `app/` directory, where older tutorial pages expect it. */
 const todoInFolder: LessonFiles = {
   branch: 'master',
   files: {

@@ -50,7 +50,7 @@ interface MergedText {
   readonly isWhole: boolean;
 }
 
-/** `names` label the conflict markers. */
+/** Three-way merge of a file's text. `names` are the labels of the two sides in conflict markers. */
 export function mergeTexts(
   base: string,
   ours: string,

@@ -104,7 +104,7 @@ export function* runClone(tool: Context, args: readonly string[]): Sys<number> {
       tool,
       `destination path '${folder}' already exists and is not an empty directory.`,
     );
-  // A local path is checked before anything is printed.
+  // If the source is a local path, open it now, so that an error appears before "Cloning into".
   const isHere = !/^[\w+]+:\/\/|^[\w.-]+@?[\w.-]*:/.test(from);
   const local = isHere ? yield* openRemote(tool, from) : undefined;
   if (!flags.has('q'))

@@ -15,7 +15,10 @@ export class SystemArchive {
   readonly entries: TarEntry[] = [];
   private records: ReadonlyMap<string, string> = new Map();
 
-  /** `location` is, for example, `services[1]`. It is recorded in the archive with every entry that follows. */
+  /**
+   * Starts a section of the archive. `location` is its place in the YAML file, such as `services[1]`, and is
+   * recorded with every entry that follows.
+   */
   begin(location: string, source: string): void {
     this.records = new Map([
       ['LINUXKIT.location', location],

@@ -25,7 +25,10 @@ const SECTIONS = [
 
 const jsonOf = (value: unknown) => JSON.stringify(value, undefined, 4);
 
-/** Recursion is bounded: a validated file is no deeper than its schema. */
+/**
+ * Converts nested objects to Maps for YAML output. The recursion is bounded, because a validated file is no
+ * deeper than its schema.
+ */
 function withMaps(value: unknown): GoOutput {
   if (typeof value !== 'object' || value === null) return value as GoOutput;
   if (Array.isArray(value)) return value.map(withMaps);
@@ -189,7 +192,10 @@ function ociOrFail(container: Container, { config }: ImageSource) {
   }
 }
 
-/** The mounts set up before runc starts. A writable container writes to memory. */
+/**
+ * The mounts to set up before runc starts a container. A writable container gets an overlay whose upper
+ * directory is on a tmpfs.
+ */
 function runtimeOf(bundle: string, root: string, isReadOnly: boolean) {
   const [tmp, destination] = [`${bundle}/tmp`, `${bundle}/rootfs`];
   const layers = [`lowerdir=${root}`, `upperdir=${tmp}/upper`, `workdir=${tmp}/work`];

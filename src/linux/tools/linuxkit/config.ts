@@ -106,7 +106,10 @@ const SYSTEM: Shape = {
 
 export interface Reading {
   readonly config: Config;
-  /** Errors in the schema validator's wording. If there are any, `config` is unreliable. */
+  /**
+   * Validation errors, worded as linuxkit's schema validator words them. If there are any, `config` is
+   * unreliable.
+   */
   readonly complaints: string[];
   /** Keys that are not simulated. */
   readonly left: string[];

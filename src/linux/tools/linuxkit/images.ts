@@ -50,7 +50,10 @@ function* inspect(name: string): Sys<ImageRecord | undefined> {
   return status === 200 ? parsed<ImageRecord>(body) : undefined;
 }
 
-/** With `withDocker`, images built on this node are used too. */
+/**
+ * Returns an image's configuration and files. An image that was built on this node is used only if
+ * `withDocker` is set.
+ */
 export function* imageSource(image: string, withDocker: boolean): Sys<ImageSource> {
   const name = expanded(image);
   const refused = (why: string) =>

@@ -103,7 +103,7 @@ function* readConfigs(tool: Context, paths: readonly string[]): Sys<Config> {
   return whole;
 }
 
-/** True for a tar archive, false for a kernel and RAM disk. */
+/** Returns true if the requested output format is a tar archive, and false if it is a kernel and initrd. */
 function* wantsTar(tool: Context, flags: Flags): Sys<boolean> {
   const formats = (flags.get('format') ?? (flags.has('o') ? 'tar' : 'kernel+initrd')).split(',');
   if (formats.length > 1 && formats.includes('tar'))
@@ -160,7 +160,10 @@ function* build(tool: Context, flags: Flags, paths: readonly string[]): Sys<void
   }
 }
 
-/** Hard links become copies, because cpio cannot link to an entry after the fact. */
+/**
+ * Packs the entries into a cpio RAM disk. Hard links become copies, because cpio cannot link to an entry that
+ * has already been written.
+ */
 function ramDisk(entries: readonly TarEntry[]): Uint8Array {
   const contents = new Map(entries.map(({ name, data }) => [name, data]));
   const members = entries.map(({ name, type, mode, mtimeSeconds, data, linkname = '' }) => ({

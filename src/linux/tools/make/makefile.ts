@@ -19,7 +19,7 @@ export interface Rule {
 const split = (text: string) => text.split(/\s+/).filter((word) => word !== '');
 
 interface Condition {
-  /** True if the current branch is active. */
+  /** True if the current branch of this conditional (`ifeq`, `else`, ...) is active. */
   isOn: boolean;
   /** True if any branch of this conditional has been active. */
   wasOn: boolean;

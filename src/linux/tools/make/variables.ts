@@ -41,7 +41,7 @@ const eachWord = (text: string, change: (word: string) => string) =>
 const matchesAny = (patterns: string, word: string) =>
   split(patterns).some((pattern) => patternMatch(pattern, word) !== undefined);
 
-/** Functions whose arguments are expanded first. */
+/** The make functions whose arguments are all expanded before the function is called. */
 const PLAIN: Readonly<Record<string, (args: readonly string[]) => string>> = wordTable({
   subst: ([from = '', to = '', text = '']) => (from === '' ? text + to : text.replaceAll(from, to)),
   patsubst: ([from = '', to = '', text = '']) => replaceBy(text, from.trim(), to.trim()),
@@ -129,7 +129,10 @@ export class Variables {
     return variable.isSimple ? variable.value : yield* this.expand(variable.value, name);
   }
 
-  /** `name` is the variable being expanded. */
+  /**
+   * Expands the variable references in `text`. `name` is the variable that the text belongs to, for the
+   * recursion error.
+   */
   *expand(text: string, name = ''): Sys<string> {
     if (!text.includes('$')) return text;
     if (this.depth >= DEPTH_MAX)

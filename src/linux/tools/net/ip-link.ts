@@ -50,7 +50,8 @@ export function linkLine(
   const brd = i.kind === 'loopback' ? '00:00:00:00:00:00' : 'ff:ff:ff:ff:ff:ff';
   const length = i.kind === 'ethernet' || i.kind === 'loopback' ? 'qlen 1000' : '';
   const state = linkState(i, all);
-  // BusyBox omits an unknown state (any state, in Debian's build) and does not show groups.
+  // BusyBox omits the link state if it is UNKNOWN (Debian's build always omits it), and never shows the
+  // link's group.
   const hidesState = busybox && (tool.debianBuild || state === 'UNKNOWN');
   const shown = hidesState ? '' : `state ${state} `;
   const group = busybox ? '' : `${link ? 'mode DEFAULT ' : ''}group default `;

@@ -36,7 +36,10 @@ function broadcast(cidr: string): string {
   return [24, 16, 8, 0].map((s) => Math.floor(all / 2 ** s) % 256).join('.');
 }
 
-/** Docker's addresses skip duplicate address detection; BusyBox has no name for that flag. */
+/**
+ * Formats an IPv6 address for `ip addr`. Docker's addresses have the flag that skips duplicate address
+ * detection. BusyBox has no name for that flag and prints `flags 02`.
+ */
 function addressText6(tool: Context, cidr: string): string {
   const scope = scopeOf6(cidr);
   const nodad = scope === 'global' && tool.busybox ? 'flags 02 ' : '';

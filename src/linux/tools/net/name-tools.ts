@@ -24,8 +24,8 @@ export function* nameOf(address: string): Sys<string | undefined> {
 }
 
 /**
- * Queries only the name server, as nslookup and dig do. Results from /etc/hosts, which name no server, are
- * ignored.
+ * Looks up a name using only the name server, as nslookup and dig do. A result that came from /etc/hosts
+ * instead of a server is ignored.
  */
 function* askServer(name: string): ReturnType<typeof lookup> {
   const found = yield* lookup(name);
@@ -123,7 +123,7 @@ function* runNslookup(tool: Context): Sys<number> {
   return 0;
 }
 
-/** Formats the answer as dig 9.18 does. The query ID is the simulator's own. */
+/** Formats a DNS answer as dig 9.18 does. The query ID comes from the simulator's random number generator. */
 function* digText(name: string, addresses: readonly string[] | undefined): Sys<string> {
   const servers = /^nameserver\s+(\S+)/m.exec(yield* sys.readText('/etc/resolv.conf'));
   const server = servers?.[1] ?? '127.0.0.1';

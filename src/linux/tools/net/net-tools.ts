@@ -21,7 +21,7 @@ function lastAddress(cidr: string): string {
 }
 
 export interface RouteRow {
-  /** Destination, gateway and mask, in their columns. */
+  /** The route's destination, gateway and netmask, formatted as table columns. */
   readonly addresses: string;
   readonly flags: string;
   readonly device: string;

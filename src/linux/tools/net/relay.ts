@@ -4,9 +4,9 @@ import { sys, type Sys } from '../../kernel';
 export interface RelayRules {
   /** Shuts down the sending side at EOF on stdin. */
   readonly shuts: boolean;
-  /** Exits this long after EOF on stdin. Defaults to never. */
+  /** How long the relay keeps running after EOF on stdin. By default, there is no limit. */
   readonly quitUs?: number | undefined;
-  /** Keeps running until stdin has also reached EOF. */
+  /** If true, the relay keeps running after the peer closes the connection, until stdin reaches EOF too. */
   readonly waitsForInput?: boolean;
 }
 

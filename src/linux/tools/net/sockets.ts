@@ -6,7 +6,10 @@ import { largest } from '../../shell';
 
 type Socket = NetInfo['sockets'][number];
 
-/** Filters sockets by the requested protocols and states, which both programs interpret the same way. */
+/**
+ * Filters sockets by the requested protocols and states. `ss` and `netstat` interpret these flags the same
+ * way.
+ */
 function chosen(sockets: readonly Socket[], { flags }: Options): Socket[] {
   const any = !flags.has('t') && !flags.has('u');
   return sockets.filter((s) => {

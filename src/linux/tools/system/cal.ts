@@ -12,7 +12,7 @@ function centered(text: string, width: number): string {
   return `${' '.repeat(Math.max(0, left))}${text}`.padEnd(width);
 }
 
-/** The six rows of a month, 20 columns wide. */
+/** The six week rows of a month's calendar, each 20 characters wide. */
 function rowsOf(year: number, month: number): string[] {
   const first = timeFields(Date.UTC(year, month, 1) * 1000).weekday;
   const days = timeFields(Date.UTC(year, month + 1, 0) * 1000).day;
@@ -26,7 +26,7 @@ function rowsOf(year: number, month: number): string[] {
 
 function monthText(year: number, month: number): string {
   const lines = [`${centered(`${MONTHS[month]!} ${year}`, 20)}`.trimEnd(), WEEK];
-  // An empty row is not trimmed.
+  // A week row with no days keeps its spaces; the other rows are trimmed.
   for (const row of rowsOf(year, month)) lines.push(row.trim() === '' ? `${row} ` : row.trimEnd());
   return `${lines.join('\n')}\n`;
 }

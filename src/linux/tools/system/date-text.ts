@@ -14,7 +14,7 @@ const UNITS: Readonly<Record<string, number>> = wordTable({
 
 type Take = (pattern: RegExp) => RegExpExecArray | null;
 
-/** `2 days ago`, `next month`, `yesterday`. */
+/** Parses relative dates such as `2 days ago`, `next month` and `yesterday`. */
 function relativeParts(take: Take): { months: number; seconds: number } {
   let offsetSeconds = 0;
   let months = 0;
@@ -90,7 +90,8 @@ export function parseDate(text: string, nowUs: number, isLenient = false): numbe
     (date || midnight ? [0, 0, 0] : [now.getUTCHours(), now.getUTCMinutes(), now.getUTCSeconds()]);
   const [hour, minute, second] = clock as [number, number, number];
   if (hour > 24 || minute > 59 || day[1] > 11 || day[2] > 31 || day[2] < 1) return undefined;
-  // BusyBox reads February 30 as March 1.
+  // Reject a day past the end of the month, except in BusyBox, which rolls it over into the next month
+  // (February 30 becomes a day in March).
   if (!isLenient && day[2] > new Date(Date.UTC(day[0], day[1] + 1, 0)).getUTCDate())
     return undefined;
   const ms = Date.UTC(

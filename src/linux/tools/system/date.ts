@@ -85,7 +85,7 @@ function* runDate(tool: Context): Sys<number> {
   if (wanted?.startsWith('+')) format = wanted.slice(1);
   else if (wanted !== undefined)
     return yield* tool.fail(tool.busybox ? `invalid date '${wanted}'` : `invalid date '${wanted}'`);
-  // musl's strftime stops at an unknown format letter.
+  // musl's strftime stops at the first unknown conversion specifier, such as `%Q`.
   if (tool.busybox && wanted !== undefined)
     format = /^(?:[^%]|%[-_0+]?\d*[EO]?[aAbBcCdDeFgGhHIjmMnprRsStTuUVwWxXyYzZ%])*/.exec(format)![0];
   yield* tool.print(`${formatTime(format, us, zoneAt(us))}\n`);

@@ -26,7 +26,10 @@ const PACKAGES = [...VERSIONS.keys()];
 /** Path of the apt-get that installs all packages other than Docker's. */
 export const APT_OF_IMAGES = '/usr/lib/apt/apt-get';
 const newest = (name: string) => VERSIONS.get(name)![0]!;
-/** Debian's own packages, installed on a node that runs Debian's Docker version. */
+/**
+ * The Docker packages from Debian's own repository, which are installed on a node that runs Debian's version
+ * of Docker.
+ */
 const DEBIAN = ['containerd', 'docker.io', 'runc'];
 const FETCH_US = 2_000_000;
 const UNPACK_US = 1_500_000;
@@ -137,7 +140,7 @@ function* install(
   return yield* setUp(tool, changes, before);
 }
 
-/** Pressing Enter means yes. */
+/** Asks "Do you want to continue?" Pressing Enter alone means yes. */
 function* confirmed(tool: Context): Sys<boolean> {
   yield* tool.print('Do you want to continue? [Y/n] ');
   yield* tool.flush();

@@ -196,7 +196,10 @@ const LSNS_CELLS: Readonly<Record<string, (row: NamespaceRow) => string>> = word
   COMMAND: (r) => r.command,
 });
 
-/** Niceness does not affect the simulated scheduler. It is only passed on in the environment. */
+/**
+ * The environment variable that passes the nice value on to child processes. The value has no effect on the
+ * simulated scheduler.
+ */
 const NICENESS = 'DRYDOCK_NICE';
 
 function* runNice(tool: Context): Sys<number> {
@@ -229,7 +232,7 @@ function* runMesg(tool: Context): Sys<number> {
   return 1;
 }
 
-/** No users are logged in, because the terminals are not login sessions. */
+/** `who` and `users`. They list no users, because the simulated terminals are not login sessions. */
 function* runUsers(tool: Context): Sys<number> {
   const { flags } = yield* tool.options({ short: 'aHbdlmpqrstuwT', long: { heading: 'H' } });
   const heading = tool.busybox

@@ -31,7 +31,7 @@ interface Wanted {
   readonly short: string;
   /** Long options and their argument: '' for none, ':' for required, '::' for optional. */
   readonly long: ReadonlyMap<string, string>;
-  /** True if `-name` may be a long option. */
+  /** True if an option with a single dash (`-name`) may be a long option. */
   readonly isAlternative: boolean;
 }
 
@@ -51,7 +51,8 @@ class Parser {
 
   run(): void {
     const { short } = this.wanted;
-    // With `+`, the first operand ends the options. With `-`, operands stay in place among the options.
+    // If the short option string starts with `+`, the first operand ends option parsing. If it starts with
+    // `-`, operands keep their position among the options.
     const stops = short.startsWith('+');
     const mixes = short.startsWith('-');
     while (this.at < this.words.length) {

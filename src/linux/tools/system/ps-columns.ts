@@ -154,7 +154,7 @@ export function busyboxColumn(c: Column): Column {
   return width === undefined ? c : { ...c, width };
 }
 
-/** Numbers are right-aligned under left-aligned headings. */
+/** Formats the process table as BusyBox does: numbers are right-aligned under left-aligned headings. */
 export function busyboxTable(rows: readonly Row[], columns: readonly Column[], m: Machine): string {
   const heads = columns.map((c, i) => (i === columns.length - 1 ? c.head : c.head.padEnd(c.width)));
   return `${heads.join(' ')}\n${table(rows, columns, m, Infinity, false)}`;

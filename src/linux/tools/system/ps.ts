@@ -42,7 +42,7 @@ function* runPs(tool: Context): Sys<number> {
   const width = terminal ? (yield* sys.winsize(1)).cols : Infinity;
   let format: string[] | undefined;
   for (let i = 0; i < args.length; i++) {
-    // -eo pid,args: the format option is the last in a cluster.
+    // `o` may end a group of combined short options, as in `-eo pid,args`.
     const match = /^(?:-?-?|-[A-Za-z]+)o(.*)$/.exec(args[i]!);
     if (match) format = (format ?? []).concat((match[1] || args[++i] || '').split(/[, ]+/));
   }

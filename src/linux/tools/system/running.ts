@@ -209,7 +209,7 @@ function* watch(pid: number, values: ReadonlyMap<string, string>, us: number): S
   if (values.has('k')) signals.push([durationUs(values.get('k')!) ?? 0, 'KILL']);
   yield* sys.attempt(function* () {
     for (const [delay, signal] of signals) {
-      // The watcher checks every second whether the process still exists.
+      // While `timeout` waits to send the signal, it checks every second whether the process still exists.
       for (let left = delay; left > 0; left -= 1e6) {
         yield* sys.sleep(Math.min(left, 1e6));
         yield* sys.kill(pid, 0);

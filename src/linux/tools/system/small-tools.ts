@@ -55,7 +55,7 @@ function* runTestTool(tool: Context): Sys<number> {
 }
 
 function* runYes(tool: Context): Sys<number> {
-  // BusyBox parses no options and prints its arguments as is.
+  // BusyBox's `yes` parses no options and prints its arguments unchanged.
   if (!tool.busybox) yield* tool.options({ short: '' });
   const line = `${tool.args.length > 0 ? tool.args.join(' ') : 'y'}\n`;
   // Use a larger buffer than real yes does, since a large write costs the simulator no more than a small one.

@@ -104,7 +104,7 @@ function* runTop(tool: Context): Sys<number> {
   return 0;
 }
 
-/** BusyBox starts with memory, CPU and load. */
+/** BusyBox's `top` output, which starts with lines for memory, CPU and load average. */
 function* busyboxTop(debianBuild: boolean, list: readonly Row[], m: Machine): Sys<string[]> {
   const meminfo = yield* readOr('/proc/meminfo');
   const kB = (name: string) =>

@@ -26,7 +26,7 @@ function splitInput(text: string): string[] | undefined {
   return out;
 }
 
-/** The commands to run, each with its share of the words. */
+/** Splits the input items into the command lines that xargs will run. */
 function xargsGroups(
   items: readonly string[],
   command: readonly string[],

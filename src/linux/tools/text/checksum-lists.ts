@@ -63,7 +63,8 @@ function* checkList(
 ): Sys<boolean> {
   const bytes = yield* sys.attempt(list === '-' ? sys.readText('/dev/stdin') : sys.readText(list));
   if (bytes instanceof SysError) {
-    // The list is opened with fopen(3), which has a different error message.
+    // The real tool opens the checksum list with fopen(3), so the error message differs from that for other
+    // files.
     yield* tool.warn(`${list}: ${errnoText(bytes.errno)}`);
     return false;
   }

@@ -37,7 +37,7 @@ function* runSum(tool: Context): Sys<number> {
     const bytes = yield* contentOf(tool, path);
     if (!bytes) continue;
     const blocks = Math.ceil(bytes.length / (isSystemV ? 512 : 1024));
-    // BusyBox omits the name of a single file, but not the space before it.
+    // With only one file, BusyBox omits the file name but still prints the space before it.
     const isNamed = tool.busybox ? isSystemV || operands.length > 1 : operands.length > 0;
     const name = isNamed ? ` ${path}` : tool.busybox ? ' ' : '';
     yield* tool.print(

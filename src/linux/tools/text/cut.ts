@@ -23,7 +23,7 @@ function rangesOf(list: string, isField: boolean): readonly Range[] | string {
   return out;
 }
 
-/** BusyBox accepts most lists without validation. */
+/** Parses a position list such as `1,3-5` as BusyBox does, with very little validation. */
 function* busyboxRanges(tool: Context, list: string): Sys<readonly Range[]> {
   if (list === '') yield* tool.fail('missing list of positions');
   const ranges: Range[] = [];

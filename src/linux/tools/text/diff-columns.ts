@@ -18,7 +18,7 @@ function blanks(from: number, to: number): string {
   return out + ' '.repeat(Math.max(0, to - at));
 }
 
-/** The part of a line that fits, and the column after it. */
+/** Returns the part of a line that fits in one half of the side-by-side output, and its width in columns. */
 function half(line: string, start: number): readonly [string, number] {
   let out = '';
   let column = 0;

@@ -135,7 +135,7 @@ function* runBase64(tool: Context): Sys<number> {
   let text = toByteText(bytes);
   if (flags.has('i') || tool.busybox) text = text.replace(/[^A-Za-z0-9+/=]/g, '');
   const result = decodeBase64(text);
-  // BusyBox drops an incomplete group.
+  // BusyBox drops an incomplete final group of base64 characters.
   const whole =
     tool.busybox && result.short ? result.bytes.length - (result.bytes.length % 3) : undefined;
   yield* tool.print(result.bytes.slice(0, whole));

@@ -35,7 +35,10 @@ function* inputOf(tool: Context, operands: readonly string[]): Sys<Uint8Array | 
   return any ? concatBytes(parts) : undefined;
 }
 
-/** The reason a file cannot be opened. In these tools BusyBox prints `name: reason`. */
+/**
+ * Returns the reason that a file cannot be opened, or undefined if it can. BusyBox's dump tools print this as
+ * `name: reason`.
+ */
 function* openFault(path: string): Sys<string | undefined> {
   if (path === '-') return undefined;
   const fd = yield* sys.attempt(sys.open(path, { read: true }));

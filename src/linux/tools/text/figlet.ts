@@ -10,7 +10,10 @@ import type { Context, Tool } from '../tool';
 const HARD_BLANK = '$';
 const ROWS = 6;
 const BORDERS = '|/\\[]{}()<>';
-/** Smushing hierarchy: each class yields to the later ones. */
+/**
+ * Character classes for figlet's "hierarchy smushing" rule: where two characters overlap, the one from the
+ * later class wins.
+ */
 const CLASSES = ['|', '/\\', '[]', '{}', '()', '<>'];
 const PAIRS = ['[]', '][', '{}', '}{', '()', ')('];
 

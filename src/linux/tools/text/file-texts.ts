@@ -53,7 +53,7 @@ function* runLineEnds(tool: Context): Sys<number> {
       yield* tool.say(
         `${tool.name}: converting file ${path} to ${toDos ? 'DOS' : 'Unix'} format...\n`,
       );
-    // Only the standalone version strips a byte order mark.
+    // The standalone dos2unix strips a byte order mark, but the BusyBox applet does not.
     const hasMark = !tool.busybox && !toDos && toByteText(bytes.subarray(0, 3)) === '\xef\xbb\xbf';
     yield* sys.writeFile(path, turn(bytes.subarray(hasMark ? 3 : 0)));
   }

@@ -136,7 +136,7 @@ export class HexdumpFormat {
           for (const [i, piece] of pieces.entries()) {
             const shown = this.show(piece, bytes, offset, at);
             offset += piece.bytes;
-            // The last repetition has no trailing space.
+            // As in hexdump, the last repetition of a format unit drops its trailing space.
             const isLast = repeats > 1 && round === repeats && i === pieces.length - 1;
             out += isLast && piece.kind === 'text' ? shown.replace(/\s$/, '') : shown;
           }

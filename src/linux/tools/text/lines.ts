@@ -24,7 +24,7 @@ export class LineReader {
   constructor(
     private readonly tool: Context,
     private readonly fd: number,
-    /** True if output must be flushed before reading more, as on a terminal. */
+    /** True if the tool's output must be flushed before more input is read, as on a terminal. */
     private readonly isSeen: boolean,
     private readonly end = '\n',
   ) {}

@@ -249,7 +249,7 @@ function statement(code: string): readonly [Step, number] | undefined {
   return [step, whole.length];
 }
 
-/** Compiles all statements; undefined if any of them is unsupported. */
+/** Compiles the statements of a Perl script. Returns undefined if any of them is unsupported. */
 function compiled(source: string): Step[] | undefined {
   const steps: Step[] = [];
   for (let code = source.trim(); code !== '';) {

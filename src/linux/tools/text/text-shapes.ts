@@ -42,7 +42,10 @@ function* runFmt(tool: Context): Sys<number> {
 
 const squared = (x: number) => x * x;
 
-/** The cost of starting a line with this word, in addition to the cost of the line's length. */
+/**
+ * Returns the line-wrapping penalty for breaking a line before the word at `at`. It is added to the penalty
+ * for the line's length.
+ */
 function breakCost(words: readonly string[], at: number): number {
   const isSentence = (word: string) => /[.?!][)\]'"]*$/.test(word);
   let cost = squared(70);

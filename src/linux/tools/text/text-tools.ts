@@ -83,7 +83,7 @@ function countOf(bytes: Uint8Array, what: string, isWide: boolean): number {
   if (what === 'm') return isWide ? bytes.filter((b) => (b & 0xc0) !== 0x80).length : bytes.length;
   if (what === 'l') return countLines(bytes);
   const text = decodeUtf8(bytes);
-  // A word must contain a printable character.
+  // `wc -w` counts a word only if it contains a printable character.
   if (what === 'w') return text.split(/[ \t\n\v\f\r]+/).filter((w) => /[!-~]/.test(w)).length;
   return largest(text.split('\n').map((l) => l.replace(/\t/g, '        ').length));
 }

@@ -166,7 +166,7 @@ function* viLoop(
     const key: Key = yield* nextKey(function* () {
       yield* drawVi(buffer, held, yield* sizeOf(), busybox);
     });
-    // vim keeps its message while text is inserted.
+    // vim keeps showing its status message while text is inserted; BusyBox vi clears it on every key.
     if (busybox || (mode === 'command' && !/^[iaIAhjkl]$/.test(key.text))) buffer.message = '';
     if (key.name === 'eof') return 1;
     if (mode === 'insert') {

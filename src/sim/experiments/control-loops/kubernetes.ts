@@ -33,7 +33,7 @@ export const KUBERNETES: Orchestrator = {
   ],
   begin(outage, tolerationSeconds) {
     let isRenewed = false;
-    /** The controller uses its own clock: the time when it saw the lease change. */
+    /** When the node controller last saw the node's lease change, by the controller's own clock. */
     let seenAtMs = outage.nowMs;
     let taintedAtMs: number | undefined;
     let isEvicted = false;

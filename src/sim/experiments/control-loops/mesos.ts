@@ -26,7 +26,7 @@ export const MESOS: Orchestrator = {
     let isAnswered = true;
     let timeouts = 0;
     const ping = () => {
-      // The previous ping's deadline has passed.
+      // The previous ping's deadline has now passed, so count a timeout if it wasn't answered.
       timeouts = isAnswered ? 0 : timeouts + 1;
       if (timeouts >= timeoutsMax && !outage.has('lost')) giveUp(outage);
       isAnswered = outage.beat();

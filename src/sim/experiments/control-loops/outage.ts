@@ -39,7 +39,10 @@ export interface Timer {
 
 export interface Orchestrator {
   readonly name: string;
-  /** The components in the order they hand off work, starting with the node's own agent. */
+  /**
+   * The orchestrator's components, in the order in which they react to a node failure, starting with the
+   * agent on that node. For Swarm: agent, dispatcher, orchestrator.
+   */
   readonly parts: readonly string[];
   /** The setting that controls how long the orchestrator waits before giving up on a node. */
   readonly patience: {
@@ -50,7 +53,7 @@ export interface Orchestrator {
     readonly most: number;
   };
   readonly timers: readonly Timer[];
-  /** Starts the control loops; the returned function is called on every tick. */
+  /** Starts the orchestrator model's control loops. The returned function is called on every tick. */
   begin(outage: Outage, patience: number): () => void;
 }
 
@@ -69,8 +72,8 @@ export class Outage {
   constructor(private readonly failure: Failure) {}
 
   /**
-   * Whether a timer with this period fires now. The failure occurs halfway between two ticks of the timer, as
-   * it does on average.
+   * Whether a timer with this period fires now. Timers are offset so that the simulated failure falls halfway
+   * between two ticks, which is the average case.
    */
   isDue(periodMs: number): boolean {
     return (this.nowMs + periodMs / 2) % periodMs === 0;
@@ -120,6 +123,6 @@ export function meetFailure(
   return outage.run(orchestrator.begin(outage, patience));
 }
 
-/** When a run first reached a stage. */
+/** The time in milliseconds at which a simulated outage first reached `stage`; undefined if it never did. */
 export const timeOf = ({ events }: Course, stage: Stage): number | undefined =>
   events.find((event) => event.stage === stage)?.atMs;

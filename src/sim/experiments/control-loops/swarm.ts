@@ -1,6 +1,7 @@
 /**
- * Model of Swarm, as small as the other two; a test compares it with the full swarm simulation. Differs: the
- * heartbeat period has no jitter, and an agent that lost its manager reconnects on its next heartbeat.
+ * A minimal model of Swarm, like those of Kubernetes and Mesos in this folder. A test compares it with the
+ * full swarm simulation. Known differences: the heartbeat period has no jitter, and an agent that lost its
+ * manager reconnects on its next heartbeat.
  */
 import type { Orchestrator } from './outage';
 

@@ -16,28 +16,36 @@ import { Tally } from './tally';
 import { Trail } from './trail';
 
 export const CHECK_EVERY_US = 2 * SECOND_US;
-/** A node that misses two checks in a row gets no more requests. */
+/**
+ * How long a node counts as healthy after a successful health check. A node that misses two checks in a row
+ * gets no more requests.
+ */
 const HEALTHY_FOR_US = 2 * CHECK_EVERY_US + 100 * MILLISECOND_US;
-/** The first request waits for the results of the first check. */
+/**
+ * Delay before the first request, so that the results of the load balancer's first health check arrive first.
+ */
 const FIRST_REQUEST_US = 10 * MILLISECOND_US;
 /** One-way delay between the clients and a node. */
 const DELAY_US = 200;
 const ROUTER = '192.168.0.1';
-/** From the range that RFC 5737 reserves for examples. */
+/** The simulated clients' IP address, from a range that RFC 5737 reserves for examples. */
 const CLIENT_ADDRESS = '203.0.113.10';
 const FIRST_PORT = 32768;
 const PORTS = 28232;
 /** Prefixes of flow IDs. The flows of nodes start with the node's name. */
 const FLOWS = 'client/';
 const CHECKS = `${FLOWS}check/`;
-/** The clients' place among senders, when simultaneous deliveries are sorted. */
+/** The sender number of the simulated clients, used to sort messages that arrive at the same time. */
 const SENDER = -1;
 
 export interface TrafficPlan {
   readonly port: number;
   readonly rate: number;
   readonly path: string;
-  /** Entry nodes that get requests in turn, whatever their state. If empty, the load balancer chooses. */
+  /**
+   * The nodes that requests are sent to, round-robin, even if they are down. If the list is empty, the load
+   * balancer chooses the nodes.
+   */
   readonly nodes: readonly string[];
 }
 
@@ -52,7 +60,7 @@ type ClientEvent =
     };
 
 export class Clients implements Wire {
-  /** The most recent plan; its rate is 0 after a stop. */
+  /** The most recent traffic settings (port, rate, path). The rate is 0 once traffic has been stopped. */
   plan: TrafficPlan | undefined;
   private tally = new Tally();
   private readonly open = new Map<string, Request>();
@@ -79,7 +87,7 @@ export class Clients implements Wire {
 
   // --- commands
 
-  /** Replaces the current plan. The counts continue if the port is the same. */
+  /** Starts client traffic with new settings. The request counts are kept if the port is unchanged. */
   start(plan: TrafficPlan, cause: number): void {
     if (plan.port !== this.plan?.port) {
       this.reset();
@@ -92,7 +100,7 @@ export class Clients implements Wire {
     this.checkAt = plan.nodes.length === 0 ? this.now : Infinity;
   }
 
-  /** Requests in flight still finish and count. */
+  /** Stops sending requests. Those already in flight still finish and are counted. */
   stop(): void {
     this.plan &&= { ...this.plan, rate: 0 };
     this.requestAt = this.checkAt = Infinity;
@@ -104,7 +112,10 @@ export class Clients implements Wire {
     this.lastReport = undefined;
   }
 
-  /** Returns the same object until something changes. Undefined if there is nothing to report. */
+  /**
+   * Returns the traffic statistics, or undefined if there are none. The same object is returned until the
+   * statistics change.
+   */
   report(): RequestReport | undefined {
     const { plan, tally, lastReport: last } = this;
     if (!plan || (plan.rate === 0 && tally.seconds.length === 0)) return undefined;
@@ -117,7 +128,7 @@ export class Clients implements Wire {
 
   // --- for the simulation loop
 
-  /** No output of a node reaches the clients sooner than this. */
+  /** The minimum delay before a packet that a node sends reaches the simulated clients. */
   minDelayUs(): number {
     return this.plan ? DELAY_US : Infinity;
   }
@@ -126,14 +137,17 @@ export class Clients implements Wire {
     return Math.min(this.events.nextAt(), this.requestAt, this.checkAt);
   }
 
-  /** Does everything that is due now. */
+  /** Processes the pending events, health checks and requests that are due at the current virtual time. */
   run(): void {
     while (this.events.nextAt() <= this.now) this.handle(this.events.take()!);
     if (this.checkAt <= this.now) this.check(this.plan!);
     if (this.requestAt <= this.now) this.request(this.plan!);
   }
 
-  /** Inspects an output of a node. Returns true if it is meant only for the clients. */
+  /**
+   * Inspects a node's output for traffic to the `chaos traffic` clients. Returns true if the output is meant
+   * only for those clients.
+   */
   take(node: NodeEntry, at: number, output: NodeOutput): boolean {
     if (!this.plan) return false;
     if (output.kind === 'reset-peer' && (output.to === '' || output.to === ROUTER)) {
@@ -146,7 +160,8 @@ export class Clients implements Wire {
       this.events.push(at + DELAY_US, { kind: 'segment', node: node.index, flow, segment });
       return true;
     } else if (output.kind === 'xray' && output.record.kind === 'hop') {
-      // These hops aren't exported: they would crowd out the hops of the user's own requests.
+      // Don't report the network hops of this generated traffic to the page: they would crowd out the hops of
+      // the user's own requests.
       if (!output.record.flow.startsWith(FLOWS)) return false;
       this.noteHop(node, at, output.record);
       return true;
@@ -154,7 +169,7 @@ export class Clients implements Wire {
     return false;
   }
 
-  // --- for requests
+  // --- network access for individual requests (the Wire interface)
 
   connect(node: number, packet: NetPacket): void {
     this.deliver(node, { net: 'connect', leg: 1, vni: undefined, packet });
@@ -199,7 +214,10 @@ export class Clients implements Wire {
     this.open.get(hop.flow)?.trail.note(node.config.name, hop, via?.config.name);
   }
 
-  /** With a TTL of 1, a check matches a node's port rules but is not forwarded to any container. */
+  /**
+   * Probes the port on every node. With a TTL of 1, the probe matches the node's port rules but is not
+   * forwarded to any container.
+   */
   private check({ port }: TrafficPlan): void {
     this.checkAt += CHECK_EVERY_US;
     for (const node of this.cluster.nodes)
@@ -220,7 +238,10 @@ export class Clients implements Wire {
     this.open.set(packet.flow, request);
   }
 
-  /** Without a healthy node, requests still go out, so that the counts show why they fail. */
+  /**
+   * The nodes that the clients send requests to. If no node is healthy, requests are sent anyway, so that the
+   * traffic statistics show why they fail.
+   */
   private entries(plan: TrafficPlan): readonly NodeEntry[] {
     const { nodes } = this.cluster;
     if (plan.nodes.length > 0)

@@ -14,12 +14,12 @@ const DATA_AGAIN_US = 200 * MILLISECOND_US;
 const WINDOW_BYTES = 65536;
 const MAX_HEAD_BYTES = 65536;
 
-/** The network and the clock, as a request uses them. */
+/** The interface through which a request accesses the network and the clock. */
 export interface Wire {
   readonly now: number;
   connect(node: number, packet: NetPacket): void;
   send(node: number, flow: string, segment: Segment): void;
-  /** Calls the request's `wake` at that time. */
+  /** Schedules a call to `wake`, at time `at`, on the request that `flow` identifies. */
   wakeAt(at: number, flow: string): void;
 }
 
@@ -37,7 +37,7 @@ export class Request {
 
   constructor(
     private readonly wire: Wire,
-    /** The index of the entry node. */
+    /** The index of the node that the request is sent to. */
     readonly node: number,
     private readonly packet: NetPacket,
     private readonly text: Uint8Array,
@@ -69,7 +69,7 @@ export class Request {
     if (this.hasServerFin && this.acknowledged > this.text.length) this.isClosed = true;
   }
 
-  /** The entry node is down, and has reset its connections. */
+  /** Called when the node that the request was sent to has gone down and reset its connections. */
   entryDown(): void {
     this.trail.isEntryDown = true;
     this.broken();

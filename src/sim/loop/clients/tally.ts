@@ -3,16 +3,19 @@ import { SECOND_US, deepFreeze } from '../../../lib/base';
 import type { RequestCounts, RequestFailure, RequestSecond } from '../../../api';
 
 const MAX_SECONDS = 300;
-/** Images beyond this many are counted together. */
+/** The maximum number of images that get their own response count. Any further images share one count. */
 const MAX_IMAGES = 50;
 const OTHER_IMAGES = 'other images';
 
-/** A finished request: the image that answered, or the failure. */
+/**
+ * The outcome of a finished request: the image name of the container that responded, or the reason for the
+ * failure.
+ */
 type Outcome = string | RequestFailure;
 
 export class Tally {
   totals: RequestCounts = deepFreeze({ answered: {}, failed: {} });
-  /** Entries are frozen, so snapshots share them. */
+  /** Request counts for each second. The entries are immutable, so snapshots can share them. */
   readonly seconds: RequestSecond[] = [];
 
   add(sentAt: number, given: Outcome): void {
@@ -20,7 +23,8 @@ export class Tally {
     this.totals = deepFreeze(counted(this.totals, outcome));
     const second = Math.floor(sentAt / SECOND_US);
     const { seconds } = this;
-    // A slow request finishes after requests of later seconds.
+    // Search backward for the second in which the request was sent, since a slow request can finish after
+    // requests that were sent later.
     let index = seconds.findLastIndex((entry) => entry.second <= second);
     if (seconds[index]?.second !== second)
       seconds.splice(++index, 0, { second, answered: {}, failed: {} });

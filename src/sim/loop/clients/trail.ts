@@ -1,13 +1,19 @@
-/** The path of one request through the cluster, collected from its X-ray hops, and explanations of failures. */
+/**
+ * The path of one request through the cluster, assembled from the routing steps that the nodes report, and an
+ * explanation if the request fails.
+ */
 import type { FailureReason, HopStep, RequestFailure } from '../../../api';
 
-/** The "image" of a server that isn't in a container's network namespace, as with `--network host`. */
+/**
+ * The name that is reported instead of an image when the server isn't in a container's network namespace, as
+ * with `--network host`.
+ */
 const HOST_NETWORK = 'host network';
 
 export class Trail {
   /** The image of the container that accepted the connection. */
   image = HOST_NETWORK;
-  /** The entry node is down. */
+  /** True if the node that the request was sent to is down. */
   isEntryDown = false;
   private isPublished = false;
   private isAccepted = false;
@@ -21,7 +27,10 @@ export class Trail {
     private readonly port: number,
   ) {}
 
-  /** Notes a hop on `node`. For a VXLAN hop, `via` is the node that the packet is sent to. */
+  /**
+   * Records one routing step (hop) of the request on `node`. For a VXLAN hop, `via` is the node that the
+   * packet is sent to.
+   */
   note(node: string, hop: HopStep, via: string | undefined): void {
     if (hop.step === 'published-port') this.isPublished = true;
     else if (hop.step === 'refused') this.refusal = hop;

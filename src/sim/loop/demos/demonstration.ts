@@ -10,8 +10,8 @@ export interface Demonstration {
   readonly managers: number;
   readonly workers: number;
   /**
-   * The script, in the language of script.ts. Its last lines succeed only if the demo showed what it
-   * announced.
+   * The demo's script, in the language defined in script.ts. Its last lines act as assertions: they succeed
+   * only if the behavior that the demo describes really happened.
    */
   readonly script: string;
 }

@@ -1,7 +1,7 @@
 /** Demos of Raft on managers: leaders change, and logs diverge and are repaired. */
 import type { Demonstration } from './demonstration';
 
-/** Prints the leader, and fails if there is none. */
+/** A shell command that prints the leader's hostname, and fails if there is no leader. */
 export const WHO_LEADS =
   "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | sed -n 's/ Leader//p' | grep .";
 const LABEL = "docker node inspect -f '{{.Spec.Labels.from}}' {follower1}";

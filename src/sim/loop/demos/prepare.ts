@@ -5,10 +5,10 @@
  */
 import type { RunStep, Step } from './script';
 
-/** The cluster as the simulation loop sees it. */
+/** The current state of the cluster, as the simulation loop reports it to a failure demo. */
 export interface ClusterNow {
   readonly machines: readonly { readonly name: string; readonly address: string }[];
-  /** Chaos commands that fix the current faults. */
+  /** The `chaos` commands that would repair the current faults. */
   readonly mends: readonly string[];
 }
 
@@ -28,7 +28,10 @@ const look = (on: string, command: string, save?: string, until = false): RunSte
   quiet: true,
   ...(save === undefined ? {} : { save }),
 });
-/** The output is saved, not shown: setup is not part of the demo. */
+/**
+ * Creates a step that runs a setup command. Its output is saved but not shown, because setup is not part of
+ * the demo.
+ */
 const type = (on: string, command: string, save = 'answer'): RunStep => ({
   kind: 'run',
   on,
@@ -49,7 +52,10 @@ const SETTLED =
   `for i in $(seq 20); do s=$(${STATE}); ` +
   '[ -n "$s" ] && [ "${s#pending}" = "$s" ] && break; sleep 1; done; echo "$s"';
 
-/** Fixes faults, adds nodes, and queries each node's state. */
+/**
+ * Returns the steps that prepare the cluster for a demo: repair faults, add missing nodes, and query each
+ * node's state.
+ */
 export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
   const missing = needs.managers + needs.workers - cluster.machines.length;
   if (missing > 0 || cluster.mends.length > 0) {
@@ -126,7 +132,10 @@ export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast
 const NODE_LINE =
   '{{if eq .Status "Ready"}}{{.Hostname}} {{.Availability}} {{.ManagerStatus}}{{end}}';
 
-/** Assigns the leader, follower and worker roles, and cleans up after any earlier demo. */
+/**
+ * Chooses the nodes that act as the leader, followers and workers in a demo, and cleans up after any earlier
+ * demo.
+ */
 export function castRoles(cast: Record<string, string>): Step[] {
   const steps: Step[] = [];
   const roles = { follower: 0, worker: 0 };

@@ -24,7 +24,7 @@ export interface RunStep {
   readonly save?: string;
   /** Marks the command as a status check, which is neither shown nor logged as a separate command. */
   readonly quiet?: boolean;
-  /** The deadline for a command that is retried. */
+  /** For a command that is retried until it succeeds: the time at which to give up. */
   readonly giveUpAt?: number;
 }
 
@@ -35,7 +35,7 @@ export type Step =
   | { readonly kind: 'wait'; readonly us: number }
   /** Adds a node with that Docker release to the cluster. */
   | { readonly kind: 'add'; readonly engine?: string }
-  /** The setup phases (prepare.ts), each of which expands into further steps. */
+  /** The phases of a demo's setup (prepare.ts), each of which expands into further steps. */
   | { readonly kind: 'mend' | 'form' | 'cast' };
 
 const RUN = /^(?:(\w+) = )?(until )?(\{\w+\}|node\d+)([$&]) (.+)$/;

@@ -12,7 +12,7 @@ import type { Demonstration } from './demonstration';
 import { castRoles, formSteps, restoreSteps, type ClusterNow } from './prepare';
 import { fill, linesOf, parseScript, type RunStep, type Step } from './script';
 
-/** The action that the simulation loop must take for the current step. */
+/** The action that the simulation loop must take for the demo's current step. */
 export type Act =
   | {
       readonly kind: 'exec';
@@ -23,7 +23,7 @@ export type Act =
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'add'; readonly engineVersion: string | undefined };
 
-/** An action, and whether it gets its own entry in the input log. */
+/** A demo's next action, and whether it is recorded as a separate entry in the run's input log. */
 export interface Cue {
   readonly act: Act;
   readonly logged: boolean;
@@ -41,7 +41,7 @@ interface Waiting {
 /** Timeout for a single step. */
 const PATIENCE_US = 150 * SECOND_US;
 const AGAIN_US = SECOND_US;
-/** The prefix that identifies programs started by the demo player. */
+/** Prefix of the exec IDs of programs that a failure demo starts. */
 const PREFIX = 'demo/';
 /** Exit code of a program interrupted by ^C. */
 const STOPPED = 130;
@@ -49,7 +49,10 @@ const STOPPED = 130;
 const SHOWN_LINES = 12;
 
 export class Stage {
-  /** When `next` is to be called; Infinity while there is nothing to do. */
+  /**
+   * The virtual time at which `next` must be called to advance the demo; Infinity while there is nothing to
+   * do.
+   */
   dueAt = Infinity;
   /** ID of the input that requested the demo. */
   by = 0;
@@ -94,7 +97,10 @@ export class Stage {
     return { text, exitCode: this.exitCode ?? 0, more: this.demo !== undefined };
   }
 
-  /** Output for the page since the last call; undefined if there is none. */
+  /**
+   * Returns the demo output produced since the last call, for display on the page, or undefined if there is
+   * none.
+   */
   takeNews(): DemoRecord | undefined {
     if (this.news.length === 0) return undefined;
     const lines = this.news;
@@ -183,7 +189,7 @@ export class Stage {
     return { act: { kind: 'exec', node, exec, command }, logged: !quiet };
   }
 
-  /** Whether the demo player started this program. */
+  /** Whether the program with this exec ID was started by a failure demo. */
   owns(exec: string): boolean {
     return exec.startsWith(PREFIX);
   }
@@ -207,7 +213,7 @@ export class Stage {
       const giveUpAt = step.giveUpAt ?? waiting.deadline;
       if (soonest > giveUpAt)
         this.end(1, 'Demo failed: the cluster did not reach the expected state');
-      // The command is shown once; retries are silent.
+      // Retry the command without showing it again.
       else this.steps.unshift({ kind: 'wait', us: AGAIN_US }, { ...step, quiet: true, giveUpAt });
       return;
     }
@@ -234,7 +240,10 @@ export class Stage {
     this.news.push(line);
   }
 
-  /** A comment after a command says what it waits for. */
+  /**
+   * Reports a command that the demo types. For a retried command, a trailing `# comment` describes the
+   * condition that the demo waits for.
+   */
   private sayTyped(node: string, step: RunStep, command: string): void {
     const line = `${command}${step.waits ? '' : ' &'}`;
     const [text = '', comment = 'it succeeds'] = line.split(' # ');
@@ -253,7 +262,7 @@ export class Stage {
   }
 }
 
-/** The response to `chaos demo ...`; `more` is set if the program should poll again. */
+/** The response to `chaos demo ...`. `more` is set if the `chaos` program should poll for more output. */
 export interface Spoken {
   readonly text: string;
   readonly exitCode: number;

@@ -1,10 +1,11 @@
 /**
- * Summary of a transaction in the swarm's Raft log, short enough for a cell on the page: tasks by state, or
- * else the first record's name. Real Docker stores the same changes but no such summary.
+ * Summary of a transaction in the swarm's Raft log, short enough for one cell of the page's Raft view. It
+ * lists the changed tasks by state or, if there are none, names the first changed record. Real Docker stores
+ * the same changes but no such summary.
  */
 import type { StoreChange } from '../../../cluster/swarm';
 
-/** The fields of a record, from any table, that the summary needs. */
+/** The fields of a swarm store object, of any type, that are needed to summarize a change to it. */
 interface Named {
   readonly ID: string;
   readonly Spec?: { readonly Name?: string; readonly Annotations?: { readonly Name?: string } };

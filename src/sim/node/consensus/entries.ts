@@ -16,7 +16,7 @@ export interface CommandData {
   readonly cause: number;
 }
 
-/** The context attached to a membership change. */
+/** Extra data attached to a Raft membership change: the member concerned and the origin of the request. */
 export interface MembershipContext {
   readonly member: ConsensusMember;
   readonly origin: string;

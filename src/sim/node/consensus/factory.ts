@@ -26,7 +26,10 @@ export class RaftConsensusFactory implements ConsensusFactory {
     private readonly disk: RaftDisk,
   ) {}
 
-  /** A member that went down before receiving its first entry knows no peers, so it joins again. */
+  /**
+   * Whether the disk holds a Raft log entry or snapshot. A manager that went down before receiving its first
+   * entry knows no peers, so it counts as having no state and joins again.
+   */
   hasState(): boolean {
     const { stored } = this.disk;
     return stored !== undefined && (stored.entries.length > 0 || stored.snapshot.index > 0);
@@ -71,7 +74,7 @@ export class RaftConsensusFactory implements ConsensusFactory {
       case 'join': {
         const { raftId } = start.self;
         const { stored } = disk;
-        // The same member is rejoining, so it keeps its vote.
+        // If the node rejoins with the same Raft ID, it keeps its stored term and vote.
         const kept = stored?.raftId === raftId ? stored.hardState : undefined;
         disk.format(raftId, [], kept ?? { term: 0, votedFor: '', commit: 0 });
         return start.members;
@@ -84,7 +87,10 @@ export class RaftConsensusFactory implements ConsensusFactory {
     }
   }
 
-  /** Drops uncommitted entries and commits the removal of every other member. */
+  /**
+   * Turns this manager into a single-member Raft cluster: drops uncommitted log entries and commits the
+   * removal of every other member.
+   */
   private forceAlone(): void {
     const stored = this.disk.stored!;
     const { commit, term } = stored.hardState;

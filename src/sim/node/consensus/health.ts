@@ -1,7 +1,7 @@
 /**
- * Health checks of other managers: before casting a vote (swarmkit `raft.go` ProcessRaftMessage, two seconds)
- * and before a joining manager becomes a member (`raft.go` Join, five seconds). Attempts to reconnect to a
- * peer work the same way.
+ * Health checks of other managers. A manager checks a candidate before voting for it (swarmkit `raft.go`
+ * ProcessRaftMessage, two-second timeout), and a joining manager before making it a member (`raft.go` Join,
+ * five-second timeout). Attempts to reconnect to a peer use the same check.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { ConsensusPorts, HealthPurpose } from './ports';
@@ -16,7 +16,7 @@ interface Check {
   timer: TimerHandle | undefined;
 }
 
-/** The component that requested the checks. */
+/** Callbacks that receive the results of health checks on other managers. */
 export interface HealthOwner {
   healthy(purpose: HealthPurpose): void;
   connectFailed(raftId: string): void;

@@ -21,7 +21,7 @@ export interface Peer {
   active: boolean;
   /** When the oldest unanswered message was sent; undefined if none is outstanding. */
   waitingSince: number | undefined;
-  /** The connection was refused and is being retried. */
+  /** True if the peer refused the connection and it is being retried. */
   refused: boolean;
   backoffUs: number;
 }
@@ -64,7 +64,7 @@ export class Peers {
     const peer = this.peers.get(raftId);
     if (!peer) return false;
     peer.waitingSince = undefined;
-    // The peer sends over its own connection; ours may still be down.
+    // The peer's messages arrive over its own connection, so our connection to the peer may still be down.
     const wasLost = !peer.active && !peer.refused;
     if (wasLost) peer.active = true;
     return wasLost;

@@ -1,4 +1,7 @@
-/** The outbound interface of a manager's Raft log, and the messages it sends. */
+/**
+ * The interface through which a manager's Raft log reaches the network and the disk, and the types of the
+ * messages it sends.
+ */
 import type { RaftMessage } from '../../../cluster/raft';
 import type { ConsensusMember, ConsensusReply } from '../../../cluster/swarm';
 
@@ -6,7 +9,7 @@ import type { ConsensusMember, ConsensusReply } from '../../../cluster/swarm';
 export interface ConsensusPorts {
   /** Sends to the daemon at a LAN address, on channel 'raft'. */
   send(address: string, label: string, bytes: number, payload: unknown): void;
-  /** Requests a durable write; the log's `persisted` is called when it completes. */
+  /** Requests a durable write to disk. The Raft log's `persisted` method is called when the write completes. */
   persist(bytes: number, token: number): void;
 }
 
@@ -14,13 +17,16 @@ export interface ConsensusPorts {
 export type RaftWire =
   | { readonly kind: 'raft'; readonly message: RaftMessage }
   | { readonly kind: 'removed'; readonly to: string }
-  /** Asks for a member's address. */
+  /** Asks a peer for the address of the Raft member with this ID. */
   | { readonly kind: 'resolve'; readonly id: string }
   | { readonly kind: 'resolved'; readonly id: string; readonly address: string }
   | { readonly kind: 'health'; readonly id: number }
   | { readonly kind: 'healthy'; readonly id: number };
 
-/** The reason for a health check. */
+/**
+ * The action that is waiting for another manager's health check: connecting to it, handling its vote request,
+ * or letting it join.
+ */
 export type HealthPurpose =
   | { readonly kind: 'connect'; readonly raftId: string }
   | { readonly kind: 'vote'; readonly message: RaftMessage }

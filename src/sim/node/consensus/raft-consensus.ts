@@ -1,10 +1,10 @@
 /**
- * Swarm's use of Raft. Models swarmkit `manager/state/raft/raft.go`: it ticks the core once a second,
- * persists its state, transports its messages, applies its log to the store, changes the membership, and
- * reports when this manager is the leader. The core itself is in raft/.
+ * Swarm's integration of Raft. Models swarmkit `manager/state/raft/raft.go`: it ticks the Raft state machine
+ * once a second, persists its state, transports its messages, applies its log to the store, changes the
+ * membership, and reports when this manager is the leader. The state machine itself is in raft/.
  *
- * Each round runs in swarmkit's order: save, send, apply. While a save is in progress the core accepts
- * messages, but the next round waits.
+ * Each round of processing follows swarmkit's order: save to disk, send messages, apply entries. While a save
+ * is in progress the state machine accepts messages, but the next round waits.
  */
 import type { RaftScreen } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
@@ -101,7 +101,8 @@ export class RaftConsensus implements Consensus, Wakeable {
     const stored = disk.stored!;
     this.raftId = stored.raftId;
     this.life = `${stored.raftId}-${runtime.random('consensus').uint32()}`;
-    // An acknowledgment for an earlier log's write must not be mistaken for one of ours.
+    // Start write tokens at a random number, so that a late disk acknowledgment meant for a previous Raft log
+    // on this node isn't mistaken for one of ours.
     this.nextToken = runtime.random('consensus').below(0x40000000);
     this.health = new HealthChecks(runtime, ports, this);
     this.strangers = new Strangers(ports, this.peers, stored.raftId);
@@ -535,7 +536,8 @@ export class RaftConsensus implements Consensus, Wakeable {
     } else this.peers.put(member);
     const reply = this.changes.get(origin);
     this.changes.delete(origin);
-    // The new member must learn its identity before the first append reaches it.
+    // Reply to the join request first, so that the new member learns its Raft ID before the first append
+    // message reaches it.
     reply?.done(member, this.memberRecords());
     this.node.applyConfChange(change);
     this.owner.membersChanged();

@@ -9,7 +9,10 @@ import { lanAddressOf, type Peers } from './peers';
 import { messageBytes, messageLabel } from './labels';
 
 export class Strangers {
-  /** Messages waiting for an address. Only the newest per member is kept, since older ones are useless. */
+  /**
+   * Raft messages for members whose address is not known yet. Only the newest message per member is kept,
+   * since older ones are useless.
+   */
   private readonly waiting = new Map<string, RaftMessage>();
 
   constructor(
@@ -21,7 +24,8 @@ export class Strangers {
   send(message: RaftMessage): void {
     const others = this.peers.all().filter(({ member }) => member.raftId !== this.self);
     const active = others.filter((peer) => peer.active && !peer.refused);
-    // If no peer is known to be active, ask all of them: we may simply not have heard from them.
+    // If no peer is known to be active, ask all of them for the address, since they may be up without having
+    // contacted us yet.
     const helpers = active.length > 0 ? active.slice(0, 1) : others;
     this.waiting.set(message.to, message);
     const ask: RaftWire = { kind: 'resolve', id: message.to };
@@ -29,7 +33,7 @@ export class Strangers {
       this.ports.send(lanAddressOf(member.address), 'resolve address', 16, ask);
   }
 
-  /** Handles another member's request for an address. */
+  /** Replies to another Raft member that asks for the address of the member with this ID. */
   resolve(fromAddress: string, id: string): void {
     const peer = this.peers.get(id);
     if (!peer) return;

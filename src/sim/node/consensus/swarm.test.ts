@@ -186,7 +186,7 @@ describe('a swarm', () => {
     lan.seconds(30);
     const before = lan.messages;
     lan.seconds(100);
-    // Only Raft and agent heartbeats are sent.
+    // An idle swarm sends only Raft heartbeats and agent heartbeats.
     expect((lan.messages - before) / 100).toBeLessThan(12);
   });
 });

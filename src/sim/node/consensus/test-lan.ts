@@ -196,7 +196,7 @@ export class TestLan {
     this.queue.push(this.now + PERSIST_US, { kind: 'persisted', machine, life, token });
   }
 
-  /** Runs all events due within that time. */
+  /** Advances virtual time by `us` microseconds, running all events that become due. */
   run(us: number): void {
     const end = this.now + us;
     for (;;) {

@@ -48,7 +48,7 @@ export function buildLimits(engine: Engine, question: BuildLimitsQuestion): read
 
 class StageReader {
   readonly found: BuildLimit[] = [];
-  /** Programs added by packages and other images, by file name. */
+  /** The programs that this build stage gets from installed packages and from other images, by file name. */
   private readonly programs: Map<string, string>;
   private readonly image: StageAhead['image'];
   private entrypoint: Start | undefined;
@@ -111,8 +111,8 @@ class StageReader {
   // --- commands
 
   /**
-   * `ofProject`: the script comes from package.json, so it can also run the programs of the project's own
-   * packages.
+   * Analyzes each command of a shell script. `ofProject` is true if the script comes from package.json, in
+   * which case it can also run the programs of the project's own packages.
    */
   private readScript(text: string, lines: Lines, depth = 0, ofProject = false): void {
     for (const { words } of commandsOfScript(text))
@@ -141,7 +141,7 @@ class StageReader {
     if (script) this.readScript(script.text, at, depth + 1, script.ofProject);
   }
 
-  /** The names under which the simulator may know the program that a command starts. */
+  /** Returns the candidate names of the simulated program for an executable's path. */
   private namesOf(path: string): readonly string[] {
     const own = this.programs.get(path.slice(path.lastIndexOf('/') + 1));
     return own === undefined ? (this.image?.namesOf(path) ?? []) : [own];
@@ -165,7 +165,10 @@ class StageReader {
       this.tell(at(named), { text: `installed as placeholders: ${listed(named)}`, stops: false });
   }
 
-  /** The script that a command starts, from the build context or from package.json. */
+  /**
+   * Returns the text of the script that a command runs, from a file in the build context or from
+   * package.json.
+   */
   private scriptOf(words: readonly (string | undefined)[], name: string) {
     const [, verb = '', script = ''] = words;
     if (/^(npm|yarn|pnpm)$/.test(name)) {

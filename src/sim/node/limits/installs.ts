@@ -4,11 +4,14 @@ import { isNodePackageByName, modulesIn, programsOf, pythonPackageAhead } from '
 import { limitOfProgram } from './programs';
 
 export interface Installed {
-  /** Packages unknown to the simulator; the command fails. */
+  /** Packages that the simulator doesn't know, which make the install command fail. */
   readonly unknown: readonly string[];
   /** Packages that exist only as placeholders. */
   readonly named: readonly string[];
-  /** The programs that the packages provide, as `file=program`, or one word if both names match. */
+  /**
+   * The programs that the packages provide. Each is written as `file=program` (the executable's name and the
+   * simulated program's name), or as a single name if the two are the same.
+   */
   readonly programs: readonly string[];
 }
 
@@ -80,7 +83,10 @@ function pythonPackages(args: readonly string[], files: Texts): Installed {
   };
 }
 
-/** With no names given, uses the dependencies in the project's package.json. */
+/**
+ * Analyzes the packages that an npm install command installs. If the command names none, the dependencies in
+ * the project's package.json are used.
+ */
 function nodePackages(names: readonly string[], isGlobal: boolean, files: Texts): Installed {
   const wanted = names.map((name): [string, string] => {
     const at = name.indexOf('@', 1);
@@ -97,7 +103,7 @@ export interface NodeProject {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-/** The topmost package.json. */
+/** Reads the scripts and dependencies from the package.json closest to the root of the build context. */
 export function projectOf(files: Texts): NodeProject {
   const none: NodeProject = { scripts: {}, dependencies: {} };
   try {

@@ -12,7 +12,10 @@ export interface ProgramLimit {
 
 const NOT_SIMULATED: ProgramLimit = Object.freeze({ text: 'is not simulated', stops: true });
 
-/** `names` are the candidate names of an executable's program, best match first; empty for a script. */
+/**
+ * Returns the limitation of a simulated program, if it has one. `names` are the names that the executable's
+ * program may have, best match first; the list is empty for a script.
+ */
 export function limitOfProgram(names: readonly string[]): ProgramLimit | undefined {
   const [first] = names;
   if (first === undefined) return undefined;

@@ -60,7 +60,7 @@ type Phase = 'request' | 'answer' | 'raw' | 'closing';
 
 export class Connection implements Waiter, Wakeable, ApiSink {
   private phase: Phase = 'request';
-  /** Set until the TLS handshake completes. */
+  /** The TLS handshake in progress; undefined once it has completed. */
   private handshake: TlsServer | undefined;
   private scheduled = false;
   private over = false;
@@ -134,7 +134,8 @@ export class Connection implements Waiter, Wakeable, ApiSink {
   private endInput(): void {
     this.inputEnded = true;
     if (this.phase === 'raw') this.call?.closeInput();
-    // A disconnected client gets no response (the server keeps reading in the background).
+    // A client that closes its side of the connection gets no response. (The real server detects this with a
+    // background read.)
     else if (this.phase !== 'closing') this.abandon();
   }
 

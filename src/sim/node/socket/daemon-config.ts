@@ -131,7 +131,7 @@ const FILE_NAMES: Readonly<Record<string, string>> = wordTable({
   'registry-mirror': 'registry-mirrors',
   'storage-opt': 'storage-opts',
 });
-/** Directives that have no flag. */
+/** Keys in daemon.json that have no equivalent dockerd flag. */
 const FILE_ONLY = new Set(['builder', 'features', 'proxies', 'shutdown-timeout']);
 
 const NO_ARGUMENTS =

@@ -251,7 +251,7 @@ const LINES: readonly (readonly [weight: number, ...lines: readonly string[]])[]
 ];
 const OFTEN = LINES.flatMap(([weight, ...lines]) => Array.from({ length: weight }, () => lines));
 
-/** Arguments that go before the command. */
+/** Global Compose flags, which go before the subcommand. */
 const BEFORE: readonly string[] = [
   ...['-p other', '-f bad.yaml', '-f compose.yaml -f more.yaml', '--profile debug', '--profile *'],
   ...['--env-file app.env', '--env-file nosuch.env', '-f nosuch.yaml', '--ansi never'],

@@ -35,7 +35,7 @@ const SERVICES: Readonly<Record<string, readonly string[]>> = {
     'image: busybox\ncommand: sh -c "echo failing; exit 3"',
     'image: busybox\ncommand: sh -c "env | sort | grep LEVEL"\nenvironment: {LEVEL: "${LEVEL:-none}"}',
   ],
-  // A provider program next to the Compose file supplies this service.
+  // This service has no image. It is managed by a Compose provider: a program next to the Compose file.
   cloud: [
     'provider: {type: ./provider}',
     'provider: {type: ./provider, options: {size: small}}',
@@ -100,7 +100,7 @@ function textOf(random: RandomStream, services: Services): string {
   return text;
 }
 
-/** Adds the services that the others depend on. */
+/** Adds any service that is named in a `depends_on` but missing from the project. */
 function withNeeded(random: RandomStream, services: Services): Services {
   const needed = Object.values(services).flatMap((body) =>
     SERVICE_NAMES.filter((name) => new RegExp(`depends_on: .*\\b${name}\\b`).test(body)),

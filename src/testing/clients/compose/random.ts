@@ -33,7 +33,7 @@ const RULES: readonly Rule[] = [
   [/(?<=^service ")\w+(?=" has no container)/gm, () => 'ONE'],
 ];
 
-/** Rules for specific commands. */
+/** Normalization rules for the output of specific Compose commands. */
 const OWN: readonly (readonly [command: RegExp, ...rules: readonly Rule[]])[] = [
   [/\btop\b/, [/\b\d+ +\d+ +0 /g, () => 'PID PPID 0 ']],
   [
@@ -52,10 +52,13 @@ const OWN: readonly (readonly [command: RegExp, ...rules: readonly Rule[]])[] = 
   ],
 ];
 
-/** Progress lines, which show how far other operations got before an error aborted them all. */
+/**
+ * Matches Compose's progress lines. When an error aborts concurrent operations, these lines vary with how far
+ * each one got.
+ */
 const PROGRESS = /^ .*\n/gm;
 
-/** The step with its nondeterministic output normalized for comparison. */
+/** Returns the test step with its nondeterministic output normalized for comparison. */
 export function withoutRandomness<T extends Step>(step: T): T {
   const { cmd, exit } = step;
   if (!cmd.startsWith('docker-compose') && !cmd.startsWith('sh ')) return step;

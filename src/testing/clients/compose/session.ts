@@ -65,7 +65,7 @@ function linesOf(random: RandomStream, services: readonly string[]): (readonly s
     if (at === 0 && random.chance(3, 4)) return ['docker-compose', 'up', '-d'];
     return ['docker-compose', ...composeLine(random, services)];
   });
-  // People edit the file and bring the project up again.
+  // Imitate a user who edits the Compose file and runs `up` again.
   const at = random.between(2, SESSION - 2);
   lines.splice(at, 2, ['cp', 'changed.yaml', 'compose.yaml'], ['docker-compose', 'up', '-d']);
   return lines;

@@ -22,9 +22,9 @@ interface Pending {
   readonly calledAt: number;
   readonly collector: ApiCollector;
   readonly hangUp: () => void;
-  /** The operation's effect, given a successful response. */
+  /** Returns the change that the operation made to the cluster's state, given its successful response. */
   readonly effect: (response: CollectedResponse) => Effect | undefined;
-  /** The operation's possible effect if there is no successful response. */
+  /** The effect that the operation may still have had if the client gets no successful response. */
   readonly perhaps: Effect | undefined;
 }
 
@@ -55,7 +55,10 @@ export class Client {
     private readonly history: Operation[],
   ) {}
 
-  /** Finishes the operation that was answered or timed out, and starts the next. */
+  /**
+   * Finishes the client's pending operation if it has received a response or timed out, and then starts the
+   * next one.
+   */
   turn(): void {
     const { now } = this.cluster;
     if (this.pending) {

@@ -14,7 +14,7 @@ import { RaftProperties } from './raft-properties';
 import { SwarmProperties } from './swarm-properties';
 import { Violation } from './violation';
 
-/** Manager and worker counts of the swarms that seeds start from. */
+/** The swarm sizes that a fuzz run can start with, as [managers, workers]. */
 const SHAPES: readonly (readonly [number, number])[] = [
   [3, 0],
   [3, 1],
@@ -31,14 +31,14 @@ const CONVERGE_US = 420 * SECOND_US;
 const CLEAN_US = 240 * SECOND_US;
 const CELLS = ['service/the-cell', 'secret/k-1', 'secret/k-2'];
 
-/** A swarm that many seeds share; each gets a copy. */
+/** An already formed swarm that is reused for many fuzzer seeds. Each seed runs on its own copy. */
 export interface FormedSwarm {
   readonly cluster: InlineCluster;
   readonly managers: readonly string[];
   readonly nodeId: string;
 }
 
-/** The results of a seed, for statistics and reports. */
+/** The results of the fuzz run for one random seed, for statistics and reports. */
 export interface ClusterReport {
   readonly story: readonly string[];
   readonly violation: Violation | undefined;
@@ -128,7 +128,8 @@ export class ClusterRun {
 
   run(): ClusterReport {
     const before = new Map(this.cluster.nodes.map((node) => [node, this.swarm.footprint(node)]));
-    // Different seeds with the same swarm shape start at different phases of its timers.
+    // Wait for a random time, so that seeds that share a swarm start at different points in the cycles of its
+    // timers.
     this.pass(this.random.below(2 * SECOND_US));
     let violation: Violation | undefined;
     const from = this.cluster.now;
@@ -185,7 +186,7 @@ export class ClusterRun {
   private trouble(): void {
     const { random, cluster, commands } = this;
     const steps = random.between(25, 60);
-    /** Number of steps out of ten that inject a fault. */
+    /** On average, this many out of every ten steps inject a fault. */
     const mischief = random.between(1, 6);
     for (let i = 0; i < steps; i++) {
       const dice = random.below(10);

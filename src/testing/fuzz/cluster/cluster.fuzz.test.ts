@@ -9,7 +9,7 @@ import { MUTANTS } from './mutants';
 
 const only = process.env['FUZZ_SEED'];
 const SEEDS = only === undefined ? [1, 2, 3, 4, 5, 6] : [Number(only)];
-/** Number of other seeds to try if the known one no longer exposes the bug. */
+/** Number of additional seeds to try if the recorded seed no longer exposes a deliberately injected bug. */
 const MORE_SEEDS = 30;
 
 const formed = new Map<number, FormedSwarm>();

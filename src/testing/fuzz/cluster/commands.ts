@@ -7,7 +7,7 @@ import type { ExecRun, InlineCluster } from '../../../host/inline';
 import { systemOf } from './inside';
 
 const IMAGES = ['nginx:1.12', 'nginx:1.13', 'redis:7-alpine'];
-// The names contain a dash, so none is a prefix of an ID.
+// These names contain a dash, so none can be mistaken for a prefix of an ID.
 const SERVICES = ['s-1', 's-2', 's-3', 's-4', 's-5'];
 const NETWORKS = ['n-1', 'n-2'];
 const SECRETS = ['x-1', 'x-2'];
@@ -114,7 +114,7 @@ export class Commands {
     private readonly managers: readonly string[],
   ) {}
 
-  /** Starts another command and collects the output of the others. */
+  /** Collects the output of the running commands, then starts a new random one unless too many are running. */
   turn(): void {
     this.collect();
     if (this.running.length >= RUNNING_MAX) return;

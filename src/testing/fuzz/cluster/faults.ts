@@ -38,7 +38,7 @@ const FAULTS: Readonly<Record<string, Line>> = {
 const WEIGHTS: Readonly<Record<string, number>> = { powerCut: 1, registry: 1, bandwidth: 1 };
 const DEFAULT_WEIGHT = 4;
 
-/** Commands that each fix one thing. */
+/** `chaos` commands that each repair one kind of fault. */
 const REPAIRS: readonly Line[] = [
   () => 'heal',
   (random, nodes) => `start ${random.pick(nodes)}`,

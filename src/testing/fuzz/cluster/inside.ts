@@ -11,7 +11,7 @@ const TASK_LABEL = 'com.docker.swarm.task.id';
 export interface ConsensusInside {
   readonly raftId: string;
   readonly node: RaftNode;
-  /** A disk write in progress. */
+  /** The Raft log's disk write that is in progress, if any. */
   readonly saving: unknown;
 }
 export interface PoolInside {

@@ -18,7 +18,7 @@ export interface Mutant {
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 type Bag = Record<string, unknown>;
 
-/** Replaces a method on that object's class. */
+/** Replaces a method on the class of `object`. Returns a function that restores the original. */
 function replace(object: unknown, name: string, make: (original: Method) => Method): () => void {
   const prototype = Object.getPrototypeOf(object) as Record<string, unknown>;
   const before = Object.getOwnPropertyDescriptor(prototype, name);
@@ -290,7 +290,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
 ];
 
-/** A view of the store that accepts any version. */
+/** A deliberately broken store transaction that accepts updates without checking the object's version. */
 function blindView(tx: Bag): unknown {
   const view = Object.create(tx) as Bag;
   view['update'] = (table: string, object: { ID: string; Version: { Index: number } }) => {

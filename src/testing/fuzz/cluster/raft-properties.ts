@@ -37,7 +37,10 @@ export class RaftProperties {
     if (stale) this.noteStaleReign();
   }
 
-  /** Whether a stale leader may have answered in this period. */
+  /**
+   * Whether a stale leader (one that had already been replaced) may have answered requests between `from` and
+   * `to`.
+   */
   hadStaleLeader(from: number, to: number): boolean {
     return this.staleReigns.some((reign) => reign.from <= to && from <= reign.to);
   }

@@ -26,7 +26,7 @@ interface Footprint {
 export class SwarmProperties {
   constructor(private readonly cluster: InlineCluster) {}
 
-  // --- at all times
+  // --- properties that must hold at all times
 
   noTaskTwice(): void {
     const where = new Map<string, string>();
@@ -53,8 +53,8 @@ export class SwarmProperties {
     for (const node of store.all('node'))
       if (node.Status.State !== 'ready') return `node ${node.Description.Hostname} is not ready`;
     for (const service of store.all('service')) {
-      // The service's network was removed between the name lookup and the write, so its tasks stay New
-      // forever.
+      // Skip a service whose network was removed while the service was being created (between the name lookup
+      // and the store write). Its tasks stay in state New forever.
       const { Networks = [] } = service.Spec.TaskTemplate;
       if (!Networks.every(({ Target }) => store.get('network', Target ?? ''))) continue;
       const tasks = store.tasksOfService(service.ID).filter((t) => t.DesiredState === 'running');
@@ -126,7 +126,10 @@ export class SwarmProperties {
     };
   }
 
-  /** Describes any leftovers, or returns undefined if the nodes are as they were before the first service. */
+  /**
+   * Describes anything that removed services left behind, or returns undefined if the nodes are as they were
+   * before the first service was created.
+   */
   remains(before: ReadonlyMap<string, Footprint>): string | undefined {
     const leader = leaderOf(this.cluster);
     if (!leader) return 'no leader';
@@ -159,7 +162,7 @@ function noSlotTwice({ store }: ManagerInside): void {
   }
 }
 
-/** The users of each address, by network. */
+/** Maps each network to its IP addresses in use, and each address to the objects that hold it. */
 function addressesInUse({ store }: ManagerInside): Map<string, Map<string, string[]>> {
   const used = new Map<string, Map<string, string[]>>();
   const note = (network: string, address: string, owner: string) => {

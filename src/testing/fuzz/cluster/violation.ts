@@ -1,4 +1,4 @@
-/** A violated cluster property, which ends the seed. */
+/** The error for a violated cluster property. It ends the fuzz run for the current seed. */
 export class Violation extends Error {
   override readonly name = 'Violation';
   constructor(

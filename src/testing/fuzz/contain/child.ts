@@ -1,4 +1,4 @@
-/** The child process that feeds inputs to nodes. It runs one job and exits. */
+/** The fuzzer's child process, which feeds fuzzed inputs to simulated nodes. It runs one job and exits. */
 import { carryOut, type Order, type Report } from './main';
 
 /** Guest interpreters have deep call stacks, so keep enough frames for the trace to show what threw. */

@@ -27,7 +27,7 @@ function read(path: string): unknown {
   return JSON.parse(readFileSync(path, 'utf8'));
 }
 
-/** All strings under that key, at any depth. */
+/** Collects all strings stored under a matching key, at any depth of a JSON value. */
 function under(value: unknown, key: string | RegExp, found: string[] = []): string[] {
   if (Array.isArray(value)) for (const item of value) under(item, key, found);
   else if (typeof value === 'object' && value !== null) {
@@ -90,7 +90,7 @@ const SOURCES: Readonly<Record<Kind, () => string[]>> = {
   yaml: () => YAML,
   json: requests,
   keys: () => recorded('shell', /^terminal/, 'send'),
-  // One input per line, since each line is self-contained or nearly so.
+  // Each line of the Ruby test files is a separate input, since the lines are self-contained or nearly so.
   ruby: () =>
     ['language', 'library'].flatMap((name) =>
       readFileSync(join(ROOT, `src/guests/ruby/testdata/${name}.rb`), 'utf8')

@@ -1,13 +1,13 @@
 /**
- * The running nodes that receive the fuzzed input: a three-node swarm with a service. The second node has
- * containers that read the input, and one unrelated bystander container. Afterward everything else must be
- * unchanged.
+ * The cluster that receives the fuzzed input: a three-node swarm with a service. The second node has
+ * containers that read the input, and one unrelated container. Afterward, everything except the containers
+ * that read the input must be unchanged.
  */
 import { encodeUtf8, SECOND_US, takeFaults, type ContainedFault } from '../../../lib/base';
 import { InlineCluster } from '../../../host/inline';
 import type { Kind } from './corpus';
 
-/** The node that reads the input. */
+/** The node that receives the fuzzed input. */
 const NODE = 'node2';
 /** The node on which stacks are deployed. */
 const MANAGER = 'node1';
@@ -36,7 +36,10 @@ const inside = (name: string, reader: string, after = '') =>
   `docker exec ${name} sh -c 'for f in ${FOLDER}/*; do timeout ${PATIENCE_S} sh -c "${reader.replace(/"/g, '\\$&')}"; ${after} done'`;
 const outside = (reader: string) => `for f in ${FOLDER}/*; do ${reader}; done`;
 
-/** BusyBox's timeout kills only the script; its child processes could run forever. */
+/**
+ * Kills leftover processes. BusyBox's `timeout` kills only the script, so the script's children could run
+ * forever.
+ */
 const END_THE_REST = 'kill -9 -1;';
 
 /** The commands that read each kind of input; `$f` is the file. */
@@ -94,18 +97,19 @@ export function formMachines(): InlineCluster {
   run(cluster, NODE, `mkdir -p ${FOLDER} /root/context; echo a > /root/context/a.txt`);
   for (const [name, image] of CONTAINERS)
     run(cluster, NODE, `docker run -d --name ${name} -v ${FOLDER}:${FOLDER} ${image}`);
-  // The marker is in memory, so it disappears if the container restarts.
+  // Write a marker file to /dev/shm. It is held in memory, so it disappears if the container restarts.
   run(cluster, NODE, "docker exec bystander sh -c 'echo since the beginning > /dev/shm/mark'");
   // Give the databases time to create their files.
   cluster.runFor(20 * SECOND_US);
   return cluster;
 }
 
-/** The location of an error, without the parts that depend on the input. */
+/** The source location where an error was thrown, without any details that depend on the fuzz input. */
 function causeOf({ message, stack }: Pick<ContainedFault, 'message' | 'stack'>): string {
   const places = [...stack.matchAll(/\/(src\/[^\s:()]+):(\d+)/g)];
   const place = places.find(([, file]) => file !== 'src/lib/base/assert.ts');
-  // The exact point of a stack overflow is nondeterministic.
+  // Leave out the line number for a stack overflow, because the exact point at which it happens is
+  // nondeterministic.
   if (/nested too deeply|call stack/.test(message)) return `nested too deeply in ${place?.[1]}`;
   return place ? `${place[1]}:${place[2]}` : message.slice(0, 80);
 }
@@ -117,7 +121,10 @@ export class Machines {
     this.cluster = formed.clone();
   }
 
-  /** Feeds inputs of one kind to fresh nodes, and checks all bystanders. */
+  /**
+   * Feeds fuzzed inputs of one kind to a fresh copy of the cluster, and checks that everything unrelated to
+   * them is unaffected.
+   */
   give(kind: Kind, texts: readonly string[]): Finding[] {
     this.cluster = this.formed.clone();
     takeFaults();
@@ -163,14 +170,15 @@ export class Machines {
     );
   }
 
-  /** Types each input in its own terminal; closing it ends the program. */
+  /** Types a fuzz input into a program in a new terminal, then closes the terminal to end the program. */
   private press(text: string, i: number): void {
     const { cluster } = this;
     const terminal = cluster.openTerminal(NODE);
     cluster.runFor(SECOND_US / 5);
     cluster.type(terminal, `${FOREGROUND[i % FOREGROUND.length]}\r`);
     cluster.runFor(SECOND_US);
-    // Keep a legitimate docker command from stopping a bystander.
+    // Rename `docker` in the fuzzed input, so that a valid docker command can't stop something that the test
+    // expects to keep running.
     cluster.type(terminal, text.replaceAll('docker', 'dock'));
     cluster.runFor(SECOND_US);
     cluster.closeTerminal(terminal);

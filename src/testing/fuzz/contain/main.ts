@@ -16,13 +16,13 @@ const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
 /** Whether this process was started with tsx; unit tests run without it. */
 const IS_TSX = process.execArgv.some((word) => word.includes('tsx'));
 /**
- * CPU time after which a batch counts as a hang, and the limit for a single input while searching for the
- * culprit.
+ * CPU time limits in seconds, after which a run counts as hung: one for a whole batch of inputs, and one for
+ * each input when they are retried individually to find the one that hangs.
  */
 const HANG_S = 90;
 const SINGLE_HANG_S = 20;
 const WATCH_MS = 2_000;
-/** Longer inputs are truncated when printed. */
+/** Fuzz inputs longer than this are truncated when printed. */
 const SHOWN = 300;
 const HEAP_MB = 3_000;
 /** The stack size of browser workers, in which nodes run; Node has twice as much. */
@@ -30,7 +30,7 @@ const STACK_KB = 500;
 /** Number of attempts to shrink an input that hangs; each one is slow. */
 const HANG_TRIES = 12;
 
-/** A job for the child process, and the messages it sends back. */
+/** A job for the child process, which responds with `Report` messages. */
 export type Order =
   | {
       readonly kind: 'batches';
@@ -127,7 +127,10 @@ function inChild(order: Order, hangS: number, onFound: (found: Found) => void): 
   });
 }
 
-/** Finds the input in a batch that kills the process, and shrinks it as far as the limit allows. */
+/**
+ * Finds the input in a batch that crashes the fuzzed process, and minimizes that input as far as is
+ * practical.
+ */
 async function culpritOf(batch: Batch, why: string): Promise<Found> {
   const ends = async (texts: readonly string[]) => {
     const order = { kind: 'texts', texts: [{ ...batch, texts }] } as const;
@@ -209,7 +212,10 @@ export async function runContainSeeds(from: number, to: number, count: number): 
   return failed > 0 ? 1 : 0;
 }
 
-/** The findings from running batches in sequence, in a process with a browser's stack size. */
+/**
+ * Runs batches of fuzz inputs in sequence, in a child process with a browser's stack size, and returns the
+ * failures found.
+ */
 export async function foundIn(batches: readonly Batch[]): Promise<string[]> {
   const found: string[] = [];
   const order = { kind: 'texts', texts: batches } as const;

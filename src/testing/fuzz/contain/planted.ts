@@ -12,7 +12,7 @@ import { programs } from '../../../sim/node/programs';
 import { bystanders, formMachines } from './machines';
 
 const PLANTED = 'planted';
-/** A terminal width that no fuzzed input uses. */
+/** The terminal width that triggers an injected fault. No fuzzed input uses this width. */
 const COLUMNS = 13;
 
 interface Plant {
@@ -24,7 +24,7 @@ interface Plant {
   readonly noticed: readonly string[];
 }
 
-/** Makes a method fail for the arguments that `isHere` matches. */
+/** Patches a method to throw when `isHere` is true for its first argument. */
 function spoil<T extends object, K extends keyof T>(
   owner: T,
   name: K,
@@ -76,7 +76,10 @@ const PLANTS: readonly Plant[] = [
   },
 ];
 
-/** Lists the problems with each injected fault; an empty list means success. */
+/**
+ * Injects each test bug into the simulator and checks that it is contained and reported. Returns the problems
+ * found; an empty list means success.
+ */
 export function tryPlants(): string[] {
   const formed = formMachines();
   return PLANTS.flatMap(({ scope, plant, meet, noticed }) => {

@@ -1,4 +1,7 @@
-/** The inputs for a seed: deterministic batches, each of one kind. */
+/**
+ * Generation of the fuzz inputs for a random seed, in deterministic batches. Each batch holds one kind of
+ * input.
+ */
 import { RandomSource } from '../../../lib/base';
 import { KINDS, type Kind } from './corpus';
 import { Machines, type Finding } from './machines';
@@ -31,7 +34,10 @@ export function batchOf(seed: number, number: number, size = BATCH): Batch {
   return { seed, number, kind, texts };
 }
 
-/** Feeds a batch to the nodes, and shrinks the inputs of new findings. */
+/**
+ * Feeds a batch of fuzzed inputs to the nodes. For each failure that hasn't been seen before, minimizes the
+ * input that causes it.
+ */
 export function giveBatch(machines: Machines, batch: Batch, known: Set<string>): Found[] {
   const { seed, kind, texts } = batch;
   return machines.give(kind, texts).map((finding) => {

@@ -1,6 +1,9 @@
 /** Shrinks a failing input by removing halves, quarters and so on. */
 
-/** `still` returns whether an input still fails; it is called at most `tries` times. */
+/**
+ * Shrinks a failing input. The callback `still` returns whether a candidate still fails, and is called at
+ * most `tries` times.
+ */
 export function smallest(text: string, still: (text: string) => boolean, tries: number): string {
   // Split by code point, so no surrogate pair is broken.
   let rest = [...text];

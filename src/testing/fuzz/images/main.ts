@@ -27,7 +27,7 @@ function unionOf(layers: readonly LayerNode[]): UnionFs {
   return new UnionFs(1, layers, clock, new Disk(DISK_BYTES));
 }
 
-/** Runs one case; returns undefined if it passes. */
+/** Runs one random test case. Returns the details of its failure, or undefined if it passes. */
 function runCase(random: RandomStream): { kind: string; why: string; input: string } | undefined {
   const kind = KINDS[random.below(KINDS.length)]!;
   let input: string | Uint8Array = '';

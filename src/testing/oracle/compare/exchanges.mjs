@@ -27,7 +27,7 @@ const RE = {
   mac: /\b(?:[0-9a-f]{2}:){5}[0-9a-f]{2}\b/g,
   name: /^(\/?)([a-z]+_[a-z]+\d?)$/,
 };
-// Numbers whose values are never compared, only their type and whether they are zero.
+// Numeric fields that vary between runs. The comparison checks only their type and whether they are zero.
 const VOLATILE = new Set([
   'Pid',
   'PID',
@@ -168,7 +168,10 @@ export class Comparer {
   volatile(key) {
     return VOLATILE.has(key) || (this.f.has('sizes') && SIZES.has(key));
   }
-  /** Canonical text of a value with anonymous placeholders, for matching the elements of unordered lists. */
+  /**
+   * Canonical text of a value, with its varying parts replaced by unnumbered placeholders. Used to pair up
+   * the elements of unordered lists.
+   */
   blank(v, side, p, key) {
     if (this.ig.some((r) => r.test(p))) return '"⟨ignored⟩"';
     if (typeof v === 'string')
@@ -373,7 +376,7 @@ export class Comparer {
       return this.out;
     }
     if (fa === 'nothing' || fa === 'bytes') {
-      /* nothing to compare */
+      /* These kinds of body are not compared. */
     } else if (fa === 'ndjson') this.value(lines(r.ndjson, mode), lines(s.ndjson, mode), '$');
     else if (fa === 'frames') {
       const x = frames(r.frames, mode),
@@ -383,7 +386,7 @@ export class Comparer {
       this.value(r.text.replace(/\r\n/g, '\n'), s.text.replace(/\r\n/g, '\n'), '$');
     else if (fa === 'tar') this.value(r.tar, s.tar, '$');
     else this.value(r[fa], s[fa], '$');
-    if (this.out.length) return this.out; // A step that already differs says nothing about which placeholders correspond.
+    if (this.out.length) return this.out; // Skip the placeholder check: if a step already differs, its placeholders can't be paired reliably.
     for (const [x, y, p] of this.pairs) {
       // The text matches; check that the placeholders still map to the same values as before.
       if ((this.there.get(x) ?? y) !== y || (this.back.get(y) ?? x) !== x) {

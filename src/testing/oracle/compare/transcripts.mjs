@@ -164,7 +164,7 @@ export class Normaliser {
       const k = v.slice(0, 12);
       if (t[at + 12] === '@' && /\.\d+\.$/.test(t.slice(Math.max(0, at - 8), at)))
         return ph('ID', k); // a task ID in the line prefix of `docker service logs`
-      // A value after an arrow is an ID, even if it is all digits.
+      // A value after the classic builder's ` ---> ` is an ID, even if it consists only of digits.
       const told = this.known.has(k) || t.slice(Math.max(0, at - 6), at) === ' ---> ';
       if (v.length === 12 && !told && !(/\d/.test(v) && /[a-z]/.test(v))) return v;
       return ph('ID', k) + (v.length === 12 ? '' : v.length === 64 || v.length === 25 ? '+' : '~');
@@ -289,7 +289,7 @@ export function compare(real, sim, log = console.log) {
     B = new Normaliser({ ...sim, normalise: real.normalise });
   const there = new Map(),
     back = new Map();
-  const number = new Map(); // Map each value on one side to its counterpart on the other.
+  const number = new Map(); // Map each value in the real transcript to its counterpart in the simulated one.
   const tag = ([k, v]) => {
     const key = `${k} ${v}`;
     if (!number.has(key)) number.set(key, number.size + 1);

@@ -13,7 +13,10 @@ export class IdNumbers {
   }
 }
 
-/** Numbers file checksums, which are always 64 digits and may follow a word. */
+/**
+ * Replaces each file checksum with a sequence number. A checksum has 64 hex digits and follows `file:`,
+ * `multi:` or `dir:`.
+ */
 export function numberSums(text: string, ids: IdNumbers): string {
   return text.replace(/(file|multi|dir):([0-9a-f]{64})/g, (_all, kind: string, sum: string) => {
     return `${kind}:${ids.replace(sum)}`;
@@ -28,7 +31,10 @@ export function simulatedText(text: string, ids: IdNumbers): string {
     .replace(/on (\d+\.){3}\d+:53/g, 'on <ip>:53');
 }
 
-/** A color change within a line is nondeterministic. */
+/**
+ * Normalizes nondeterministic build output: color codes in the middle of a line, and the DNS server's
+ * address.
+ */
 function steady(text: string): string {
   return text
     .replaceAll('\u001b[0m\u001b[91m', '')

@@ -7,7 +7,7 @@ import { SECOND_US } from '../../../lib/base';
 import type { Image } from '../../../docker/engine';
 import { InlineCluster } from '../../../host/inline';
 
-/** A file in a case; null means that no file has this name. */
+/** A file in a test case; null means that the file must not exist. */
 export type CaseFile =
   | string
   | null

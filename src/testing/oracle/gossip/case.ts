@@ -24,7 +24,10 @@ export function percentile(values: readonly number[], share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.floor(share * sorted.length)))]!;
 }
 
-/** Checks that a mean recorded over the given number of trials agrees with our sample. */
+/**
+ * Checks that a mean recorded from the real system over `trials` trials statistically agrees with the
+ * simulator's sample.
+ */
 export function checkMean(
   what: string,
   recorded: number,
@@ -64,7 +67,7 @@ export function checkExact(what: string, recorded: unknown, ours: unknown): read
   return [`${what}: ${JSON.stringify(ours)}, recorded ${JSON.stringify(recorded)}`];
 }
 
-/** Checks equality to the last recorded digit. */
+/** Checks that the simulator's value matches the recorded one to as many decimal places as were recorded. */
 export function checkDigits(what: string, recorded: number, ours: number): readonly string[] {
   const digits = /\.(\d+)$/.exec(String(recorded))?.[1]?.length ?? 0;
   if (Math.abs(recorded - ours) <= 0.5000001 * 10 ** -digits) return [];

@@ -70,7 +70,7 @@ function firstProbes(n: number): number[] {
   return found;
 }
 
-/** One probing member among others that only respond. */
+/** The only member in a gossip group that sends probes. The other members only respond. */
 class Observer implements GossipTransport, MemberDelegate {
   readonly order: string[] = [];
   private readonly list: Memberlist;
@@ -168,8 +168,8 @@ function checkDetection(record: DetectionRecord): readonly string[] {
 }
 
 /**
- * A geometric sample of waits with that mean, taken by quantile: each period ends the wait with equal
- * probability.
+ * Returns waiting times at evenly spaced quantiles of a geometric distribution with mean `expected`. In this
+ * distribution, the wait is equally likely to end in each period.
  */
 function geometric(expected: number): number[] {
   const waits: number[] = [];

@@ -1,4 +1,4 @@
-/** Settings and formulas, which must match exactly. */
+/** Conformance cases for the gossip settings and formulas, which must match the reference values exactly. */
 import {
   LAN_CONFIG,
   confirmationsNeeded,
@@ -35,7 +35,7 @@ export function defaultCases(defaults: Readonly<Record<string, unknown>>): Gossi
   });
 }
 
-/** The values that memberlist's own functions printed for a given number of members. */
+/** Reference values, computed by the real memberlist library's functions for a cluster of `n` members. */
 export interface MemberlistValues {
   readonly n: number;
   readonly suspicionTimeoutMsAfterConfirmations?: Readonly<Record<string, number>>;

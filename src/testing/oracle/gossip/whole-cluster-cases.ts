@@ -1,4 +1,7 @@
-/** Cases with fully featured members: timings from real clusters, and the papers' guarantees. */
+/**
+ * Gossip conformance cases that run whole clusters of members. The results are compared with timings from
+ * real clusters and with the guarantees in the gossip protocol papers.
+ */
 import {
   Crowd,
   LAN_CONFIG,
@@ -115,7 +118,10 @@ export function loopbackCases(runs: readonly LoopbackRecord[]): GossipCase[] {
   });
 }
 
-/** Counts false positives when some members are too busy to listen for seconds at a time. */
+/**
+ * Counts the healthy members that are wrongly declared dead while some other members are too busy to handle
+ * messages for seconds at a time.
+ */
 function falseDeaths(config: GossipConfig): number {
   const [members, slow] = [20, 3];
   const crowd = new Crowd({ members, seed: 7, config });
@@ -129,7 +135,7 @@ function falseDeaths(config: GossipConfig): number {
     .length;
 }
 
-/** Properties that hold for any cluster, independent of the recordings. */
+/** Tests of gossip properties that must hold for any cluster, and so need no recordings of a real one. */
 export const PROMISES: readonly GossipCase[] = [
   {
     name: 'promises.noFalseDeath',

@@ -59,9 +59,12 @@ export interface RecordedCase {
 }
 export type Check = (name: string, ours: unknown, wanted: unknown) => void;
 
-/** Times before this come from archives and are stable. */
+/**
+ * File times before this Unix time come from image archives. They are the same in every run, so they are
+ * compared.
+ */
 const RECENT_SECONDS = 1_700_000_000;
-/** Files that each engine writes for the container. */
+/** Files that Docker generates for each container, rather than taking them from the image. */
 const OWN_FILES = /(^|\/)(hostname|hosts|resolv\.conf)$/;
 
 const masked = (text: string) =>
@@ -98,7 +101,10 @@ function ourEntries(tar: Uint8Array, withText: boolean): RecordedEntry[] {
   }));
 }
 
-/** Includes contents only if they were recorded. */
+/**
+ * Formats our layer entries and the recorded ones as lines to compare. A file's contents are included only if
+ * the recording has them.
+ */
 function entryLines(ours: readonly RecordedEntry[], wanted: readonly RecordedEntry[]) {
   const known = new Set(wanted.filter((e) => e.content !== undefined).map((e) => e.name));
   const mine = ours.map((e) => {
@@ -192,7 +198,7 @@ function checkContainer(
     `docker run --name ${container} -u 0 --entrypoint /bin/sh ${image} -c ${quoted}`,
   );
   check(`${name} exit`, ran.exit, wanted.exit);
-  // Directories are read, and therefore emptied, in arbitrary order.
+  // Sort the output lines, because directory entries are read, and therefore deleted, in arbitrary order.
   const lines = (text: string) => masked(text).split('\n').sort();
   check(`${name} output`, lines(ran.stdout + ran.stderr), lines(wanted.stdout + wanted.stderr));
   checkUsage(world, container, `${name} after run`, wanted.afterRun, check);

@@ -1,6 +1,7 @@
 /**
- * A node that builds the recorded images of `layers` and runs their containers. The base image is the
- * recorded tree, with a placeholder of the same size for the busybox binary.
+ * A simulated node that builds the images recorded for the `layers` conformance tests, and runs containers
+ * from them. The base image has the recorded file tree, with the busybox binary replaced by a placeholder of
+ * the same size.
  */
 import { gzipSync } from 'node:zlib';
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../api';
@@ -148,7 +149,10 @@ export class LayersWorld {
     if (!text.includes('Successfully built')) throw new Error(text.slice(-300));
   }
 
-  /** Writes files to an empty folder, with the contexts' modification time; returns the folder. */
+  /**
+   * Writes files to an empty folder and returns its path. The files get the fixed modification time that all
+   * test build contexts use.
+   */
   put(files: Readonly<Record<string, string>>): string {
     this.run(`rm -rf ${FOLDER}; mkdir -p ${FOLDER}`);
     for (const [path, text] of Object.entries(files)) {

@@ -140,7 +140,10 @@ export class Operations {
     return undefined;
   }
 
-  /** The simulated kernel has no xattr calls; only the filesystem is under test here. */
+  /**
+   * Applies an xattr operation directly to the filesystem. The simulated kernel has no xattr calls, and only
+   * the filesystem is under test here.
+   */
   private xattr(op: TraceOp): Readonly<Record<string, unknown>> | undefined {
     const inode: Inode = find(this.walker, op.path).inode;
     const name = op.name!;

@@ -18,7 +18,10 @@ export interface Measurement {
 export const TIMER_SEEDS = 20;
 const FEW = 5;
 const MARGIN = 0.2;
-/** The margin on each side for measurements with few repetitions and no known constant. */
+/**
+ * The tolerance on each side of the expected range, for measurements that were repeated only a few times and
+ * that no known Docker constant determines.
+ */
 const WIDE_MARGIN = 0.4;
 /** The error that polling adds to a measurement, allowed on either side of the range. */
 const POLL_SECONDS = 0.05;
@@ -37,7 +40,7 @@ const BANDS: readonly (readonly [RegExp, number, number])[] = [
   [/last_normal_answer_started$/, 9, 20],
   [/no_leader_(error|from)$/, 20, 30],
   [/recovery_node_ls$|recovered_after$/, 5, 35],
-  // The fastest and slowest observed times for each stage of a start.
+  // This range is based on the fastest and slowest observed times for each stage of starting a task.
   [/^(2|9)\..*\.all_running$/, 0.44, 2.9],
   // The same range as without `--update-delay`, because the update pauses before the delay applies.
   [/fail\.pause\.delay3/, 2, 10],

@@ -101,7 +101,10 @@ class RaftWatch {
     this.term = this.highest = world.screen(old).raft?.term ?? 0;
   }
 
-  /** A candidacy is detected by a new term, or by the candidate role if a sample catches it. */
+  /**
+   * Samples the Raft state of the other managers. An election shows up as a higher term, or as the candidate
+   * role if the sample is taken at the right moment.
+   */
   private look(): string | undefined {
     const { world } = this;
     let leader: string | undefined;

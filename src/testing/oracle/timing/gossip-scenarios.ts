@@ -22,7 +22,7 @@ const CAPTURE_SECONDS = 60;
 const service = (flags: string, command = 'nginx:1.12') =>
   `docker service create -d --name web --network app --constraint node.hostname!=${OBSERVER} ${flags} ${command}`;
 
-/** Starts the observer container. */
+/** Starts a container on the overlay network, from which the scenarios observe DNS lookups. */
 function observe(world: World): void {
   world.run('node1', `${OVERLAY} app`);
   world.run(OBSERVER, 'docker run -d --name observer --network app nginx:1.12');
@@ -32,7 +32,7 @@ function observe(world: World): void {
 const answers = (world: World, name: string) => world.resolve(OBSERVER, 'observer', name);
 const startedAt = (task: Task) => Date.parse(task.Status.Timestamp ?? '') * 1000;
 
-/** Excludes the task that attaches the observer to the network. */
+/** The running service tasks. Excludes the task that only attaches the observer container to the network. */
 const servers = (world: World) => world.running().filter(({ ServiceID }) => ServiceID);
 
 function serve(world: World, flags: string, command?: string): void {
@@ -93,7 +93,10 @@ const appearing: Scenario = {
   },
 };
 
-/** Time from a command until `tasks.web` or `web` has that many addresses. */
+/**
+ * A scenario that measures the time from a command until a DNS lookup of `asked` (`tasks.web` or `web`)
+ * returns `left` addresses.
+ */
 function vanishing(name: string, command: string, asked: string, left: number, run = ''): Scenario {
   return {
     gives: [`10.dns.${name}`],
@@ -155,7 +158,8 @@ function nodeLost(way: FailureMode): Scenario {
       observe(world);
       world.run('node1', service('--constraint node.hostname==node3'));
       world.watch({ up: () => answers(world, 'tasks.web').length === 1 }, 60);
-      // The event just observed came on a gossip tick, but the loss can occur anywhere between two ticks.
+      // The event just observed coincided with a gossip tick (every 200 ms). Shift by `phase`, because a node
+      // can fail at any point between two ticks.
       world.pass(4 + phase - (world.seconds % 0.2));
       const { address } = world.screen('node3');
       const isSeen = (...states: string[]) =>
@@ -196,7 +200,7 @@ function listen(world: World, seconds: number): Flight[] {
   return heard;
 }
 
-/** Median interval in seconds between such messages from one node. */
+/** Median interval in seconds between the given messages, which all come from one node. */
 function interval(flights: readonly Flight[]): number {
   const times = flights.map(({ sentAt }) => sentAt / 1e6).sort((a, b) => a - b);
   // Ignore tiny gaps, because several networks are synced at the same instant.

@@ -5,7 +5,7 @@ import type { Figures, World } from './world';
 
 const NO_LEADER = 'The swarm does not have a leader';
 const DEADLINE = 'context deadline exceeded';
-/** The recorded series: one read every half second plus the recorder's overhead, for 30 s. */
+/** Read as the recording of real Docker did: once every half second plus the recorder's overhead, for 30 s. */
 const SPACING_SECONDS = 0.57;
 const READS = 53;
 

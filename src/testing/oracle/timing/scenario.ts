@@ -1,7 +1,7 @@
 /** Timing scenarios: each runs once per seed and returns named measurements. */
 import type { Figures, World } from './world';
 
-/** A swarm to start from. */
+/** The size of the swarm that a scenario starts with. */
 export interface Base {
   readonly managers: number;
   readonly workers: number;
@@ -13,7 +13,10 @@ export interface Scenario {
   readonly base: Base;
   /** Number of seeds to run. Load tests and counts need fewer seeds than durations set by timers. */
   readonly seeds?: number;
-  /** Starts from the base swarm, or from hosts in no swarm if the base has no managers. */
+  /**
+   * Runs the scenario. It starts with the swarm that `base` describes, or with standalone hosts if `base` has
+   * no managers.
+   */
   run(world: World): Figures;
 }
 

@@ -8,7 +8,10 @@ import { InlineCluster } from '../../../host/inline';
 import { DEFAULT_SCENARIO } from '../../../sim/loop';
 
 const POLL_US = 50_000;
-/** Poll faster at first, or events within half a second would be measured late by a large fraction. */
+/**
+ * The shorter polling interval used at first. Without it, the relative error would be large for events in the
+ * first half second.
+ */
 const EARLY_POLL_US = 10_000;
 const IMAGES = ['nginx:1.12', 'nginx:1.13'];
 const ADDRESS = '192.168.0.11:2377';
@@ -32,7 +35,7 @@ interface Names {
   lookup(name: string, type: 'A'): { readonly addresses: readonly string[] } | undefined;
 }
 
-/** Named conditions; the result for each is the number of seconds until it first held. */
+/** Conditions to watch, by name. Each is measured as the number of seconds until it first becomes true. */
 export type Conditions = Readonly<Record<string, () => boolean>>;
 export type Figures = Record<string, number>;
 
@@ -55,12 +58,13 @@ export class World {
     for (const [i, node] of nodes.slice(1).entries()) {
       world.join(node, i + 1 < managers ? 'manager' : 'worker');
     }
-    // A seed-dependent wait varies the phase of the timers that started with the swarm.
+    // Wait for a time that depends on the seed, so that each run starts at a different point in the cycles of
+    // the swarm's timers.
     cluster.runFor(5 * SECOND_US + ((seed * 1_370_001) % (7 * SECOND_US)));
     return world;
   }
 
-  /** Hosts with images, not in a swarm. */
+  /** Creates hosts that have the test images but are not in a swarm. */
   static machines(seed: number, count: number, managers: number): World {
     const cluster = new InlineCluster({
       seed,
@@ -110,7 +114,10 @@ export class World {
     this.cluster.runFor(Math.round(seconds * SECOND_US));
   }
 
-  /** Polls until every condition has held once; those that never hold are omitted. */
+  /**
+   * Polls until every condition has been true once or the time limit expires. Returns the elapsed time at
+   * which each became true, omitting those that never did.
+   */
   watch(conditions: Conditions, limitSeconds: number): Figures {
     const found: Figures = {};
     const open = new Map(Object.entries(conditions));
@@ -216,7 +223,10 @@ export class World {
     return unixUs - DEFAULT_SCENARIO.epochUs;
   }
 
-  /** A condition that polls GET /nodes on that node, and holds once the list satisfies the predicate. */
+  /**
+   * Returns a condition that polls `GET /nodes` on the given node, and becomes true once the node list
+   * satisfies the predicate.
+   */
   answers(node: string, satisfied: (nodes: readonly Node[]) => boolean): () => boolean {
     let asked: { done: boolean; text: string } | undefined;
     let held = false;

@@ -204,7 +204,10 @@ function* buildAll(
   return yield* answers(c, targets, built);
 }
 
-/** Prints the results of targets that were queried instead of built. */
+/**
+ * Prints the results for targets that ran a query (`--call`, such as `check` or `outline`) instead of a
+ * build.
+ */
 function* answers(
   { flags }: Invocation,
   targets: ReadonlyMap<string, Fields>,

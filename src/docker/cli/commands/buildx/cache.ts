@@ -161,7 +161,8 @@ export const buildxPrune = buildxCommand({
         yield* out(tabbed(details(row)));
         continue;
       }
-      // The header is written together with the first row, which shifts that row's columns.
+      // The header is aligned together with the first row only, so that row's columns are shifted relative to
+      // the others.
       const head = i === 0 ? 'ID\tRECLAIMABLE\tSIZE\tLAST ACCESSED\n' : '';
       yield* out(tabbed(head + tableRow(row)));
     }

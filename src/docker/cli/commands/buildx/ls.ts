@@ -29,7 +29,7 @@ const columns: Columns<Row> = {
 
 const TABLE = 'table {{.Name}}\t{{.DriverEndpoint}}\t{{.Status}}\t{{.Buildkit}}\t{{.Platforms}}';
 
-/** Collapses the variants of an architecture into a count. */
+/** Formats a list of platforms, collapsing the variants of each architecture into a count. */
 function shortened(platforms: readonly string[]): string {
   const groups = new Map<string, number>();
   for (const platform of platforms) {

@@ -98,7 +98,10 @@ function tagged({ Metadata, Created }: Inspected): string {
 /** Go's maximum duration, in seconds. */
 const LONGEST = 2 ** 63 / 1e9;
 
-/** A pulled image was never tagged, which real Compose shows as 292 years ago. */
+/**
+ * Formats the time since an image was last tagged. A pulled image has no tag time, so real Compose shows Go's
+ * maximum duration: 292 years ago.
+ */
 function age({ Metadata }: Inspected, now: number): string {
   const time = Metadata?.LastTagTime ?? '';
   const isNever = time === '' || time.startsWith('0001-');

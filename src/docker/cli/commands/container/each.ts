@@ -22,8 +22,9 @@ export function* forEach(names: readonly string[], call: (name: string) => Sys<v
 }
 
 /**
- * Runs the call for all containers concurrently (docker/cli `parallelOperation`; differs: not limited to 50
- * at once). A name given twice is requested twice, and the second request may find the first in progress.
+ * Sends one API request per container, all concurrently (docker/cli `parallelOperation`, but without its
+ * limit of 50 at once). A name given twice is requested twice, and the second request may find the first
+ * still in progress.
  */
 export function* together(names: readonly string[], order: (name: string) => Order): Sys<void> {
   const refusals = yield* orderAll(names.map(order));

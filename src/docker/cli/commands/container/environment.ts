@@ -20,7 +20,7 @@ export function* readEnvironment(
   return result;
 }
 
-/** Parses the contents of a file that has already been read. */
+/** Parses the contents of an env file or label file that has already been read. */
 export function linesOf(
   file: string,
   bytes: Uint8Array,

@@ -1,4 +1,4 @@
-/** Container lookup through `inspect`. */
+/** Container lookup through the Engine API's inspect endpoint. */
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
 import type { Inspected } from '../../inspect';

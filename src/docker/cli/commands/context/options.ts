@@ -57,7 +57,10 @@ export function refuseKubernetes(flags: FlagSet): void {
   if (flags.changed('kubernetes')) throw notSimulated('Kubernetes endpoints in contexts');
 }
 
-/** `--default-stack-orchestrator`, which without a Kubernetes endpoint can only be swarm. */
+/**
+ * Validates and returns `--default-stack-orchestrator`. Without a Kubernetes endpoint, swarm is the only
+ * usable orchestrator.
+ */
 export function orchestratorOf(flags: FlagSet): string {
   const given = flags.text('default-stack-orchestrator');
   if (!['', 'swarm', 'kubernetes', 'all'].includes(given))

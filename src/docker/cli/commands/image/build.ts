@@ -125,7 +125,7 @@ function* prepared<T>(work: Sys<T>): Sys<T> {
   }
 }
 
-/** Makes a context from an archive, used as is, or from a lone Dockerfile. */
+/** Creates a build context from `data`, which is either an archive (used as is) or a single Dockerfile. */
 function* contextOf(data: Uint8Array, dockerfile: string): Sys<Context> {
   if (isArchive(data)) return { archive: data, dockerfile, asGiven: true };
   const { unixUs } = yield* sys.clock();

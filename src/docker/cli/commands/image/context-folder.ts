@@ -127,7 +127,7 @@ function decide(rules: IgnoreRules, path: string): boolean {
   return left;
 }
 
-/** All entries to send, in directory walk order. */
+/** Returns the tar entries of the build context, in directory walk order. */
 export function* collectEntries(folder: string, rules: IgnoreRules): Sys<TarEntry[]> {
   const entries: ListedEntry[] = [];
   const seen = new Map<string, string>();

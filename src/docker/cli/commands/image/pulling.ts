@@ -5,7 +5,8 @@ import { showMessages, type MessageDisplay } from '../../message-display';
 import { registryAuth } from '../../registry-auth';
 
 /**
- * Pulls `NAME:TAG`, `NAME@DIGEST` or, given neither, all tags of NAME. Without a display, the pull is silent.
+ * Pulls `NAME:TAG` or `NAME@DIGEST`, or all tags if the image is a bare `NAME`. If `display` is undefined, no
+ * progress is shown.
  */
 export function* pullTo(
   image: string,

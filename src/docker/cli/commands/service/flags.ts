@@ -3,7 +3,7 @@
  */
 import type { Flag } from '../../command';
 
-/** Flags with the same meaning on both commands. */
+/** Flags that have the same meaning for `service create` and `service update`. */
 const SHARED: readonly Flag[] = [
   { name: 'cap-add', type: 'list', help: 'Add Linux capabilities' },
   { name: 'cap-drop', type: 'list', help: 'Drop Linux capabilities' },

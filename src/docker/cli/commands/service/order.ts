@@ -5,7 +5,7 @@ import { type ServiceSpec } from '../../../../api';
 import { isMap } from '../../../../lib/go-compat';
 import { SWARM_SHAPES } from '../../swarm-shapes';
 
-/** Fields that Go leaves out of the JSON when they are empty. */
+/** Whether the field's value is empty and is therefore left out of Go's JSON (`omitempty`). */
 function isEmpty(shape: string, key: string, value: unknown): boolean {
   if (value === undefined || value === '') return true;
   if (Array.isArray(value)) return value.length === 0;

@@ -91,7 +91,7 @@ function taskLine(id: string, task: Task, rollback: boolean, steps = RUNNING): M
 
 /**
  * Picks one task per key: the one with the lowest desired state, then the lowest state. The real client
- * iterates in Go map order, which is random; ours takes the last task first.
+ * visits tasks in Go map order, which is random; ours starts with the last task.
  */
 function choose<K>(
   tasks: readonly Task[],

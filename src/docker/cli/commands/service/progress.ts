@@ -57,7 +57,8 @@ function* watch(id: string, screen: Screen, name: string): Sys<void> {
     convergedAtUs: undefined,
     monitorUs: MONITOR_DEFAULT_NS / 1000,
   };
-  // `scale` watches services one at a time, possibly the same one twice.
+  // The loop's key includes the time, because `docker service scale` watches services one after another and
+  // may watch the same one twice.
   const loop = `progress ${id} ${(yield* sys.clock()).monotonicUs}`;
   for (;;) {
     w = yield* sys.turn(loop, w);

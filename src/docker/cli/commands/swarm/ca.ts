@@ -116,7 +116,7 @@ function* rotation(quiet: boolean): Sys<void> {
       done === undefined ? {} : { progress: { current: done, total, units: 'nodes' } };
     if (!quiet) yield* display.show({ id, status, ...progress });
   };
-  // One extra space keeps the bars aligned.
+  // The last line's status is a single space, which keeps the progress bars aligned.
   for (const [id, status] of [
     [DIGEST, ''],
     [CERTIFICATES, ''],

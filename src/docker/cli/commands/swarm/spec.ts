@@ -41,7 +41,10 @@ export function applyCaFlags(spec: SwarmSpec, flags: FlagSet, caCert: string): v
     });
 }
 
-/** Query for a swarm update. By default it rotates nothing. */
+/**
+ * Query parameters for `POST /swarm/update`. By default, neither the join tokens nor the unlock key are
+ * rotated.
+ */
 export const updateQuery = (version: number, rotate: Readonly<Record<string, boolean>> = {}) => ({
   version,
   rotateWorkerToken: false,

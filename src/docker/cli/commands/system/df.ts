@@ -144,7 +144,10 @@ function onePerImage({ Images: images }: DiskUsage, trunc: boolean, now: number)
   });
 }
 
-/** All lists in one object, for `--verbose` with a template (`diskUsageContext`). */
+/**
+ * Template data for `docker system df --verbose --format`: all resource lists in one object
+ * (`diskUsageContext`).
+ */
 class Everything implements GoObject {
   readonly isGoObject = true;
   readonly goType = '*formatter.diskUsageContext';

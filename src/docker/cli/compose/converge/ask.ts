@@ -3,7 +3,7 @@ import { sys, type Sys } from '../../../../linux/kernel';
 import { out, readLine } from '../../invocation';
 import { isTrue } from './is-true';
 
-/** The default answer is "No". */
+/** Asks a yes/no question. The default answer is "No". */
 export function* ask(question: string): Sys<boolean> {
   if (!(yield* sys.isatty(0))) {
     yield* out(question);

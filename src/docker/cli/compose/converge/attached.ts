@@ -184,7 +184,7 @@ class Pump {
   }
 }
 
-/** Runs `work` while logs are shown. */
+/** Runs `work` while another thread keeps printing the containers' logs. */
 function* beside(threads: Threads, pump: Pump, work: () => Sys<void>): Sys<void> {
   const pumping = threads.go(pump.run());
   yield* work();

@@ -135,7 +135,8 @@ function* bake(
     });
   } catch (error) {
     yield* display.fail();
-    // Compose joins the plugin's lines with newlines, although they already end in one.
+    // Real Compose joins the build plugin's error lines with newlines although they already end in one, so
+    // the message is double-spaced.
     if (!(error instanceof CliError)) throw error;
     throw new CliError(`${error.message.replace(/\n$/, '').replaceAll('\n', '\n\n')}\n`);
   }

@@ -7,7 +7,10 @@ import { serviceHash, type ServiceConfig } from '..';
 import type { Container } from './containers';
 import { LABEL } from './labels';
 
-/** The service's existing resources: its image ID, and networks and volumes by their keys in the file. */
+/**
+ * The existing resources that a service's container should be using: the image ID, and the networks and
+ * volumes, indexed by their keys in the Compose file.
+ */
 export interface Present {
   readonly image: string | undefined;
   readonly networks: Readonly<Record<string, string>>;

@@ -122,7 +122,7 @@ function* given(value: unknown): Sys<ApiOpened> {
   return { fd, status: 200, headers: HEADERS, hijacked: false };
 }
 
-/** Runs the work without letting it change anything in the engine. */
+/** Runs `work` as a dry run: its API calls are intercepted, so that it changes nothing in the engine. */
 export function* rehearse<T>(work: Sys<T>): Sys<T> {
   const rehearsal = new Rehearsal();
   let step = work.next();

@@ -10,7 +10,7 @@ export interface EndpointChoice {
   readonly service: ServiceConfig;
   readonly number: number;
   readonly links: readonly string[];
-  /** Also use the service's name as an alias. */
+  /** Whether to add the service's name as a network alias of the container. */
   readonly useAliases: boolean;
 }
 

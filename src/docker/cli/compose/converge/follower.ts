@@ -133,7 +133,10 @@ export class Follower {
     return fds.map((fd) => ({ fd, read: true }));
   }
 
-  /** Shows pending output. A container's logs are handled before its exit event. */
+  /**
+   * Prints pending log output and returns new container events. A container's logs are printed before its
+   * exit event is handled.
+   */
   *take(ready: readonly PollEntry[]): Sys<ContainerEvent[]> {
     const isReady = (fd: number) => ready.some((entry) => entry.fd === fd);
     for (const stream of this.streams.filter(({ fd }) => isReady(fd))) yield* this.show(stream);

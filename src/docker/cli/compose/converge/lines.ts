@@ -18,7 +18,7 @@ export class LineSplitter {
     return lines;
   }
 
-  /** Returns any text after the last newline. */
+  /** Returns the unterminated last line, if there is one, and clears the buffer. */
   end(): string[] {
     const last = this.rest.length === 0 ? [] : [decodeUtf8(this.rest)];
     this.rest = NO_BYTES;

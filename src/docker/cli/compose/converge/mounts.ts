@@ -49,7 +49,7 @@ export function* containerMounts(
   const named = new Set(Object.values(project.volumes).map(({ name }) => name));
   for (const mount of all.values()) {
     const volume = service.volumes?.find(({ target }) => target === mount.Target);
-    // Prefer the legacy bind syntax, because only that creates the directory on the host.
+    // Prefer the legacy `Binds` syntax, because only that syntax creates a missing directory on the host.
     const isPlain =
       volume !== undefined &&
       (mount.Type === 'bind'

@@ -1,4 +1,4 @@
-/** Names of a service's resources, and the engine's API version. */
+/** Names for a Compose service's image and containers, and helpers that check the engine's API version. */
 import { compareVersions } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';

@@ -92,7 +92,10 @@ function* metadataOf(path: string, env: Variables): Sys<Metadata | undefined> {
   }
 }
 
-/** Arguments for the options the provider declares, or for all options if it declares none. */
+/**
+ * Returns command-line arguments for the service's provider options. Only options that the provider declares
+ * are passed, or all options if it declares none.
+ */
 function optionWords(
   { type = '', options = {} }: ServiceProviderConfig,
   metadata: Metadata | undefined,

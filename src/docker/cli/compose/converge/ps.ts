@@ -93,7 +93,7 @@ const publishers = ({ container }: PsRow) =>
       }),
   );
 
-/** Header for columns that no built-in table shows. */
+/** The header text for columns that appear in none of the default table formats. */
 const NO_TITLE = '<no value>';
 
 export const psColumns: Columns<PsRow> = {

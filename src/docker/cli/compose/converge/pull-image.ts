@@ -72,5 +72,5 @@ function layerEvent(
   };
 }
 
-/** The width assumed when the terminal's width is unknown, which leaves space for a bar. */
+/** The terminal width to assume when the real one is unknown. It is wide enough for a progress bar. */
 const BAR_WIDTH = 200;

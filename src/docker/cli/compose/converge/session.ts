@@ -66,7 +66,7 @@ export class Session {
     this.progress = { ...progress, isDryRun: this.isDryRun };
   }
 
-  /** Runs work that may start threads. */
+  /** Runs `work` with the session's thread scheduler, creating one if needed, so that it can start threads. */
   *concurrently<T>(work: (threads: Threads) => Sys<T>): Sys<T> {
     if (this.threads) return yield* work(this.threads);
     try {
@@ -107,8 +107,8 @@ export class Session {
   }
 
   /**
-   * Returns the project or just its name: `-p` alone is enough if the files are not needed. The name is
-   * lowercased, except for commands that skip that step.
+   * Returns the loaded project, or only its name if `-p` is given and the Compose files are not needed. The
+   * name is lowercased unless `asTyped` is set.
    */
   *projectOrName(
     services: readonly string[] = [],
@@ -154,7 +154,7 @@ export class Session {
     yield* group.wait();
   }
 
-  /** Runs work and shows its events below `[+] TITLE`. */
+  /** Runs `work` and shows its progress events below the heading `[+] TITLE`. */
   *shown<T>(title: string, work: Sys<T>): Sys<T> {
     const before = this.writer;
     const writer = yield* this.newWriter(title);
@@ -169,7 +169,7 @@ export class Session {
     }
   }
 
-  /** Runs work and sends its events to the given writer. */
+  /** Runs `work`, sending its progress events to `writer`. */
   *shownBy<T>(writer: Writer, work: Sys<T>): Sys<T> {
     const before = this.writer;
     this.writer = writer;
@@ -219,7 +219,10 @@ export function projectOptions(
 
 const splitList = (text = '') => text.split(',').filter((part) => part !== '');
 
-/** Ends a command interrupted by ^C. The client prints the error, whose message is empty. */
+/**
+ * Ends a command that was interrupted by ^C. The real client prints an error with an empty message, so the
+ * output is one blank line.
+ */
 export function* interrupted(): Sys<number> {
   yield* err('\n');
   return 130;

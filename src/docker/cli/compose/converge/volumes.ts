@@ -120,7 +120,10 @@ export function* removeVolume(session: Session, name: string): Sys<void> {
   yield* session.event(yield* removed(line, `/volumes/${name}`));
 }
 
-/** Removes an object. It is not an error if the object is in use or already gone. */
+/**
+ * Deletes the Docker object at this API path and returns a progress event. An object that is in use or
+ * already removed gives a warning, not an error.
+ */
 export function* removed(line: string, path: string) {
   try {
     yield* remove(path, path.startsWith('/volumes') ? { query: { force: 1 } } : {});

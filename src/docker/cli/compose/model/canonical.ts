@@ -26,7 +26,10 @@ type Transform = (value: Tree, path: TreePath<Transform>, context: Context) => T
 const refuse = (path: TreePath, value: Tree, what: string) =>
   new CliError(`${path.text}: invalid type ${goType(value)} for ${what}`);
 
-/** A parse failure is an error, unless the text may still contain variables. */
+/**
+ * Parses a value. A parse failure is an error unless the text may still contain unexpanded variables, in
+ * which case the value is returned unchanged.
+ */
 function parsed<T extends Tree>(parse: () => T, value: Tree, { isLenient }: Context): Tree {
   try {
     return parse();

@@ -10,8 +10,8 @@ import type { Variables } from './template';
 import { ValueError } from '../../value-error';
 
 /**
- * References that the real client loads from a registry or with git. It treats other URLs as paths too
- * (buildkit: gitutil).
+ * Matches the Compose file references that the real client loads from a registry or with git (buildkit:
+ * gitutil). The client treats any other URL as a local path.
  */
 const REMOTE =
   /^(?:(?:oci|git|ssh):\/\/|github\.com\/|https?:\/\/[^?#]+\.git(?:[?#]|$)|[\w-]+@[\w.-]+:)/;

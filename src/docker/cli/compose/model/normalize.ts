@@ -26,7 +26,7 @@ function normalizeNetworks(dict: TreeDict): void {
   if (Object.keys(networks).length > 0) dict['networks'] = networks;
 }
 
-/** Variables without a value take it from the client's environment. */
+/** Fills in variables that have no value from the client's environment. */
 function filled(value: Tree, lookup: Lookup, keepsEmpty: boolean): Tree {
   if (Array.isArray(value))
     return value.flatMap((entry): Tree[] => {

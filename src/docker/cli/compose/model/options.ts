@@ -1,4 +1,7 @@
-/** Options for the steps of loading Compose files, and their access to other files. */
+/**
+ * Options shared by the steps that load Compose files, and the functions that those steps use to read other
+ * files.
+ */
 import { joinPath } from '../../../../lib/go-compat';
 import type { Sys } from '../../../../linux/kernel';
 import { isFolder, relativePath } from './files';
@@ -9,14 +12,17 @@ import type { TreeDict } from './tree';
 
 export type Environment = Readonly<Record<string, string>>;
 
-/** The load steps to run and the values they look up. */
+/**
+ * Options for loading Compose files: which steps to run, and the values that those steps need, such as the
+ * environment.
+ */
 export interface LoadOptions {
   readonly environment: Environment;
   readonly home: string;
   warn(this: void, text: string): void;
   readonly interpolates: boolean;
   readonly resolvesPaths: boolean;
-  /** A file loaded through `extends` is only parsed and converted to the long syntax. */
+  /** True for a file loaded through `extends`, which is only parsed and converted to the long syntax. */
   readonly isExtended: boolean;
   /** Base directory for relative paths to other files. */
   readonly folder: string;

@@ -22,7 +22,10 @@ const pathText = (path: TreePath) => path.join('.');
 export class Resets {
   private readonly places: TreePath[] = [];
   private readonly visited = new Map<YamlNode, TreePath[]>();
-  /** Nested aliases can be deep even when the source text is not. */
+  /**
+   * Limits the recursion depth. Expanding nested YAML aliases can go deep even when the source text is
+   * shallow.
+   */
   private readonly nesting = new Nesting(YAML_DEPTH_MAX, () => new YamlError(YAML_TOO_DEEP));
   private aliasDepth = 0;
   private aliased = 0;

@@ -30,7 +30,7 @@ export class SourceText {
     return name;
   }
 
-  /** The names in all documents up to the first invalid one. */
+  /** The top-level `name` of each YAML document in the file, stopping at the first invalid document. */
   names(): string[] {
     const names: string[] = [];
     try {
@@ -48,7 +48,7 @@ export class SourceText {
     this.rest = new YamlDocuments(this.text);
   }
 
-  /** Yields the documents, which the caller may modify. */
+  /** Yields the file's YAML documents, which the caller may modify. */
   *take(): Iterable<YamlNode> {
     for (let at = 0, node = this.node(0); node; node = this.node(++at)) yield node;
     this.forget();

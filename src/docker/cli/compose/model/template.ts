@@ -61,7 +61,10 @@ class Substitution {
 
   constructor(private readonly variables: Variables) {}
 
-  /** An error in one variable is thrown only after the others have been processed. */
+  /**
+   * Substitutes the variables in a string. If one of them fails, the error is thrown only after the others
+   * have been processed.
+   */
   text(template: string): string {
     const pattern = new RegExp(ALL);
     let failure: ValueError | undefined;

@@ -29,7 +29,7 @@ export class TreePath<T = unknown> {
     return this.step?.item;
   }
 
-  /** Whether the table has entries for deeper paths. */
+  /** Whether the table of path patterns has entries below this path. */
   get leadsOn(): boolean {
     return this.step !== undefined && this.step.keys.size > 0;
   }

@@ -3,7 +3,7 @@ import { GoFloat, goQuote } from '../../../../lib/go-compat';
 import { COMPOSE_SPEC, type JsonType, type Rule } from './schema';
 import { TreePath, goType, isDict, type Tree, type TreeDict } from './tree';
 
-/** One validation error. The deepest one is reported. */
+/** One validation error. If there are several, the one deepest in the document tree is reported. */
 interface Problem {
   readonly path: TreePath;
   readonly text: string;

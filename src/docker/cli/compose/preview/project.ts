@@ -69,7 +69,8 @@ export function* previewProject(
       const name = UNSET.exec(text)?.[1];
       if (name !== undefined) unset.add(name);
     });
-    // A directory's project may set a different name in its Compose file.
+    // The Compose file may set a project name other than the directory's, in which case the containers must
+    // be listed again.
     const containers =
       project.name === place.name ? all : yield* projectContainers(project.name, { all: true });
     const preview = yield* new Preview(project, containers, origins, place.envFiles).run();
@@ -91,7 +92,8 @@ function* load(
     ...{ files, envFiles, directory: folder, env: { ...ENVIRONMENT, PWD: folder } },
   };
   const project = yield* readProject({ ...options, profiles: [] }, warn);
-  // Assume that a user who started a profile's service will enable that profile again.
+  // If a container exists for a service that belongs to a profile, assume that the user will enable that
+  // profile again.
   const profiles = present.flatMap(
     (container) => project.disabledServices[serviceOf(container)]?.profiles ?? [],
   );
@@ -263,7 +265,10 @@ class Preview {
     return this.isMoved(service) ? 'restart' : 'keep';
   }
 
-  /** The changes that made this container replace another. */
+  /**
+   * Returns the setting or image changes that caused Compose to create this container as a replacement for an
+   * earlier one.
+   */
   private *madeOf(service: string, id: string): Sys<ContainerPreview['made']> {
     const origin = this.origins(id);
     const before = readOrigin(origin?.settingsBefore);

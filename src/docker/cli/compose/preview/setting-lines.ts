@@ -98,10 +98,10 @@ export class SettingLines {
   /** `envFiles` provide variables for the Compose files. If there are none, the `.env` next to them is used. */
   constructor(private readonly envFiles: readonly string[]) {}
 
-  /** Reads the files and their includes. */
+  /** Reads the Compose files and the files that they include. */
   *read(paths: readonly string[]): Sys<void> {
     for (const path of paths) yield* this.file(path);
-    // A file comes after its includes, so that its own lines take precedence.
+    // Included files are appended to the list, so this loop reads their includes too.
     for (let at = 0; at < this.files.length; at++)
       for (const document of this.files[at]!.documents) {
         const includes = child(document, 'include')?.node;

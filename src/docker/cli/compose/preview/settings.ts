@@ -11,7 +11,7 @@ export interface Difference {
 const isDict = (value: unknown): value is Dict =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Lists that are compared as a whole, because their items only make sense together. */
+/** Settings whose lists are compared as a whole, because the items only make sense together. */
 const WHOLE: readonly string[] = ['command', 'entrypoint', 'test'];
 
 const textOf = (value: unknown): string =>
@@ -57,7 +57,10 @@ function* listDifferences(
   }
 }
 
-/** Nesting depth is limited during parsing, so this can safely recurse. */
+/**
+ * Yields the differences between two values. Recursion is safe, because nesting depth is limited during
+ * parsing.
+ */
 export function* differences(
   before: unknown,
   after: unknown,

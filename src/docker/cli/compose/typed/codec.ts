@@ -14,7 +14,10 @@ export interface Flaws {
 }
 
 export interface Codec<T = unknown> {
-  /** The zero value, used when the tree has none. If undefined, the field stays absent. */
+  /**
+   * The Go zero value, used when the Compose file doesn't set the field. If there is no zero value, the field
+   * stays absent.
+   */
   readonly zero?: T;
   decode(value: Tree, place: string, flaws: Flaws): T | undefined;
   /**
@@ -26,7 +29,7 @@ export interface Codec<T = unknown> {
   json(value: T): GoOutput;
 }
 
-/** A codec for any value type. */
+/** A codec whose value type is erased, so that codecs of different types can be stored together. */
 export interface AnyCodec {
   readonly zero?: unknown;
   decode(value: Tree, place: string, flaws: Flaws): unknown;
@@ -44,7 +47,7 @@ export function plain<T extends GoOutput>(
   return { decode, isZero, zero, yaml: (value) => value, json: (value) => value };
 }
 
-/** A codec for values that print the same in YAML and JSON, but differently from how they are stored. */
+/** A codec for values that are converted for printing, using the same conversion for YAML and JSON. */
 export function printed<T>(
   decode: Codec<T>['decode'],
   isZero: (value: T) => boolean,
@@ -84,7 +87,7 @@ export const bool: Codec<boolean> = plain((value, place, flaws) => {
   return unconvertible(flaws, place, 'bool', value);
 }, false);
 
-/** An integer codec. Strings are parsed only for signed types. */
+/** An integer codec. It also accepts a number written as a string, but only for signed types. */
 export function integer(type: string): Codec<number> {
   return plain((value, place, flaws) => {
     if (typeof value === 'string' && !type.startsWith('u'))

@@ -36,7 +36,7 @@ export function listOf<T>(item: Codec<T>): Codec<readonly T[]> {
 
 type Dict<T> = Readonly<Record<string, T>>;
 
-/** A key without a value gets `null`. */
+/** Creates a codec for a map. A key without a value is decoded as `zero`, which may be `null`. */
 export function mapOf<T>(item: Codec<T>, zero: T | null): Codec<Dict<T | null>> {
   return {
     decode(value, place, flaws) {
@@ -65,7 +65,7 @@ export interface Field {
   readonly isAlways?: true;
   /** JSON output always includes the field, as `null` if it is unset. */
   readonly isNullInJson?: true;
-  /** A nested struct, which JSON never omits. */
+  /** Set if the field is a nested struct, which Go's JSON encoder never omits. */
   readonly isStruct?: true;
   /** The field's JSON name, for fields that have no tag in Go. */
   readonly jsonName?: string;
@@ -78,7 +78,7 @@ interface Struct extends Record<string, unknown> {
   readonly extensions?: TreeDict;
 }
 
-/** Outputs extensions as written, preserving their numbers. */
+/** Converts the value of an `x-` extension for output as it was written, preserving its numbers. */
 export function anyOutput(value: Tree, sort: typeof sortedAsYaml): GoOutput {
   if (Array.isArray(value)) return value.map((item) => anyOutput(item, sort));
   if (!isDict(value)) return value as GoOutput;

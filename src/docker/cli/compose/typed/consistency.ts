@@ -138,7 +138,8 @@ function checkCycles(project: Project): void {
       .filter((other) => serviceIn(project, other))
       .toSorted(compareText);
   for (const start of Object.keys(project.services).toSorted(compareText)) {
-    // Iterative, because a dependency chain can be as long as the number of services.
+    // The search uses an explicit stack instead of recursion, because a dependency chain can include every
+    // service.
     const path: { readonly name: string; readonly next: string[] }[] = [
       { name: start, next: needs(start) },
     ];

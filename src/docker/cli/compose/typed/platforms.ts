@@ -3,7 +3,10 @@ import { goQuote } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import type { Project, ServiceConfig } from '../project';
 
-/** `single`: the image will run on this host, so the builder picks one of several platforms. */
+/**
+ * Resolves the platform of each service. `single` means that the image will run on this host, so the builder
+ * picks just one of the listed platforms.
+ */
 export function withPlatforms(project: Project, single: boolean): Project {
   const preferred = project.environment['DOCKER_DEFAULT_PLATFORM'] ?? '';
   const services = Object.entries(project.services).map(

@@ -43,7 +43,7 @@ export function servicesInOrder({ services }: Project, names: readonly string[])
       .filter((name) => expression?.test(name))
       .toSorted(compareText);
   };
-  // Iterative, because a dependency chain can be as long as the number of services.
+  // Use a loop instead of recursion, because a dependency chain can be as long as the number of services.
   const pending: (readonly [name: string, isLeft: boolean])[] = [];
   const wanted = names.length === 0 ? Object.keys(services).toSorted(compareText) : names;
   for (const pattern of wanted) {
@@ -69,7 +69,7 @@ export function servicesInOrder({ services }: Project, names: readonly string[])
   return [...found.values()];
 }
 
-/** Selects those services and their dependencies, and disables the others. */
+/** Selects the named services and their dependencies, and disables all other services. */
 export function withSelectedServices(project: Project, names: readonly string[]): Project {
   if (names.length === 0) return project;
   const kept = new Set(servicesInOrder(project, names).map(({ name }) => name));

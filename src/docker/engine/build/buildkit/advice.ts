@@ -47,7 +47,7 @@ export class Advice {
     checkBases(this.linter, stages.stages, { escape, presets, values, declared });
   }
 
-  /** Rewords an error as this release's frontend reports it. */
+  /** Rewrites an error message to match the wording of this Docker release's Dockerfile frontend. */
   reworded(message: string): string {
     let text = message;
     for (const [was, is] of this.job.core.inRelease(DOCKERFILE_ERRORS))

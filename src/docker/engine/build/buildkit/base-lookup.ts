@@ -34,7 +34,10 @@ export class BaseLookup implements Wakeable {
     private readonly waiter: BaseWaiter,
   ) {}
 
-  /** `withSources` includes images that are only named by a COPY or a mount. */
+  /**
+   * Starts looking up the base images. If `withSources` is set, also looks up images that only a `COPY
+   * --from` or a mount refers to.
+   */
   begin(plan: StagesPlan, withSources: boolean): void {
     const names = new Map<string, StagePlan>();
     for (const state of plan.reachable) {

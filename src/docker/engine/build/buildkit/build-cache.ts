@@ -18,9 +18,9 @@ export interface CacheRecord {
   /** ID of the cache record for the layer below; '' if there is none. */
   readonly parent: string;
   readonly mutable: boolean;
-  /** For a step result: all its layers, lowest first. */
+  /** If this cache record is a build step's result, all of that result's layers, lowest first. */
   readonly layers: readonly Snapshot[];
-  /** For a context, a mount or a base image: its identifying name. */
+  /** The identifying name of a cache record for a build context, a mount or a base image. */
   readonly name: string;
 }
 
@@ -45,7 +45,7 @@ export class BuildCache {
   readonly contexts = new Map<string, SyncedFiles>();
   /** Cache mounts by mount ID. */
   readonly mounts = new Map<string, UnionFs>();
-  /** Chain ids of base images that were pulled for a build. */
+  /** Layer chain IDs of the base images that were pulled for a build. */
   readonly pulled = new Set<string>();
   /** Keys of base images that a build has used. */
   readonly taken = new Set<string>();
@@ -108,7 +108,7 @@ export class BuildCache {
     return held;
   }
 
-  /** A record's own size in bytes. */
+  /** The size of a cache record in bytes, excluding the records that it builds on. */
   sizeOf(record: CacheRecord): number {
     if (record.kind === 'source.local') return this.contexts.get(record.name)?.bytes ?? 0;
     if (record.kind === 'exec.cachemount') return this.mounts.get(record.name)?.upperBytes() ?? 0;

@@ -17,7 +17,10 @@ import { writeWorkers } from '../control/workers';
 import { readPrune } from '../control/usage';
 import { Solver } from './solver';
 
-/** A request body waiting for its build, or a build waiting for its body. */
+/**
+ * A build request that is waiting for its uploaded context, or an upload that is waiting for its build
+ * request.
+ */
 interface Waiting {
   readonly call: ApiCall;
   readonly options: BuildOptions;
@@ -30,7 +33,10 @@ export class BuildKit implements BuildBeginner {
   private readonly jobs = new Map<string, BuildJob>();
   private readonly uploads = new Map<string, Uint8Array>();
   private readonly waiting = new Map<string, Waiting>();
-  /** Builds of the control service, by the ref the client gave them. */
+  /**
+   * Builds started through BuildKit's gRPC control service, keyed by the reference ID that the client gave
+   * them.
+   */
   private readonly solves = new Map<string, Solve>();
 
   constructor(private readonly core: EngineCore) {
@@ -106,7 +112,9 @@ export class BuildKit implements BuildBeginner {
     return pruneRecords(this.core, rule, all, limits).deleted;
   }
 
-  /** Returns a control service build, creating it on first use. */
+  /**
+   * Returns the build that a client of BuildKit's control API identifies by `ref`, creating it on first use.
+   */
   solveOf(ref: string): Solve {
     const known = this.solves.get(ref);
     if (known) return known;

@@ -15,7 +15,7 @@ import {
 export interface SessionCaller {
   /** Receives a response message. */
   answered(stream: number, data: Uint8Array): void;
-  /** Called when the response ends. */
+  /** Called when the response on a gRPC stream ends. */
   ended(stream: number, status: GrpcStatus): void;
 }
 

@@ -58,7 +58,10 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
   commit(state, `RUN ${historyWords(state, args).join(' ')} # buildkit`, true);
 }
 
-/** The same command for another platform is a different step. */
+/**
+ * Returns the platform if it isn't the node's own, so that the same command for another platform counts as a
+ * different build step.
+ */
 function foreignPlatform(platform: string): { readonly platform?: string } {
   const target = platform === '' ? HERE : normalised(platform);
   return target === HERE ? {} : { platform: target };
@@ -85,7 +88,10 @@ function summaryOf(content: string): string {
   return more.length === 0 ? first : `${first}...`;
 }
 
-/** `runCommandString`: build arguments in declaration order. */
+/**
+ * The command as the image history shows it, prefixed with the build arguments in declaration order
+ * (BuildKit's `runCommandString`).
+ */
 function historyWords({ buildArgs, env }: StagePlan, args: readonly string[]): string[] {
   if (buildArgs.length === 0) return [...args];
   const shown = buildArgs.map(([name, value]) => {

@@ -29,7 +29,10 @@ import { addSources, type BuildArg, type StagePlan } from './stages';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Fills in the stage states. The target's state is the result. */
+/**
+ * Converts each reachable Dockerfile stage into build operations, stored in that stage's state. The target
+ * stage's state holds the result.
+ */
 export function convert(options: ConvertOptions): void {
   for (const state of options.plan.reachable) if (!state.base) beginStage(state, options);
   for (const state of options.plan.reachable) {
@@ -186,7 +189,7 @@ type Setting = Extract<
   }
 >;
 
-/** Returns the image history line. */
+/** Applies an instruction that changes a setting, such as LABEL, and returns its line for the image history. */
 function dispatchSetting(
   state: StagePlan,
   instruction: Setting,
@@ -298,7 +301,7 @@ function dispatchWorkdir(
   if (path === '/') return commit(state, `WORKDIR ${path}`, false);
   const made = joinPath('/', path);
   const owner = config.User;
-  // This step is cached even with `--no-cache`.
+  // The WORKDIR step is cached even with `--no-cache`.
   state.node = llbNode(
     { kind: 'file', actions: [{ kind: 'mkdir', path: made, mode: 0o755, owner }] },
     [state.node],

@@ -204,7 +204,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
     this.solver.core.networks.removeContainer(this.id);
   }
 
-  // --- the process
+  // --- events from the RUN step's process
 
   streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
     this.solver.log(this.vertex, stream === 'stdout' ? 1 : 2, data);

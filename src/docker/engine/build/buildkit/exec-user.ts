@@ -9,7 +9,7 @@ import type { UnionFs } from '../../files/union-fs';
 
 export type ExecUser = ContainerUser;
 
-/** Returns an error message if the user does not exist. */
+/** Resolves the user that a RUN step runs as. Returns an error message instead if the user does not exist. */
 export function execUser(fs: UnionFs, spec: string): ExecUser | string {
   if (spec === '') return { uid: 0, gid: 0, home: homeOf(fs, 0), groups: [] };
   const name = spec.split(':')[0]!;

@@ -15,7 +15,7 @@ export interface FileOwner {
 export class Target {
   constructor(
     readonly fs: UnionFs,
-    /** The root's path as shown in error messages. */
+    /** The path of the target filesystem's root, as shown in error messages. */
     readonly rootName: string,
     readonly owner: FileOwner,
     /** Exclude patterns, matched against paths relative to the copied directory. */
@@ -91,7 +91,7 @@ export class Target {
     return `${this.rootName}${this.fs.pathOf(inode as never)}`;
   }
 
-  /** Copies a non-directory to a name that is not in use. */
+  /** Copies a file of any type except a directory. The destination name must not exist yet. */
   putFile(
     from: FileSystem,
     source: Inode,

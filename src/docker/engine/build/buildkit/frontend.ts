@@ -53,7 +53,10 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private dockerfile: Uint8Array | undefined;
   private ignore: Uint8Array | undefined;
   private ignoreDone = false;
-  /** The node holding a remote context's files; undefined for a directory on the client. */
+  /**
+   * The build graph (LLB) node that holds a remote context's files; undefined if the context is a directory
+   * on the client.
+   */
   private context: LlbNode | undefined;
   private filename: string;
   private parsed: ParsedDockerfile | undefined;
@@ -140,7 +143,10 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     return llbNode(op, [], { name: shown });
   }
 
-  /** The error prefix for a step that the frontend itself requested; undefined for other steps. */
+  /**
+   * Returns the error message prefix for one of the frontend's own steps, such as loading the Dockerfile.
+   * Returns undefined for other steps.
+   */
   wordsOf(vertex: Vertex): string | undefined {
     const { words } = this.ways;
     if (vertex === this.remoteVertex) return `${words}failed to read downloaded context: `;
@@ -178,7 +184,9 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     this.job.fail(error);
   }
 
-  /** Unpacks a remote context that is an archive. Anything else is the Dockerfile itself. */
+  /**
+   * Unpacks a downloaded build context if it is an archive. Otherwise, treats the download as the Dockerfile.
+   */
   private remoteSolved(vertex: Vertex): void {
     const { solver } = this.job;
     const data = this.read(vertex, 'context')!;
@@ -385,7 +393,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     else this.fetchIgnore();
   }
 
-  // --- the definition
+  // --- the build definition (LLB)
 
   private finish(): void {
     if (this.ignore) this.excludes = readIgnoreFile(decodeUtf8(this.ignore));

@@ -67,7 +67,7 @@ export class HttpWork implements StepWork, Wakeable, DownloadEnd {
     this.finish(digestOf(url), 'context', body ?? new Uint8Array(0));
   }
 
-  /** The result is a directory containing that one file. */
+  /** Completes the download step. Its result is a directory that contains only the downloaded file. */
   private finish(key: string, name: string, data: Uint8Array): void {
     const tree = new LayerBuilder(0).build();
     const file = { type: 'file', mode: 0o600, uid: 0, gid: 0, mtimeUs: 0, data } as const;

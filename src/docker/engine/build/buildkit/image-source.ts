@@ -72,7 +72,7 @@ export class ImageWork implements StepWork, Wakeable {
     if (this.isHere(found)) {
       vertex.base = found.image;
       solver.started(vertex);
-      // With containerd, even local images go through a resolve step.
+      // With the containerd image store, the build shows a "resolve" step even for local images.
       const name = `${op.reference.replace(/@.*/, '')}@${found.image.id}`;
       if (solver.core.disk.usesSnapshots)
         solver.bar(vertex, `resolve ${name}`, 0, 0, solver.core.unixUs, true);

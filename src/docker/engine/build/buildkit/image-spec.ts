@@ -31,7 +31,7 @@ export function copySpec(spec: ImageSpec): ImageSpec {
   return { ...spec, config: { ...spec.config }, history: [...spec.history] };
 }
 
-/** The spec inherited from a base image. */
+/** Returns the image config, platform and history that a build stage inherits from its base image. */
 export function specOf(image: Image): ImageSpec {
   const { config, author, architecture, os, history } = image;
   const spec = emptySpec();

@@ -17,7 +17,7 @@ interface CacheEntry {
   readonly digest: string;
   readonly base: string;
   readonly keys: readonly string[];
-  /** Number of the image's layers that belong to this result. */
+  /** Number of the image's layers that belong to this cached build step's result. */
   readonly layers: number;
   readonly createdAt: number;
   readonly name: string;

@@ -32,10 +32,10 @@ export class BuildJob implements RunningBuild, ApiReceiver {
   /** The request body, if the context was uploaded with the request. */
   uploaded: Uint8Array | undefined;
   private over = false;
-  /** Output buffered because of `q=1`. */
+  /** Output that is held back because the build is quiet (`q=1` in the request). */
   private held: string[] = [];
   private readonly running = new Set<Vertex>();
-  /** Client contexts that are still being transferred. */
+  /** Build contexts that the client is still transferring. */
   private readonly contexts = new Set<Vertex>();
   /** Cached steps that have not been reported yet. */
   private readonly heldBack: Vertex[] = [];
@@ -240,7 +240,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     return this.over;
   }
 
-  // --- the client's connection
+  // --- events on the client's connection
 
   receive(): void {}
   closeInput(): void {}

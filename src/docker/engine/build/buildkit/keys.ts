@@ -5,8 +5,8 @@ import type { Selector } from './content-digest';
 import type { LlbNode } from './llb';
 
 /**
- * The key includes only the base name of a copy's source, only the names of extra hosts, and no proxy
- * variables.
+ * Computes an operation's cache key. The key includes only the base name of a copy's source and only the
+ * names of extra hosts, and it excludes proxy variables.
  */
 export function operationKey({ op }: LlbNode): string {
   if (op.kind === 'exec') {
@@ -30,7 +30,10 @@ export function operationKey({ op }: LlbNode): string {
   return digestOf(JSON.stringify(['file', actions]));
 }
 
-/** The inputs that are keyed by content, with the selectors for that content. */
+/**
+ * Returns the inputs of a build step whose cache keys depend on file content, each with the selectors for the
+ * files that count.
+ */
 export function slowInputs({ op }: LlbNode): ReadonlyMap<number, readonly Selector[]> {
   const out = new Map<number, Selector[]>();
   const add = (index: number, selector: Selector) => {

@@ -74,7 +74,7 @@ export type Operation =
       readonly kind: 'http';
       readonly url: string;
       readonly filename: string;
-      /** The expected digest. */
+      /** The digest that the downloaded file must have. */
       readonly checksum?: string;
     }
   /** A context uploaded in the request body. */
@@ -140,8 +140,8 @@ function shownPart(op: Operation, name: string): string {
 }
 
 /**
- * The given nodes and all their inputs, inputs first and each once. Among identical nodes, the last one
- * supplies the name.
+ * Returns the given build graph nodes and everything they depend on, dependencies first and without
+ * duplicates. If several nodes have the same digest, the last one's name is used.
  */
 export function nodesOf(...tops: readonly LlbNode[]): LlbNode[] {
   const visited = new Set<LlbNode>();

@@ -8,7 +8,7 @@ import type { StepHost } from './step-host';
 import { Receiving } from './synced-files';
 import type { StepWork, Vertex } from './vertex';
 
-/** Time for the session's round trips. */
+/** Fixed part of a file transfer's duration: the round trips over the BuildKit session with the client. */
 const BEGIN_US = 8 * MILLISECOND_US;
 /** Transfer rate for a client's files over a local socket. */
 const BYTES_PER_US = 200;

@@ -145,7 +145,9 @@ export class Mounter {
   }
 }
 
-/** Mount points that every RUN has, so that its layer stays clean. */
+/**
+ * A layer with the mount points that every RUN step needs, so that they don't end up in the step's own layer.
+ */
 export const BUILD_INIT_LAYER: LayerNode = new LayerBuilder(1_600_000_000 * SECOND_US)
   .dir('/dev')
   .dir('/proc')

@@ -36,7 +36,10 @@ function usageOf(core: EngineCore, record: CacheRecord): CacheUsage {
   };
 }
 
-/** The cache size to keep. `reserved` overrides the other limits. Undefined if no limit is set. */
+/**
+ * Returns the number of cache bytes to keep, or undefined if no limit is set. `reserved` overrides the other
+ * limits.
+ */
 function bytesToKeep(total: number, free: number, limits: SpaceLimits): number | undefined {
   const { reserved, maxUsed, minFree } = limits;
   if (reserved + maxUsed + minFree === 0) return undefined;
@@ -61,7 +64,10 @@ export function pruneCache(core: EngineCore, call: ApiCall): void {
   call.json(200, { CachesDeleted, SpaceReclaimed: reclaimed });
 }
 
-/** Without `all`, records shared with an image are kept. A parent is removed once nothing depends on it. */
+/**
+ * Prunes build cache records. Without `all`, records shared with an image are kept. A parent record is
+ * removed once nothing depends on it.
+ */
 export function pruneRecords(
   core: EngineCore,
   rule: PruneRule,

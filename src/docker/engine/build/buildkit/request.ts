@@ -15,7 +15,7 @@ export interface BuildKitExport {
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-/** The name of a context uploaded in the request. */
+/** The name used for a build context that is uploaded in the request body. */
 export const UPLOAD_REQUEST = 'upload-request';
 export const CLIENT_SESSION = 'client-session';
 

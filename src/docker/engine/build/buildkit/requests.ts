@@ -9,7 +9,10 @@ import type { Argument, Stages } from '../dockerfile/instructions';
 import type { Warning } from '../lint/linter';
 import type { StagePlan } from './stages';
 
-/** Subrequests, keyed by the name the client uses. */
+/**
+ * Descriptions of BuildKit's subrequests (queries about a Dockerfile that don't build it), keyed by the name
+ * that the client uses.
+ */
 export const REQUESTS = {
   'frontend.outline': 'List all parameters current build target supports',
   'frontend.targets': 'List all targets current build supports',
@@ -20,7 +23,7 @@ export type RequestName = keyof typeof REQUESTS;
 
 export const isRequest = (name: string): name is RequestName => Object.hasOwn(REQUESTS, name);
 
-/** The parts of a result, by name. */
+/** The response to a frontend subrequest: the contents of its entries, such as `result.json`, by name. */
 export type Answer = ReadonlyMap<string, string>;
 
 function answerOf(json: unknown, text: string, more: readonly [string, string][] = []): Answer {
@@ -114,7 +117,10 @@ interface Wanted {
   readonly lines: LineRange | undefined;
 }
 
-/** Outlines the parameters that the target accepts. */
+/**
+ * Lists the parameters, such as build arguments, that the target stage accepts (`docker build --call
+ * outline`).
+ */
 export function outlineTarget(
   target: StagePlan,
   reachable: readonly StagePlan[],

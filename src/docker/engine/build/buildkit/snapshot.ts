@@ -37,7 +37,7 @@ class Sealing implements LayersTaker {
   }
 }
 
-/** Turns a stack of snapshots into layers, all at once, and passes them to `taker`. */
+/** Converts a stack of snapshots to image layers in one batch, and passes the layers to `taker`. */
 export function sealSnapshots(
   kernel: Kernel,
   snapshots: readonly Snapshot[],

@@ -61,7 +61,7 @@ export class Solver implements StepHost {
     return vertex;
   }
 
-  /** Finds a step that is running or finished for any build. */
+  /** Finds an identical step that is already running or finished, in this build or another active one. */
   find(node: LlbNode): Vertex | undefined {
     return this.active.get(node.digest);
   }
@@ -141,7 +141,8 @@ export class Solver implements StepHost {
     const { kind } = vertex.node.op;
     if (vertex.inputs.some((input) => input?.phase === 'failed')) return;
     if (kind !== 'exec' && kind !== 'file') return this.startSource(vertex);
-    // Most steps of a long Dockerfile are just waiting for the previous step.
+    // Return early for a step that is only waiting for the previous one, which is true of most steps in a
+    // long Dockerfile.
     if (vertex.phase === 'new' && vertex.inputs.length === 1 && vertex.inputs[0]?.key === '')
       return;
     try {
@@ -165,7 +166,10 @@ export class Solver implements StepHost {
 
   // --- keys
 
-  /** Hashes the files a step takes from a context, as soon as the context has arrived. */
+  /**
+   * Hashes the files that a build step reads from a build context, as soon as the client has sent that
+   * context.
+   */
   private lookIntoContexts(vertex: Vertex): void {
     for (const [index, selectors] of slowInputs(vertex.node)) {
       const input = vertex.inputs[index];
@@ -188,8 +192,8 @@ export class Solver implements StepHost {
   }
 
   /**
-   * Requests the inputs early: with no cache entry for this operation on these inputs, they are needed
-   * anyway.
+   * Starts building a step's inputs early if the cache has no possible match for the step, since the inputs
+   * will then be needed anyway.
    */
   private wantEarly(vertex: Vertex, slow: ReadonlyMap<number, unknown>): void {
     const isKnown = (input: Vertex | undefined, i: number) =>
@@ -199,7 +203,10 @@ export class Solver implements StepHost {
     for (const input of vertex.inputs) if (input) this.want(input);
   }
 
-  /** Marks a step's result, not just its key, as needed. A cached result counts as used. */
+  /**
+   * Marks a build step's result as needed, not just its cache key. If the result is cached, its cache record
+   * is marked as used.
+   */
   private want(vertex: Vertex): void {
     if (vertex.wanted) return;
     vertex.wanted = true;
@@ -304,7 +311,7 @@ export class Solver implements StepHost {
     this.over(vertex, 'done');
   }
 
-  /** Completes a step with the files it wrote, if any. */
+  /** Completes a build step, and caches the files that it wrote, if any, as its result. */
   completeWritten(vertex: Vertex, snapshot: Snapshot): void {
     const below = vertex.inputs[0]?.result ?? EMPTY_RESULT;
     const layers = [...below.layers, snapshot];

@@ -35,7 +35,7 @@ export class StagePlan {
   user = '';
   buildArgs: BuildArg[] = [];
   commandSet = false;
-  /** This stage or its base stage has had a WORKDIR. */
+  /** True if this stage or its base stage has set a WORKDIR. */
   workdirSet = false;
   /** The current steps are ONBUILD triggers from the base image, and are labeled as such. */
   isTriggered = false;
@@ -110,7 +110,7 @@ export interface PlanOptions {
   readonly target: string;
   /** The target platform; '' for the host's platform. */
   readonly platform?: string;
-  /** Also process stages that the target does not need. */
+  /** If true, stages that the target does not need are processed too. */
   readonly wantsAll?: boolean;
   readonly noCache: boolean;
   /** Stages that are built without the cache. */
@@ -212,7 +212,10 @@ export function metaArgsOf(
   return out;
 }
 
-/** BuildKit drops errors from these expansions, along with the value. */
+/**
+ * Expands the variables in an ARG's default value. If that fails, BuildKit ignores the error and the value is
+ * empty.
+ */
 function tryExpand(value: string, env: readonly string[], escape: string): string {
   try {
     return expandWord(value, env, escape);

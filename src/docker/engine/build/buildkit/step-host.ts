@@ -34,6 +34,6 @@ export interface StepHost {
 
   /** Advances every step that can make progress. */
   advance(): void;
-  /** Opens a result as a filesystem with a writable layer on top. */
+  /** Opens a build step's result as a filesystem, with a writable layer on top. */
   open(result: StepResult, above?: LayerNode): UnionFs;
 }

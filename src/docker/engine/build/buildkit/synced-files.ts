@@ -18,7 +18,10 @@ import type { LayerNode } from '../../../content';
 
 export interface SyncedFile {
   readonly stat: SyncStat;
-  /** The mode used for the cache key. For a directory that already existed, this is its old mode. */
+  /**
+   * The file mode that is hashed into the cache key. A directory that already existed before the sync keeps
+   * its old mode here.
+   */
   readonly hashedMode: number;
   readonly data: Uint8Array;
 }
@@ -35,7 +38,7 @@ export class SyncedFiles {
     return sum;
   }
 
-  /** Directory modes that the cache key uses instead of the actual ones. */
+  /** Directory permissions, by path, that are hashed into the cache key instead of the actual permissions. */
   get hashedModes(): ReadonlyMap<string, number> {
     const modes = new Map<string, number>();
     for (const [path, { stat, hashedMode }] of this.files)
@@ -110,7 +113,10 @@ export class Receiving {
 
   constructor(private readonly before: SyncedFiles | undefined) {}
 
-  /** Returns the number of the file to request; undefined if the file is already cached or has no content. */
+  /**
+   * Records a file that the client has listed. Returns the ID by which to request its content, or undefined
+   * if the file is already cached or has no content.
+   */
   take(stat: SyncStat): number | undefined {
     const id = this.stats.length;
     this.stats.push(stat);

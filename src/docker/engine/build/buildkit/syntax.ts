@@ -16,9 +16,12 @@ export interface SyntaxFrontend {
   readonly heredocs: boolean;
 }
 
-/** Reads the Dockerfile once its frontend is available. */
+/**
+ * A listener that waits for the frontend named by `# syntax=`, and reads the Dockerfile once that frontend is
+ * available.
+ */
 export interface FrontendWaiter {
-  /** Called when the frontend has to be pulled first. */
+  /** Called when the Dockerfile frontend's image has to be pulled before the Dockerfile can be read. */
   awaitFrontend(vertex: Vertex, text: string): void;
   frontendFetched(result: SyntaxFrontend | BuildFailure): void;
 }
@@ -26,7 +29,10 @@ export interface FrontendWaiter {
 const RESOLVE_US = 560 * MILLISECOND_US;
 const DIRECTIVE = /^#\s*([a-zA-Z][a-zA-Z0-9]*)\s*=\s*(.+?)\s*$/;
 
-/** The image named in the leading directive lines. The last one wins. */
+/**
+ * Returns the image named by the `# syntax=` directive at the top of a Dockerfile. If there are several, the
+ * last one wins.
+ */
 export function detectSyntax(dockerfile: Uint8Array): string | undefined {
   let found: string | undefined;
   for (const line of decodeUtf8(dockerfile)
@@ -81,7 +87,10 @@ class SyntaxFetch implements Wakeable {
   }
 }
 
-/** The extra features of Docker's frontends; undefined for any other image. */
+/**
+ * Returns the features of the frontend image named by `# syntax=`, if it is one of Docker's own; undefined
+ * for any other image.
+ */
 export function knownFrontend(text: string): SyntaxFrontend | undefined {
   const match = /^(?:docker\.io\/)?docker\/dockerfile(?:-upstream)?(?::([\w.-]+))?/.exec(text);
   if (!match) return undefined;

@@ -12,7 +12,7 @@ export interface StepResult {
   /** The result's layers, bottom layer first. */
   readonly layers: readonly Snapshot[];
   readonly tree: LayerNode | undefined;
-  /** Directory modes that the cache key uses instead of the actual ones. */
+  /** Directory permissions, by path, that are hashed into the cache key instead of the actual permissions. */
   readonly hashedModes: ReadonlyMap<string, number>;
 }
 
@@ -23,7 +23,7 @@ export const EMPTY_RESULT: StepResult = Object.freeze({
   hashedModes: new Map<string, number>(),
 });
 
-/** Work in progress for a step. */
+/** A handle to the running work of a build step. */
 export interface StepWork {
   /** Called when no build needs the step anymore. */
   cancel(): void;
@@ -61,7 +61,10 @@ export class Vertex {
   phase: VertexPhase = 'new';
   /** The key from which later steps' keys are derived; '' until it is known. */
   key = '';
-  /** The key of the operation and its inputs, excluding inputs that are keyed by content. */
+  /**
+   * The cache key of the operation and its inputs, excluding inputs that are identified by a digest of their
+   * content.
+   */
   baseKey = '';
   /** All keys that identify this result, the canonical one first. */
   keys: readonly string[] = [];
@@ -73,7 +76,7 @@ export class Vertex {
   base: Image | undefined;
   /** Digest of the selected files of each content-keyed input, by input index. */
   readonly contents = new Map<number, string>();
-  /** The files that were hashed, with their digests. */
+  /** The files that were hashed for this step's cache key, with their digests. */
   readonly looked = new Map<string, string>();
   // The displayed start time, in Unix microseconds.
   startedAt: number | undefined;
@@ -92,7 +95,7 @@ export class Vertex {
   }
 }
 
-/** Trees of a result, topmost first, for a union filesystem. */
+/** The file trees of a build step's result, topmost first, for stacking in a union filesystem. */
 export function treesOf({ layers, tree }: StepResult): LayerNode[] {
   const below = layers.map((layer) => layer.tree).reverse();
   return tree ? [tree, ...below] : below;

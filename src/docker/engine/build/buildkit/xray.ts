@@ -49,7 +49,7 @@ export class BuildXray {
   }
 }
 
-/** The inputs to the cache key, by name, so that two builds can be compared. */
+/** The values that determine a step's cache key, by name, so that two builds can be compared. */
 function factsOf(vertex: Vertex) {
   const { op } = vertex.node;
   const parent = vertex.inputs[0]?.key ?? '';

@@ -45,7 +45,10 @@ import { FinishedStages, imageById, StageState } from '../dockerfile/state';
 import { RunReader, StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps';
 import { expandWord } from '../dockerfile/expansion';
 
-/** Time between two steps, for the layer, its records and dockerd's overhead. */
+/**
+ * Simulated delay between two build steps. It covers writing the layer and its records, and dockerd's
+ * overhead.
+ */
 const STEP_US = 90 * MILLISECOND_US;
 /** Time for a step that is a cache hit. */
 const CACHED_STEP_US = 2 * MILLISECOND_US;
@@ -131,7 +134,7 @@ export class Build
     return [...stages.slice(0, -1), { ...last, instructions: [...last.instructions, ...extra] }];
   }
 
-  /** Sends the initial output and continues asynchronously. */
+  /** Starts the build: prints any Dockerfile warnings, then runs the instructions asynchronously. */
   start(): void {
     const { warnings } = this.dockerfile;
     if (warnings.length > 0) this.output.stderr(`${warnings.join('\n')}\n`);
@@ -202,13 +205,17 @@ export class Build
     this.guard(() => this.goOn(this.steps.layerSealed(layer!)));
   }
 
-  /** Continues after a step or part of a step. */
+  /**
+   * Continues the build after a step has finished, or has paused because it needs something, such as a
+   * download.
+   */
   private goOn(result: StepResult): void {
     if (typeof result === 'object') return this.provide(result);
     const cached = result === 'cached';
     this.state.config.Image = this.state.imageId;
     this.story.ended(this.state.imageId, cached, this.steps.takeLooked(), this.options.noCache);
-    // ONBUILD triggers belong to their FROM, so the image ID is printed only after the last one.
+    // ONBUILD triggers count as part of their FROM step, so the image ID is printed only after the last
+    // trigger.
     if (this.state.triggers.length === 0) this.sayImage();
     this.continueIn(cached ? CACHED_STEP_US : STEP_US);
   }
@@ -258,7 +265,7 @@ export class Build
    */
   ownImage(id: string, platform: string): Image | undefined {
     const image = imageById(this.core.disk.images, id);
-    // An image that was already used as a base is not checked again.
+    // Skip the platform check for an image that this build has already used as a base.
     const refused =
       image && !this.bases.has(id)
         ? platformMismatch(id, image, platform || this.options.platform)
@@ -341,7 +348,7 @@ export class Build
     this.guard(() => this.goOn(this.steps.sourceDownloaded(waiting.url, answer)));
   }
 
-  // --- waiting for a RUN
+  // --- waiting for a RUN instruction's container
 
   private run(container: Container): void {
     this.waiting = { kind: 'run', container };
@@ -423,7 +430,7 @@ export class Build
     this.output.fail(failure);
   }
 
-  // --- the client
+  // --- events on the client's connection
 
   receive(): void {}
   closeInput(): void {}

@@ -17,7 +17,7 @@ export class CacheProbe {
     private readonly sources: readonly string[],
   ) {}
 
-  /** Called at each FROM. */
+  /** Re-enables cache lookups after a miss. Called at each FROM instruction. */
   reset(): void {
     this.busted = false;
   }
@@ -33,7 +33,10 @@ export class CacheProbe {
   }
 }
 
-/** `getLocalCachedImage`: picks the newest of several matches. */
+/**
+ * Finds a local image that is a cache hit for a step, picking the newest if several match
+ * (`getLocalCachedImage`).
+ */
 function probeLocal(
   store: ImageStore,
   parentId: string,
@@ -48,8 +51,8 @@ function probeLocal(
 }
 
 /**
- * `ImageCache.GetCache`: finds a step in one of the sources, by parent chain if that is local, otherwise by
- * history.
+ * `ImageCache.GetCache`: finds a cached build step in one of the `--cache-from` images. It follows an image's
+ * parent chain if the parents exist locally, and otherwise uses the image's history.
  */
 function probeSources(
   store: ImageStore,
@@ -94,7 +97,7 @@ function continues(image: Image, parent: Image | undefined): boolean {
   return same && parent.layers.every((layer, i) => layer.diffId === image.layers[i]?.diffId);
 }
 
-/** `restoreCachedImage`: recreates the image for an intermediate step of a source. */
+/** `restoreCachedImage`: recreates the intermediate image for one build step of a `--cache-from` image. */
 function restore(
   store: ImageStore,
   image: Image,

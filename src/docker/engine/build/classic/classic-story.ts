@@ -1,4 +1,4 @@
-/** Classic builder reports for the Layers view. */
+/** Reporting of the classic builder's steps and cache results to the page's Layers view. */
 import type { BuildEdge, BuildStage } from '../../../../api';
 import type { EngineCore } from '../../core';
 import { CacheStory } from '../dockerfile/cache-story';
@@ -43,7 +43,10 @@ export class ClassicStory {
     this.story.started(this.step);
   }
 
-  /** A base image's ONBUILD triggers have no step of their own. */
+  /**
+   * Records the end of the current build step. Does nothing for a base image's ONBUILD triggers, which have
+   * no step of their own.
+   */
   ended(
     image: string,
     cached: boolean,

@@ -30,12 +30,15 @@ export interface Owner {
 /** File name for a URL that has none. */
 export const UNNAMED = '__unnamed__';
 
-/** One source of the instruction. */
+/** One source of a COPY or ADD instruction. */
 export interface CopyInfo {
   readonly path: string;
   /** The source's content hash, prefixed with `file:` or `dir:`. */
   readonly hash: string;
-  /** The source's filesystem if it differs from the others', as for a file downloaded from a URL. */
+  /**
+   * The filesystem that holds this source, if it is not the one that holds the instruction's other sources. A
+   * file downloaded from a URL has its own.
+   */
   readonly fs?: FileSystem;
 }
 
@@ -47,7 +50,7 @@ export interface CopySource {
   readonly owners: ReadonlyMap<string, string>;
   /** The instruction's downloads, by URL. */
   readonly downloads?: ReadonlyMap<string, UnionFs>;
-  /** Collects each file's digest. */
+  /** If given, this map is filled with the digest of each source file. */
   readonly looked?: Map<string, string>;
 }
 
@@ -151,7 +154,7 @@ export interface CopyJob {
   readonly owner: Owner | undefined;
   /** Whether source archives are unpacked, as ADD does. */
   readonly unpack: boolean;
-  /** The root's path as shown in error messages. */
+  /** The path of the destination's root directory, as shown in error messages. */
   readonly rootName: string;
 }
 

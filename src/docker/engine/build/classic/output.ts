@@ -1,6 +1,7 @@
 /**
- * A build's output to its client, as JSON lines. Nothing is sent before the first line, so that an early
- * failure is a plain response (moby `api/server/router/build/build_routes.go`, `pkg/streamformatter`).
+ * A build's output to its client, as JSON lines. The HTTP headers aren't sent until the first line is, so
+ * that an early failure can be an ordinary error response (moby `api/server/router/build/build_routes.go`,
+ * `pkg/streamformatter`).
  */
 import { decodeUtf8 } from '../../../../lib/base';
 import { NOTES_HEADER, withNotes, type ApiCall } from '../../../../api';

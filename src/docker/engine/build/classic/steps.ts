@@ -50,7 +50,7 @@ import type { BuildOptions } from '../dockerfile/options';
 import type { BuildOutput } from './output';
 import { copyConfig, imageById, type FinishedStages, type StageState } from '../dockerfile/state';
 
-/** An image whose layer is not ready yet. */
+/** An image that is waiting to be committed, because its layer is not ready yet. */
 interface Commit {
   readonly containerId: string;
   readonly config: ContainerConfig;
@@ -62,7 +62,7 @@ type Copy = Extract<Instruction, { kind: 'add' | 'copy' }>;
  * names.
  */
 export type StepNeed =
-  /** Pull the image of a `COPY --from`, then call `sourcePulled`. */
+  /** Asks the build to pull the image named by `COPY --from`, and then to call `sourcePulled`. */
   | { readonly kind: 'pull'; readonly reference: ImageReference }
   /** Download a file for an ADD, then call `sourceDownloaded`. */
   | { readonly kind: 'download'; readonly url: string }
@@ -112,14 +112,17 @@ export class StepRunner {
   /** The container config to record in the image of the current RUN. */
   private runConfig: ContainerConfig | undefined;
   private pendingCopy: Copy | undefined;
-  /** The pending image, whose layer is being hashed. */
+  /** The image that the current step will commit once its layer has been hashed. */
   private pendingCommit: Commit | undefined;
   /** Downloads for the current ADD, by URL. */
   private downloads = new Map<string, UnionFs>();
   /** The files the step reads, with the digests used for its cache key. */
   private looked = new Map<string, string>();
 
-  /** Returns the hashed files for the cache report. Called once per step. */
+  /**
+   * Returns and clears the list of files that were hashed for the step's cache key, which is used to explain
+   * cache hits and misses. Called once per step.
+   */
   takeLooked(): ReadonlyMap<string, string> {
     const { looked } = this;
     this.looked = new Map();
@@ -171,8 +174,8 @@ export class StepRunner {
     config.Cmd = [...state.shell, ...words];
     if (this.probe(config)) return 'cached';
     const container = this.create(config);
-    // In moby the container shares the stage's config object, so the stage inherits the health check filled
-    // in from the parent.
+    // In moby, the temporary container shares the build stage's config object. So when the container inherits
+    // the parent image's health check, the stage gets it too.
     if (container.config.Healthcheck) state.config.Healthcheck = container.config.Healthcheck;
     if (folder !== undefined) makeWorkingDir(container.fs, folder);
     const merged = { ...container.config, Volumes: config.Volumes };
@@ -435,7 +438,7 @@ function ownerOf(fs: UnionFs, chown: string): Owner {
 }
 
 function lookUp(fs: UnionFs, file: string, name: string): number | undefined {
-  // For chown(2), -1 means no change.
+  // An ID of -1 means "no change" to chown(2), so the owner stays root.
   if (/^[+-]?\d+$/.test(name)) return Number(name) === -1 ? 0 : Number(name) >>> 0;
   for (const line of readContainerFile(fs, file).split('\n')) {
     const fields = line.split(':');

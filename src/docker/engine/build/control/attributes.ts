@@ -107,7 +107,7 @@ function cacheSources(attributes: ReadonlyMap<string, string>): string[] {
       if (Type === 'registry' && Attrs?.ref !== undefined) names.push(Attrs.ref);
     }
   } catch {
-    // An unreadable cache setting is treated as no cache.
+    // Ignore a cache import setting that can't be parsed.
   }
   return [...new Set(names)];
 }

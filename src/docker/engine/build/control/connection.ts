@@ -28,7 +28,7 @@ const CAPABILITIES = ['solve.base', 'solve.inlinereturn', 'return', 'returnmap',
 
 interface Asked {
   readonly method: string;
-  /** The solve that a gateway call belongs to. */
+  /** The ID of the build (BuildKit "solve") that a call to the gateway API belongs to. */
   readonly build: string;
   message: Uint8Array;
 }
@@ -36,7 +36,7 @@ interface Asked {
 export class ControlConnection implements ApiReceiver {
   private readonly grpc = new GrpcConnection('server');
   private readonly asked = new Map<number, Asked>();
-  /** Solves that this connection waits for, by stream. */
+  /** BuildKit `Solve` calls that are still in progress on this connection, by gRPC stream ID. */
   private readonly solving = new Map<number, Solve>();
   private readonly refs = new Set<string>();
   private closed = false;
@@ -173,7 +173,10 @@ class StreamAnswer implements OpenAnswer {
   }
 }
 
-/** Upgrades and hijacks the connection, as for a session. */
+/**
+ * Opens a BuildKit control connection by upgrading the HTTP request to h2c and hijacking it, as is done for a
+ * BuildKit session.
+ */
 export function openControl(buildKit: BuildKit, call: ApiCall): void {
   const protocol = call.headers['upgrade'] ?? '';
   const refuse = (message: string) => call.fail({ status: 400, message });

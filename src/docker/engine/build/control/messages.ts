@@ -15,7 +15,7 @@ export interface SolveMessage {
   readonly frontend: string;
   readonly attributes: ReadonlyMap<string, string>;
   readonly exporters: readonly ExporterMessage[];
-  /** The client sends its own build graph instead of a Dockerfile. */
+  /** True if the client sent its own build graph instead of a Dockerfile. */
   readonly hasDefinition: boolean;
 }
 

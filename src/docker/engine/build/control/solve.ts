@@ -1,6 +1,7 @@
 /**
- * One solve of the control service, from request to response. The build runs through `POST /build`, whose
- * response is then parsed; `Status` streams the trace it contains.
+ * One `Solve` call (a build request) to BuildKit's control service, from request to response. The build runs
+ * through `POST /build`, whose response is then parsed; the `Status` call streams the progress trace from
+ * that response.
  */
 import {
   ApiCall,
@@ -31,7 +32,7 @@ export interface Builder {
   readonly sessions: Sessions;
   /** `POST /build` */
   build(call: ApiCall, options: BuildOptions): void;
-  /** Build results that the response does not include. */
+  /** Returns details of a build's outcome that the `POST /build` response does not include. */
   outcomeOf(ref: string): BuildOutcome | undefined;
 }
 
@@ -48,7 +49,10 @@ export interface OpenAnswer {
   end(status: GrpcStatus): void;
 }
 
-/** The client's gateway request, which may arrive before the solve it belongs to. */
+/**
+ * The client's request to BuildKit's gateway service. It may arrive before the `Solve` call that it belongs
+ * to.
+ */
 type GatewayPart = Pick<SolveMessage, 'frontend' | 'attributes' | 'hasDefinition'>;
 
 export class Solve implements ApiSink, UploadTaker {
@@ -74,7 +78,10 @@ export class Solve implements ApiSink, UploadTaker {
     private readonly ref: string,
   ) {}
 
-  /** `Control.Solve`. Without a frontend, the client continues through the gateway. */
+  /**
+   * Handles BuildKit's `Control.Solve` call. If the request names no frontend, the client drives the build
+   * through the gateway API instead.
+   */
   ask(request: SolveMessage, answer: OpenAnswer): void {
     this.answer = answer;
     this.request = request;
@@ -95,8 +102,9 @@ export class Solve implements ApiSink, UploadTaker {
   }
 
   /**
-   * Handles the gateway's solve, which names the frontend. Its result is lazy, as in BuildKit, except for a
-   * subrequest about the Dockerfile, which is evaluated immediately.
+   * Handles the `Solve` call on BuildKit's gateway API, in which the client names the frontend. As in
+   * BuildKit, it returns without building yet, except for a subrequest (a query about the Dockerfile), which
+   * is evaluated immediately.
    */
   name(part: GatewayPart, build: string, answer: OpenAnswer): void {
     this.part = part;

@@ -69,7 +69,7 @@ export interface PruneMessage {
   readonly limits: SpaceLimits;
 }
 
-/** `PruneRequest`; `nowUs` is Unix time. */
+/** Decodes a `PruneRequest` message. `nowUs` is the current Unix time in microseconds. */
 export function readPrune(data: Uint8Array, nowUs: number): PruneMessage {
   let [all, keepNs, reserved, maxUsed, minFree] = [false, 0, 0, 0, 0];
   for (const { field, number } of readProto(data) ?? []) {

@@ -22,7 +22,10 @@ export class BuildMemory {
   count = 0;
   private readonly builds = new Map<string, ReadonlyMap<string, StepFacts>>();
 
-  /** The previous build of that name, or else the latest one with mostly the same steps (as with a new tag). */
+  /**
+   * Finds the earlier build to compare with: the previous build with the same name, or else the latest one
+   * with mostly the same steps (for example, when only the tag is new).
+   */
   last(name: string, steps: readonly BuildStepPlan[]): ReadonlyMap<string, StepFacts> | undefined {
     const alike = (facts: ReadonlyMap<string, StepFacts>) =>
       2 * steps.filter(({ id, text }) => facts.get(id)?.text === text).length > facts.size;
@@ -117,7 +120,7 @@ export class CacheStory {
     this.tell(step, { state: 'running' });
   }
 
-  /** Completes a step that the cache does not apply to. */
+  /** Marks a build step as done, for steps that are neither a cache hit nor a cache miss. */
   done(step: string): void {
     if (!this.plans.has(step)) return;
     this.story(step).endedAt = this.runtime.now;
@@ -127,7 +130,7 @@ export class CacheStory {
   hit(step: string, facts: KnownFacts): void {
     const plan = this.plans.get(step);
     if (!plan) return;
-    // If the files were not hashed again, keep the previous build's digests.
+    // If this build did not hash the step's input files, keep their digests from the previous build.
     const known = this.before?.get(step)?.files;
     const files = facts.files.size > 0 || !known ? facts.files : known;
     this.now.set(step, { ...facts, files, text: plan.text });

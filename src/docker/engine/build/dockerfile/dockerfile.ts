@@ -49,7 +49,7 @@ interface Directives {
   readonly seen: Set<string>;
   /** Whether `# check=` is also a directive. */
   readonly knowsCheck: boolean;
-  /** True while only directives have been seen. */
+  /** True while every line so far has been a parser directive, so that another directive is still allowed. */
   looking: boolean;
 }
 
@@ -266,7 +266,10 @@ function parseJson(rest: string): Arguments | undefined {
   return { args: words as string[], json: true };
 }
 
-/** The index after the bracket that closes the first one; -1 if there is none. */
+/**
+ * Returns the index just past the end of the JSON array that starts the text, or -1 if the array is never
+ * closed.
+ */
 function endOfJsonArray(text: string): number {
   let depth = 0;
   let quoted = false;

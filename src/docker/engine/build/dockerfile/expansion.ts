@@ -71,7 +71,7 @@ export function expandDocument(text: string, env: readonly string[], escape: str
 
 const SPECIAL = '@*#?-$!0';
 
-/** Maximum nesting depth of braces. */
+/** Maximum nesting depth of `${...}` expansions. */
 const WORDS_NESTED = 500;
 const TOO_NESTED = `not simulated: variable expansions nested more than ${WORDS_NESTED} levels deep`;
 
@@ -80,7 +80,7 @@ class Words {
   private word = '';
   private inWord = false;
 
-  /** Adds a character. Whitespace separates words. */
+  /** Adds a character to the current word, or ends the word if the character is whitespace. */
   add(ch: string): void {
     if (!isSpace(ch)) this.addRaw(ch);
     else if (this.inWord) this.close();

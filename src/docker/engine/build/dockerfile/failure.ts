@@ -16,12 +16,12 @@ export class BuildFailure extends Error {
     super(message);
   }
 
-  /** The same failure with a different message. */
+  /** Returns a copy of this failure with a different message. */
   withWording(message: string): BuildFailure {
     return new BuildFailure(message, this.code, this.status, this.lines);
   }
 
-  /** Attaches those lines to the failure, unless it already has a location. */
+  /** Returns the failure with `lines` as its location in the Dockerfile, unless it already has a location. */
   at(lines: LineRange | undefined): BuildFailure {
     return this.lines || !lines
       ? this
@@ -32,7 +32,7 @@ export class BuildFailure extends Error {
 /** First and last line numbers, 1-based. */
 export type LineRange = readonly [first: number, last: number];
 
-/** Attaches the lines to any failure that `work` throws. */
+/** Runs `work`, and attaches this range of Dockerfile lines to any build failure that it throws. */
 export function placeFailure<T>(lines: LineRange | undefined, work: () => T): T {
   try {
     return work();

@@ -57,7 +57,7 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
       /** The value of `RUN --network`; '' to use the build's network. */
       readonly network: string;
       readonly security: string;
-      /** The script, if the heredoc is the whole command. */
+      /** The heredoc to run as a script, if the RUN instruction consists of nothing else. */
       readonly document?: Heredoc;
     }
   | { readonly kind: 'cmd' | 'entrypoint'; readonly command: CommandLine }

@@ -139,7 +139,10 @@ function number(text: string): number {
   return typeof value === 'number' ? value : 0;
 }
 
-/** Parses a JSON parameter of that type; undefined if it is missing, empty or `null`. */
+/**
+ * Parses a query parameter as JSON of the given shape. The value is undefined if the parameter is missing,
+ * empty or `null`.
+ */
 export function queryJson(
   call: ApiCall,
   name: string,

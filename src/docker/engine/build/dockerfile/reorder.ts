@@ -50,7 +50,10 @@ function lasted(story: StepStory | undefined): number {
   return (story?.endedAt ?? 0) - (story?.startedAt ?? 0);
 }
 
-/** The names a later step would have to mention to depend on the change. */
+/**
+ * The names of the changed files or build argument that caused a cache miss. A later step counts as depending
+ * on the change if it mentions one of them.
+ */
 function namesOf(cause: CacheMissCause | undefined): string[] {
   if (cause?.kind === 'argument') return [cause.name];
   if (cause?.kind !== 'files') return [];

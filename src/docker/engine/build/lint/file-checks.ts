@@ -63,7 +63,10 @@ function checkCasing(linter: Linter, stages: readonly Stage[]): void {
 
 export interface BaseWords {
   readonly escape: string;
-  /** The arguments before the first FROM, without and with the build's values applied. */
+  /**
+   * The ARGs declared before the first FROM: `presets` has their defaults, and `values` has `--build-arg`
+   * overrides applied.
+   */
   readonly presets: readonly string[];
   readonly values: readonly string[];
   /** All declared argument names. */

@@ -13,7 +13,7 @@ export interface Warning {
 }
 
 interface CheckDirective {
-  /** The rules to skip, or all. */
+  /** Names of the lint rules to skip, or 'all' to skip every rule. */
   readonly skipped: readonly string[] | 'all';
   /** Whether a warning fails the build. */
   readonly fails: boolean;

@@ -9,7 +9,7 @@ interface Rule {
   /** The last segment of the rule's documentation URL; '' if it has none. */
   readonly page: string;
   readonly tell: (...names: string[]) => string;
-  /** The rule is opt-in. */
+  /** True for an experimental rule, which runs only if the user enables it. */
   readonly isExperimental?: true;
 }
 

@@ -8,7 +8,7 @@ import type { Instruction } from '../dockerfile/instructions';
 import { nearestName } from '../dockerfile/suggest';
 import type { Linter } from './linter';
 
-/** The stage state that the checks need. */
+/** The state of the current build stage that the lint checks need. */
 interface StageNow {
   readonly env: readonly string[];
   /** Names of the stage's ARGs so far. */

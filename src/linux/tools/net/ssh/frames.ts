@@ -31,7 +31,7 @@ export interface SshRequest {
 }
 
 const HEAD_BYTES = 5;
-/** A longer frame means the peer speaks another protocol. */
+/** Maximum size of a frame's body. A larger size means that the peer is speaking another protocol. */
 const BODY_MAX = 1 << 20;
 
 export function frame(kind: Kind, body: string | Uint8Array = ''): Uint8Array {

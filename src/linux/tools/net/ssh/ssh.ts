@@ -18,7 +18,7 @@ const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface] [-b bin
            destination [command [argument ...]]
 `;
 
-/** `user@host`, `ssh://user@host:2222`. */
+/** Parses a destination such as `user@host` or `ssh://user@host:2222`. */
 export function placeOf(text: string): { user?: string; host: string; port?: number } {
   const [, user, host = text, port] =
     /^(?:ssh:\/\/)?(?:(.*)@)?([^:/]+)(?::(\d+))?\/?$/.exec(text) ?? [];
@@ -46,8 +46,8 @@ function* connect(tool: Context, host: string, port: number): Sys<number> {
 const sizeText = (size: { cols: number; rows: number }) => JSON.stringify(size);
 
 /**
- * Connects the local streams to the remote ones until the remote program exits. Returns undefined if the
- * connection is lost.
+ * Connects the local streams to the remote ones until the remote program exits. Returns its exit code, or
+ * undefined if the connection is lost.
  */
 function* converse(fd: number, hasTerminal: boolean): Sys<number | undefined> {
   let state = { input: true };

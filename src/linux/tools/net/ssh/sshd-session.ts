@@ -7,7 +7,7 @@ import { accountOf, isAdmitted, methodsOf, TRIES_MAX, type Account } from './adm
 import { frame, nextFrame, requestOf, type Frame, type SshRequest } from './frames';
 import { serveSftp } from './sftp-server';
 
-/** The descriptor of the client connection in a child of the listener. */
+/** The file descriptor on which a per-connection sshd child process receives the client's socket. */
 export const CLIENT = 3;
 
 export interface Login {

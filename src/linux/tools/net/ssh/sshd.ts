@@ -10,7 +10,7 @@ import { isMachine } from './log-in';
 import { becomeUser, CLIENT, serveClient, textOr, type Login } from './sshd-session';
 
 interface Settings {
-  /** Settings from the command line, followed by those from the file. */
+  /** The sshd settings given on the command line, followed by those in the configuration file. */
   readonly config: string;
   /** True to log to stderr. Otherwise logs go to syslog, which does not exist here. */
   readonly logs: boolean;

@@ -192,7 +192,9 @@ function* givenGroup(
   );
 }
 
-/** An ID not used by any user or, if the user gets its own group, by any group. */
+/**
+ * Returns a UID that no user has. If the new user gets its own group, the number must also be free as a GID.
+ */
 function newId(accounts: Accounts, isSystem: boolean, hasOwn: boolean): number {
   const users = accounts.users.map((user) => user.uid);
   return freeId(

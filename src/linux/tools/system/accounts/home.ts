@@ -17,7 +17,7 @@ function* copyTree(from: string, to: string, owner: User): Sys<void> {
 
 export interface HomeOptions {
   readonly skeleton?: string | undefined;
-  /** Also creates parent directories. */
+  /** If true, the home directory's parent directories are created too. */
   readonly isDeep?: boolean;
 }
 

@@ -28,7 +28,7 @@ const USER_OPTIONS: OptionSpec['long'] = {
   'selinux-user': '=Z',
 };
 
-/** The single name operand that each of these tools takes. */
+/** Returns the user or group name, which is the only operand that these account tools take. */
 function* nameOf(tool: Context, { operands }: Options): Sys<string> {
   if (operands.length !== 1) yield* tool.usage();
   return operands[0]!;

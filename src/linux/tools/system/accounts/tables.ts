@@ -160,7 +160,7 @@ export class Accounts {
 
   changeGroup(name: string, next: string, gid: number): void {
     const row = this.rows('group').find((r) => r[0] === name)!;
-    // A renamed group is written as a new line.
+    // Renaming a group removes its old line from /etc/group and adds a new one.
     if (next !== name) this.put('group', name, undefined);
     this.put('group', next, [next, row[1]!, String(gid), row[3] ?? '']);
     const shadow = this.rows('gshadow').find((row) => row[0] === name);

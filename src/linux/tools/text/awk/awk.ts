@@ -27,7 +27,8 @@ function problem(tool: Context, fault: AwkFault, text: string): string {
   }
   if (fault.missing === 'nothing')
     return `line ${fault.line}: extra '}'\n${tool.name}: line ${fault.line}: syntax error at or near end of line`;
-  // mawk has already consumed the newline when it reports the error.
+  // mawk reports the next line's number, because it has already consumed the newline when it detects the
+  // error.
   if (atEnd && fault.missing === '}') return `line ${fault.line + 1}: missing } near end of file`;
   const near = atEnd ? 'at or near end of line' : `at or near ${fault.token}`;
   return `line ${fault.line}: syntax error ${near}`;
@@ -54,7 +55,7 @@ function* programText(tool: Context, files: readonly string[], operands: string[
   return parts.join('\n');
 }
 
-/** mawk parses its own options: one letter each, and -W for its extensions. */
+/** mawk has its own option parser: each option is a single letter, and -W introduces mawk's extensions. */
 function* mawkAnswers(tool: Context): Sys<number | undefined> {
   const [first = '', second = ''] = tool.args;
   if (/^-W ?v/.test(first + second)) yield* tool.print(MAWK_VERSION);

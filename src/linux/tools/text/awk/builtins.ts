@@ -103,7 +103,7 @@ const BIT_FUNCTIONS: ReadonlyMap<string, (x: bigint, y: bigint) => bigint> = new
   ['or', (x, y) => x | y],
   ['xor', (x, y) => x ^ y],
   ['compl', (x) => ~x],
-  // The CPU uses only the low six bits of a shift count.
+  // Mask the shift count to its low six bits, as the CPU does for real BusyBox awk.
   ['lshift', (x, y) => x << (y & 63n)],
   ['rshift', (x, y) => x >> (y & 63n)],
 ]);

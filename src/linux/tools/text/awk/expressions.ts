@@ -61,7 +61,10 @@ export class ExpressionReader {
     return this.advance().text;
   }
 
-  /** Parses a bracketed expression, where the outer restrictions do not apply. */
+  /**
+   * Parses an expression inside parentheses or brackets, where `>` and `in` are ordinary operators even if
+   * the enclosing context treats them specially.
+   */
   private inner<T>(read: () => T): T {
     const { plainGreater, plainIn } = this;
     this.plainGreater = false;
@@ -145,7 +148,7 @@ export class ExpressionReader {
     return left;
   }
 
-  /** `command | getline [variable]`, any number of times. */
+  /** Parses any number of `| getline [variable]` suffixes after a command expression. */
   private commandGetline(first: Expr): Expr {
     let left = first;
     while (this.is('|')) {

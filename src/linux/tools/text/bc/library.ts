@@ -50,7 +50,7 @@ function logarithm(x: Decimal, places: number): Decimal {
   if (x.units <= 0n) return negate({ units: 10n ** BigInt(places), scale: 0 });
   let scaled = x;
   let factor = 2;
-  // Take square roots to bring the value near 1, where the series converges quickly.
+  // Take square roots to bring the value near 1, where the series for the logarithm converges quickly.
   while (compare(scaled, TWO) >= 0 || compare(scaled, divide(ONE, TWO, 1)) <= 0) {
     scaled = squareRoot(withScale(scaled, places), places);
     factor *= 2;

@@ -101,7 +101,7 @@ function* onward(
   else yield* each(evaluate(f, scope, input), visit);
 }
 
-/** True if a filter evidently has exactly one result. */
+/** True if a filter's syntax alone shows that it produces exactly one result. */
 function isSingle(f: Filter, scope: Scope): boolean {
   switch (f.kind) {
     case 'identity':
@@ -450,7 +450,7 @@ function* readMore(key: string, scope: Scope): Results {
   }
 }
 
-/** Every combination of the arguments' values. */
+/** Yields every combination of the values that the argument filters produce (their Cartesian product). */
 function* product(args: readonly Filter[], scope: Scope, input: Json): Stream<Json[]> {
   if (args.length === 0) {
     yield [];

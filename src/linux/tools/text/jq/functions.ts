@@ -101,7 +101,7 @@ function flatten(v: readonly Json[], depth: number): Json[] {
   return flat;
 }
 
-/** Indexes, sorted by their corresponding keys. */
+/** Returns the indexes of the array `v`, sorted by the corresponding keys in `by`. */
 function order(v: readonly Json[], by: Json): number[] {
   const given = list(by);
   return v.map((_, i) => i).sort((a, b) => compareJson(given[a]!, given[b]!) || a - b);

@@ -138,7 +138,7 @@ function all(text: string): Json[] {
   return out;
 }
 
-/** Finds the first undefined name. */
+/** Finds the first name that a jq program uses without defining it. */
 function unknown(f: unknown, scope: Scope, bound: ReadonlySet<string>): string | undefined {
   if (typeof f !== 'object' || f === null) return undefined;
   if (Array.isArray(f)) {
@@ -193,7 +193,7 @@ interface Source {
 
 /** CPU time to apply a filter once. */
 const STEP_US = 5;
-/** Approximate size of one result in a list. */
+/** Approximate memory used by one result that is collected into an array. */
 const RESULT_BYTES = 64;
 
 class Runner {

@@ -154,7 +154,7 @@ export function getPath(value: Json, path: readonly Json[]): Json {
   return at;
 }
 
-/** Maximum number of array elements or path steps. */
+/** Limits on the length of an array and on the number of steps in a path. */
 const ELEMENTS_MAX = 1 << 23;
 export const PATH_MAX = 1500;
 

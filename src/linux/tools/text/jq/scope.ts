@@ -14,15 +14,15 @@ export interface Closure {
   readonly filter: Filter;
   readonly scope: Scope;
   readonly parameters: readonly string[];
-  /** True for a function argument that has exactly one result. */
+  /** True for a jq function argument that always produces exactly one value. */
   readonly isSingle?: boolean;
 }
 
-/** Progress counters for a whole run. */
+/** Counters of the work and memory used by one run of a jq program. */
 export interface Pace {
   /** Number of filters applied since evaluation last paused. */
   steps: number;
-  /** Results held in lists that are still being built. */
+  /** Number of results held in arrays that are still being built, used to estimate memory usage. */
   gathered: number;
 }
 
@@ -37,7 +37,7 @@ export class Scope {
     readonly functions: ReadonlyMap<string, Closure>,
     /** Function call depth. */
     readonly depth: number = outer?.depth ?? 0,
-    /** Reads the next input. */
+    /** Reads the next JSON value from jq's input. */
     readonly more: () => Json | undefined = outer?.more ?? (() => undefined),
     readonly pace: Pace = outer?.pace ?? { steps: 0, gathered: 0 },
   ) {}

@@ -6,7 +6,7 @@
 
 export class Wait {}
 
-/** Signals that a filter has been running for a long time. */
+/** Yielded by a long-running jq filter to pause evaluation and return control to the caller. */
 export const PAUSED = new Wait();
 
 /** A request to compute a stream's next result on a separate stack. */
@@ -20,10 +20,10 @@ class Pull<T> extends Wait {
 }
 
 export type Stream<T> = Generator<T | Wait, void, undefined>;
-/** A value computed from streams, which may suspend. */
+/** A computation that reads from streams and returns one value. It may be suspended along the way. */
 export type Waiting<T> = Generator<Wait, T, undefined>;
 
-/** Runs a stream on a separate stack. */
+/** Evaluates a stream of jq results on a separate call stack. */
 export function* apart<T>(stream: Stream<T>): Stream<T> {
   for (;;) {
     const pull = new Pull(stream);

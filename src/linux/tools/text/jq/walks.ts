@@ -51,7 +51,7 @@ export function* follow(start: Result, visit: (item: Result) => Waiting<Step>): 
   }
 }
 
-/** All results of a stream. */
+/** Collects all results of a jq filter's output stream into an array. */
 export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
   const all: T[] = [];
   let units = 0;

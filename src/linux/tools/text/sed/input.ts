@@ -15,7 +15,7 @@ export class SedInput {
     private readonly paths: readonly string[],
     /** Line terminator: NUL with -z. */
     private readonly end: string,
-    /** Whether output must be flushed immediately. */
+    /** Whether sed's output must be flushed immediately. */
     private readonly isSeen: boolean,
   ) {}
 

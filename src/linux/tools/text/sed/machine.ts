@@ -59,7 +59,7 @@ export class SedMachine {
     }
   }
 
-  /** Starts a new output file. */
+  /** Resets the output state for a new output file, so that no pending line terminator is written to it. */
   beginOutput(): void {
     this.needsEnd = false;
   }
@@ -300,7 +300,7 @@ export class SedMachine {
     }
   }
 
-  /** Files for w are created before the first line is read. */
+  /** Opens the output files of sed's `w` commands, which are created before the first input line is read. */
   *openFiles(): Sys<void> {
     for (const c of this.commands) {
       const path = 'wW'.includes(c.name) ? c.text : (c.substitution?.file ?? '');

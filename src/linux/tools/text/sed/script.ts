@@ -34,7 +34,10 @@ export interface Command {
   readonly table?: ReadonlyMap<string, string>;
   /** For `{`: the index of the matching `}`. */
   end?: number;
-  /** Whether the range is active, and its last line if known. */
+  /**
+   * For a command with an address range: whether the current line is inside the range, and the range's last
+   * line if known.
+   */
   active?: boolean;
   until?: number;
 }
@@ -271,7 +274,7 @@ export class ScriptReader {
       if (lead.includes('\\')) return '';
       throw this.fault("expected \\ after `a', `c' or `i'");
     }
-    // A backslash preserves the whitespace after it.
+    // In the text of an `a`, `i` or `c` command, a leading backslash preserves the whitespace after it.
     if (!lead.includes('\\')) this.skip(/\\/y);
     const text = this.skip(/(?:\\[^]|[^\\\n])*/y);
     this.skip(/\\?\n?/y);
