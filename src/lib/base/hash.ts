@@ -104,7 +104,7 @@ export class Fingerprint {
   }
 }
 
-/** Hashes a field name to one word. There are few names, so the results are cached. */
+/** Hashes a field name to a 32-bit integer. There are few names, so the results are cached. */
 function wordOfKey(key: string): number {
   const known = keyWords.get(key);
   if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-/** Tests that Compose files that the real client would download are rejected as remote files. */
+/** Tests that remote Compose files, which the real client would download, are rejected. */
 import { expect, test } from 'vitest';
 import { runConfig } from './run-config';
 

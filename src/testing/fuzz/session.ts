@@ -49,9 +49,9 @@ const QUIT_KEYS = [
   // Send `q` without ^C, because ^C discards the input typed before it.
   'q',
   '\u0018n\u0003',
-  // For nano run in a loop over several files: it asks whether to save each one.
+  // Keys that quit nano without saving, repeated in case a shell loop starts it for several files.
   '\u0018n'.repeat(12) + '\u0003',
-  // For vi run in a loop: it must also be quit once per iteration.
+  // Keys that quit vi without saving, repeated in case a shell loop starts it again.
   '\u001b\u001b:q!\r'.repeat(12) + '\u0003',
   '\u0004\u0003',
   '\u0010\u0011\u0003',

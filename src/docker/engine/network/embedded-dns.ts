@@ -7,7 +7,7 @@ import type { Runtime } from '../../../lib/base';
 import type { NameAnswer, NameServer, RecordType } from '../../../linux/kernel';
 import type { ContainerState, NetworkRecord } from './records';
 
-/** The part of the controller that the DNS server needs. */
+/** The part of the network controller that the DNS server needs. */
 export interface NameSource {
   readonly runtime: Runtime;
   networkById(id: string): NetworkRecord | undefined;
