@@ -70,7 +70,10 @@ export class HttpReader {
     return NO_BYTES;
   }
 
-  /** Bytes received after the message, or an incomplete head. */
+  /**
+   * Bytes received after the end of the HTTP message. If the start line and headers are still incomplete, the
+   * part of them received so far.
+   */
   get rest(): Uint8Array {
     return this.pending;
   }

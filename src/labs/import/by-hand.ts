@@ -27,7 +27,7 @@ const IDS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Acts as the reader of an imported lesson: follows its instructions and produces the lines of the lab's
+ * Simulates a student who follows the instructions of an imported lesson, and produces the lines of the lab's
  * solution.
  */
 export class Hands {
@@ -39,7 +39,7 @@ export class Hands {
   /** The database admin password that the lesson set. */
   private password: string | undefined;
 
-  /** Directory of the most recently written Dockerfile, until the lesson or the reader changes directory. */
+  /** Directory of the most recently written Dockerfile, until the lesson or the student changes directory. */
   private project: string | undefined;
   private hasMoved = false;
   /**

@@ -17,7 +17,10 @@ export interface NewNamespaces {
   readonly places: ((place: VfsPath) => VfsPath) | undefined;
 }
 
-/** A process's namespaces, with new ones of the given kinds (`create_new_namespaces`). */
+/**
+ * Creates namespaces of the given kinds, and returns them together with the process's existing namespaces of
+ * the other kinds (`create_new_namespaces`).
+ */
 export function newNamespaces(
   kernel: Kernel,
   process: Process,

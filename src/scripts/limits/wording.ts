@@ -119,8 +119,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'companion.py': '',
     'dictionary keys whose __hash__ or __eq__ blocks or runs for a long time':
       'Dictionary keys whose `__hash__` or `__eq__` blocks or runs for a long time',
-    'calling __hash__ or __eq__ of a dictionary key before the program starts':
-      "Calling a dictionary key's `__hash__` or `__eq__` before the program starts",
+    'calling __hash__ or __eq__ of a dictionary key before the program starts': '',
     'products of more than 100,000 factors':
       '`math.factorial` and similar functions with more than 100,000 factors',
     'ranges of 2^53 values or more': 'Random integers from a range of 2^53 values or more',
@@ -301,7 +300,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'linuxkit: build with a URL': '`linuxkit build` with a URL',
     'linuxkit: build with the key ...': '`linuxkit build` with some configuration keys',
     'linuxkit: linuxkit pulling ... while Docker has another image of that name':
-      '`linuxkit` pulling an image when Docker has a different image with the same name',
+      '`linuxkit build` with a registry image whose name is also used by a locally built image',
     'linuxkit: linuxkit without a running Docker engine':
       '`linuxkit` without a running Docker engine',
     'linuxkit: only "linuxkit build" is supported, and its output cannot be booted':
@@ -312,7 +311,8 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'nslookup: queries other than address lookups': '`drill` queries other than address lookups',
     'nslookup: without a name': '`dig` and `host` without a name',
     'packers: --list': '`xz --list`',
-    'perl: full Perl programs': '`perl` with full programs',
+    'perl: full Perl programs':
+      '`perl` script files, and one-liners that do more than substitute, transliterate, select or print lines',
     'programs: zsh syntax': '`zsh` syntax',
     'system-info: -x': '`mountpoint -x`',
     'system-info: b: block devices': '`mknod` for block devices',
@@ -320,7 +320,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'sysctl: -p': '`sysctl -p`',
     'systemctl: --help': '`dockerd --help`',
     'systemctl: -f': '`journalctl -f`',
-    'systemctl: without a unit name': '`systemctl` listing units',
+    'systemctl: without a unit name': 'Listing units by running `systemctl` without a command',
     'systemctl: matches': '`journalctl` with match arguments',
   },
 };

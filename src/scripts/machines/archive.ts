@@ -55,7 +55,10 @@ export function packsOfRelease(name: string): readonly string[] {
   return lists.flatMap(([, bytes]) => packsIn(strFromU8(bytes)));
 }
 
-/** Runs the release's own packing script in a temporary folder. Needs the npm registry. */
+/**
+ * Regenerates a release's npm package archives (packs) and returns them by name. Runs that release's own
+ * packing script in a temporary folder, which needs access to the npm registry.
+ */
 export function repack(name: string): Map<string, Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-repack-'));
   try {

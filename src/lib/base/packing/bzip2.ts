@@ -6,7 +6,7 @@ import { codeLengths, codesOf } from './bzip2-code-lengths';
 import { BLOCK_MAGIC, crcOfBlocks, crcWith, END_MAGIC, GROUP, RUN_A, RUN_B } from './bzip2-format';
 import { sortedRotations } from './rotations';
 
-/** The longest code that is written; decompressors accept longer ones. */
+/** Maximum Huffman code length that this compressor writes, in bits. Decompressors accept longer codes. */
 const CODE_MAX = 17;
 const ROUNDS = 4;
 const RUN_MAX = 255;

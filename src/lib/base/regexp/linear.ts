@@ -1,6 +1,6 @@
 /**
- * A linear-time RegExp for user-supplied patterns. The browser's own backtracks through every path and can
- * block its thread forever (`(a+)+$`). This one finishes in bounded time, and optionally follows POSIX
+ * A linear-time RegExp for user-supplied patterns. The browser's own RegExp backtracks through every path and
+ * can block its thread forever (`(a+)+$`). This one finishes in bounded time, and optionally follows POSIX
  * leftmost-longest rules. It works wherever a RegExp does, because `replace`, `matchAll` and `split` call its
  * `exec`. When little backtracking is possible, it delegates to the faster native matcher.
  */

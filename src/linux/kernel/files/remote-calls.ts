@@ -32,8 +32,10 @@ const REPEATABLE: ReadonlySet<Syscall['call']> = new Set([
 ]);
 
 /**
- * Returns the remote reply for `key`, aborting the current system call until it arrives. `send` is called
- * only once per key and system call. Callers that cannot block, such as the daemon, get ENOTSUP.
+ * Returns the reply of a filesystem's remote server (such as the SFTP server of an sshfs volume) to the
+ * request that `send` sends. If the reply hasn't arrived yet, aborts the current system call, which restarts
+ * when the reply arrives. `key` identifies the request across restarts, so that `send` is called only once
+ * per key and system call. Callers that cannot block, such as the daemon, get ENOTSUP.
  */
 export function askRemote<Answer>(
   kernel: Kernel,

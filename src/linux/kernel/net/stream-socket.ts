@@ -14,7 +14,7 @@ import type { NetNamespace } from './namespace';
 import type { Segment } from './segment';
 import { socketStat } from './socket-file';
 
-/** Buffer size per direction on each side. */
+/** Size of a stream socket's send buffer, and also of its receive buffer. */
 export const BUFFER_BYTES = 65536;
 const SEGMENT_BYTES_MAX = 16384;
 /** TCP_RTO_MIN, TCP_RTO_MAX and tcp_retries2 of Linux. */

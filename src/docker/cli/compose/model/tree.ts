@@ -29,7 +29,11 @@ export class TreePath<T = unknown> {
     return this.step?.item;
   }
 
-  /** Whether the table of path patterns has entries below this path. */
+  /**
+   * True if a pattern passed to `placesOf` can match a path below this one, as `services.*.ports` does below
+   * `services.web`. The patterns select the parts of a Compose file to transform or check, so a traversal can
+   * skip this subtree if the result is false.
+   */
   get leadsOn(): boolean {
     return this.step !== undefined && this.step.keys.size > 0;
   }
