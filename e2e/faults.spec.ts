@@ -117,7 +117,7 @@ test("a view that fails to render doesn't affect the others", async ({ page }) =
 test('a lazy chunk that fails to load shows an error in its place, and loads once it can', async ({
   page,
 }) => {
-  const code = /\/(RaftLens|Help)-.*\.js$/;
+  const code = /\/(RaftView|Help)-.*\.js$/;
   await page.route(code, (route) => route.abort());
   await openPage(page);
   await type(page, 'node1', 'echo kept', /\nkept\n/);

@@ -34,8 +34,14 @@ export async function drop(
   }
   const client = await page.context().newCDPSession(page);
   const data = { items: [], files: [join(folder, file)], dragOperationsMask: 1 };
-  for (const step of ['dragEnter', 'dragOver', 'drop'] as const)
-    await client.send('Input.dispatchDragEvent', { type: step, x: 600, y: 300, data });
+  const send = (type: 'dragEnter' | 'dragOver' | 'drop') =>
+    client.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
+  await send('dragEnter');
+  await send('dragOver');
+  // Like a real pointer, keep moving until the page has reacted.
+  await expect(page.locator('.drop-over')).toBeVisible();
+  await send('dragOver');
+  await send('drop');
   // Clean up at exit: the browser reads the folder only when the page asks for it, which may be much later.
   process.once('exit', () => rmSync(outer, { recursive: true }));
 }

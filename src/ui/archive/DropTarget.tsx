@@ -27,10 +27,13 @@ function useDropping(): void {
       const file = files[0];
       void import('./take-drop').then(({ takeDrop }) => takeDrop(file, entries));
     };
+    // When the element under the pointer changes, `dragenter` decides whether a drop is accepted.
+    addEventListener('dragenter', over);
     addEventListener('dragover', over);
     addEventListener('dragleave', leave);
     addEventListener('drop', drop);
     return () => {
+      removeEventListener('dragenter', over);
       removeEventListener('dragover', over);
       removeEventListener('dragleave', leave);
       removeEventListener('drop', drop);

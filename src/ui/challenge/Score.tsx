@@ -4,7 +4,8 @@ import { stepDone, type Lab, type LabProgress } from '../../labs';
 import { noteLab, readRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
 import { currentMode } from '../state/cluster';
-import { COMMANDS_KEPT, useCommands } from '../state/command-store';
+import { useCluster } from '../state/cluster-store';
+import { COMMANDS_KEPT, linesUnderWay, useCommands } from '../state/command-store';
 import './challenge.css';
 import { countCommands, countOfSolution } from './count';
 
@@ -31,9 +32,13 @@ function Counts({ lab, progress }: Props) {
   useEffect(() => {
     const isJustDone = isDone && !wasDone.current;
     wasDone.current = isDone;
-    if (!isJustDone || !isKnown || count >= (fewest ?? Infinity)) return;
-    setFewest(count);
-    if (!isForeign) noteLab(lab.id, { fewest: count });
+    if (!isJustDone || !isKnown) return;
+    // A check script can report success before the page has logged the command that solved the challenge.
+    const unlogged = useCluster.getState().nodes.flatMap(({ name }) => linesUnderWay(name));
+    const total = count + countCommands(unlogged);
+    if (total >= (fewest ?? Infinity)) return;
+    setFewest(total);
+    if (!isForeign) noteLab(lab.id, { fewest: total });
   }, [isDone, isKnown, count, fewest, isForeign, lab.id]);
   const usual = countOfSolution(lab);
   return (
