@@ -9,7 +9,7 @@
  */
 import { SimulationLoop, parseRun, serialiseRun } from '../sim/loop';
 import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim/loop';
-import { jsonRequest, type ApiRequest, type LookAnswer } from '../api';
+import type { ApiRequest, LookAnswer } from '../api';
 import { NO_BYTES } from '../lib/base';
 import { attempt } from './attempt';
 import type { ClockState, RunPart, Speed } from './cluster-host';
@@ -32,6 +32,7 @@ import { TaskTurn } from './task-turn';
 import { TerminalLog } from './terminal-log';
 import { FlowControl } from './flow-control';
 import { UpdateMaker } from './update-maker';
+import { checkWritten } from './written-file';
 
 /** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
 const SLICE_MS = 10;
@@ -176,15 +177,9 @@ export class ClusterDriver implements ClusterControl {
       this.leaveKnownRun();
       this.loop.give(node, { kind: 'write-file', path, data, mode });
     });
-    // A `write-file` input gets no response, so read the file back to check the result. Skip the check on a
-    // frozen node, which processes the input later.
+    // A frozen node processes the input later, so there is nothing to check yet.
     if (this.loop.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
-    const query = `path=${encodeURIComponent(path)}&offset=${data.length}`;
-    const { status, headers } = await this.look(node, jsonRequest('GET', `/xray/files?${query}`));
-    if (status === 200 && headers['Content-Type'] === 'application/json')
-      throw new Error(`${path} is a folder.`);
-    if (status >= 400)
-      throw new Error(`${path} cannot be written. Check that no part of the path is a file.`);
+    await checkWritten((request) => this.look(node, request), path, data.length);
   }
 
   async look(node: string, request: ApiRequest): Promise<LookAnswer> {

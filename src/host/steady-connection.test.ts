@@ -25,7 +25,7 @@ it('marks notices as offline until the cluster is back, and keeps the last one',
   lose(LOST);
   await vi.waitFor(() => expect(seen).toHaveLength(4));
   expect(seen).toEqual([
-    { kind: 'notice', text: `${LOST}. Trying again ...`, offline: true },
+    { kind: 'notice', text: `${LOST}. Reconnecting…`, offline: true },
     { kind: 'notice', text: 'You are next.', offline: true },
     { kind: 'notice', text: 'Ten minutes left.', offline: true },
     { kind: 'notice', text: 'Ten minutes left.' },

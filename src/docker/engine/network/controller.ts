@@ -1,7 +1,6 @@
 /**
  * The network subsystem of one engine: networks, container endpoints, and this node's part of swarm networks.
- * Models libnetwork's `controller.go`, along with moby's `daemon/network.go` and
- * `daemon/container_operations.go`.
+ * Models libnetwork's `controller.go`, and moby's `daemon/network.go` and `daemon/container_operations.go`.
  */
 import {
   FORGETS_SANDBOX,
@@ -208,10 +207,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return matches.length === 1 ? matches[0] : undefined;
   }
 
-  /**
-   * Describes an ambiguous reference: how many networks match, and by what. Networks with the same name can
-   * only be distinguished by ID.
-   */
+  /** Describes an ambiguous reference: how many networks match it, and whether by name or by ID. */
   ambiguity(reference: string): string | undefined {
     if (this.networks.has(reference)) return undefined;
     const all = [...this.networks.values()];
