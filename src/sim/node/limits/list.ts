@@ -118,19 +118,18 @@ version is installed); Packages that Drydock doesn't include (a placeholder is i
 pkg; publish; query; repo; search; shrinkwrap; star; stars; team; The interactive prompts of npm
 init; token; unpublish; unstar; up; update; upgrade; version; view; whoami
 
-python: aifc; antigravity; asynchat; Asynchronous generators; asyncore; audioop; binhex; Calling a
-dictionary key's __hash__ or __eq__ before the program starts; cgi; cgitb; chunk; codeop;
-compileall; cProfile; crypt; ctypes; curses; Dictionary keys whose __hash__ or __eq__ blocks or
-runs for a long time; dis; distutils; encodings; ensurepip; fcntl; ftplib; genericpath; idlelib;
-imaplib; imghdr; imp; Installing a local project that contains no Python module; lib2to3; mailbox;
-mailcap; math.factorial and similar functions with more than 100,000 factors; mmap; modulefinder;
-msilib; msvcrt; netrc; nis; nntplib; nt; ntpath; nturl2path; opcode; os.fork() in a callback from
-built-in code; ossaudiodev; pickletools; pipes; plistlib; poplib; profile; pstats; pty;
-py_compile; pyclbr; pydoc; pydoc_data; pyexpat; python --help; quopri; Random integers from a
-range of 2^53 values or more; rlcompleter; smtpd; sndhdr; spwd; sre_compile; sre_constants;
-sre_parse; stringprep; sunau; symtable; syslog; tabnanny; telnetlib; this; tkinter; token; trace;
-tracemalloc; turtledemo; UDP sockets; uu; venv; wave; webbrowser; Wheels that contain native code;
-winreg; winsound; xdrlib; xmlrpc; zipapp
+python: aifc; antigravity; asynchat; Asynchronous generators; asyncore; audioop; binhex; cgi;
+cgitb; chunk; codeop; compileall; cProfile; crypt; ctypes; curses; Dictionary keys whose __hash__
+or __eq__ blocks or runs for a long time; dis; distutils; encodings; ensurepip; fcntl; ftplib;
+genericpath; idlelib; imaplib; imghdr; imp; Installing a local project that contains no Python
+module; lib2to3; mailbox; mailcap; math.factorial and similar functions with more than 100,000
+factors; mmap; modulefinder; msilib; msvcrt; netrc; nis; nntplib; nt; ntpath; nturl2path; opcode;
+os.fork() in a callback from built-in code; ossaudiodev; pickletools; pipes; plistlib; poplib;
+profile; pstats; pty; py_compile; pyclbr; pydoc; pydoc_data; pyexpat; python --help; quopri;
+Random integers from a range of 2^53 values or more; rlcompleter; smtpd; sndhdr; spwd;
+sre_compile; sre_constants; sre_parse; stringprep; sunau; symtable; syslog; tabnanny; telnetlib;
+this; tkinter; token; trace; tracemalloc; turtledemo; UDP sockets; uu; venv; wave; webbrowser;
+Wheels that contain native code; winreg; winsound; xdrlib; xmlrpc; zipapp
 
 pip: Checking the hashes of the packages that Drydock includes; Package indexes that aren't HTTP
 URLs; Packages that Drydock doesn't include (a placeholder is installed); The confirmation prompt
@@ -284,10 +283,11 @@ chroot --userspec with names instead of numeric IDs; chrt, ionice and taskset on
 (-p); cowsay with other animals; cpio -p; curl --help; dig and host without a name; dockerd
 --help; dpkg queries about the packages of the base system; drill queries other than address
 lookups; file -i; httping with HTTPS; iptables commands that change rules; journalctl -f;
-journalctl with match arguments; linuxkit build with a URL; linuxkit build with some configuration
-keys; linuxkit commands other than build, and booting the result; linuxkit pulling an image when
-Docker has a different image with the same name; linuxkit without a running Docker engine; lsns
-for a single namespace; mknod for block devices; mountpoint -x; nc -u (netcat over UDP); perl with
-full programs; sed scripts that use the e command; sl without a terminal; sysctl -p; systemctl
-listing units; xz --list; zsh syntax
+journalctl with match arguments; linuxkit build with a registry image whose name is also used by a
+locally built image; linuxkit build with a URL; linuxkit build with some configuration keys;
+linuxkit commands other than build, and booting the result; linuxkit without a running Docker
+engine; Listing units by running systemctl without a command; lsns for a single namespace; mknod
+for block devices; mountpoint -x; nc -u (netcat over UDP); perl script files, and one-liners that
+do more than substitute, transliterate, select or print lines; sed scripts that use the e command;
+sl without a terminal; sysctl -p; xz --list; zsh syntax
 `;
