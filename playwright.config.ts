@@ -47,7 +47,7 @@ export default defineConfig({
   // Three nodes start in their own workers, which is slow on two busy cores.
   expect: { timeout: 30_000 },
   // Tests spend as much time waiting for virtual time as using the CPU.
-  workers: 2,
+  workers: 3,
   // A busy machine can stall a page. The test driver names every test that needed its retry.
   retries: 1,
   fullyParallel: true,

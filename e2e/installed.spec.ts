@@ -7,10 +7,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
 import { nameOfCommit } from '../src/scripts/machines/name';
+import { isFull, sample } from '../src/testing/sample';
 import { Installed, ROOT } from './installed';
 import type { Program } from './program';
 import { openPage, type } from './terminal';
-import { FULL_ONLY, inThird } from './thirds';
+import { FULL_ONLY } from './thirds';
 
 const GOLDEN = join(ROOT, 'e2e/golden/332bc3f9');
 const DRYDOCK = 'npm exec --no -- drydock';
@@ -46,49 +47,41 @@ test('installed from a tarball, it forms a swarm', async ({ page }) => {
   await works(page);
 });
 
-test(
-  'installed from a git URL, it forms a swarm and runs what 332bc3f9 ran',
-  FULL_ONLY,
-  async ({ page }) => {
+test('the installed package runs what 332bc3f9 ran', FULL_ONLY, async () => {
+  installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
+  installed.copy(join(GOLDEN, 'program.test.mjs'), 'program.test.mjs');
+  const report = installed.node('--test', '--test-reporter=tap', 'program.test.mjs');
+  expect(report).toContain('# pass 3\n# fail 0');
+
+  installed.copy(join(GOLDEN, 'own-lab'), 'own-lab');
+  const labs = installed.start(`${DRYDOCK} labs own-lab`);
+  expect(await labs.ended, labs.output).toBe(0);
+  expect(labs.output).toMatch(/\n2 proved, 0 failed\n$/);
+});
+
+/** Each of these installs all dependencies and builds from nothing, which takes minutes. */
+const FROM_A_FRESH_CLONE = Object.entries<(page: Page) => Promise<void>>({
+  'installed from a git URL, it forms a swarm': async (page) => {
     installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
     await works(page);
-
-    installed.copy(join(GOLDEN, 'program.test.mjs'), 'program.test.mjs');
-    const report = installed.node('--test', '--test-reporter=tap', 'program.test.mjs');
-    expect(report).toContain('# pass 3\n# fail 0');
-
-    installed.copy(join(GOLDEN, 'own-lab'), 'own-lab');
-    const labs = installed.start(`${DRYDOCK} labs own-lab`);
-    expect(await labs.ended, labs.output).toBe(0);
-    expect(labs.output).toMatch(/\n2 proved, 0 failed\n$/);
   },
-);
-
-test(
-  'npm pack works in a fresh clone',
-  { tag: [FULL_ONLY.tag, inThird(0).tag] },
-  async ({ page }) => {
+  'npm pack works in a fresh clone': async (page) => {
     installed.installTarball(installed.pack(installed.clone()));
     await works(page);
   },
-);
-
-test(
-  'npm start works in a fresh clone',
-  { tag: [FULL_ONLY.tag, inThird(1).tag] },
-  async ({ page }) => {
+  'npm start works in a fresh clone': async (page) => {
     await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
   },
-);
-
-test(
-  'the last commit can be archived as a release',
-  { tag: [FULL_ONLY.tag, inThird(2).tag] },
-  async () => {
+  'the last commit can be archived as a release': async () => {
     const clone = installed.clone();
     const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
     expect(await keep.ended, keep.output).toBe(0);
     const archive = `src/scripts/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
     expect(existsSync(join(clone, archive))).toBe(true);
   },
-);
+});
+const ONE_OF_FOUR = { oneIn: 4, oneInFull: 4, pathOf: () => 'src/scripts/package' };
+const PLAYED = isFull()
+  ? sample('builds in a fresh clone', FROM_A_FRESH_CLONE, ONE_OF_FOUR)
+  : FROM_A_FRESH_CLONE;
+for (const [title, run] of PLAYED) test(title, FULL_ONLY, ({ page }) => run(page));

@@ -5,6 +5,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
 import { root } from '../../src/scripts/install.mjs';
+import { BENCHMARKS } from '../../src/testing/bench/names';
+import { FUZZERS } from '../../src/testing/fuzz/fuzzers';
+import { sample } from '../../src/testing/sample';
 import { Program } from '../program';
 
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
@@ -12,13 +15,19 @@ const DRYDOCK = 'node src/bin/command.js';
 const GOLDEN = 'e2e/golden/332bc3f9';
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
+const A_THIRD = { oneIn: 3, oneInFull: 3 };
+const SOME_BENCHMARKS = sample('benchmarks', BENCHMARKS, A_THIRD).join(' ');
+const SOME_FUZZERS = sample('fuzzers', FUZZERS, A_THIRD).join(' ');
 
 /** The slowest commands come first, so that the two parallel lanes finish together. */
 const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: number])[] = [
-  ['npm run bench -- --quick', /page load to the first prompt, cold +\d+ ms/],
+  [
+    `npm run bench -- page ${SOME_BENCHMARKS} --quick`,
+    /page load to the first prompt, cold +\d+ ms/,
+  ],
   ['npm run check -- src/scripts/suite/reports.ts', PASSED],
   ['npm run test:browsers -- chromium', PASSED],
-  ['npm run test:fuzz -- --seeds 1 --lines 5', PASSED],
+  [`npm run test:fuzz -- ${SOME_FUZZERS} --seeds 1 --lines 5`, PASSED],
   ['npm run gen:packs', /make\.ts/],
   [`npm run build -- --outDir "${scratch}/dist" --emptyOutDir`, /built in/],
   ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],

@@ -12,6 +12,7 @@ import { measureFirstRun } from './bench/first-run';
 import { measureGossip } from './bench/gossip';
 import { measureImages } from './bench/images';
 import { measureInterpreters } from './bench/interpreters';
+import type { BENCHMARKS } from './bench/names';
 import { measurePage } from './bench/page';
 import { measureQueue } from './bench/queue';
 import { measureRaft } from './bench/raft';
@@ -22,7 +23,7 @@ import { measureServe } from './bench/serve';
 import { exitOnHelp } from './usage';
 
 /** Measurements by name, in the order of the table. */
-const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
+const MEASUREMENTS: Readonly<Record<(typeof BENCHMARKS)[number], Measurement>> = {
   raft: measureRaft,
   elections: measureElections,
   gossip: measureGossip,

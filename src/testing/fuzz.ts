@@ -19,6 +19,7 @@ import { tryPlants } from './fuzz/contain/planted';
 import { runImageSeeds } from './fuzz/images/main';
 import { runPropertySeeds } from './fuzz/properties';
 import { FuzzFailure, FuzzSession, formSwarm, type Given } from './fuzz/session';
+import { FUZZERS } from './fuzz/fuzzers';
 import { parseCommandLine } from './usage';
 
 const DEFAULT_SEEDS = '1..500';
@@ -32,7 +33,6 @@ const HANG_MS = 120_000;
 /** Number of distinct swarms to create. Each seed reuses one of them. */
 const SWARMS = 4;
 
-const KINDS = ['lines', 'cluster', 'images', 'contain', 'properties'];
 /**
  * Maximum number of seeds for `properties` when no kind is named on the command line; each seed takes ten
  * seconds.
@@ -158,8 +158,8 @@ function runPlants(): number {
   return wrong.length > 0 ? 1 : 0;
 }
 
-const kinds = positionals.length > 0 ? positionals : KINDS;
-const unknown = kinds.some((kind) => !KINDS.includes(kind));
+const kinds = positionals.length > 0 ? positionals : FUZZERS;
+const unknown = kinds.some((kind) => !FUZZERS.includes(kind));
 
 if (!(from >= 0) || !(to >= from) || !(lines >= 1) || unknown) {
   console.error(USAGE);
