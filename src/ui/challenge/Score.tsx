@@ -5,7 +5,7 @@ import { noteLab, readRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { COMMANDS_KEPT, linesUnderWay, useCommands } from '../state/command-store';
+import { COMMANDS_KEPT, pendingLines, useCommands } from '../state/command-store';
 import './challenge.css';
 import { countCommands, countOfSolution } from './count';
 
@@ -32,11 +32,10 @@ function Counts({ lab, progress }: Props) {
   useEffect(() => {
     const isJustDone = isDone && !wasDone.current;
     wasDone.current = isDone;
-    if (!isJustDone || !isKnown) return;
     // A check script can report success before the page has logged the command that solved the challenge.
-    const unlogged = useCluster.getState().nodes.flatMap(({ name }) => linesUnderWay(name));
+    const unlogged = useCluster.getState().nodes.flatMap(({ name }) => pendingLines(name));
     const total = count + countCommands(unlogged);
-    if (total >= (fewest ?? Infinity)) return;
+    if (!isJustDone || !isKnown || total >= (fewest ?? Infinity)) return;
     setFewest(total);
     if (!isForeign) noteLab(lab.id, { fewest: total });
   }, [isDone, isKnown, count, fewest, isForeign, lab.id]);
