@@ -79,8 +79,8 @@ test('a test sends traffic and reads its counts', async () => {
     await swarm.exec('docker kill web');
     await swarm.wait('at least 5 requests failed');
     const { answered, failed } = await swarm.traffic();
-    expect(answered).toBeGreaterThanOrEqual(20);
-    expect(failed).toBeGreaterThanOrEqual(5);
+    expect(answered['nginx:alpine']).toBeGreaterThanOrEqual(20);
+    expect(failed['refused']).toBeGreaterThanOrEqual(5);
   } finally {
     await swarm.stop();
   }

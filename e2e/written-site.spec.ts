@@ -45,7 +45,7 @@ function filesOf(place: string): ReadonlyMap<string, string> {
 }
 
 test('the folder works under any path of a web server', async ({ page }) => {
-  expect(write(folder)).toMatch(/\d+ files, [\d.]+ MB/);
+  expect(write(folder)).toMatch(/\d+ files \([\d.]+ MB\)/);
   // The folder has the same files as the built page. Another test (offline.spec.ts) opens all of the page's
   // lazy-loaded parts from a subfolder.
   const built = filesOf('dist');
