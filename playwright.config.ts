@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
 import { FULL_ONLY, THIRDS } from './e2e/thirds';
 import { isFull, sample } from './src/testing/sample';
@@ -14,6 +15,15 @@ const LONG = [
 ];
 const now = sample('thirds of the long browser tests', THIRDS, { oneIn: 3, oneInFull: 3 });
 const later = LONG.filter((_files, third) => !now.includes(THIRDS[third]!)).flat();
+/** The other files all run in the full suite. One in four, so that each meets every third in turn. */
+const SHORT = readdirSync(new URL('e2e', import.meta.url))
+  .flatMap((file) => /^(.*)[.]spec[.]ts$/.exec(file)?.[1] ?? [])
+  .filter((name) => !LONG.flat().includes(name));
+const played = sample('files of other browser tests', SHORT, {
+  oneIn: 4,
+  pathOf: (name) => `e2e/${name}.spec.ts`,
+});
+later.push(...SHORT.filter((name) => !played.includes(name)));
 const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
 const laterTags = [
   ...THIRDS.filter((tag) => !now.includes(tag)),
