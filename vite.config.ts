@@ -13,7 +13,7 @@ import { nameOfFiles } from './src/scripts/machines/name.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 
 /** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
-const SOON = ['src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
+const SOON = ['src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that mock our modules. */

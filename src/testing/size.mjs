@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 
 const LIMIT = 350_000;
 /** Files that always load: the entry, the code that renders the page, and the first view. */
-const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
+const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 
 /** The files of a build and their gzipped sizes in bytes. */
 export function firstLoad(dist) {

@@ -136,7 +136,7 @@ function Desk() {
       </Boundary>
       <div className="app-centre">
         <Group orientation="vertical" groupRef={group}>
-          <Panel defaultSize="60%" minSize="15%" className="app-canvas">
+          <Panel defaultSize="72%" minSize="15%" className="app-canvas">
             <Canvas first={<First />} />
             <LazyInspector />
           </Panel>
@@ -146,7 +146,7 @@ function Desk() {
             label="Height of the terminals"
             className="app-separator"
           />
-          <Panel id="terminals" defaultSize="40%" minSize="15%" className="app-terminals">
+          <Panel id="terminals" defaultSize="28%" minSize="15%" className="app-terminals">
             <Boundary name="The terminals">
               <TerminalPanel />
             </Boundary>

@@ -1,5 +1,5 @@
 /** The canvas and its views: which lens is on the cluster now. */
-import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useIsPhone } from '../phone/use-is-phone';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
@@ -15,9 +15,6 @@ const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
 const Workshop = lazyPart(() => import('../workshop/Workshop').then((m) => m.Workshop));
 const RequestStrip = lazyPart(() => import('../traffic/RequestStrip').then((m) => m.RequestStrip));
 const VIEWS = viewList.map(([name, { title, load }]) => [name, title, lazyPart(load)] as const);
-
-/** What the names of the views take of the canvas; bars of lenses stand beside them. */
-const NAMES_WIDTH = { '--names-width': `${viewList.length * 73}px` } as CSSProperties;
 
 interface Props {
   /** Stands below the picture before anything was done. */
@@ -46,7 +43,7 @@ export function Canvas({ first, isFixed = false }: Props) {
     setView(VIEWS[(at + by + VIEWS.length) % VIEWS.length]![0]);
   };
   return (
-    <section className="canvas" aria-label="Cluster" style={isFixed ? undefined : NAMES_WIDTH}>
+    <section className="canvas" aria-label="Cluster">
       {!isFixed && (
         <div ref={names} className="canvas-views" role="tablist" aria-label="Views of the cluster">
           {VIEWS.map(([name, text]) => (

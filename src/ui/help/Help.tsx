@@ -1,7 +1,7 @@
 /** What the signs and keys mean, in a panel at the side that leaves the rest in reach. */
 import { useState } from 'react';
 import { X } from 'lucide-react';
-import { RankGlyph } from '../views/topology/RankGlyph';
+import { RankGlyph } from '../views/overview/RankGlyph';
 import { isMac, PALETTE_KEY } from '../state/page-keys';
 import { setHelp } from '../state/page-store';
 import './help.css';

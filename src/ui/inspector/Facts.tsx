@@ -3,7 +3,7 @@ import { useCommands, commandById } from '../state/command-store';
 import { select } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
 import { shortLine } from '../state/words';
-import { possible, type Action } from '../views/topology/actions';
+import { possible, type Action } from '../views/overview/actions';
 import { host } from '../state/cluster';
 import { chaos } from '../state/session';
 

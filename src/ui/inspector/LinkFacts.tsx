@@ -3,7 +3,7 @@ import type { LinkState } from '../../host';
 import { useCluster } from '../state/cluster-store';
 import { select } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
-import { linkActions } from '../views/topology/actions';
+import { linkActions } from '../views/overview/actions';
 import { Actions, Facts } from './Facts';
 
 const SHOWN = 12;

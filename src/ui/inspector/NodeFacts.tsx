@@ -4,7 +4,7 @@ import type { NodeState } from '../../host';
 import { clusterRecords } from '../state/session';
 import { useCluster } from '../state/cluster-store';
 import { lookInside, select } from '../state/page-store';
-import { nodeActions } from '../views/topology/actions';
+import { nodeActions } from '../views/overview/actions';
 import { Actions, Facts, type Fact } from './Facts';
 import { PortLinks } from './PortLinks';
 import { containerName, imageName } from '../state/words';

@@ -5,7 +5,7 @@ import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setView, type ObjectSelection } from '../state/page-store';
 import { containerName, imageName, imageOf } from '../state/words';
-import { showContainer } from '../views/containers/chosen';
+import { showContainer } from '../views/processes/chosen';
 import { stateOf } from '../views/host/model';
 import { lookAt, lookAtNode, setTab, type Target } from '../views/layers/layers-store';
 import { sizeText } from '../views/layers/sizes';

@@ -3,7 +3,7 @@ import type { Service } from '../../api';
 import { clusterRecords } from '../state/session';
 import { useCluster } from '../state/cluster-store';
 import { setView } from '../state/page-store';
-import { isWanted } from '../views/topology/facts';
+import { isWanted } from '../views/overview/facts';
 import { Cause, Facts, type Fact } from './Facts';
 import { PortLinks } from './PortLinks';
 import { imageOf } from '../state/words';

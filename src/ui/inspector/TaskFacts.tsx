@@ -3,7 +3,7 @@ import { clusterRecords } from '../state/session';
 import { useCluster } from '../state/cluster-store';
 import { select } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
-import { containerActions } from '../views/topology/actions';
+import { containerActions } from '../views/overview/actions';
 import { Actions, Cause, Facts, type Fact } from './Facts';
 import { imageOf } from '../state/words';
 

@@ -29,7 +29,7 @@ import { LAB_CATALOGUE } from '../../labs';
 import { openTabRun } from '../runs/tab-run';
 import { startDemo } from '../failures/start';
 import { viewList } from '../views/table';
-import { nodeActions, possible, clusterActions } from '../views/topology/actions';
+import { nodeActions, possible, clusterActions } from '../views/overview/actions';
 
 export interface PaletteItem {
   readonly group: string;

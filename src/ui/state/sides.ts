@@ -1,7 +1,7 @@
 /** Which managers can talk to which: the sides of a partition, and how long a cut-off leader still leads. */
 import type { NodeScreen, RaftScreen } from '../../api';
 import type { LinkState, NodeState } from '../../host';
-import { groupsOf } from '../views/topology/cut';
+import { groupsOf } from '../views/overview/cut';
 
 export interface Manager {
   readonly screen: NodeScreen;

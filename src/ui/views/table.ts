@@ -15,11 +15,13 @@ interface View {
   readonly parts?: Readonly<Record<string, () => void>>;
 }
 
+const overview = () => import('./overview/Overview').then((m) => m.Overview);
+
 export const VIEWS = {
   topology: {
     title: 'Topology',
     shows: 'machines, tasks, messages',
-    load: () => import('./topology/Topology').then((m) => m.Topology),
+    load: overview,
   },
   raft: {
     title: 'Raft',
@@ -34,12 +36,12 @@ export const VIEWS = {
   services: {
     title: 'Services',
     shows: 'what was wished, what runs',
-    load: () => import('./services/Services').then((m) => m.Services),
+    load: overview,
   },
   request: {
     title: 'Request',
     shows: 'hop by hop',
-    load: () => import('./request/Requests').then((m) => m.Requests),
+    load: overview,
   },
   layers: {
     title: 'Layers',
@@ -54,12 +56,12 @@ export const VIEWS = {
   containers: {
     title: 'Containers',
     shows: 'processes, namespaces, limits',
-    load: () => import('./containers/ContainerView').then((m) => m.ContainerView),
+    load: () => import('./processes/ContainerView').then((m) => m.ContainerView),
   },
   compose: {
     title: 'Compose',
     shows: "a project's services, who waits for whom, what up would change",
-    load: () => import('./compose/ComposeView').then((m) => m.ComposeView),
+    load: overview,
   },
   beyond: {
     title: 'Beyond',

@@ -1,8 +1,8 @@
 /** A service: how it stands, of which image, and why it has not started. */
 import { imageOf } from '../../state/words';
 import { PortLink } from '../../web/PortLink';
-import { showContainer } from '../containers/chosen';
-import { hueOf } from '../topology/facts';
+import { showContainer } from '../processes/chosen';
+import { hueOf } from '../overview/facts';
 import type { Need, ServiceView } from './project-view';
 
 interface CardProps {

@@ -3,7 +3,7 @@ import type { Service, Task } from '../../../api';
 import { clusterRecords } from '../../state/session';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
-import { discOf, hueOf, isWanted } from '../topology/facts';
+import { discOf, hueOf, isWanted } from '../overview/facts';
 import './services.css';
 import { Loop } from './Loop';
 import { slotsOf } from './slots';

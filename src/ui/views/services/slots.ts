@@ -1,6 +1,6 @@
 /** Tasks of a service by slot (by node, where it is global): those wanted now, and those before. */
 import type { Task } from '../../../api';
-import { isWanted } from '../topology/facts';
+import { isWanted } from '../overview/facts';
 
 export interface Slot {
   readonly slot: string;

@@ -50,7 +50,7 @@ const LEAST_ZOOM = 0.93;
 /** What stands around the picture: the names of the views, on a phone the tools below them. */
 function roomIn({ width, height }: Size) {
   const phone = width <= 720 && height > width;
-  const [x, top] = [phone ? 10 : 20, phone ? 104 : 64];
+  const [x, top] = [phone ? 10 : 20, phone ? 44 : 8];
   return { x, y: top, width: width - 2 * x, height: height - top - 8 };
 }
 

@@ -25,7 +25,7 @@ import { MachineCard, type MachineNode } from './MachineCard';
 import { MachineChip } from './MachineChip';
 import { ClusterTools } from './ClusterTools';
 import { arrange, arrangeHost, type Arrangement, type Size } from './layout';
-import './topology.css';
+import './overview.css';
 
 const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
 const TYPES: NodeTypes = {
@@ -39,7 +39,7 @@ const EDGE_TYPES: EdgeTypes = { link: LinkEdge };
 /** So much of a card that was moved stays in sight when there is less room. */
 const IN_SIGHT = 80;
 
-export function Topology() {
+export function Scene() {
   return (
     <ReactFlowProvider>
       <Diagram />

@@ -1,0 +1,31 @@
+/** The Overview: the scene, and next to it the panel of the current focus (Services, Request or Compose). */
+import type { ComponentType } from 'react';
+import { Boundary } from '../../faults/Boundary';
+import { lazyPart } from '../../faults/lazy-part';
+import { usePage, type View } from '../../state/page-store';
+import { Scene } from './Scene';
+import './frame.css';
+
+const PANELS: Partial<Record<View, readonly [name: string, Panel: ComponentType]>> = {
+  services: ['Services', lazyPart(() => import('../services/Services').then((m) => m.Services))],
+  request: ['Request', lazyPart(() => import('../request/Requests').then((m) => m.Requests))],
+  compose: ['Compose', lazyPart(() => import('../compose/ComposeView').then((m) => m.ComposeView))],
+};
+
+export function Overview() {
+  const [name, Panel] = usePage((s) => PANELS[s.view]) ?? [];
+  return (
+    <div className="overview">
+      <div className="overview-scene">
+        <Scene />
+      </div>
+      {Panel && (
+        <aside className="overview-focus" aria-label={name}>
+          <Boundary name={`The ${name} panel`} key={name}>
+            <Panel />
+          </Boundary>
+        </aside>
+      )}
+    </div>
+  );
+}
