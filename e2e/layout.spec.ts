@@ -1,0 +1,42 @@
+/**
+ * Every view fits at three window sizes, for clusters of different sizes and a large Compose project.
+ * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each in both themes, and `DRYDOCK_VIEWS=Raft,Gossip`
+ * selects views.
+ */
+import { test, type Page } from '@playwright/test';
+import { sample } from '../src/testing/sample';
+import { accessible } from './accessible';
+import { SIZES, expectToFit } from './layout';
+import { SCENES } from './scenes';
+import { VIEWS, openView, showPicture } from './views';
+
+const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
+const views = VIEWS.filter((view) => wanted?.split(',').includes(view) ?? true);
+
+async function saveScreenshots(page: Page, name: string): Promise<void> {
+  for (const theme of ['dark', 'light']) {
+    await page.evaluate((value) => (document.documentElement.dataset['theme'] = value), theme);
+    await page.screenshot({ path: `${folder}/${name}-${theme}.png`, animations: 'disabled' });
+  }
+}
+
+for (const [scene, prepare] of sample('layout scenes', Object.entries(SCENES), {
+  oneIn: 5,
+  oneInFull: 5,
+}))
+  test(`every view fits: ${scene}`, async ({ page }) => {
+    test.slow();
+    await prepare(page);
+    for (const size of SIZES) {
+      await page.setViewportSize(size);
+      await showPicture(page);
+      for (const view of views) {
+        await openView(page, view);
+        // A view loads its code and its data after it opens.
+        await page.waitForTimeout(500);
+        await expectToFit(page, `${view} at ${size.width}x${size.height}`);
+        if (folder) await saveScreenshots(page, `${scene}-${view}-${size.width}`);
+        if (size === SIZES[0]) await accessible(page);
+      }
+    }
+  });
