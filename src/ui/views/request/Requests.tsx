@@ -1,10 +1,12 @@
 /** Requests hop by hop: from the program that connects, through the mesh, to the container and back. */
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { OnlySimulated } from '../../canvas/OnlySimulated';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { formatClock } from '../../state/virtual-time';
+import { useChosenRequest } from './chosen';
 import { flowsOf, formatTime, targetOf, type Flow } from './flows';
+import { pathOf } from './path';
 import { Way } from './Way';
 import './request.css';
 
@@ -13,6 +15,10 @@ export function Requests() {
   const flows = useMemo(() => flowsOf(hops), [hops]);
   const [chosen, setChosen] = useState<string>();
   const flow = flows.find((f) => f.flow === chosen) ?? flows[0];
+  useEffect(() => {
+    useChosenRequest.setState({ request: flow && pathOf(flow, useCluster.getState().screens) });
+    return () => useChosenRequest.setState({ request: undefined });
+  }, [flow]);
   if (currentMode() === 'real' && !host().can.own) {
     return (
       <div className="lens-empty">

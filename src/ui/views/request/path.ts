@@ -1,0 +1,69 @@
+/** A request's path through the cluster, in terms of the objects that the scenes draw. */
+import type { ContainerSummary } from '../../../api';
+import { containerName } from '../../state/words';
+import type { ChosenRequest, PathContainer, PathFailure } from './chosen';
+import { lostOnTheWayTo, type Flow, type Hop } from './flows';
+
+/** The part of each node's state that names the objects on a path. */
+export type Nodes = Readonly<
+  Record<
+    string,
+    {
+      readonly address: string;
+      readonly containers: readonly Pick<ContainerSummary, 'Id' | 'Names' | 'Labels'>[];
+    }
+  >
+>;
+
+export function pathOf(flow: Flow, nodes: Nodes): ChosenRequest {
+  const first = flow.hops[0]!;
+  const published = flow.hops.find((hop) => hop.step === 'published-port');
+  const isOrigin = first.step === 'connect' || first.step === 'dns';
+  return {
+    ...flow,
+    nodes: [...new Set(flow.hops.map((hop) => hop.node))],
+    from: isOrigin ? findContainer(nodes, first.node, first.in) : undefined,
+    to: flow.hops.map((hop) => containerAt(hop, nodes)).findLast(Boolean),
+    port: published && { node: published.node, port: published.port },
+    failure: failureOf(flow, nodes),
+  };
+}
+
+function containerAt(hop: Hop, nodes: Nodes): PathContainer | undefined {
+  if ((hop.step !== 'bridge' && hop.step !== 'accept') || !hop.container) return undefined;
+  const { node, container: id } = hop;
+  const name = (hop.step === 'bridge' ? hop.into : hop.in) || id.slice(0, 12);
+  return findContainer(nodes, node, id) ?? { node, id, name, isTask: false };
+}
+
+function findContainer(nodes: Nodes, node: string, idOrName: string): PathContainer | undefined {
+  const found = nodes[node]?.containers.find(
+    ({ Id, Names }) =>
+      containerName(Names[0]) === containerName(idOrName) ||
+      (idOrName.length >= 12 && Id.startsWith(idOrName)),
+  );
+  if (!found) return undefined;
+  const isTask = found.Labels?.['com.docker.swarm.task.id'] !== undefined;
+  return { node, id: found.Id, name: containerName(found.Names[0]), isTask };
+}
+
+function failureOf(flow: Flow, nodes: Nodes): PathFailure | undefined {
+  if (flow.outcome === 'answered') return undefined;
+  const hop = flow.hops.findLastIndex((each) => failureLabel(each) !== undefined);
+  const failed = flow.hops[hop];
+  if (!failed || (failed.step === 'dns' && hop < flow.hops.length - 1)) return undefined;
+  const address = lostOnTheWayTo(flow);
+  return {
+    hop,
+    node: (flow.hops.findLast((each) => each.step !== 'timeout') ?? failed).node,
+    lostTo: Object.keys(nodes).find((name) => address !== '' && nodes[name]!.address === address),
+    label: failureLabel(failed)!,
+  };
+}
+
+function failureLabel(hop: Hop): string | undefined {
+  if (hop.step === 'timeout') return 'timed out';
+  if (hop.step === 'dns') return hop.addresses ? undefined : 'name not found';
+  if (hop.step !== 'refused') return undefined;
+  return hop.why === 'no-destination' ? 'no running task' : 'connection refused';
+}
