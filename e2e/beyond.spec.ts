@@ -5,6 +5,7 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, speed, type } from './terminal';
+import { openView } from './views';
 
 test('the Beyond view steps down to runc, shows one failure in three loops, and shows a system in layers', async ({
   page,
@@ -18,7 +19,7 @@ test('the Beyond view steps down to runc, shows one failure in three loops, and 
   await next.click();
   await expect(processes).toContainText('conmonrunc init');
 
-  await page.getByRole('button', { name: 'Control loops' }).click();
+  await openView(page, 'Swarm, Kubernetes and Mesos');
   const results = page.locator('.loop-lane output');
   await expect(results).toContainText(['18 s', '5 min 53 s', '84 s']);
   await page.getByLabel('tolerationSeconds').fill('0');
@@ -26,7 +27,7 @@ test('the Beyond view steps down to runc, shows one failure in three loops, and 
   await expect(results).toContainText(['with two', 'with two', 'never two']);
   await accessible(page);
 
-  await page.getByRole('button', { name: 'LinuxKit' }).click();
+  await openView(page, 'LinuxKit');
   await speed(page, '10×');
   const file = String.raw`printf 'services:\n- name: one\n  image: busybox\n' > a.yml`;
   await type(page, 'node1', `${file}; linuxkit build -f tar a.yml`, 'Create OCI config');

@@ -1,24 +1,13 @@
 /** Test helpers that exercise every lazy-loaded part of the page. */
 import { expect, type Page } from '@playwright/test';
 import { type } from './terminal';
-
-const VIEWS = [
-  'Raft',
-  'Gossip',
-  'Services',
-  'Request',
-  'Layers',
-  'Containers',
-  'Compose',
-  'Beyond',
-  'Topology',
-];
+import { VIEWS, openView } from './views';
 
 /** Opens every lazy-loaded part of the page. */
 export async function pressEverything(page: Page): Promise<void> {
   await type(page, 'node1', 'docker swarm init', 'join-token manager');
-  for (const view of VIEWS) {
-    await page.getByRole('tab', { name: view, exact: true }).click();
+  for (const view of [...VIEWS.slice(1), VIEWS[0]]) {
+    await openView(page, view);
     await expect(page.getByRole('tabpanel', { name: view })).not.toBeEmpty();
     if (view !== 'Raft') continue;
     await page.getByText('Why election timeouts are random').click();

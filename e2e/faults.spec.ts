@@ -4,6 +4,7 @@ import { accessible } from './accessible';
 import { listenToCluster, plantFaults, plantScreen } from './faults';
 import { enter, front, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
+import { openView } from './views';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;
@@ -102,12 +103,12 @@ test("a view that fails to render doesn't affect the others", async ({ page }) =
   await listenToCluster(page);
   await openPage(page);
   await prompt(page);
-  await page.getByRole('tab', { name: 'Raft' }).click();
+  await openView(page, 'Raft');
   // A malformed record: any component that renders it throws.
   await plantScreen(page, 'node3', { raft: { role: 'leader' } });
   await expect(page.locator('.boundary')).toContainText("by a fault of Drydock's own");
   await page.screenshot({ path: 'test-results/fault-view.png' });
-  await page.getByRole('tab', { name: 'Layers' }).click();
+  await openView(page, 'Layers');
   await expect(page.locator('.boundary')).toHaveCount(0);
   await page.getByRole('tab', { name: /^node1/ }).click();
   await enter(page, 'hostname');
@@ -121,7 +122,7 @@ test('a lazy chunk that fails to load shows an error in its place, and loads onc
   await page.route(code, (route) => route.abort());
   await openPage(page);
   await type(page, 'node1', 'echo kept', /\nkept\n/);
-  await page.getByRole('tab', { name: 'Raft' }).click();
+  await openView(page, 'Raft');
   const view = page.getByRole('tabpanel', { name: 'Raft' }).locator('.boundary');
   await expect(view).toContainText('The Raft view could not be fetched');
   await page.getByRole('button', { name: 'Help' }).click();

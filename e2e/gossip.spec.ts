@@ -5,12 +5,13 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, speed, type } from './terminal';
+import { openView } from './views';
 
 test('gossip: a node is cut off, suspected and declared dead, then refutes it', async ({
   page,
 }) => {
   await openPage(page);
-  await page.getByRole('tab', { name: 'Gossip' }).click();
+  await openView(page, 'Gossip');
   await expect(page.getByText('Engines gossip once they are in a swarm')).toBeVisible();
   // The 50-node gossip demo works without a swarm.
   await expect(page.getByText(/All 50 knew after \d beats/)).toBeVisible();

@@ -1,6 +1,7 @@
 /** Browser test that types the image lab into the editor and xterm. */
 import { expect, test } from '@playwright/test';
 import { edit, enter, openPage, prompt, rows, shows, speed, type } from './terminal';
+import { openView } from './views';
 
 const app = (greeting: string) => `from flask import Flask
 
@@ -81,7 +82,7 @@ test('the image lab can be completed', async ({ page }) => {
   const change = 'echo more >> /etc/issue; touch /tmp/new; rm /etc/motd';
   await type(page, 'node1', `docker exec ${id} sh -c "${change}"`);
   await type(page, 'node1', `docker diff ${id}`, /D \/etc\/motd/);
-  await page.getByRole('tab', { name: 'Layers' }).click();
+  await openView(page, 'Layers');
   await page.getByRole('button', { name: 'Sharing' }).click();
   await expect(page.locator('.sharing')).toContainText('Sharing saves');
   await type(page, 'node1', `docker container stop ${id} && docker container rm ${id}`);

@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { front, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
+import { openView } from './views';
 
 interface TabState {
   readonly drydock?: { readonly id: string };
@@ -22,7 +23,7 @@ test(
     await openPage(page);
     await type(page, 'node1', 'docker swarm init', /join-token manager/);
     await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
-    await page.getByRole('tab', { name: 'Raft' }).click();
+    await openView(page, 'Raft');
     const first = await keptRun(page);
     await page.reload();
     await shows(page, '\nprecious\n');

@@ -11,7 +11,7 @@ import { SCENES } from './scenes';
 import { VIEWS, openView, showPicture } from './views';
 
 const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
-const views = VIEWS.filter((view) => wanted?.split(',').includes(view) ?? true);
+const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);
 
 async function saveScreenshots(page: Page, name: string): Promise<void> {
   for (const theme of ['dark', 'light']) {

@@ -5,6 +5,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { addMachine, pressEverything } from './everything';
 import { Site } from './site';
 import { openPage, prompt, type } from './terminal';
+import { openView } from './views';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -63,7 +64,7 @@ test('a newer version of the page waits until the user asks for it', async ({ pa
   // All lazy chunks still come from the build that this page was loaded from.
   expect(files.length).toBeGreaterThan(50);
   expect(await missing(page, files)).toEqual([]);
-  await page.getByRole('tab', { name: 'Raft' }).click();
+  await openView(page, 'Raft');
   await expect(page.getByRole('tabpanel', { name: 'Raft' })).not.toBeEmpty();
 
   const script = (each: Page) => each.locator('script[type=module]').first().getAttribute('src');

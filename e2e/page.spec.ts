@@ -6,6 +6,7 @@ import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
+import { focusButton, openView } from './views';
 
 const SIZES = [
   ['desk', 1440, 900],
@@ -35,10 +36,10 @@ test('first visit at every size, both themes', inThird(2), async ({ page }) => {
 test('on a phone a lab starts with its text, whichever view it opens', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lab=15-front-door');
-  await expect(page.getByRole('tab', { name: 'Request' })).toHaveAttribute('aria-selected', 'true');
+  await expect(focusButton(page, 'Request')).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('heading', { name: 'Make it so' })).toBeInViewport();
   await page.getByRole('button', { name: 'Cluster' }).click();
-  await expect(page.getByRole('tab', { name: 'Request' })).toBeInViewport();
+  await expect(focusButton(page, 'Request')).toBeInViewport();
 });
 
 test('the first step works with the mouse and shows what it caused', async ({ page }) => {
@@ -48,7 +49,7 @@ test('the first step works with the mouse and shows what it caused', async ({ pa
   await expect(page.locator('.machine[data-rank="leader"]')).toContainText('node1');
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(2);
   await expect(page.locator('.because')).toContainText('docker swarm init --advertise-addr eth0');
-  await page.getByRole('tab', { name: 'Raft' }).click();
+  await openView(page, 'Raft');
   await expect(page.getByText('1 manager, majority 1')).toBeVisible();
   await accessible(page);
 });

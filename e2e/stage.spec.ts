@@ -85,7 +85,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await shows(page, /nginx .* Up .* web/);
   // A view that the text mentions is opened.
   await press(page, 'PageDown');
-  await expect(page.getByRole('tabpanel', { name: 'Containers' })).toBeVisible();
+  await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
   await press(page, ...Array<string>(5).fill('PageUp'));
   await expect(caption(page)).toContainText('Not found');
   await shows(page, /nginx: command not found\n\[node1\] ~ #$/);

@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { embed } from './cluster';
 import { enter, openPage, prompt, shows, speed, type } from './terminal';
+import { openView } from './views';
 
 /** `dropped:1`: one layer with /etc/greeting, as `docker save` writes it, gzipped. */
 const ARCHIVE =
@@ -124,7 +125,7 @@ test('raft: a preset failure, its safety properties and its elections', async ({
   await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
   await accessible(page);
   // After switching from a view's tab to a node's tab, keystrokes go to the node.
-  await page.getByRole('tab', { name: 'Services' }).click();
+  await openView(page, 'Services');
   await type(page, 'node2', 'hostname', /\nnode2/);
 });
 
@@ -137,7 +138,7 @@ test('services: explains why a task is pending and how to fix it, and shows a hi
   const create = 'docker service create -d --name db --constraint disk==ssd redis';
   await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
   await expect(page.getByRole('note')).toContainText('holds on 0 of 1 node');
-  await page.getByRole('tab', { name: 'Services' }).click();
+  await openView(page, 'Services');
   await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
   await accessible(page);
   await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();

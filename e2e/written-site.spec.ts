@@ -11,6 +11,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { pressEverything } from './everything';
 import { Site } from './site';
 import { openPage, shows, type } from './terminal';
+import { openView } from './views';
 
 /** Run the nodes in dedicated Web Workers, as on a computer with many CPUs. */
 const QUERY = '?host=worker';
@@ -58,7 +59,7 @@ test('the folder works under any path of a web server', async ({ page }) => {
     const { asked, failed } = listen(page);
     await openPage(page, site.address + QUERY);
     await type(page, 'node1', 'docker swarm init', 'join-token manager');
-    await page.getByRole('tab', { name: 'Raft' }).click();
+    await openView(page, 'Raft');
     await expect(page.getByRole('tabpanel', { name: 'Raft' })).toContainText('Leader');
     expect(asked.filter((address) => !address.startsWith(site.address))).toEqual([]);
     expect(failed).toEqual([]);

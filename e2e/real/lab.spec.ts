@@ -6,6 +6,7 @@ import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';
 import { joinLink } from './address';
 import { goOn, play } from './play';
+import { openView } from '../views';
 
 test('the Swarm lab on real engines', async ({ page }) => {
   await openPage(page, joinLink());
@@ -70,7 +71,7 @@ test("engines report which peers they consider alive, and kernels report a reque
 }) => {
   await openPage(page, `${joinLink()}&nodes=2`);
   await type(page, 'node1', 'docker run -d --name web -p 8082:80 nginx:1.12', /[0-9a-f]{64}/);
-  await page.getByRole('tab', { name: 'Request', exact: true }).click();
+  await openView(page, 'Request');
   await type(page, 'node2', 'curl -s --retry 9 --retry-connrefused node1:8082', /Welcome/);
   await expect(page.getByText('web on node1 answers')).toBeVisible();
   const init =
@@ -81,7 +82,7 @@ test("engines report which peers they consider alive, and kernels report a reque
   await type(page, 'node1', `${service} nginx:1.12`, /[a-z0-9]{25}\n/);
   await type(page, 'node1', 'curl -s --retry 20 --retry-connrefused localhost', /Welcome/);
   await expect(page.getByText(/mesh\.1.* on node2 answers/)).toBeVisible();
-  await page.getByRole('tab', { name: 'Gossip', exact: true }).click();
+  await openView(page, 'Gossip');
   const views = page.getByRole('table', { name: 'Who believes what about whom' });
   await expect(views.getByText('alive')).toHaveCount(2);
 });

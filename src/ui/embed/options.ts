@@ -1,6 +1,6 @@
 /** What the address of an embedded page asks for: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
 import { parseRun } from '../../host';
-import { VIEWS, type ViewName } from '../views/table';
+import { viewNamed, type ViewName } from '../views/names';
 import { readRun } from '../share/read-run';
 import type { SharedRun } from '../share/run-link';
 import { optionsFromAddress, type SessionOptions } from '../state/cluster';
@@ -21,8 +21,6 @@ export interface EmbedOptions {
   readonly begun: number | undefined;
 }
 
-const isView = (word: string): word is ViewName => Object.hasOwn(VIEWS, word);
-
 export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>): EmbedOptions {
   const query = new URLSearchParams(search);
   const run = runIn(hash);
@@ -32,7 +30,7 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
   query.set('lab', query.get('lab') ?? '');
   if (saved) query.set('nodes', String(saved.scenario.nodes));
   const words = (query.get('view') ?? 'terminal').split(/[\s,+]+/);
-  const view = words.find(isView);
+  const view = words.map(viewNamed).find(Boolean);
   const theme = query.get('theme');
   const speed = Number(query.get('speed') ?? 1);
   const begun = query.get('begun');

@@ -4,24 +4,11 @@
  */
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
 import { markdownHtml } from '../../labs/markdown';
-import { viewList } from '../views/table';
-import { setView, showCard } from '../state/page-store';
+import { VIEW_LINKS } from '../views/links';
+import { showCard } from '../state/page-store';
 import { useLab } from './lab-store';
 import { plainHtml } from './plain-html';
 
-/** What leads to a lens, by its title or the name of one of its parts. */
-const VIEW_LINKS = new Map(
-  viewList.flatMap(([view, { title, parts = {} }]): [string, () => void][] => [
-    [title, () => setView(view)],
-    ...Object.entries(parts).map(([part, turn]): [string, () => void] => [
-      part,
-      () => {
-        setView(view);
-        turn();
-      },
-    ]),
-  ]),
-);
 const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>`, 'g');
 
 /** Opens the first view that a text names, as a click on it would. */

@@ -23,8 +23,7 @@ import {
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
-import { viewList } from '../views/table';
-import { setView } from '../state/page-store';
+import { openView } from '../views/links';
 import { onPrinted } from '../terminal/terminal-session';
 import { openTabRun, tabRun } from '../runs/tab-run';
 import { breakWhatIsDue, type DueFault } from './due-faults';
@@ -116,17 +115,6 @@ function takeText(lab: Lab): void {
   }
   lookSoon();
   prepareStep();
-}
-
-function openView(name: string): void {
-  const asked = name.toLowerCase();
-  const found = viewList.find(([view, { title }]) => [view, title.toLowerCase()].includes(asked));
-  if (found) return setView(found[0]);
-  for (const [view, { parts = {} }] of viewList) {
-    const turn = Object.entries(parts).find(([part]) => part.toLowerCase() === asked)?.[1];
-    if (turn) setView(view);
-    turn?.();
-  }
 }
 
 /** Files, commands and faults that the step begins with, unless the machines have seen them. */

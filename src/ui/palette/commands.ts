@@ -28,7 +28,8 @@ import { DEMO_GROUPS } from '../../host';
 import { LAB_CATALOGUE } from '../../labs';
 import { openTabRun } from '../runs/tab-run';
 import { startDemo } from '../failures/start';
-import { viewList } from '../views/table';
+import { openView } from '../views/links';
+import { MORE_VIEWS, viewList } from '../views/table';
 import { nodeActions, possible, clusterActions } from '../views/overview/actions';
 
 export interface PaletteItem {
@@ -67,11 +68,16 @@ function stepItems(): PaletteItem[] {
 }
 
 function viewItems(): PaletteItem[] {
-  return viewList.map(([view, { title, shows }]) => ({
+  const views = viewList.flatMap(([view, { title, shows }]): (readonly [string, string])[] =>
+    view === 'beyond'
+      ? MORE_VIEWS.map(([, name]) => [name, name])
+      : [[title, `${title}: ${shows}`]],
+  );
+  return views.map(([name, label]) => ({
     group: 'Views',
-    label: `${title}: ${shows}`,
+    label,
     run: () => {
-      setView(view);
+      openView(name);
       showCard('canvas');
     },
   }));

@@ -1,13 +1,9 @@
 /** The first line of a talk's `cluster` block, such as `raft terminal nodes=5 caption="Five nodes"`. */
 import { nearest } from '../../labs/markdown';
 import { versionNamed } from '../../api/versions';
-import type { ViewName } from '../views/table';
+import { VIEW_WORDS, viewNamed } from '../views/names';
 
-/** Only the names: the table itself would bring the whole page into the talk's. */
-const VIEWS = Object.keys({
-  ...{ terminal: true, topology: true, raft: true, gossip: true, services: true },
-  ...{ request: true, layers: true, containers: true, compose: true, beyond: true },
-} satisfies Record<ViewName | 'terminal', true>);
+const VIEWS = ['terminal', ...VIEW_WORDS];
 
 type Rule = readonly [isValid: (value: string) => boolean, expected: string];
 
@@ -65,7 +61,7 @@ export function readAttributes(
       attributes[name] = value;
     }
   }
-  if (new Set(views.filter((view) => view !== 'terminal')).size > 1)
+  if (new Set(views.map(viewNamed).filter(Boolean)).size > 1)
     report('a cluster shows one view besides terminal; the first one is used');
   return views.length > 0 ? { ...attributes, view: views.join(' ') } : attributes;
 }

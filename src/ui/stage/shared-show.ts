@@ -1,5 +1,5 @@
 /** A moment that came in a link, or is filmed: the stage plays it in its view, below it the caption. */
-import { VIEWS, type ViewName } from '../views/table';
+import { viewNamed } from '../views/names';
 import { speedOf, type SharedMoment } from '../share/moment';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
@@ -14,7 +14,8 @@ export function showShared(moment: SharedMoment): void {
 }
 
 export function setScene({ view, terminal }: SharedMoment): void {
-  if (Object.hasOwn(VIEWS, view)) setView(view as ViewName);
+  const known = viewNamed(view);
+  if (known) setView(known);
   if (useCluster.getState().nodes.some(({ name }) => name === terminal)) showTerminal(terminal);
   useStage.setState({ parts: terminal === '' ? 'picture' : 'both', panel: undefined });
   setStage(true);

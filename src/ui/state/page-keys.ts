@@ -20,7 +20,7 @@ export function opensPalette({ code, ctrlKey, shiftKey, metaKey, altKey }: Key):
 /** Parts of the page in the order in which F6 visits them, by what takes the focus in each. */
 const PARTS = [
   '.guide-body',
-  '.canvas-views [aria-selected="true"]',
+  '.canvas-views [role="tab"][tabindex="0"]',
   '.inspector',
   '.terminal-screen textarea',
   '.bar-step:enabled',

@@ -1,51 +1,53 @@
-/**
- * Every lens on the cluster, in the order of the canvas' tabs, with all that the page needs of it. To add one:
- * a folder beside this file, and an entry here.
- */
+/** The table of views. To add one, create a folder next to this file, a key in names.ts and an entry here. */
 import type { ComponentType } from 'react';
-import { setPart } from './beyond/beyond-store';
+import { setPart, type BeyondPart } from './beyond/beyond-store';
 import { setTab } from './layers/layers-store';
+import { VIEW_KEYS, type ViewName } from './names';
+
+export type { ViewName };
 
 interface View {
   readonly title: string;
-  /** What it shows, for the command palette. */
+  /** An earlier title, which labs may still use. */
+  readonly formerTitle?: string;
+  /** The description in search results. */
   readonly shows: string;
   readonly load: () => Promise<ComponentType>;
-  /** Words in bold by which labs name a part of it, and what brings that part to the front. */
+  /** The parts that a lab can name in bold, each with the function that shows it. */
   readonly parts?: Readonly<Record<string, () => void>>;
 }
 
+/** The entries of the More menu, which are the parts of the `beyond` view. */
+export const MORE_VIEWS: readonly (readonly [part: BeyondPart, title: string])[] = [
+  ['runtimes', 'Container runtimes'],
+  ['loops', 'Swarm, Kubernetes and Mesos'],
+  ['linuxkit', 'LinuxKit'],
+];
+
 const overview = () => import('./overview/Overview').then((m) => m.Overview);
 
-export const VIEWS = {
+export const VIEWS: Readonly<Record<ViewName, View>> = {
   topology: {
-    title: 'Topology',
-    shows: 'machines, tasks, messages',
+    title: 'Overview',
+    formerTitle: 'Topology',
+    shows: 'nodes, containers, tasks and traffic',
     load: overview,
   },
   raft: {
     title: 'Raft',
-    shows: 'managers, logs, quorum',
+    shows: 'managers, logs and quorum',
     load: () => import('./raft/RaftView').then((m) => m.RaftView),
   },
   gossip: {
     title: 'Gossip',
-    shows: 'who holds whom for alive',
+    shows: 'membership and failure detection',
     load: () => import('./gossip/GossipView').then((m) => m.GossipView),
   },
-  services: {
-    title: 'Services',
-    shows: 'what was wished, what runs',
-    load: overview,
-  },
-  request: {
-    title: 'Request',
-    shows: 'hop by hop',
-    load: overview,
-  },
+  services: { title: 'Services', shows: 'desired and running replicas', load: overview },
+  request: { title: 'Request', shows: 'the path of a request, hop by hop', load: overview },
   layers: {
     title: 'Layers',
-    shows: 'what images are made of, copy-up, builds',
+    shows: 'image layers, copy-on-write and builds',
     load: () => import('./layers/LayersView').then((m) => m.LayersView),
     parts: {
       Layers: () => setTab('stack'),
@@ -54,30 +56,26 @@ export const VIEWS = {
     },
   },
   containers: {
-    title: 'Containers',
-    shows: 'processes, namespaces, limits',
+    title: 'Processes',
+    formerTitle: 'Containers',
+    shows: "a container's processes, namespaces and cgroup limits",
     load: () => import('./processes/ContainerView').then((m) => m.ContainerView),
   },
   compose: {
     title: 'Compose',
-    shows: "a project's services, who waits for whom, what up would change",
+    shows: "a project's services and dependencies, and a preview of up",
     load: overview,
   },
   beyond: {
     title: 'Beyond',
-    shows: 'from the kubelet to runc, Kubernetes and Mesos beside Swarm, LinuxKit',
+    shows: 'container runtimes, other orchestrators and LinuxKit',
     load: () => import('./beyond/BeyondView').then((m) => m.BeyondView),
     parts: {
+      ...Object.fromEntries(MORE_VIEWS.map(([part, title]) => [title, () => setPart(part)])),
       Runtimes: () => setPart('runtimes'),
       'Control loops': () => setPart('loops'),
-      LinuxKit: () => setPart('linuxkit'),
     },
   },
-} as const satisfies Readonly<Record<string, View>>;
+};
 
-export type ViewName = keyof typeof VIEWS;
-
-export const viewList: readonly (readonly [ViewName, View])[] = Object.entries(VIEWS) as [
-  ViewName,
-  View,
-][];
+export const viewList = VIEW_KEYS.map((key) => [key, VIEWS[key]] as const);

@@ -1,0 +1,23 @@
+/** Keyboard navigation in tab lists and menus. */
+const ARROWS = {
+  horizontal: ['ArrowLeft', 'ArrowRight'],
+  vertical: ['ArrowUp', 'ArrowDown'],
+} as const;
+
+type Key = Pick<KeyboardEvent, 'key'> & Partial<Pick<KeyboardEvent, 'altKey' | 'metaKey'>>;
+
+/** Returns the index that a key moves to, or undefined for other keys. `from` is -1 if no item has the focus. */
+export function indexAfterKey(
+  { key, altKey, metaKey }: Key,
+  direction: keyof typeof ARROWS,
+  from: number,
+  count: number,
+): number | undefined {
+  // With these modifiers, arrow keys go through the browser's history.
+  if (count === 0 || altKey || metaKey) return undefined;
+  const [previous, next] = ARROWS[direction];
+  if (key === next) return (from + 1) % count;
+  if (key === previous) return from <= 0 ? count - 1 : from - 1;
+  if (key === 'Home') return 0;
+  return key === 'End' ? count - 1 : undefined;
+}

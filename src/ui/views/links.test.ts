@@ -1,0 +1,40 @@
+import { expect, test, vi } from 'vitest';
+import { useBeyond } from './beyond/beyond-store';
+import { VIEW_LINKS, openView } from './links';
+import { viewNamed } from './names';
+import { viewList } from './table';
+
+const page = vi.hoisted(() => ({ view: '' }));
+vi.mock('../state/page-store', () => ({ setView: (view: string) => (page.view = view) }));
+
+const RELEASED = 'topology raft gossip services request layers containers compose beyond'.split(
+  ' ',
+);
+
+test('released view= values and number keys open the same views, and the new names work too', () => {
+  expect(RELEASED.map(viewNamed)).toEqual(RELEASED);
+  expect(viewList.map(([key]) => key)).toEqual(RELEASED);
+  expect(['overview', 'processes'].map(viewNamed)).toEqual(['topology', 'containers']);
+  expect(['terminal', 'constructor', ''].filter(viewNamed)).toEqual([]);
+});
+
+test.each([
+  ...RELEASED.map((key) => [key[0]!.toUpperCase() + key.slice(1), key, undefined]),
+  ['Overview', 'topology', undefined],
+  ['Processes', 'containers', undefined],
+  ['Build', 'layers', undefined],
+  ['Sharing', 'layers', undefined],
+  ['Runtimes', 'beyond', 'runtimes'],
+  ['Container runtimes', 'beyond', 'runtimes'],
+  ['Control loops', 'beyond', 'loops'],
+  ['Swarm, Kubernetes and Mesos', 'beyond', 'loops'],
+  ['LinuxKit', 'beyond', 'linuxkit'],
+])('in a lab, "%s" opens %s, in bold and as the view setting', (name, view, part) => {
+  for (const open of [VIEW_LINKS.get(name!)!, () => openView(name!.toLowerCase())]) {
+    page.view = '';
+    useBeyond.setState({ part: part === 'loops' ? 'runtimes' : 'loops' });
+    open();
+    expect(page.view).toBe(view);
+    if (part) expect(useBeyond.getState().part).toBe(part);
+  }
+});

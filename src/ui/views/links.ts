@@ -1,0 +1,23 @@
+/** Names that open a view or a part of one: bold words in labs, and a lab's `view` setting. */
+import { setView } from '../state/page-store';
+import { viewList } from './table';
+
+export const VIEW_LINKS: ReadonlyMap<string, () => void> = new Map(
+  viewList.flatMap(([view, { title, formerTitle = title, parts = {} }]) =>
+    Object.entries({ [title]: undefined, [formerTitle]: undefined, ...parts }).map(
+      ([name, showPart]) => {
+        const open = () => {
+          setView(view);
+          showPart?.();
+        };
+        return [name, open] as const;
+      },
+    ),
+  ),
+);
+
+/** Opens the view with this name, in any case. Does nothing if there is none. */
+export function openView(name: string): void {
+  const wanted = name.toLowerCase();
+  [...VIEW_LINKS].find(([known]) => known.toLowerCase() === wanted)?.[1]();
+}
