@@ -37,10 +37,7 @@ export function Canvas({ first, isFixed = false }: Props) {
     <section className="canvas" aria-label="Cluster">
       {!isFixed && <ViewBar />}
       <div className="canvas-view" role="tabpanel" aria-label={label}>
-        <Boundary
-          name={`The ${label} view`}
-          key={key}
-        >
+        <Boundary name={`The ${label} view`} key={key}>
           <View />
         </Boundary>
         {web !== undefined && (
