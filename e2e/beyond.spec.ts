@@ -49,6 +49,6 @@ test('a challenge shows its goal and remembers the lowest command count', async 
   await expect(counts).toHaveText(['2', '2', '1']);
   await page.getByTitle('Map of the labs').click();
   await expect(page.getByRole('button', { name: /The morning after/ }).last()).toContainText(
-    'record: 2',
+    'best: 2',
   );
 });

@@ -33,7 +33,9 @@ export async function pressEverything(page: Page): Promise<void> {
   await expect(page.locator('.editor')).toBeVisible();
   await page.getByRole('button', { name: 'Edit a file' }).click();
   await page.getByRole('button', { name: 'My runs', exact: true }).click();
-  await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('keeps every run');
+  await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText(
+    'saved automatically in this browser',
+  );
   await page.keyboard.press('Escape');
   const wait = 'until curl -s localhost:8080 | grep title; do sleep 1; done';
   await type(page, 'node1', `docker run -d -p 8080:80 nginx; ${wait}`, 'Welcome to nginx!');

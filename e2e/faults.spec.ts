@@ -42,7 +42,7 @@ test('a program that ends with an internal error is reported in one unobtrusive 
   expect(await pasted(page)).toMatch(
     /^Drydock \d+\.\d+\.\d+, simulated .*\nmysql on node2 .*: nested too deeply\n.*\nRun: http.*#run=/,
   );
-  await line.getByRole('button', { name: 'Close this line' }).click();
+  await line.getByRole('button', { name: 'Dismiss this notice' }).click();
   await expect(line).toBeEmpty();
 });
 

@@ -74,11 +74,11 @@ test.describe('332bc3f9', FULL_ONLY, () => {
 
   test('a run that used npm install gets the packs of its release', async ({ page }) => {
     await openPage(page, `/${fragmentOf('03-npm-express/link.txt')}`);
-    await expect(page.getByRole('button', { name: 'Machines of an earlier release' })).toBeVisible(
+    await expect(page.getByRole('button', { name: 'Earlier simulator version' })).toBeVisible(
       REPLAY,
     );
     await shows(page, '{"sum":42}');
-    await expect(page.getByText('not quite the saved run')).toHaveCount(0);
+    await expect(page.getByText('differs from the saved run')).toHaveCount(0);
   });
 
   test('a moment plays on the stage', async ({ page }) => {

@@ -34,13 +34,13 @@ test('the lab map remembers where the learner left off', inThird(2), async ({ pa
   await page.goto('/?lab=01-process#labs');
   const map = page.getByRole('dialog', { name: 'Map of the labs' });
   await accessible(page);
-  const back = map.getByRole('button', { name: 'Go on where you were' });
+  const back = map.getByRole('button', { name: 'Continue where you left off' });
   await expect(back).toContainText('Step 2 of 5: What runs now');
   await back.click();
   await expect(page.getByText('Last time you came to step 2')).toBeVisible();
   await page.getByRole('button', { name: 'Your first container' }).click();
-  await map.getByRole('button', { name: 'Begin anew' }).click();
-  await map.getByRole('button', { name: 'Forget it' }).click();
+  await map.getByRole('button', { name: 'Reset progress' }).click();
+  await map.getByRole('button', { name: 'Reset', exact: true }).click();
   await expect(back).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(map).toHaveCount(0);
@@ -62,7 +62,7 @@ test(
     await expect(page.getByText('it stays open on the map')).toBeVisible();
     await page.getByRole('button', { name: 'Map of the labs' }).click();
     await expect(page.getByRole('dialog', { name: 'Map of the labs' })).toContainText(
-      'each with machines of its own',
+      'each with its own cluster',
     );
   },
 );

@@ -159,7 +159,7 @@ test('shells can be split side by side, maximized and closed', async ({ page }) 
   await prompt(page);
   const screens = page.locator('.terminal-screen');
   const shown = () => screens.evaluateAll((all) => all.map((each) => each.ariaLabel));
-  await page.getByRole('button', { name: 'Another terminal of node1' }).click();
+  await page.getByRole('button', { name: 'New terminal on node1' }).click();
   await expect.poll(shown).toEqual(['node1, terminal 2']);
   await enter(page, 'tty');
   await shows(page, /\n\/dev\/pts\/1\n/);
@@ -185,7 +185,7 @@ test('shells can be split side by side, maximized and closed', async ({ page }) 
     await separator.dblclick({ force: true });
     await expect.poll(size).toBe(before);
   }
-  await page.getByRole('button', { name: 'End node1 2' }).click();
+  await page.getByRole('button', { name: 'Close node1 2' }).click();
   await expect.poll(shown).toEqual(['node2, terminal']);
   await page.getByRole('tab', { name: /^node1/ }).click();
   await enter(page, 'ps -e | grep -c bash');

@@ -46,7 +46,7 @@ test(
     await openPage(later, '/');
     await shows(later, 'echo mine > work');
     expect(await keptRun(later)).toBe(second);
-    await later.getByRole('button', { name: 'Start afresh' }).click();
+    await later.getByRole('button', { name: 'Start a new run' }).click();
     await shows(later, /^\[node1\] ~ # ?$/);
 
     await later.getByRole('button', { name: 'My runs' }).click();
@@ -59,8 +59,8 @@ test(
     await runs.getByRole('button', { name: 'Export Monday' }).click();
     const saved = await (await file).path();
     await runs.getByRole('button', { name: 'Delete Monday' }).click();
-    await expect(runs.getByRole('alert')).toContainText('Delete “Monday” for good?');
-    await runs.getByRole('button', { name: 'Delete it' }).click();
+    await expect(runs.getByRole('alert')).toContainText('Permanently delete “Monday”?');
+    await runs.getByRole('button', { name: 'Delete run' }).click();
     await expect(runs.getByRole('listitem')).toHaveCount(1);
     await runs.locator('input[type="file"]').setInputFiles(saved);
     await expect(runs.getByRole('listitem')).toHaveCount(2);
@@ -125,10 +125,10 @@ test('without storage, the page warns once and everything else works', async ({ 
   });
   await openPage(page);
   await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
-  await expect(page.getByText('lets this page keep nothing')).toBeVisible();
-  await page.getByRole('button', { name: 'Close this line' }).click();
+  await expect(page.getByText('blocks storage for this page')).toBeVisible();
+  await page.getByRole('button', { name: 'Dismiss this notice' }).click();
   await type(page, 'node1', 'cat work', '\nprecious\n');
-  await expect(page.getByText('lets this page keep nothing')).toBeHidden();
+  await expect(page.getByText('blocks storage for this page')).toBeHidden();
 });
 
 test('full browser storage is reported until space is freed, and a killed worker loses nothing', async ({
@@ -143,18 +143,18 @@ test('full browser storage is reported until space is freed, and a killed worker
   await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
   await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
   await page.clock.fastForward(3000);
-  await expect(page.getByText('no room left')).toBeVisible();
+  await expect(page.getByText('storage is full')).toBeVisible();
   await session.send('Storage.overrideQuotaForOrigin', { origin });
   await page.clock.fastForward(3000);
   await type(page, 'node1', 'echo there', '\nthere\n');
   await keptRun(page);
-  await expect(page.getByText('no room left')).toBeHidden();
+  await expect(page.getByText('storage is full')).toBeHidden();
 
   const killed = page.workers().map((worker) => worker.evaluate(() => close()));
   await Promise.allSettled(killed);
   await page.clock.fastForward(60_000);
   await page.clock.runFor(60_000);
-  await page.getByRole('button', { name: 'Start the machines again as they were' }).click();
+  await page.getByRole('button', { name: 'Reload and restore the cluster' }).click();
   await type(page, 'node1', 'cat work', '\nprecious\n');
 });
 
@@ -192,7 +192,7 @@ test("closed or failing storage loses nothing and isn't reported as full", async
   await page.evaluate(() => (window as Faults).connection!.close());
   await type(page, 'node1', 'echo two >> work; wc -w work', '2 work');
   await page.getByRole('button', { name: 'My runs' }).click();
-  await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('On the page');
+  await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('Open now');
   await expect(page.getByRole('note')).toContainText('may delete your runs');
   await page.keyboard.press('Escape');
   await expect(page.locator('.run-line')).toBeHidden();
@@ -211,9 +211,9 @@ test('the simulation pauses after an hour of inactivity', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   await page.clock.fastForward('00:59:00');
-  await expect(page.getByText('Nobody was here')).toBeHidden();
+  await expect(page.getByText('Paused after an hour')).toBeHidden();
   await page.clock.fastForward('00:02:00');
-  await expect(page.getByText('Nobody was here for an hour')).toBeVisible();
+  await expect(page.getByText('Paused after an hour of inactivity')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
   await page.getByRole('button', { name: 'Keep it running' }).click();
   await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();

@@ -158,7 +158,7 @@ export class Learner {
   private async findOut({ answers, asks }: LabQuestion): Promise<string> {
     if (!asks) return answers[0]!;
     await this.goTo(asks.node);
-    await this.page.getByRole('button', { name: `Another terminal of ${asks.node}` }).click();
+    await this.page.getByRole('button', { name: `New terminal on ${asks.node}` }).click();
     await expect(this.page.getByRole('tabpanel', { name: /terminal 2$/ })).toBeVisible();
     await prompt(this.page);
     const before = await rows(this.page);

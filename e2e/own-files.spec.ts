@@ -107,7 +107,7 @@ test('lab progress is imported, continued and exported', async ({ page }) => {
   expect(JSON.parse(String(exported))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
 
   // The lab is already open behind the lab map, on its first step.
-  await map.getByRole('button', { name: 'Go on where you were' }).click();
+  await map.getByRole('button', { name: 'Continue where you left off' }).click();
   await page.getByRole('button', { name: 'Go there without' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
 });

@@ -206,10 +206,10 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await workshop.getByRole('button', { name: 'Record what I do' }).click();
   await type(page, 'node1', 'docker run -d --name web -p 8080:80 nginx:alpine', /\n[0-9a-f]{64}/);
   await expect(guide(page)).toContainText('docker run -d --name web');
-  await workshop.getByRole('button', { name: 'Step done' }).click();
+  await workshop.getByRole('button', { name: 'Finish step' }).click();
   await expect(text).toContainText('container web is running on node1');
   await expect(text).toContainText('container web publishes port 8080 on node1');
-  await page.getByRole('button', { name: 'Another terminal of node1' }).click();
+  await page.getByRole('button', { name: 'New terminal on node1' }).click();
   await prompt(page);
   await enter(page, 'docker rm -f web');
   await shows(page, /\nweb\n/);
@@ -222,6 +222,6 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await expect(page.getByRole('heading', { name: 'Step 2' })).toBeVisible();
   await text.press('Control+Home');
   await expect(page.getByRole('heading', { name: 'Step 1' })).toBeVisible();
-  await workshop.getByRole('button', { name: 'Prove it' }).click();
-  await expect(workshop).toContainText('Proved: the lab can be solved', { timeout: 120_000 });
+  await workshop.getByRole('button', { name: 'Verify' }).click();
+  await expect(workshop).toContainText('Verified: the lab can be solved', { timeout: 120_000 });
 });

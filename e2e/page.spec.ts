@@ -95,7 +95,7 @@ test('links can be cut by drawing a line, then healed; a node can be added and r
   await page.getByRole('button', { name: 'Machine', exact: true }).click();
   await expect(page.locator('.machine')).toHaveCount(4);
   await page.locator('.react-flow__node').nth(3).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Take away for good' }).click();
+  await page.getByRole('menuitem', { name: 'Take away: confirm' }).click();
   await expect(page.locator('.machine')).toHaveCount(3);
 });
 

@@ -87,5 +87,5 @@ test('a selection is copied even without a secure context', async ({ page, conte
   await page.locator('.terminal-screen').click({ button: 'right' });
   await expect.poll(look).toBe('one-word');
   await page.locator('.terminal-screen').click({ button: 'right' });
-  await expect(page.getByRole('alert')).toContainText('Ctrl V pastes');
+  await expect(page.getByRole('alert')).toContainText('Press Ctrl V to paste');
 });

@@ -36,9 +36,9 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
   // Presentation mode doesn't offer this lab, because the presenter's remote would then run commands that
   // nobody has reviewed.
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'The cluster as it is' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Show the current cluster' })).toBeVisible();
   await expect(page.locator('.stage-lab')).toHaveCount(0);
-  await page.getByRole('button', { name: 'The cluster as it is' }).click();
+  await page.getByRole('button', { name: 'Show the current cluster' }).click();
   await page.keyboard.press('Escape');
   // Terminal output makes the guide evaluate its checks.
   await prompt(page);
@@ -67,7 +67,7 @@ test("the stage prepares real nodes and types into them, and can't go back", asy
   await expect(programme.getByRole('button', { name: /Each layer only once/ })).toBeFocused();
   await expect(programme.getByRole('heading')).toHaveText(['Step by step']);
   await page.keyboard.press('PageDown');
-  await expect(page.getByText('Press → to begin')).toBeVisible();
+  await expect(page.getByText('Press → to start')).toBeVisible();
   expect(heard).toEqual([]);
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
   await expect
@@ -75,10 +75,10 @@ test("the stage prepares real nodes and types into them, and can't go back", asy
     .toMatch(/writeFile.*docker image build.*node1\$ docker login/s);
   // The presenter can go back only over presentation steps that haven't started yet.
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
-  await expect(page.getByRole('alert')).toHaveText('Real machines cannot be taken back in time.');
+  await expect(page.getByRole('alert')).toHaveText('Real nodes can’t be rewound.');
   await page.keyboard.press('?');
-  await expect(page.getByText('the leader loses its power')).toBeVisible();
-  await expect(page.getByText(/stop time|this moment again/)).toHaveCount(0);
+  await expect(page.getByText('Crash the leader')).toBeVisible();
+  await expect(page.getByText(/Pause or resume|Replay this moment/)).toHaveCount(0);
 });
 
 test('"Save my files" is offered only while the backend is connected', async ({ page }) => {

@@ -34,7 +34,7 @@ for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
   test(`an old link shows the same output as before: ${name}`, async ({ page }) => {
     const folder = `${FOLDER}/${name}`;
     await openPage(page, `/${hashOf(linkIn(folder))}`);
-    const older = page.getByRole('button', { name: 'Machines of an earlier release' });
+    const older = page.getByRole('button', { name: 'Earlier simulator version' });
     await expect(older).toBeVisible({ timeout: 180_000 });
     const { state } = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as {
       readonly state: Readonly<Record<string, unknown>>;
@@ -49,12 +49,12 @@ for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
 
 test('an old run can be opened with the current simulator build', async ({ page }) => {
   await openPage(page, `/${hashOf(linkIn(PAST))}`);
-  const older = page.getByRole('button', { name: 'Machines of an earlier release' });
+  const older = page.getByRole('button', { name: 'Earlier simulator version' });
   await older.click({ timeout: 90_000 });
-  const about = page.getByRole('region', { name: 'Machines of this run' });
-  await expect(about).toContainText('the machines of its time');
+  const about = page.getByRole('region', { name: 'Simulator version of this run' });
+  await expect(about).toContainText('the simulator version it was saved with');
   await accessible(page);
-  await about.getByRole('button', { name: 'Go on with today’s machines' }).click();
+  await about.getByRole('button', { name: 'Replay on the current version' }).click();
   await expect(about).toBeHidden();
   await type(page, 'node1', 'docker service ls --format "{{.Name}}"', /\nblue\n/);
   await expect(older).toBeHidden();
@@ -64,9 +64,9 @@ test('a run whose simulator build is missing explains what to do', async ({ page
   const { run, lines } = readRun(linkIn(PAST)) as SharedRun;
   const other = { run: run.replace('{', '{"machines":"ab12",'), lines };
   await openPage(page, addressOf('/', other));
-  const about = page.getByRole('region', { name: 'Machines of this run' });
-  await expect(about).toContainText('needs machines that are not here (ab12)');
+  const about = page.getByRole('region', { name: 'Simulator version of this run' });
+  await expect(about).toContainText('needs a simulator version that isn’t available here (ab12)');
   await prompt(page);
-  await about.getByRole('button', { name: 'Go on with today’s machines' }).click();
+  await about.getByRole('button', { name: 'Replay on the current version' }).click();
   await shows(page, 'docker service create -d --name blue httpd');
 });

@@ -48,7 +48,7 @@ test('an endless computation offers a way back', inThird(0), async ({ page }) =>
   // The pattern has a backreference so that matching hangs. Browsers have a fast path for patterns without
   // one.
   await page.keyboard.type(`echo ${'a'.repeat(60)}b | grep -E "^(a+)+(.)\\2$"\n`);
-  const back = page.getByRole('button', { name: 'Go back to before the last line' });
+  const back = page.getByRole('button', { name: 'Undo the last command' });
   // Keep advancing the clock: the longer the nodes took to start, the longer they must be unresponsive to
   // count as stuck.
   await expect(async () => {

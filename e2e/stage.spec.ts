@@ -78,7 +78,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await expect(page.getByRole('button', { name: /Your first container/ })).toBeFocused();
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
   await press(page, 'PageDown');
-  await expect(page.getByText('Press → to begin')).toBeVisible();
+  await expect(page.getByText('Press → to start')).toBeVisible();
   // However fast the keys are pressed, every command runs in turn.
   await press(page, ...Array<string>(6).fill('PageDown'));
   await expect(caption(page)).toContainText('docker ps');
@@ -108,10 +108,10 @@ test(
     test.setTimeout(480_000);
     const words = 'Who <b>leads</b> now?';
     await page.goto('./?nodes=3&stage=leader-crash');
-    await expect(page.getByText('Press → to begin')).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
     await press(page, 'PageDown', 'x', 'PageDown');
     await expect(caption(page)).toContainText(/node[23] leads now/);
-    await expect(page.getByText('time stands')).toBeVisible();
+    await expect(page.locator('.stage-time').getByText('Paused')).toBeVisible();
     await accessible(page);
     const end = (await page.locator('.bar-clock').textContent())!;
     await press(page, 's');
@@ -120,7 +120,7 @@ test(
     const link = await page.getByLabel('Link to this run').inputValue();
 
     const saved = page.waitForEvent('download', { timeout: 120_000 });
-    await page.getByRole('button', { name: 'Save as a film' }).click();
+    await page.getByRole('button', { name: 'Export video' }).click();
     const film = readFileSync(await (await saved).path()).toString('base64');
     const { width, change } = await page.evaluate(watch, film);
     expect(width).toBe(1280);
@@ -132,7 +132,7 @@ test(
     await other.goto(link);
     await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
     await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
-    await expect(other.locator('.stage-time')).toHaveText(`time stands ${end}`, {
+    await expect(other.locator('.stage-time')).toHaveText(`Paused ${end}`, {
       timeout: 120_000,
     });
   },

@@ -99,7 +99,7 @@ export async function fillEditor(page: Page, text: string): Promise<void> {
   // Paste the text: typing it would add the editor's auto-indentation to the text's own.
   await page.keyboard.insertText(text);
   await page.keyboard.press('Control+s');
-  await expect(page.locator('.editor-file:not([hidden]) [role="status"]')).toContainText('Written');
+  await expect(page.locator('.editor-file:not([hidden]) [role="status"]')).toContainText('Saved');
   await page.getByRole('button', { name: 'Close the editor' }).click();
   await page.locator('.xterm-helper-textarea').first().focus();
 }

@@ -1,15 +1,15 @@
-/** Buttons that the teacher's lists share. */
+/** Buttons shared by the teacher's lists. */
 import { useState } from 'react';
 import { copyText } from '../share/clipboard';
 
 interface SureProps {
   readonly text: string;
-  /** The same with whom it is about. */
+  /** The accessible name: the text plus its target. */
   readonly label: string;
   readonly act: () => unknown;
 }
 
-/** For what cannot be undone: it acts at the second click. */
+/** A button for irreversible actions. It acts on the second click. */
 export function Sure({ text, label, act }: SureProps) {
   const [sure, setSure] = useState(false);
   const click = () => {
@@ -19,19 +19,19 @@ export function Sure({ text, label, act }: SureProps) {
   return (
     <button
       type="button"
-      aria-label={`${label}${sure ? ' for good' : ''}`}
+      aria-label={`${label}${sure ? ': confirm' : ''}`}
       data-sure={sure}
       onBlur={() => setSure(false)}
       onClick={click}
     >
-      {sure ? 'For good?' : text}
+      {sure ? 'Confirm' : text}
     </button>
   );
 }
 
 export function CopyLink({ link, label }: { readonly link: string; readonly label: string }) {
   const [told, setTold] = useState('');
-  const copy = async () => setTold((await copyText(link)) ? 'Copied' : 'Not copied');
+  const copy = async () => setTold((await copyText(link)) ? 'Copied' : 'Copy failed');
   return (
     <button
       type="button"

@@ -1,4 +1,4 @@
-/** The clusters of a class on real engines, for the teacher: look into one, end one, say something to all. */
+/** The teacher's panel in real mode: view or end each student's cluster, and send announcements. */
 import { X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState, type FormEvent } from 'react';
 import type { ClassCluster, ClassList } from '../../host';
@@ -51,14 +51,14 @@ export function Classroom() {
   );
 }
 
-/** Undefined while the backend does not answer. */
+/** Undefined while the backend is unreachable. */
 async function fetchList(): Promise<ClassList | undefined> {
   const answer = await fetch('/class').catch(() => undefined);
   return answer?.ok ? ((await answer.json()) as ClassList) : undefined;
 }
 
 interface Done {
-  /** Asks for the list again. */
+  /** Reloads the list. */
   readonly done: () => Promise<unknown>;
 }
 
@@ -74,23 +74,23 @@ function Announcement({ text, done }: { readonly text: string } & Done) {
     event.preventDefault();
     void say(draft);
   };
-  const stands = text !== '' && draft === text;
+  const isAnnounced = text !== '' && draft === text;
   return (
     <form onSubmit={submit}>
       <input
-        aria-label="A sentence for all pages"
-        placeholder="A sentence for all pages"
+        aria-label="Announcement to the class"
+        placeholder="Announcement to the class"
         maxLength={300}
         value={draft}
         onChange={(event) => setDraft(event.target.value)}
       />
-      {stands ? (
+      {isAnnounced ? (
         <button type="button" onClick={() => void say('')}>
-          Take back
+          Withdraw
         </button>
       ) : (
         <button type="submit" disabled={draft.trim() === ''}>
-          Show to all
+          Announce
         </button>
       )}
     </form>
@@ -99,7 +99,7 @@ function Announcement({ text, done }: { readonly text: string } & Done) {
 
 function Row({ cluster, done }: { readonly cluster: ClassCluster } & Done) {
   const { id, number, name, own, from } = cluster;
-  const called = name === '' ? `cluster ${number}` : `the cluster of ${name}`;
+  const called = name === '' ? `cluster ${number}` : `${name}’s cluster`;
   const end = async () => {
     await fetch(`/class/clusters/${id}`, { method: 'DELETE' });
     await done();
@@ -107,11 +107,11 @@ function Row({ cluster, done }: { readonly cluster: ClassCluster } & Done) {
   return (
     <li>
       <strong>{name === '' ? `Cluster ${number}` : name}</strong>
-      <span>{own ? 'yours' : from === '' ? 'nobody is there' : from}</span>
+      <span>{own ? 'yours' : from === '' ? 'not connected' : from}</span>
       <small>{stateOf(cluster)}</small>
       {!own && (
-        <a href={`/?of=${id}`} target="_blank" rel="noopener" aria-label={`Look into ${called}`}>
-          Look in
+        <a href={`/?of=${id}`} target="_blank" rel="noopener" aria-label={`View ${called}`}>
+          View
         </a>
       )}
       <Sure text="End" label={`End ${called}`} act={end} />
@@ -120,7 +120,7 @@ function Row({ cluster, done }: { readonly cluster: ClassCluster } & Done) {
 }
 
 function summaryOf({ clusters, limit, waiting }: ClassList): string {
-  const line = waiting === 0 ? 'nobody waits' : waiting === 1 ? 'one waits' : `${waiting} wait`;
+  const line = `${waiting === 0 ? 'nobody' : waiting} waiting`;
   const bytes = clusters.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
   return `${clusters.length} of ${limit} clusters, ${line}, ${Math.round(bytes / 2 ** 20)} MB of memory.`;
 }
@@ -128,7 +128,7 @@ function summaryOf({ clusters, limit, waiting }: ClassList): string {
 function stateOf({ machines, idleMs, leftMs }: ClassCluster): string {
   if (machines.length === 0) return 'starting';
   const off = machines.filter(({ power }) => power === 'off').length;
-  const count = machines.length === 1 ? 'one machine' : `${machines.length} machines`;
-  const idle = idleMs < 60_000 ? 'in use' : `unused for ${minutes(idleMs)}`;
+  const count = machines.length === 1 ? '1 node' : `${machines.length} nodes`;
+  const idle = idleMs < 60_000 ? 'in use' : `idle for ${minutes(idleMs)}`;
   return `${count}${off > 0 ? `, ${off} off` : ''} · ${idle} · ends in ${minutes(Math.max(leftMs, 60_000))}`;
 }

@@ -1,4 +1,4 @@
-/** A class with names: lists of pupils, each with a link of their own that ends, a quota and a time. */
+/** The class roster: lists of students, each with a personal link, an expiry date and quotas. */
 import { useEffect, useState, type ReactNode } from 'react';
 import type { ClassRoster, ListedStudent } from '../../host';
 import { CopyLink, Sure } from './Buttons';
@@ -9,7 +9,7 @@ const LOOK_MS = 20_000;
 
 interface Desk {
   readonly most: ClassRoster['most'];
-  /** Answers whether it was done. */
+  /** Resolves to true on success. */
   readonly give: (order: Order) => Promise<boolean>;
 }
 
@@ -33,7 +33,7 @@ export function Students() {
   const lists = [...new Set(students.map(({ list }) => list))];
   return (
     <div className="classroom-pupils">
-      <h3>Pupils</h3>
+      <h3>Students</h3>
       <OpenLink token={openToken} give={give} />
       {lists.map((name) => (
         <List
@@ -53,23 +53,23 @@ export function Students() {
 function OpenLink({ token, give }: { readonly token: string } & Pick<Desk, 'give'>) {
   return (
     <div className="classroom-entry">
-      <strong>Link for anybody</strong>
+      <strong>Class link</strong>
       <small>
         {token === ''
-          ? 'closed: only pupils of your lists come in'
-          : 'open: no name, no quota, no end'}
+          ? 'Disabled: only students on your lists can join'
+          : 'Enabled: anyone can join, with no name, quota or expiry'}
       </small>
       <div className="classroom-actions">
         {token === '' ? (
           <button type="button" onClick={() => void give({ verb: 'open' })}>
-            Open a new one
+            Create a class link
           </button>
         ) : (
           <>
-            <CopyLink link={linkOf(token)} label="Copy link for anybody" />
+            <CopyLink link={linkOf(token)} label="Copy the class link" />
             <Sure
-              text="Close"
-              label="Close the link for anybody"
+              text="Disable"
+              label="Disable the class link"
               act={() => give({ verb: 'close' })}
             />
           </>
@@ -85,7 +85,7 @@ function NewList({ most, give }: Desk) {
     return (
       <div className="classroom-actions">
         <button type="button" onClick={() => setOpen(true)}>
-          Add pupils
+          Add students
         </button>
       </div>
     );
@@ -93,7 +93,7 @@ function NewList({ most, give }: Desk) {
   return (
     <TermsForm
       most={most}
-      action="Make their links"
+      action="Create links"
       cancel={() => setOpen(false)}
       submit={(terms, fields) => {
         const [list, names] = [fields.get('list') as string, fields.get('names') as string];
@@ -105,7 +105,7 @@ function NewList({ most, give }: Desk) {
         <input name="list" required maxLength={40} pattern=".*\S.*" placeholder="7b" />
       </label>
       <label className="classroom-wide">
-        Names, one a line
+        Names, one per line
         <textarea name="names" required rows={5} maxLength={50_000} />
       </label>
     </TermsForm>
@@ -119,10 +119,10 @@ function List({ name, pupils: students, ...desk }: Some) {
   return (
     <details open>
       <summary>
-        {name} <small>{students.length === 1 ? 'one pupil' : `${students.length} pupils`}</small>
+        {name} <small>{students.length === 1 ? '1 student' : `${students.length} students`}</small>
       </summary>
-      <Entry name={`all of ${name}`} pupils={students} {...desk}>
-        <a href={table} download={`${name}.csv`} aria-label={`Save links of ${name}`}>
+      <Entry name={`everyone in ${name}`} pupils={students} {...desk}>
+        <a href={table} download={`${name}.csv`} aria-label={`Save links for ${name}`}>
           Save links
         </a>
       </Entry>
@@ -134,14 +134,14 @@ function List({ name, pupils: students, ...desk }: Some) {
           told={termsInWords(student)}
           {...desk}
         >
-          <CopyLink link={linkOf(student.token)} label={`Copy link of ${student.name}`} />
+          <CopyLink link={linkOf(student.token)} label={`Copy link for ${student.name}`} />
         </Entry>
       ))}
     </details>
   );
 }
 
-/** One pupil, or all of a list. */
+/** One student, or a whole list. */
 function Entry({
   name,
   pupils: students,
@@ -154,13 +154,13 @@ function Entry({
   const ids = students.map(({ id }) => id);
   return (
     <div className="classroom-entry">
-      <strong>{told === undefined ? 'All of them' : name}</strong>
+      <strong>{told === undefined ? 'Everyone' : name}</strong>
       <small>{told}</small>
       <div className="classroom-actions">
         {children}
         <button
           type="button"
-          aria-label={`Limits of ${name}`}
+          aria-label={`Limits for ${name}`}
           aria-expanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >
@@ -172,7 +172,7 @@ function Entry({
           <TermsForm
             terms={students[0]!.terms}
             most={most}
-            action="Set"
+            action="Apply"
             cancel={() => setOpen(false)}
             submit={(terms) =>
               void give({ verb: 'terms', ids, terms }).then((done) => setOpen(!done))
@@ -185,7 +185,7 @@ function Entry({
               act={() => give({ verb: 'renew', ids })}
             />
             <Sure
-              text="Remove with all work"
+              text="Remove and delete work"
               label={`Remove ${name}`}
               act={() => give({ verb: 'remove', ids })}
             />

@@ -1,4 +1,4 @@
-/** When links end, and what their pupils may use. An empty field is no limit of its own. */
+/** The form for a link's expiry date and a student's quotas. An empty field means the class default. */
 import { useState, type FormEvent, type ReactNode } from 'react';
 import type { ClassRoster, StudentTerms } from '../../host';
 import { GB, HOUR_MS, localTime } from './lists';
@@ -11,7 +11,7 @@ interface Props {
   readonly action: string;
   readonly submit: (terms: StudentTerms, fields: FormData) => void;
   readonly cancel: () => void;
-  /** More fields, before these. */
+  /** Extra fields, shown first. */
   readonly children?: ReactNode;
 }
 
@@ -31,7 +31,7 @@ export function TermsForm({ terms, most, action, submit, cancel, children }: Pro
     <form className="classroom-terms" onSubmit={send}>
       {children}
       <label>
-        Links end
+        Links expire
         <input
           name="until"
           type="datetime-local"
@@ -41,7 +41,7 @@ export function TermsForm({ terms, most, action, submit, cancel, children }: Pro
         />
       </label>
       <label>
-        Hours in all
+        Total hours
         <input
           name="hours"
           type="number"
@@ -52,7 +52,7 @@ export function TermsForm({ terms, most, action, submit, cancel, children }: Pro
         />
       </label>
       <label>
-        Machines
+        Nodes
         <input
           name="machines"
           type="number"
@@ -70,7 +70,7 @@ export function TermsForm({ terms, most, action, submit, cancel, children }: Pro
             type="number"
             min={1}
             step="any"
-            placeholder={`${(most.diskBytes / GB).toFixed(1)} at most`}
+            placeholder={`up to ${(most.diskBytes / GB).toFixed(1)}`}
             defaultValue={shown(terms?.diskBytes, GB)}
           />
         </label>

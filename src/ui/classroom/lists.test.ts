@@ -11,10 +11,10 @@ it('saves links as a table in which names stay text', () => {
   );
 });
 
-it('says what a pupil may use, and has used', () => {
-  expect(termsInWords(student, until + 1)).toBe('link ended 2030-03-01 14:30 · 0 min used');
+it('describes the limits and usage of a student', () => {
+  expect(termsInWords(student, until + 1)).toBe('expired 2030-03-01 14:30 · 0 min used');
   const terms = { until, machines: 3, diskBytes: 1.5 * GB, timeMs: 2 * HOUR_MS };
   expect(termsInWords({ ...student, terms, usedMs: 1.25 * HOUR_MS }, 0)).toBe(
-    'until 2030-03-01 14:30 · 1 h 15 min of 2 h used · 3 machines · 1.5 GB',
+    'expires 2030-03-01 14:30 · 1 h 15 min of 2 h used · 3 nodes · 1.5 GB',
   );
 });

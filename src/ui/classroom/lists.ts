@@ -1,4 +1,4 @@
-/** A teacher's lists of pupils: what the backend is told of them, and how they are said and saved. */
+/** Student lists: requests to the backend, formatting and CSV export. */
 import type { ClassRoster, ListedStudent, StudentTerms } from '../../host';
 
 export const GB = 2 ** 30;
@@ -15,7 +15,7 @@ export type Order =
   | { readonly verb: 'renew' | 'remove'; readonly ids: readonly string[] }
   | { readonly verb: 'open' | 'close' };
 
-/** The lists as they are afterwards, or a sentence that says why not. */
+/** Resolves to the updated roster, or to an error message. */
 export async function askRoster(order?: Order): Promise<ClassRoster | string> {
   const headers = { 'Content-Type': 'application/json' };
   const request = order && { method: 'POST', headers, body: JSON.stringify(order) };
@@ -24,7 +24,7 @@ export async function askRoster(order?: Order): Promise<ClassRoster | string> {
     const told = (await answer.json()) as ClassRoster & { readonly error: string };
     return answer.ok ? told : told.error;
   } catch {
-    return 'The backend does not answer.';
+    return 'The backend isn’t responding.';
   }
 }
 
@@ -32,7 +32,7 @@ export function linkOf(token: string, origin = location.origin): string {
   return `${origin}/?join=${token}`;
 }
 
-/** For a spreadsheet, which reads UTF-8 only after a BOM, and must take no name for a formula. */
+/** CSV for spreadsheets: it starts with a BOM, and names are escaped so that none is read as a formula. */
 export function tableOf(students: readonly ListedStudent[], origin = location.origin): string {
   const cell = (text: string) => `"${text.replace(/^[=+@-]/, "'$&").replaceAll('"', '""')}"`;
   const rows = students.map(({ name, token, terms }) => [
@@ -44,7 +44,7 @@ export function tableOf(students: readonly ListedStudent[], origin = location.or
   return `\uFEFF${lines.join('\r\n')}\r\n`;
 }
 
-/** "2026-03-01 14:30", where this browser is. */
+/** "2026-03-01 14:30", in the browser's time zone. */
 export function localTime(ms: number): string {
   const there = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
   return there.toISOString().slice(0, 16).replace('T', ' ');
@@ -59,9 +59,9 @@ export function minutes(ms: number): string {
 export function termsInWords({ terms, usedMs }: ListedStudent, now = Date.now()): string {
   const { until, machines, diskBytes, timeMs } = terms;
   return [
-    `${until > now ? 'until' : 'link ended'} ${localTime(until)}`,
+    `${until > now ? 'expires' : 'expired'} ${localTime(until)}`,
     `${minutes(usedMs)}${timeMs === undefined ? '' : ` of ${minutes(timeMs)}`} used`,
-    ...(machines === undefined ? [] : [machines === 1 ? 'one machine' : `${machines} machines`]),
+    ...(machines === undefined ? [] : [machines === 1 ? '1 node' : `${machines} nodes`]),
     ...(diskBytes === undefined ? [] : [`${Number((diskBytes / GB).toFixed(1))} GB`]),
   ].join(' · ');
 }

@@ -1,4 +1,4 @@
-/** Below a Dockerfile in the editor: what of it is not simulated, as it was last saved. */
+/** The list below a Dockerfile in the editor: instructions in the saved file that aren't simulated. */
 import { useEffect, useState } from 'react';
 import type { BuildLimit } from '../../api';
 import { isDockerfile, limitText, readBuildLimits } from './build-limits';
@@ -6,7 +6,7 @@ import { isDockerfile, limitText, readBuildLimits } from './build-limits';
 interface Props {
   readonly node: string;
   readonly path: string;
-  /** How often it was saved. */
+  /** The number of saves. A change reloads the list. */
   readonly saves: number;
 }
 
@@ -25,7 +25,7 @@ export function BuildLimits({ node, path, saves }: Props) {
   }, [node, path, saves]);
   if (limits.length === 0) return null;
   return (
-    // Whoever has no mouse scrolls a long list by its focus.
+    // Focusable, so that a long list can be scrolled by keyboard.
     <section className="editor-limits" aria-label="Not simulated" tabIndex={0}>
       <p>Not everything in this file is simulated:</p>
       <ul>

@@ -1,4 +1,4 @@
-/** The page's editor: files of the machines, beside the terminals. Ctrl-S writes one to its machine's disk. */
+/** The file editor beside the terminals. Ctrl-S writes the file to its node's disk. */
 import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { BuildLimits } from './BuildLimits';
@@ -35,8 +35,8 @@ export function EditorPane() {
         <button
           type="button"
           className="terminal-tool"
-          aria-label="Files of the machine"
-          title="Files of the machine"
+          aria-label="Browse files"
+          title="Browse files"
           aria-pressed={active === undefined}
           onClick={() => showFiles(active?.node ?? node)}
         >
@@ -106,7 +106,7 @@ function FileEditor({ file, front, unsaved, mark }: FileProps) {
   );
 }
 
-/** The text of one file from its machine and back. */
+/** Loads a file from its node and saves it back. */
 function useFile(file: OpenFile, front: boolean, mark: FileProps['mark']) {
   const place = useRef<HTMLDivElement>(null);
   const editor = useRef<CodeEditor>(undefined);
@@ -122,7 +122,7 @@ function useFile(file: OpenFile, front: boolean, mark: FileProps['mark']) {
         state.current.saved = text;
         mark(file, false);
         keepDraft(file, undefined);
-        tell(`Written to ${path} on ${node}.`);
+        tell(`Saved ${path} on ${node}.`);
         setSaves((count) => count + 1);
       },
       (error: Error) => tell(error.message),
@@ -138,7 +138,7 @@ function useFile(file: OpenFile, front: boolean, mark: FileProps['mark']) {
       ({ text, mode, isNew }) => {
         if (!wanted || !place.current) return;
         state.current = { saved: text, mode };
-        tell(isNew ? 'A new file: it is there once it is saved.' : path);
+        tell(isNew ? 'New file. Save to create it.' : path);
         const changed = (now: string) => {
           const isDraft = now !== state.current.saved;
           keep.current.mark(file, isDraft);

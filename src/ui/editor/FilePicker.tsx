@@ -1,4 +1,4 @@
-/** Files of a machine as a list: open one, or name a new one. */
+/** The file browser for a node: open a file or create one. */
 import { File, Folder } from 'lucide-react';
 import { useEffect, useState, type FormEvent } from 'react';
 import type { FolderEntry } from '../../api';
@@ -66,8 +66,8 @@ export function FilePicker({ node }: { readonly node: string }) {
         ))}
       </ul>
       <p className="picker-hint">
-        In the terminal, <code>edit app.py</code> opens a file here; <code>vi</code> and{' '}
-        <code>nano</code> are there too.
+        In the terminal, <code>edit app.py</code> opens a file here. <code>vi</code> and{' '}
+        <code>nano</code> work too.
       </p>
     </div>
   );

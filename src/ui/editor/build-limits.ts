@@ -1,4 +1,4 @@
-/** What a Dockerfile on a machine will not do in the simulator, asked before anybody builds it. */
+/** Asks a node which parts of a Dockerfile the simulator doesn't support, without building it. */
 import { jsonRequest, type BuildLimit } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import { host } from '../state/cluster';
@@ -6,7 +6,7 @@ import { host } from '../state/cluster';
 export const isDockerfile = (path: string): boolean =>
   /(^|\/)(Dockerfile(\.[\w-]+)?|[\w.-]+\.Dockerfile)$/.test(path);
 
-/** None on a real machine, where everything does what it says. */
+/** Empty in real mode. */
 export async function readBuildLimits(node: string, path: string): Promise<readonly BuildLimit[]> {
   const address = `/xray/build-limits?path=${encodeURIComponent(path)}`;
   const { status, body } = await host().look(node, jsonRequest('GET', address));
@@ -14,4 +14,4 @@ export async function readBuildLimits(node: string, path: string): Promise<reado
 }
 
 export const limitText = ({ lines: [line], text, stops }: BuildLimit): string =>
-  `Line ${line}: ${text}${stops ? '; a build fails here' : ''}.`;
+  `Line ${line}: ${text}${stops ? '; the build will fail here' : ''}.`;

@@ -1,4 +1,4 @@
-/** CodeMirror as the page wants it: our colours, the languages of these labs, Ctrl-S saves. */
+/** CodeMirror setup: the page's colors, the languages used in labs, and Ctrl-S to save. */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import {
   HighlightStyle,
@@ -25,26 +25,26 @@ import {
 import { tags } from '@lezer/highlight';
 
 export interface EditorHandlers {
-  /** The text is another one than before. */
+  /** The text changed. */
   changed(text: string): void;
-  /** The cursor is elsewhere, and the text the same. */
+  /** The cursor moved without a change to the text. */
   moved?(): void;
   save(): void;
 }
 
 export interface CodeEditor {
   readonly text: string;
-  /** Of the cursor, counted from 1. */
+  /** The cursor's line, starting at 1. */
   readonly line: number;
   setText(text: string): void;
   append(text: string): void;
-  /** Puts the cursor onto a line, counted from 1. */
+  /** Moves the cursor to a line, starting at 1. */
   goTo(line: number): void;
   focus(): void;
   destroy(): void;
 }
 
-/** Made of the page's own colours, so that it follows the theme by itself. */
+/** Uses the page's CSS variables, so it follows the theme. */
 const THEME = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', backgroundColor: 'transparent', color: 'var(--ink)' },
   '.cm-scroller': { fontFamily: 'var(--font-code)', lineHeight: '1.5' },

@@ -1,4 +1,4 @@
-/** Which files of which machines are open in the page's editor. */
+/** Editor state: the open files and their unsaved text. */
 import { create } from 'zustand';
 
 export interface OpenFile {
@@ -9,13 +9,13 @@ export interface OpenFile {
 
 interface EditorState {
   readonly files: readonly OpenFile[];
-  /** The one in front; undefined where the list of files is. */
+  /** The active file. Undefined while the file browser is shown. */
   readonly active: OpenFile | undefined;
-  /** The pane is there. */
+  /** Whether the editor is visible. */
   readonly shown: boolean;
-  /** Machine whose files are listed. */
+  /** The node shown in the file browser. */
   readonly node: string;
-  /** Texts that are not saved yet, by `draftKey`. */
+  /** Unsaved text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
 }
 
@@ -44,7 +44,7 @@ export function openFile(node: string, path: string): void {
   });
 }
 
-/** The list of a machine's files, to open one or make a new one. */
+/** Opens the file browser for a node. */
 export function showFiles(node: string): void {
   useEditor.setState({ node, active: undefined, shown: true });
 }
@@ -58,7 +58,7 @@ export function closeFile(file: OpenFile): void {
   keepDraft(file, undefined);
 }
 
-/** `text` is not on the machine's disk; undefined once nothing differs. */
+/** Stores a file's unsaved text. Pass undefined when it matches the file on disk. */
 export function keepDraft(file: OpenFile, text: string | undefined): void {
   const key = draftKey(file);
   const { [key]: had, ...others } = useEditor.getState().drafts;
@@ -71,7 +71,7 @@ const isFile = (value: unknown): value is OpenFile => {
   return typeof node === 'string' && typeof path === 'string';
 };
 
-/** The editor as it was left, from what was stored of it. */
+/** Restores the editor from its saved state. */
 export function restoreEditor(kept: unknown): void {
   const { files, active, shown, drafts } = (kept ?? {}) as Partial<EditorState>;
   if (!Array.isArray(files) || !files.every(isFile) || files.length === 0) return;

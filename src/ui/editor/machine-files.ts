@@ -1,4 +1,4 @@
-/** Reads and writes files on a machine's own disk. */
+/** Reads and writes files on a node's disk. */
 import { jsonRequest, type FolderEntry } from '../../api';
 import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { host } from '../state/cluster';
@@ -17,14 +17,14 @@ function ask(node: string, path: string) {
   return host().look(node, jsonRequest('GET', address));
 }
 
-/** Throws where it is no text or cannot be read. */
+/** Throws if the file is binary or unreadable. */
 export async function readFile(node: string, path: string): Promise<FileText> {
   const { status, body, headers } = await ask(node, path);
   if (status === 404) return { text: '', mode: NEW_MODE, isNew: true };
-  if (status === 0) throw new Error(`${node} is off.`);
+  if (status === 0) throw new Error(`${node} is powered off.`);
   if (status !== 200) throw new Error(JSON.parse(decodeUtf8(body)).message as string);
-  if (headers['Content-Type'] === 'application/json') throw new Error(`${path} is a folder.`);
-  if (body.includes(0)) throw new Error(`${path} holds no text.`);
+  if (headers['Content-Type'] === 'application/json') throw new Error(`${path} is a directory.`);
+  if (body.includes(0)) throw new Error(`${path} is not a text file.`);
   const mode = Number.parseInt(headers['X-File-Mode'] ?? '', 8);
   return { text: decodeUtf8(body), mode: Number.isNaN(mode) ? NEW_MODE : mode, isNew: false };
 }
@@ -39,7 +39,7 @@ export async function readFolder(node: string, path: string): Promise<readonly F
 type FileListener = (node: string, path: string, text: string) => void;
 const listeners = new Set<FileListener>();
 
-/** Told of what the learner writes in the editor. */
+/** Calls the listener when the user saves a file in the editor. */
 export function onFileWritten(listener: FileListener): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);

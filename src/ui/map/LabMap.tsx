@@ -1,4 +1,4 @@
-/** All labs as lines with their stations: what is done, what was left, and what comes next. */
+/** The lab map: every lab by path, with progress and a suggestion for what to do next. */
 import { ArrowRight, X } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
@@ -16,7 +16,7 @@ export function LabMap() {
   const [records, setRecords] = useState(readRecords);
   const panel = useRef<HTMLDialogElement>(null);
   const here = useLab(({ lab, isForeign }) => (isForeign ? undefined : lab.id));
-  // The page below is out of reach meanwhile, and gets its focus back.
+  // A modal dialog makes the page inert and restores focus when it closes.
   useLayoutEffect(() => {
     const dialog = panel.current!;
     dialog.showModal();
@@ -74,7 +74,7 @@ export function LabMap() {
 function sumOf(records: LabRecords): string {
   const done = LAB_CATALOGUE.filter(({ id }) => records[id]?.isDone).length;
   const { length } = LAB_CATALOGUE;
-  return done === 0 ? `${length}, each with machines of its own` : `${done} of ${length} done`;
+  return done === 0 ? `${length} labs, each with its own cluster` : `${done} of ${length} done`;
 }
 
 interface GoOnProps {
@@ -82,18 +82,18 @@ interface GoOnProps {
   readonly next: LabEntry | undefined;
 }
 
-/** Where one was, and what comes next: one of them is the thing to do. */
+/** Shortcuts to the lab in progress and to the next lab. */
 function GoOn({ records, next }: GoOnProps) {
   const left = leftLab(records);
   const { step = 0, steps = 0, title = '' } = (left && records[left.id]) ?? {};
   const place = `Step ${step + 1}${steps > 0 ? ` of ${steps}` : ''}${title && `: ${title}`}`;
   return (
-    <nav className="map-doors" aria-label="Go on">
-      {left && <LabLink lab={left} why="Go on where you were" about={place} isFirst />}
+    <nav className="map-shortcuts" aria-label="Suggested labs">
+      {left && <LabLink lab={left} why="Continue where you left off" about={place} isFirst />}
       {next && (
         <LabLink
           lab={next}
-          why={Object.keys(records).length === 0 ? 'Begin here' : 'Next'}
+          why={Object.keys(records).length === 0 ? 'Start here' : 'Next'}
           about={formatMinutes(next.minutes)}
           isFirst={!left}
         />
@@ -113,7 +113,7 @@ function LabLink({ lab, why, about, isFirst = false }: LabLinkProps) {
   return (
     <button
       type="button"
-      className={isFirst ? 'map-door map-on' : 'map-door'}
+      className={isFirst ? 'map-shortcut map-on' : 'map-shortcut'}
       onClick={() => void openLab(lab.id)}
     >
       <small>{why}</small>
@@ -136,7 +136,7 @@ function Forget({ records, done }: ForgetProps) {
     <footer>
       {asks ? (
         <p role="alert">
-          Forget how far you have come in all labs? Your runs stay.{' '}
+          Reset your progress in all labs? Your saved runs are kept.{' '}
           <button
             type="button"
             className="map-sure"
@@ -146,17 +146,17 @@ function Forget({ records, done }: ForgetProps) {
               done();
             }}
           >
-            Forget it
+            Reset
           </button>{' '}
           <button type="button" onClick={() => setAsks(false)}>
-            Keep it
+            Cancel
           </button>
         </p>
       ) : (
         <p>
-          This browser keeps how far you have come.{' '}
+          Your progress is saved in this browser.{' '}
           <button type="button" onClick={() => setAsks(true)}>
-            Begin anew
+            Reset progress
           </button>
         </p>
       )}

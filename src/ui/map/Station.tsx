@@ -1,4 +1,4 @@
-/** One lab on its line: a disc that fills as it is done, its name, its minutes. */
+/** One lab on the map: a progress disc, its title and its duration. */
 import type { LabEntry } from '../../labs';
 import type { LabRecord } from '../guide/lab-records';
 import { openLab } from './open-lab';
@@ -12,7 +12,7 @@ interface Props {
   readonly isNext: boolean;
 }
 
-const WORDS: Readonly<Record<LabStatus, string>> = { open: '', begun: 'begun', done: 'done' };
+const WORDS: Readonly<Record<LabStatus, string>> = { open: '', begun: 'in progress', done: 'done' };
 
 export function Station({ lab, record, standing, isHere, isNext }: Props) {
   const share = standing === 'begun' && record ? record.step / Math.max(record.steps, 2) : 0;
@@ -24,7 +24,7 @@ export function Station({ lab, record, standing, isHere, isNext }: Props) {
         <span>
           {lab.title}{' '}
           <small>
-            {record?.fewest === undefined ? `${lab.minutes} min` : `record: ${record.fewest}`}
+            {record?.fewest === undefined ? `${lab.minutes} min` : `best: ${record.fewest}`}
           </small>
           {state !== '' && <em>{state}</em>}
           <span className="visually-hidden">{WORDS[standing]}</span>

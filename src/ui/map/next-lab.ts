@@ -1,4 +1,4 @@
-/** What to do next, by what has been done: the lab that was left, or the one that follows on it. */
+/** Suggestions for the lab to continue and the lab to start next, based on progress. */
 import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
 import type { LabRecords } from '../guide/lab-records';
 
@@ -10,12 +10,12 @@ export function statusOf(id: string, records: LabRecords): LabStatus {
   return record && record.step > 0 ? 'begun' : 'open';
 }
 
-/** The lab that was left last, in its middle. */
+/** The most recent lab that is still in progress. */
 export function leftLab(records: LabRecords): LabEntry | undefined {
   return newest(records, 'begun');
 }
 
-/** The next one on the path of the lab that was done last, or of one that was `passed`; then those of the next path. */
+/** The first unstarted lab after `passed`, or after the most recently completed lab. Wraps around. */
 export function nextLab(records: LabRecords, passed?: string): LabEntry | undefined {
   const order = labPaths().flatMap(([, labs]) => labs);
   const last = order.find(({ id }) => id === passed) ?? newest(records, 'done');

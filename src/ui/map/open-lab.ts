@@ -1,4 +1,4 @@
-/** From the map into a lab: with the machines that it was left with, where the browser keeps them. */
+/** Opens a lab from the map, and resumes its saved run if there is one. */
 import { keptLab, restartLab, useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
 import { openRunStore } from '../runs/go-on';
@@ -20,12 +20,12 @@ async function keptRun(id: string): Promise<KeptRun | undefined> {
   try {
     return await (await openRunStore()).get(id);
   } catch {
-    // The browser keeps nothing.
+    // Storage is unavailable.
     return undefined;
   }
 }
 
-/** Another lab may have been chosen since, with the same machines. */
+/** The user may have switched labs within the same run. */
 function labIn({ view }: KeptRun): string | undefined {
   return keptLab((view as { readonly lab?: unknown } | undefined)?.lab).id;
 }

@@ -13,7 +13,7 @@ const isCount = (value: unknown) => Number.isSafeInteger(value) && (value as num
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** All of a record but `run`, which names a run in this browser only. */
+/** Every field but `run`, which refers to a run in this browser only. */
 const FIELDS = Object.entries({
   step: isCount,
   title: (value: unknown) => typeof value === 'string',
@@ -26,14 +26,14 @@ const FIELDS = Object.entries({
 export const looksLikeProgress = (text: string): boolean =>
   new RegExp(`"format"\\s*:\\s*"${FORMAT}"`).test(text);
 
-/** Leaves out a record that something else has damaged, so that the file always imports. */
+/** Skips corrupt records, so that the file always imports. */
 export function exportProgress(): string {
   const valid = Object.entries(readRecords()).filter(([id, record]) => !flawOf(id, record));
   const labs = Object.fromEntries(valid.map(([id, record]) => [id, portable(record)]));
   return `${JSON.stringify({ format: FORMAT, version: VERSION, labs }, null, 2)}\n`;
 }
 
-/** Merges a file into this browser's progress and says what it did. Throws, having changed nothing. */
+/** Merges a file into this browser's progress and returns a summary. If it throws, nothing has changed. */
 export async function importProgress(file: Blob): Promise<string> {
   if (file.size > FILE_MAX_BYTES) throw new Error('a lab progress file can be up to 1 MB');
   const imported = Object.entries(parseProgress(await readTextFile(file)));

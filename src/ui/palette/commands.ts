@@ -217,7 +217,7 @@ function pageItems(): PaletteItem[] {
     ...(currentMode() === 'simulated'
       ? [
           { group: 'Page', label: 'My runs', run: () => setRuns(true) },
-          { group: 'Page', label: 'Start afresh', run: () => openTabRun('fresh') },
+          { group: 'Page', label: 'Start a new run', run: () => openTabRun('fresh') },
         ]
       : []),
     ...(host().can.own ? labItems() : []),

@@ -1,6 +1,6 @@
 /**
- * What machines ask the page: packages of a registry outside, about which the reader is asked once for each
- * address, and those that a page in one file holds.
+ * Package requests from nodes. The user approves each external registry once. A single-file page serves its own
+ * bundled packages.
  */
 import { fetchWhere, packsOfPage, type Ask } from '../../host/outside';
 import looks from './ask.css?inline';
@@ -11,12 +11,13 @@ function ask(origin: string): Promise<boolean> {
   const dialog = document.createElement('dialog');
   dialog.className = 'registry-question';
   const [question, note, buttons] = ['p', 'p', 'form'].map((tag) => document.createElement(tag));
-  question!.textContent = `A program in a machine asks for packages from ${origin}. Fetch them from there?`;
-  note!.textContent = 'Your browser asks that address. What comes is kept with this run.';
+  question!.textContent = `A program on a node wants to download packages from ${origin}. Allow it?`;
+  note!.textContent =
+    'Your browser will contact that address. The downloads are saved with this run.';
   (buttons as HTMLFormElement).method = 'dialog';
   for (const [value, label] of [
-    ['', 'No'],
-    ['yes', 'Fetch'],
+    ['', 'Block'],
+    ['yes', 'Allow'],
   ]) {
     const button = document.createElement('button');
     [button.value, button.textContent] = [value!, label!];

@@ -1,4 +1,4 @@
-/** The runs that this browser keeps: open one, name it, take it along as a file, throw it away. */
+/** The list of runs saved in this browser: open, rename, export, import and delete. */
 import { Download, Pencil, Plus, Trash2, Upload, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { setRuns } from '../state/page-store';
@@ -47,16 +47,16 @@ export function MyRuns() {
         </button>
       </header>
       <p>
-        {runs === undefined && problem === '' && 'Reading what is kept.'}
-        {runs?.length === 0 && 'Nothing is kept yet: a run is, from the first thing you do in it.'}
+        {runs === undefined && problem === '' && 'Loading…'}
+        {runs?.length === 0 && 'No saved runs yet. Type a command to start one.'}
         {runs !== undefined && runs.length > 0 && (
-          <>This browser keeps every run that you did something in, {formatBytes(bytes)} in all.</>
+          <>Your runs are saved automatically in this browser ({formatBytes(bytes)} in total).</>
         )}
       </p>
       {bytes > 0 && <EvictionWarning what="your runs" />}
       <div className="runs-actions">
         <button type="button" onClick={() => openTabRun('fresh')}>
-          <Plus size={14} aria-hidden /> Start afresh
+          <Plus size={14} aria-hidden /> Start a new run
         </button>
         <label>
           <Upload size={14} aria-hidden /> Import
@@ -104,7 +104,7 @@ function Row({ run, isOpen, perform }: RowProps) {
         <form
           onKeyDown={(event) => {
             if (event.key !== 'Escape') return;
-            // It ends the renaming, not the list.
+            // Cancel the rename, but leave the list open.
             event.stopPropagation();
             setDoing('nothing');
           }}
@@ -126,7 +126,7 @@ function Row({ run, isOpen, perform }: RowProps) {
         <button
           type="button"
           className="runs-name"
-          title={isOpen ? 'This is the run on the page' : 'Open this run'}
+          title={isOpen ? 'This run is open' : 'Open this run'}
           disabled={isOpen}
           onClick={() => openRun(run)}
         >
@@ -134,9 +134,9 @@ function Row({ run, isOpen, perform }: RowProps) {
         </button>
       )}
       <small>
-        {isOpen && <b>On the page · </b>}
+        {isOpen && <b>Open now · </b>}
         {formatDate(run.touched)} · {formatClock(run.head.until).slice(0, 8)} long ·{' '}
-        {run.lines === 1 ? '1 line' : `${run.lines} lines`}
+        {run.lines === 1 ? '1 command' : `${run.lines} commands`}
       </small>
       <div className="runs-tools">
         <Tool label={`Rename ${name}`} icon={Pencil} run={() => setDoing('rename')} />
@@ -145,12 +145,12 @@ function Row({ run, isOpen, perform }: RowProps) {
       </div>
       {doing === 'delete' && (
         <p role="alert">
-          Delete “{name}” for good?
+          Permanently delete “{name}”?
           <button type="button" className="runs-sure" onClick={() => done(deleteRun(run.id))}>
-            Delete it
+            Delete run
           </button>
           <button type="button" onClick={() => setDoing('nothing')}>
-            Keep it
+            Cancel
           </button>
         </p>
       )}

@@ -1,4 +1,4 @@
-/** A run's machines as it was left: the leader's ring in gold, a dot for each running container. */
+/** A thumbnail of a run's nodes: the leader has a gold ring, and each running container is a dot. */
 import type { RunPicture } from './kept-run';
 
 const WIDTH = 72;

@@ -1,4 +1,4 @@
-/** What there is to say of this page's run: that it went on, that time stands still, that nothing is kept. */
+/** Notices about the current run: resumed, paused for inactivity, or not being saved. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSeek } from '../state/seek';
@@ -8,20 +8,20 @@ import './runs.css';
 import { openTabRun } from './tab-run';
 
 const REFUSALS = {
-  full: 'The browser has no room left, so what comes now is not kept. “My runs” can make room.',
+  full: 'The browser’s storage is full, so new work isn’t saved. Free up space in “My runs”.',
   failed:
     'The browser’s storage isn’t working, so your latest work isn’t saved. Drydock keeps trying. To be safe, use Share.',
-  forbidden: 'The browser lets this page keep nothing: after a reload the machines begin anew.',
+  forbidden: 'The browser blocks storage for this page, so a reload resets the cluster.',
 } as const;
 
 export function RunLine() {
-  const stands = useIdle((s) => s.stands);
+  const isIdle = useIdle((s) => s.isIdle);
   const underway = useSeek((s) => s.underway);
   const { refusal, refusalRead, wentOn } = useRuns();
-  if (stands) {
+  if (isIdle) {
     return (
       <Line>
-        <p>Nobody was here for an hour: time stands still until the next key or click.</p>
+        <p>Paused after an hour of inactivity. Press a key or click to resume.</p>
         <button type="button" onClick={keepRunning}>
           Keep it running
         </button>
@@ -38,13 +38,9 @@ export function RunLine() {
   if (!wentOn) return null;
   return (
     <Line close={() => useRuns.setState({ wentOn: undefined })}>
-      <p>
-        {underway
-          ? `Going on with your run of ${wentOn}.`
-          : `This is your run of ${wentOn}, as you left it.`}
-      </p>
+      <p>{underway ? `Restoring your run from ${wentOn}…` : `Restored your run from ${wentOn}.`}</p>
       <button type="button" onClick={() => openTabRun('fresh')}>
-        Start afresh
+        Start a new run
       </button>
     </Line>
   );
@@ -52,7 +48,7 @@ export function RunLine() {
 
 function Line({ children, close }: { readonly children: ReactNode; readonly close?: () => void }) {
   return (
-    // A click leaves the focus in the terminal.
+    // A click must not take focus from the terminal.
     <div
       className="run-line corner-note"
       role="status"
@@ -60,7 +56,7 @@ function Line({ children, close }: { readonly children: ReactNode; readonly clos
     >
       {children}
       {close && (
-        <button type="button" aria-label="Close this line" onClick={close}>
+        <button type="button" aria-label="Dismiss this notice" onClick={close}>
           <X size={14} aria-hidden />
         </button>
       )}

@@ -1,6 +1,6 @@
 /**
- * Keeps the run of this page as it grows: new inputs a moment after they came, and now and then the instant that
- * the cluster has reached. Nothing is kept of machines that nobody has used.
+ * Autosave for the current run. It writes new inputs shortly after they arrive, and the cluster's time periodically.
+ * An unused cluster is not saved.
  */
 import type { RunPart } from '../../host';
 import { noteViewFault } from '../faults/fault-store';
@@ -29,21 +29,21 @@ import { currentView, followView } from './view';
 
 type Input = RunPiece['inputs'][number];
 
-/** Letters of one moment are written together. */
+/** Keystrokes within this interval are written together. */
 const GATHER_MS = 150;
-/** How often the time is written down while nobody does anything. */
+/** How often the time is saved while the user is idle. */
 const TIME_MS = 2000;
-/** Names this page as a writer. */
+/** Identifies this page as a writer. */
 const OWNER = newId();
 
 export class Autosave {
   private run: KeptRun | undefined;
-  /** Which inputs are kept, as far as a travel in time needs to know them. */
+  /** The saved inputs, with only the fields that a seek needs. */
   private kept: Pick<Input, 'id' | 'at'>[] = [];
   private lastLine = 0;
   private seenInput = 0;
   private seenAt = -1;
-  /** What the cluster has told last of inputs that are not on the shelf yet. */
+  /** The latest inputs from the cluster that are not in the store yet. */
   private unwritten: RunPart | undefined;
   private writing: Promise<void> = Promise.resolve();
   private gathering = false;
@@ -53,13 +53,13 @@ export class Autosave {
   /** Some inputs could not be written. A warning stays until they are, even if the time can be. */
   private isBehind = false;
 
-  /** `before`: inputs up to there were in a link that was opened, and are no work to be kept by themselves. */
+  /** `before`: inputs up to this ID came from a link, and are not saved unless the user adds to them. */
   constructor(
     private readonly runStore: RunStore,
     private before = 0,
   ) {}
 
-  /** Goes on writing a run that was read from the shelf. */
+  /** Resumes saving a run that was read from the store. */
   async adopt(run: KeptRun, { inputs, lines }: RunPiece): Promise<void> {
     if (await holdRun(run.id)) {
       this.run = { ...run, owner: OWNER };
@@ -68,18 +68,18 @@ export class Autosave {
       await this.runStore.change(run.id, { owner: OWNER, touched: Date.now() });
       this.tellTab(run);
     } else {
-      // Another tab shows it: here it goes on as a run of its own.
+      // Another tab has it open, so this tab continues with a copy.
       this.run = undefined;
       this.before = inputs.at(-1)?.id ?? 0;
     }
   }
 
-  /** Writes from now on whatever happens. */
+  /** Starts saving every change. */
   follow(): void {
     useCluster.subscribe(() => {
       if (newestInput() !== this.seenInput) this.noteInputs();
     });
-    // A line's answer can be read before the cluster tells of the line.
+    // A command's output can appear before the cluster reports the command.
     followLines(() => this.noteInputs());
     setInterval(() => {
       // A full disk is tried again with the next input only: hashing large files over and over is costly.
@@ -92,7 +92,7 @@ export class Autosave {
       looking = setTimeout(() => this.noteTime(true), GATHER_MS);
     });
     host().onSeek({
-      // The machines may be other ones now.
+      // The nodes may have changed.
       rewound: () => this.gather(),
       branched: (_run, at) => {
         this.kept = this.kept.filter((input) => input.at <= at);
@@ -110,12 +110,12 @@ export class Autosave {
     });
   }
 
-  /** Whether the last line that was typed is among what is kept. */
+  /** Whether the last typed command has been saved. */
   hasLastLine(): boolean {
     return this.linesKept === linesTyped();
   }
 
-  /** Writes nothing more: the page is about to go. */
+  /** Stops saving, because the page is about to unload. */
   stop(): void {
     this.stopped = true;
   }
@@ -126,12 +126,12 @@ export class Autosave {
 
   private noteInputs(): void {
     if (this.stopped) return;
-    // At once, since a page that is left cannot ask any more. What fails here fails again in the writing, which tells.
+    // Ask now, because an unloading page can't. An error here recurs in the write, which reports it.
     this.askRest().catch(() => undefined);
     this.gather();
   }
 
-  /** The inputs that are not kept yet, if the run is worth keeping; from then on it has a name. */
+  /** The unsaved inputs, if the run is worth saving. Assigns the run an ID the first time. */
   private async askRest(): Promise<RunPart | undefined> {
     this.seenInput = newestInput();
     const rest = await host().saveRest(this.kept.length, this.kept.at(-1)?.id ?? 0);
@@ -176,7 +176,7 @@ export class Autosave {
   private flush(): Promise<void> {
     return (this.writing = this.writing
       .then(() => this.write())
-      .catch((error: unknown) => void noteViewFault('The keeping of the run', error)));
+      .catch((error: unknown) => void noteViewFault('Autosave', error)));
   }
 
   private async write(): Promise<void> {
@@ -187,7 +187,7 @@ export class Autosave {
     const { from, inputs } = piece;
     const { size } = this.run;
     this.run = kept;
-    // The page also tells of inputs that were kept already.
+    // The page also reports inputs that were already saved.
     const isEmpty = from === this.kept.length && inputs.length + piece.lines.length === 0;
     if (!(await this.put(this.run, isEmpty ? undefined : piece))) {
       // The next attempt counts these inputs again.
@@ -204,7 +204,7 @@ export class Autosave {
 
   private begin(head: KeptRun['head']): KeptRun {
     const id = newId();
-    // Nobody else can have a new one.
+    // No other tab can hold a new run.
     void holdRun(id);
     const now = Date.now();
     return {
@@ -221,7 +221,7 @@ export class Autosave {
     return lines;
   }
 
-  /** The run's record with what is true of it now. */
+  /** The run's record, updated with the current state. */
   private standing(run: KeptRun): KeptRun {
     const cluster = useCluster.getState();
     const { commands } = useCommands.getState();
@@ -229,8 +229,8 @@ export class Autosave {
     return {
       ...run,
       ...{ at: now, speed, touched: Date.now() },
-      // A page that is opened again has a person before it.
-      paused: paused && !useIdle.getState().stands,
+      // An idle pause is not saved: whoever reopens the page is no longer idle.
+      paused: paused && !useIdle.getState().isIdle,
       head: { ...run.head, until: Math.max(now, cluster.knownUntil ?? 0) },
       title: titleOf(run.title, commands),
       lines: [...typedLines().values()].filter((line) => line !== '').length,
@@ -243,11 +243,11 @@ export class Autosave {
     const { clock } = useCluster.getState();
     if (!this.run || this.stopped || (clock.now === this.seenAt && !hasNewView)) return;
     this.seenAt = clock.now;
-    // At once: a page that is being closed does not wait for what is under way.
+    // Write now, because a closing page does not wait for queued writes.
     void this.put((this.run = this.standing(this.run)));
   }
 
-  /** False where nothing could be written. */
+  /** Returns false if the write failed. */
   private async put(run: KeptRun, piece?: RunPiece): Promise<boolean> {
     try {
       await this.runStore.write(run, piece);
@@ -257,13 +257,13 @@ export class Autosave {
         useRuns.setState({ refusal: undefined, refusalRead: false });
       return true;
     } catch (error) {
-      // It has been left since.
+      // The page has switched to another run.
       if (run.id !== this.run?.id) return false;
       // Another page has taken the run over.
       if (error instanceof NotOurs) this.saveAgain();
-      // Somebody wanted it gone: only what is done from now on brings it back.
+      // The run was deleted. Only new input saves it again.
       else if (error instanceof ThrownAway) {
-        // Else its first inputs are still on their way.
+        // Otherwise its first inputs are still being written.
         if (this.kept.length > 0) this.saveAgain(this.kept.at(-1)!.id);
       } else {
         this.isBehind ||= piece !== undefined;
@@ -279,14 +279,14 @@ export class Autosave {
     this.told = key;
   }
 
-  /** The run on the shelf stays as it is; what is on the page from now on is another one. */
+  /** Leaves the stored run as it is. The page continues as a new run. */
   async leave(): Promise<void> {
     await this.flush();
     this.forget();
     this.before = Infinity;
   }
 
-  /** Keeps what is on the page under a name of its own, once something came after the input `before`. */
+  /** Saves the page's run under a new ID, once there is an input after `before`. */
   saveAgain(before = 0): void {
     this.forget();
     this.before = before;
@@ -308,7 +308,7 @@ export function newId(): string {
   ).join('');
 }
 
-/** The lines of those inputs whose Return the cluster has not told of yet. */
+/** The commands whose Return key the cluster has not reported yet. */
 function untoldLines(inputs: readonly Input[]): TypedLine[] {
   const taken = new Map<string, number>();
   return inputs.flatMap(({ id, by, action }): TypedLine[] => {
@@ -320,13 +320,13 @@ function untoldLines(inputs: readonly Input[]): TypedLine[] {
   });
 }
 
-/** The first command that changed something; until there is one, the first of all. */
+/** The first command that changed something, or else the first command. */
 function titleOf(title: string, commands: readonly CommandRecord[]): string {
   if (changesSomething(title)) return title;
   return commands.find((command) => command.changes)?.text ?? (title || (commands[0]?.text ?? ''));
 }
 
-/** Something that a person did, and not a terminal that was opened or answers a question by itself. */
+/** Whether an input came from the user, as opposed to a terminal opening or answering a query. */
 function isWork({ action }: Input): boolean {
   if (action.kind !== 'input') return true;
   const { input } = action;

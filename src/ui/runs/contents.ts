@@ -1,6 +1,6 @@
 /**
- * Large contents among a run's inputs (files, archives, bodies of requests) are kept once each, by digest; a
- * reference stands in their place.
+ * Deduplication of large inputs (files, archives, request bodies). Each is stored once, by digest, and replaced by a
+ * reference.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../../lib/base';
@@ -11,7 +11,7 @@ interface Reference {
   readonly $content: string;
 }
 
-/** The value with references for what is large, which goes into `contents`. */
+/** Replaces large byte arrays with references, and adds the arrays to `contents`. */
 export async function takeOut(value: unknown, contents: Map<string, Uint8Array>): Promise<unknown> {
   if (value instanceof Uint8Array) {
     if (value.length < LARGE) return value;
@@ -30,7 +30,7 @@ export async function takeOut(value: unknown, contents: Map<string, Uint8Array>)
   return record;
 }
 
-/** The value as it was. */
+/** The inverse of `takeOut`. */
 export function putBack(value: unknown, contents: ReadonlyMap<string, Uint8Array>): unknown {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
   if (Array.isArray(value)) return value.map((part) => putBack(part, contents));
@@ -40,7 +40,7 @@ export function putBack(value: unknown, contents: ReadonlyMap<string, Uint8Array
   );
 }
 
-/** WebCrypto is there in secure contexts only, and a class often uses plain HTTP. */
+/** WebCrypto needs a secure context, and classes often use plain HTTP. */
 async function digestOf(bytes: Uint8Array): Promise<string> {
   const subtle = globalThis.crypto?.subtle as SubtleCrypto | undefined;
   if (!subtle) return toHex(sha256(bytes));

@@ -1,4 +1,4 @@
-/** Begins the keeping of this page's run; goes on with the one that the tab had, if it had one. */
+/** Starts autosave for this page, and resumes the tab's previous run if it had one. */
 import { serialiseRun } from '../../host';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
@@ -31,10 +31,10 @@ export function openRunStore(): Promise<RunStore> {
   ));
 }
 
-/** The run that this page writes, once there is something to keep. */
+/** The ID of the run that this page is saving, if any. */
 export const currentRun = () => autosave?.id;
 
-/** The run on the shelf ends before its last line, for a page that is about to open it anew. */
+/** Removes the last command from the stored run, just before the page reloads it. */
 export async function dropLastLine(): Promise<void> {
   const id = autosave?.id;
   const opened = await openRunStore();
@@ -47,16 +47,16 @@ export async function dropLastLine(): Promise<void> {
   await opened.write({ ...kept, head, at, inputs: stay }, { from: stay, inputs: [], lines: [] });
 }
 
-/** `left`: the view that the page has shown since its first moment, where the tab had one. */
+/** `left`: the view saved with this tab, if any, which the page is already showing. */
 export async function goOn(run: TabRun, left: unknown): Promise<void> {
   const whole = await openRunStore()
     .then((opened) => opened.read(run.id))
     .catch(() => undefined);
   await hostStarted();
-  // Before it is repeated: a run that leads into a computation without an end needs its way back.
+  // Before the replay, so that the user can still undo a command that hangs the cluster.
   await makeAutosave(0, whole);
   if (whole) await repeat(whole, left);
-  // Deleted, or not readable any more: the machines have waited for it, and begin anew.
+  // The run is deleted or unreadable. The nodes were waiting for it, so start them empty.
   else await host().loadRun('');
   autosave?.follow();
 }
@@ -67,20 +67,20 @@ async function repeat({ kept, piece }: WholeRun, left: unknown): Promise<void> {
   if (left === undefined) showView(kept.view);
   useRuns.setState({ wentOn: formatDate(kept.touched) });
   await repeating(host().loadRun(serialiseRun({ ...kept.head, inputs }), kept.at), kept.at);
-  // Machines between two releases are gone with their page: today's do what was typed.
+  // Unreleased simulator builds are not kept, so replay the inputs on the current one.
   if (useSeek.getState().homeless) await takeTodaysMachines();
   showEditor(left ?? kept.view);
   host().setSpeed(kept.speed);
   if (!kept.paused) host().resume();
 }
 
-/** Keeps the machines of this page from their beginning, or what is done beyond a link that was opened. */
+/** Starts saving a new run, or whatever the user adds to a run opened from a link. */
 export async function keepRun(isOpened = false): Promise<void> {
   await makeAutosave(isOpened ? await newestId() : 0);
   autosave?.follow();
 }
 
-/** Another run takes this one's place on the page: what was kept stays as it is. */
+/** Replaces the page's run with another one. The stored run is unchanged. */
 export async function changeRun(load: () => Promise<void>): Promise<void> {
   await autosave?.leave();
   await load();
@@ -102,7 +102,7 @@ async function makeAutosave(known: number, whole?: WholeRun): Promise<void> {
   }
 }
 
-/** 24 Dec 2026, 14:02, as the reader's own country writes it; of today only the time. */
+/** A date and time in the user's locale. For today, only the time. */
 export function formatDate(ms: number): string {
   const date = new Date(ms);
   const isToday = date.toDateString() === new Date().toDateString();

@@ -1,6 +1,6 @@
 /**
- * After an hour without a person time stands still: a night with `watch` open would take minutes to be repeated.
- * The next key or click lets it go on.
+ * Idle pause. The cluster pauses after an hour without input, because a night of `watch` would take minutes to
+ * replay. The next key or click resumes it.
  */
 import { create } from 'zustand';
 import { host } from '../state/cluster';
@@ -11,12 +11,12 @@ const LOOK_MS = 30_000;
 const SIGNS = ['pointerdown', 'pointermove', 'wheel', 'keydown'] as const;
 
 interface IdleState {
-  readonly stands: boolean;
-  /** Somebody wants it to run whether anybody looks or not. */
+  readonly isIdle: boolean;
+  /** The user has turned the idle pause off. */
   readonly runsAlways: boolean;
 }
 
-export const useIdle = create<IdleState>(() => ({ stands: false, runsAlways: false }));
+export const useIdle = create<IdleState>(() => ({ isIdle: false, runsAlways: false }));
 
 let seenAt = 0;
 
@@ -30,24 +30,24 @@ export function watchForPeople(): void {
   }
   setInterval(() => {
     const { paused } = useCluster.getState().clock;
-    const { stands, runsAlways } = useIdle.getState();
-    if (stands || runsAlways || paused || Date.now() - seenAt < IDLE_MS) return;
+    const { isIdle, runsAlways } = useIdle.getState();
+    if (isIdle || runsAlways || paused || Date.now() - seenAt < IDLE_MS) return;
     host().pause();
-    useIdle.setState({ stands: true });
+    useIdle.setState({ isIdle: true });
   }, LOOK_MS);
 }
 
 function notePerson(sign: (typeof SIGNS)[number], target: EventTarget | null): void {
   seenAt = Date.now();
-  // The line's own button says more.
+  // The notice's own button handles this.
   if (target instanceof Element && target.closest('.run-line')) return;
-  // Who only moves the mouse may want to see how things stand.
-  if (!useIdle.getState().stands || (sign !== 'keydown' && sign !== 'pointerdown')) return;
-  useIdle.setState({ stands: false });
+  // Moving the mouse does not resume: the user may want to look at the paused state.
+  if (!useIdle.getState().isIdle || (sign !== 'keydown' && sign !== 'pointerdown')) return;
+  useIdle.setState({ isIdle: false });
   host().resume();
 }
 
 export function keepRunning(): void {
-  useIdle.setState({ stands: false, runsAlways: true });
+  useIdle.setState({ isIdle: false, runsAlways: true });
   host().resume();
 }

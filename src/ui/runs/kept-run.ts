@@ -1,44 +1,47 @@
 /**
- * A run as the browser keeps it. The inputs lie beside it in pieces, as they came; their form is that of a saved
- * run (sim/loop/saved-run.ts), so they open in every later release as links do.
+ * A run as stored in the browser. Its inputs are stored separately, in pieces, in the saved-run format
+ * (sim/loop/saved-run.ts), so every later release can open them.
  */
 import type { RunPart, Speed } from '../../host';
 
 type SavedInput = RunPart['run']['inputs'][number];
 
-/** All of a saved run but its inputs. */
+/** A saved run without its inputs. */
 export type RunHead = Omit<RunPart['run'], 'inputs'>;
 
 export interface KeptRun {
   readonly id: string;
-  /** '' until somebody gives it one: then its first command stands for it. */
+  /** Empty until the user names the run. The list then shows `title`. */
   readonly name: string;
   /** Unix time in milliseconds, as is `touched`. */
   readonly made: number;
   readonly touched: number;
-  /** The page that writes it. Who opens a run elsewhere becomes its owner, and the other page goes on with a copy. */
+  /**
+   * The page that writes it. A page that opens the run becomes its owner, and the previous owner continues with a
+   * copy.
+   */
   readonly owner: string;
   readonly head: RunHead;
-  /** Where the cluster stood: before `head.until` after a travel in time. */
+  /** The cluster's time. After a seek it is earlier than `head.until`. */
   readonly at: number;
   readonly speed: Speed;
   readonly paused: boolean;
   readonly inputs: number;
-  /** How many pieces were written; the shelf counts them. */
+  /** The number of pieces written. The store maintains it. */
   readonly pieces?: number;
-  /** Of the large contents that its inputs brought. */
+  /** Digests of the large contents in its inputs. */
   readonly contents: readonly string[];
-  /** Letters and bytes, about. */
+  /** Approximate size in bytes. */
   readonly size: number;
-  /** First line that changed something, and how many lines were typed. */
+  /** The first command that changed something. `lines` is the number of commands. */
   readonly title: string;
   readonly lines: number;
   readonly picture: RunPicture;
-  /** What the page showed, as `view.ts` writes it. */
+  /** The page state, as written by `view.ts`. */
   readonly view: unknown;
 }
 
-/** The machines, small enough to be drawn in a list. */
+/** A summary of the nodes, for the thumbnail. */
 export type RunPicture = readonly {
   readonly name: string;
   readonly state: 'off' | 'alone' | 'worker' | 'manager' | 'leader';
@@ -46,10 +49,13 @@ export type RunPicture = readonly {
   readonly containers: number;
 }[];
 
-/** A line that was typed, by the number of its input. */
+/** A typed command, with the ID of its input. */
 export type TypedLine = readonly [number, string];
 
-/** What is added to a run: inputs from the `from`th on, and lines. Later ones that were there are dropped. */
+/**
+ * An addition to a run: the inputs from index `from` on, and their commands. It replaces any stored inputs from that
+ * index on.
+ */
 export interface RunPiece {
   readonly from: number;
   readonly inputs: readonly SavedInput[];

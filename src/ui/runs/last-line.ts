@@ -1,15 +1,15 @@
-/** Where a run has to end so that its last line was never typed. */
+/** Finds where to truncate a run to remove its last command. */
 import type { RunPiece } from './kept-run';
 
 type Inputs = RunPiece['inputs'];
 
-/** How many inputs stay, and the instant at which the first of the others came, if there are any. */
+/** The number of inputs to keep, and the time of the first dropped input, if any. */
 interface Cut {
   readonly stay: number;
   readonly at: number | undefined;
 }
 
-/** `isSent`: the line's Return is among the inputs; else only letters of a line that had begun go. */
+/** `isSent`: the command's Return key is among the inputs. Otherwise only a partly typed line is dropped. */
 export function beforeLastLine(inputs: Inputs, isSent: boolean): Cut {
   const begun = lastWhole(inputs, inputs.length);
   const sent = inputs.findLastIndex((input, i) => i < begun && isReturn(input));
@@ -17,7 +17,7 @@ export function beforeLastLine(inputs: Inputs, isSent: boolean): Cut {
   return { stay, at: inputs[stay]?.at };
 }
 
-/** Behind the last input before `end` that is no letter of a line. */
+/** The index after the last input before `end` that is not a typed character. */
 function lastWhole(inputs: Inputs, end: number): number {
   return inputs.findLastIndex((input, i) => i < end && !isLetters(input)) + 1;
 }

@@ -1,4 +1,4 @@
-/** What can be done with kept runs, for the list of them. */
+/** Operations on saved runs, for the My runs list. */
 import { parseRun } from '../../host';
 import { download } from '../share/download';
 import { readRunFile } from '../share/read-run';
@@ -55,12 +55,12 @@ export async function importRun(file: File): Promise<void> {
 
 /** The message for an error of one of these functions. */
 export function explain(error: Error): string {
-  if (isQuotaError(error)) return 'The browser has no room left. Delete a run, then try again.';
+  if (isQuotaError(error)) return 'The browser’s storage is full. Delete a run, then try again.';
   if (error instanceof DOMException) return `The browser’s storage isn’t working: ${error.message}`;
   return error.message;
 }
 
-/** Letters that every system takes in a file's name. */
+/** Keeps only characters that every system allows in a file name. */
 function fileName(name: string): string {
   return (
     name

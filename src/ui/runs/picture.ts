@@ -1,8 +1,8 @@
-/** The machines of a run as a few words each, from which a list draws them. */
+/** A summary of a run's nodes, from which the list draws a thumbnail. */
 import type { ClusterState } from '../state/cluster-store';
 import type { RunPicture } from './kept-run';
 
-/** More than a small picture can show. */
+/** A thumbnail can't show more. */
 const MAX = 24;
 
 export function pictureOf({ nodes, screens }: ClusterState): RunPicture {

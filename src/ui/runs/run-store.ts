@@ -1,6 +1,6 @@
 /**
- * Where the browser keeps runs: IndexedDB, one database for all tabs. Inputs are appended in pieces and never
- * written again, so that an hour of typing costs no more than its letters.
+ * The run store: one IndexedDB database for all tabs. Inputs are appended in pieces and never rewritten, so a save
+ * costs only the new input.
  */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
 import { Connection } from './connection';
@@ -20,21 +20,21 @@ interface Shape extends DBSchema {
 const STORES = ['runs', 'pieces', 'contents'] as const;
 type Transaction = IDBPTransaction<Shape, typeof STORES, 'readwrite'>;
 
-/** A run with all that was put in. */
+/** A run with all its inputs. */
 export interface WholeRun {
   readonly kept: KeptRun;
   readonly piece: RunPiece;
 }
 
-/** The run is written by another page now. */
+/** Another page now owns the run. */
 export class NotOurs extends Error {}
-/** The run was thrown away in another page: what is added now would stand alone. */
+/** The run was deleted in another page, so there is nothing to append to. */
 export class ThrownAway extends Error {}
 
 export class RunStore {
   private constructor(private readonly connection: Connection<Shape>) {}
 
-  /** Rejects where the browser keeps nothing. */
+  /** Rejects if storage is unavailable. */
   static async open(name = NAME): Promise<RunStore> {
     const connection: Connection<Shape> = new Connection(() =>
       openDB<Shape>(name, VERSION, {
@@ -43,7 +43,7 @@ export class RunStore {
           made.createObjectStore('pieces');
           made.createObjectStore('contents');
         },
-        // A newer page in another tab may bring the database along.
+        // Lets a newer page in another tab upgrade the database.
         blocking: () => connection.close(),
       }),
     );
@@ -55,7 +55,7 @@ export class RunStore {
     this.connection.close();
   }
 
-  /** All runs, the one that was used last first. */
+  /** All runs, most recently used first. */
   async list(): Promise<KeptRun[]> {
     const runs = await this.connection.use((base) => base.getAll('runs'));
     return runs.sort((a, b) => b.touched - a.touched);
@@ -65,7 +65,7 @@ export class RunStore {
     return this.connection.use((base) => base.get('runs', id));
   }
 
-  /** Writes how a run stands, and what came since; whatever stood from there on is dropped. */
+  /** Writes a run's record and appends a piece. Stored inputs from the piece's start on are dropped. */
   async write(run: KeptRun, piece?: RunPiece): Promise<void> {
     const contents = new Map<string, Uint8Array>();
     const packed = piece && {
@@ -96,7 +96,7 @@ export class RunStore {
     return this.connection.use((base) => readWhole(base, id));
   }
 
-  /** Another page takes the run over, or somebody names it. */
+  /** Updates a record's fields, such as its owner or name. */
   change(id: string, change: Partial<KeptRun>): Promise<void> {
     return this.update(async (work) => {
       const runs = work.objectStore('runs');
@@ -105,7 +105,7 @@ export class RunStore {
     });
   }
 
-  /** Throws a run away, and the contents that no other run has. */
+  /** Deletes a run, and any contents that no other run uses. */
   delete(id: string): Promise<void> {
     return this.update(async (work) => {
       const runs = work.objectStore('runs');
@@ -158,7 +158,7 @@ async function readWhole(base: IDBPDatabase<Shape>, id: string): Promise<WholeRu
     if (bytes) contents.set(digest, bytes);
   }
   const inputs = pieces.flatMap((piece) => piece.inputs);
-  // Numbers of inputs on a way that was left are given again.
+  // Input IDs from an abandoned branch are reused.
   const ids = new Set(inputs.map((input) => input.id));
   const lines = new Map(pieces.flatMap((piece) => piece.lines).filter(([input]) => ids.has(input)));
   return {

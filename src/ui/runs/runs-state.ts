@@ -1,11 +1,11 @@
-/** What the page says of the keeping of its run. */
+/** State for the notices about autosave. */
 import { create } from 'zustand';
 
 interface RunsState {
-  /** Why nothing is kept, told once. */
+  /** Why the run isn't being saved. Shown once. */
   readonly refusal: 'full' | 'failed' | 'forbidden' | undefined;
   readonly refusalRead: boolean;
-  /** When the run was left with which this page goes on, until somebody does something or closes the line. */
+  /** When the restored run was last used. Cleared on new input, or when the notice is dismissed. */
   readonly wentOn: string | undefined;
 }
 

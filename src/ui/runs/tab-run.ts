@@ -1,9 +1,9 @@
 /**
- * Which kept run this tab shows. It is written beside the tab's entry in the browser's history, so a reload and a
- * restored tab have it, while an address that is opened begins anew.
+ * The saved run that this tab shows. It is stored in the tab's history entry, so a reload or a restored tab resumes
+ * it, while opening a URL starts a new run.
  */
 
-/** Enough to draw the machines' names before the run itself is read. */
+/** Enough to show the node names before the run is read. */
 export interface TabRun {
   readonly id: string;
   readonly nodes: number;
@@ -16,9 +16,9 @@ interface Left {
 
 const LEFT = 'drydock.left';
 const LAST = 'drydock.last-run';
-/** Somebody has used this page. */
+/** Set once the user has used this page. */
 export const MET = 'drydock.met';
-/** Addresses that ask for something of their own. */
+/** URL parameters that ask for a specific cluster. */
 const ASKS = ['lab', 'nodes', 'seed', 'engine'];
 const LOCK = 'drydock-run-';
 
@@ -26,7 +26,7 @@ interface Entry {
   readonly drydock?: TabRun | 'fresh';
 }
 
-/** To be called when the page starts. */
+/** Call this at startup. */
 export function runToGoOn(): TabRun | undefined | Promise<TabRun | undefined> {
   const { drydock } = (history.state ?? {}) as Entry;
   if (drydock === 'fresh') return undefined;
@@ -38,47 +38,47 @@ export function runToGoOn(): TabRun | undefined | Promise<TabRun | undefined> {
   return beginFresh();
 }
 
-/** The run that this tab shows, once there is something to keep of it. */
+/** The run that this tab shows, once it has been saved. */
 export function tabRun(): TabRun | undefined {
   const { drydock } = (history.state ?? {}) as Entry;
   return drydock === 'fresh' ? undefined : drydock;
 }
 
-/** The way back to a page that nobody had used leads to such a one, not to what was done last. */
+/** Marks the history entry, so that Back returns to an unused cluster and not to the latest run. */
 function beginFresh(): undefined {
   history.replaceState({ ...(history.state as Entry | null), drydock: 'fresh' }, '');
 }
 
-/** This tab shows that run from now on; a new tab without wishes goes on with it once this one is closed. */
+/** Assigns a run to this tab. Once the tab is closed, a new tab without URL parameters resumes the run. */
 export function setTabRun(run: TabRun): void {
   history.replaceState({ ...(history.state as Entry | null), drydock: run }, '');
   try {
     localStorage.setItem(LAST, JSON.stringify(run));
   } catch {
-    // Without storage nothing is kept either.
+    // Without storage there is no saved run either.
   }
 }
 
-/** Opens the page anew: with that run, or with machines that nobody has used. */
+/** Reloads the page with that run, or with a new cluster. */
 export function openTabRun(run: TabRun | 'fresh'): void {
   const address = new URL(location.href);
-  // A lab that stands in the address stays there.
+  // Keep a lab that is embedded in the URL.
   if (!address.hash.startsWith('#lab=')) address.hash = '';
   history.replaceState({ drydock: run }, '', address);
   if (run === 'fresh') forgetLast();
   location.reload();
 }
 
-/** What the page shows as it is left: a reload does not wait for the database. */
+/** Saves the view synchronously on unload, because a reload does not wait for the database. */
 export function leaveView(id: string, view: unknown): void {
   try {
     sessionStorage.setItem(LEFT, JSON.stringify({ id, view }));
   } catch {
-    // Forbidden or full: then the view is that of a moment before.
+    // Storage is blocked or full. A slightly older view is restored instead.
   }
 }
 
-/** The view with which this tab left that run a moment ago. */
+/** The view that this tab saved for that run on unload. */
 export function viewLeft(id: string): unknown {
   try {
     const left = JSON.parse(sessionStorage.getItem(LEFT) ?? 'null') as Partial<Left> | null;
@@ -92,7 +92,7 @@ export function viewLeft(id: string): unknown {
 export function forgetLast(): void {
   try {
     localStorage.removeItem(LAST);
-    // Who had a run is no newcomer.
+    // A user who had a run is not a first-time visitor.
     localStorage.setItem(MET, 'yes');
   } catch {
     // As above.
@@ -104,12 +104,12 @@ function lastRun(): TabRun | undefined {
     const last = JSON.parse(localStorage.getItem(LAST) ?? 'null') as Partial<TabRun> | null;
     if (typeof last?.id === 'string' && Number.isInteger(last.nodes)) return last as TabRun;
   } catch {
-    // Forbidden, or written by somebody else.
+    // Storage is blocked, or the value is corrupt.
   }
   return undefined;
 }
 
-/** Locks are there in secure contexts only; without them an open run counts as free, and is copied. */
+/** Web Locks need a secure context. Without them an open run counts as free, and is copied. */
 const locks = () => navigator.locks as LockManager | undefined;
 
 /** Whether no other tab shows that run. */
@@ -118,7 +118,7 @@ async function isFree(id: string): Promise<boolean> {
   return !held.some(({ name }) => name === LOCK + id);
 }
 
-/** Takes the run for this tab until it is closed; false if another has it. */
+/** Locks the run until this tab closes. False if another tab holds it. */
 export function holdRun(id: string): Promise<boolean> {
   const manager = locks();
   if (!manager) return Promise.resolve(true);

@@ -1,6 +1,6 @@
 /**
- * A page that is left does not wait for the database. What was still on its way there is put into the browser's small
- * storage, which answers at once, and the next page brings it to the shelf.
+ * Inputs that are still unsaved on unload. An unloading page can't wait for IndexedDB, so they go to localStorage,
+ * and the next page moves them to the run store.
  */
 import { fromJson, toJson } from '../../lib/base';
 import type { RunStore, WholeRun } from './run-store';
@@ -11,20 +11,20 @@ export function leaveUnwritten(rest: WholeRun): void {
   try {
     localStorage.setItem(UNWRITTEN, toJson(rest));
   } catch {
-    // Forbidden or full: then the run is that of a moment before.
+    // Storage is blocked or full. The last few inputs are lost.
   }
 }
 
-/** The page has come back and goes on writing: what it left would cut that off. */
+/** The page was restored and is saving again, so the leftover would overwrite newer inputs. */
 export function dropUnwritten(): void {
   try {
     localStorage.removeItem(UNWRITTEN);
   } catch {
-    // Then nothing was left either.
+    // Nothing was stored either.
   }
 }
 
-/** The shelf refuses it where the run has been thrown away or taken over since. */
+/** The store rejects the inputs if the run has since been deleted or taken over. */
 export async function shelveUnwritten(runStore: RunStore): Promise<void> {
   try {
     const text = localStorage.getItem(UNWRITTEN);
@@ -33,6 +33,6 @@ export async function shelveUnwritten(runStore: RunStore): Promise<void> {
     const { kept, piece } = fromJson(text) as WholeRun;
     await runStore.write(kept, piece);
   } catch {
-    // The run stays as the shelf has it.
+    // The stored run is unchanged.
   }
 }

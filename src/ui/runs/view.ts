@@ -1,4 +1,4 @@
-/** What the page showed of a run: lens, terminals, the lab's step. It comes back with the run. */
+/** The page state that is saved and restored with a run: view, terminals, editor and lab step. */
 import { restoreEditor, useEditor } from '../editor/editor-store';
 import { labToKeep, restoreLab, useLab } from '../guide/lab-store';
 import { VIEWS } from '../views/table';
@@ -7,7 +7,7 @@ import { areShells } from '../state/shells';
 
 type Page = ReturnType<typeof usePage.getState>;
 
-/** Fields of the page that belong to the run, with the test that one of another release has to pass. */
+/** The page fields saved with a run. Each has a validator, because another release may have written it. */
 const FIELDS: { readonly [Name in keyof Page]?: (value: unknown) => boolean } = {
   view: (value) => typeof value === 'string' && Object.hasOwn(VIEWS, value),
   shells: areShells,
@@ -31,7 +31,7 @@ export function currentView(): View {
   };
 }
 
-/** Tells of another lens, terminal or step. */
+/** Calls the listener when the view, a terminal or the step changes. */
 export function followView(listener: () => void): void {
   usePage.subscribe((page, before) => {
     if ((Object.keys(FIELDS) as (keyof Page)[]).some((name) => page[name] !== before[name]))
@@ -48,12 +48,12 @@ export function showView(view: unknown): void {
   const { page = {}, lab } = view as View;
   const fits = Object.entries(FIELDS).filter(([name, test]) => test(page[name]));
   usePage.setState(Object.fromEntries(fits.map(([name]) => [name, page[name]])));
-  // The machine in front goes with them.
+  // Also updates the active node.
   setShells((shells) => shells);
   restoreLab(lab);
 }
 
-/** Files are read once the machines have come to where they were. */
+/** Call this after the replay, because the editor reads files from the nodes. */
 export function showEditor(view: unknown): void {
   restoreEditor(((view ?? {}) as View).editor);
 }

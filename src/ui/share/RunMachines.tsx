@@ -1,7 +1,6 @@
 /**
- * What there is to say of the machines that an opened run has: that they are of another release, that there are
- * none for it here, or that they show something else. It lies over the page, since terminals of another size
- * would be something new in the run.
+ * Notices about an opened run's simulator build: it is older, it is missing, or its output differs. They overlay the
+ * page, because resizing the terminals would add an input to the run.
  */
 import { History, X } from 'lucide-react';
 import { useState } from 'react';
@@ -9,12 +8,12 @@ import { takeTodaysMachines, useSeek } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
 import './run-machines.css';
 
-const EARLIER = 'Machines of an earlier release';
+const EARLIER = 'Earlier simulator version';
 
 export function RunMachines() {
   const { isOlder, homeless, strayedAt, underway } = useSeek();
   const isNews = homeless !== undefined || strayedAt !== undefined;
-  // News open it by themselves; what the reader closed or opened counts until there are others.
+  // A new warning opens the panel. The user's choice holds until the next one.
   const news = `${isOlder} ${strayedAt} ${homeless?.machines}`;
   const [chosen, choose] = useState({ news: '', isOpen: false });
   const isOpen = chosen.news === news ? chosen.isOpen : isNews;
@@ -35,27 +34,26 @@ export function RunMachines() {
     );
   }
   return (
-    <section className="run-machines" aria-label="Machines of this run">
+    <section className="run-machines" aria-label="Simulator version of this run">
       <button type="button" aria-label="Close" onClick={() => setOpen(false)}>
         <X size={16} aria-hidden />
       </button>
       {strayedAt !== undefined && (
         <p role="alert">
-          <strong>This is not quite the saved run.</strong> Since{' '}
-          {formatClock(strayedAt).slice(0, 8)} or shortly before, its terminals show something else
-          than they did.
+          <strong>This replay differs from the saved run.</strong> From about{' '}
+          {formatClock(strayedAt).slice(0, 8)} on, the terminal output is different.
         </p>
       )}
       {homeless && (
         <p role="alert">
-          <strong>This run needs machines that are not here</strong> ({homeless.machines}). The page
-          that it comes from has them.
+          <strong>This run needs a simulator version that isn’t available here</strong> (
+          {homeless.machines}). Open it on the site where it was saved.
         </p>
       )}
       {isOlder && !isNews && (
         <p>
-          <strong>This run has the machines of its time,</strong> an earlier release, so it shows
-          what it showed.
+          <strong>This run uses the simulator version it was saved with,</strong> so it replays
+          exactly.
         </p>
       )}
       {(isOlder || homeless) && <Today />}
@@ -67,17 +65,17 @@ function Today() {
   return (
     <>
       <p>
-        Today’s machines can repeat it too. Ids, tokens, times and whatever was corrected since may
-        then come out differently.
+        You can also replay it on the current version. IDs, tokens, timing and anything fixed since
+        then may differ.
       </p>
       <button
         type="button"
         className="run-machines-go"
-        // A click leaves the focus in the terminal.
+        // A click must not take focus from the terminal.
         onMouseDown={(event) => event.preventDefault()}
         onClick={() => void takeTodaysMachines()}
       >
-        Go on with today’s machines
+        Replay on the current version
       </button>
     </>
   );

@@ -1,4 +1,4 @@
-/** The run as a link or a file: what a question, a hand-in or a talk needs to begin at the same instant. */
+/** The Share panel: exports the run as a link, a file or a video. */
 import { Clapperboard, Copy, Download, X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { saveVideo } from '../stage/record-video';
@@ -15,9 +15,9 @@ import { addressOf, type SharedRun } from './run-link';
 import './share.css';
 import { LINK_MAX_LENGTH } from './size-limits';
 
-/** The shortest message of a common chat program; browsers take far longer addresses. */
+/** The lowest message limit among common chat apps. Browsers accept far longer URLs. */
 const LONG_ADDRESS = 2000;
-/** The link is made again for every key in the caption, so larger runs are only offered as a file. */
+/** The link is rebuilt on every keystroke in the caption, so larger runs are only offered as a file. */
 const LINKED_RUN_MAX = 10_000_000;
 
 export function Share() {
@@ -34,9 +34,7 @@ export function Share() {
   }, []);
   const copy = async () => {
     const isCopied = await copyText(address!);
-    setTold(
-      isCopied ? 'Copied.' : 'The browser does not let the page copy: take it from the field.',
-    );
+    setTold(isCopied ? 'Copied.' : 'The browser blocked copying. Copy the link from the field.');
   };
   const save = () => {
     try {
@@ -61,8 +59,8 @@ export function Share() {
         </button>
       </header>
       <p>
-        The link holds the whole run: its seed and everything you typed, up to {at}. Whoever opens
-        it stands before the same cluster, can go back in time, and can go on from here.
+        The link contains the whole run: its seed and everything you typed, up to {at}. Anyone who
+        opens it gets the same cluster, and can rewind it or continue from here.
       </p>
       {refusal === '' ? (
         <LinkField address={address} isReady={run !== undefined} />
@@ -111,8 +109,8 @@ function LinkField({ address = '', isReady }: LinkFieldProps) {
       />
       {address.length > LONG_ADDRESS && (
         <p className="share-note">
-          The link has {address.length.toLocaleString()} characters, and some chat programs cut long
-          links. A file is safer.
+          The link has {address.length.toLocaleString()} characters, and some chat apps truncate
+          long links. A file is safer.
         </p>
       )}
     </>
@@ -125,7 +123,7 @@ function linkOf(run: SharedRun, moment: SharedMoment): string | undefined {
   return address.length > LINK_MAX_LENGTH ? undefined : address;
 }
 
-/** Without a caption it is the run alone, and opens the page as it is at a desk. */
+/** Without a caption the link holds only the run, and opens the normal page instead of the stage. */
 function textOf(run: SharedRun, moment: SharedMoment): string {
   const page = new URL(location.href);
   page.searchParams.delete('stage');
@@ -142,21 +140,21 @@ function Moment({ moment, change }: MomentProps) {
     <div className="share-moment">
       <h3>This moment</h3>
       <p>
-        With a caption, the link plays these {formatSpan(moment.to - moment.from)} in this view, in
-        large type.
+        Add a caption, and the link plays these {formatSpan(moment.to - moment.from)} on the stage,
+        in the current view.
       </p>
       <input
         aria-label="Caption"
-        placeholder="Watch node2: it asks for votes"
+        placeholder="Watch node2: it requests votes"
         maxLength={MAX_CAPTION}
         value={moment.caption}
         onChange={(event) => change({ ...moment, caption: event.target.value })}
       />
       <div className="share-actions">
         <button type="button" disabled={!canRecordVideo()} onClick={() => void saveVideo(moment)}>
-          <Clapperboard size={14} aria-hidden /> Save as a film
+          <Clapperboard size={14} aria-hidden /> Export video
         </button>
-        {!canRecordVideo() && <span>This browser makes no films.</span>}
+        {!canRecordVideo() && <span>This browser can’t record video.</span>}
       </div>
     </div>
   );

@@ -1,4 +1,4 @@
-/** Says what the page waits for, and offers the way back from a cluster that hears nobody. */
+/** Notices about what the page is waiting for, and recovery from an unresponsive cluster. */
 import { useEffect } from 'react';
 import { repetitionWords, useWaiting, watchCluster } from './waiting';
 import './waiting.css';
@@ -11,23 +11,23 @@ export function StallNotice() {
   if (waiting.for !== 'a computation') return null;
   return (
     <p className="app-notice" role="status">
-      Nothing has been heard of the cluster for {waiting.seconds} s: a machine is at one long
-      computation, and not even Ctrl-C reaches it until that is done.
+      The cluster hasn’t responded for {waiting.seconds} s. A node is busy with a long computation,
+      which even Ctrl-C can’t interrupt.
       <WayBack />
     </p>
   );
 }
 
-/** Over the page, not in it: terminals of another size would be something new in the run. */
+/** An overlay, because resizing the terminals would add an input to the run. */
 export function WaitingNote() {
   const waiting = useWaiting();
   return (
     <div className="waiting" role="status">
-      {waiting.for === 'the start' && <p className="corner-note">The machines start</p>}
+      {waiting.for === 'the start' && <p className="corner-note">Starting the nodes…</p>}
       {waiting.for === 'a repetition' && (
         <p className="corner-note">
           {repetitionWords(waiting.at, waiting.until)}
-          <progress value={waiting.at} max={waiting.until} aria-label="Repeated so far" />
+          <progress value={waiting.at} max={waiting.until} aria-label="Replay progress" />
         </p>
       )}
     </div>
@@ -39,10 +39,10 @@ export function WayBack() {
   return (
     <>
       <button type="button" onClick={() => void goBack()}>
-        Go back to before the last line
+        Undo the last command
       </button>
       <button type="button" onClick={() => void reopen()}>
-        Start the machines again as they were
+        Reload and restore the cluster
       </button>
     </>
   );

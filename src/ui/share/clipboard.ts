@@ -1,9 +1,9 @@
 /**
- * Copying. `navigator.clipboard` is there in secure contexts only, and a class often uses plain HTTP: the old
- * command of browsers is the second way.
+ * Clipboard access. `navigator.clipboard` needs a secure context and classes often use plain HTTP, so `execCommand`
+ * is the fallback.
  */
 
-/** False where the browser refuses both. */
+/** Returns false if the browser refuses both methods. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -31,7 +31,7 @@ function copySelected(text: string): boolean {
   }
 }
 
-/** What stands in the clipboard; undefined where a page may not read it. */
+/** The clipboard's text, or undefined if the page may not read it. */
 export async function readClipboard(): Promise<string | undefined> {
   try {
     return await navigator.clipboard.readText();

@@ -1,13 +1,13 @@
-/** A moment of a run as it is passed on: a stretch of its time, the view that shows it, and a caption. */
+/** A shared moment: a time span of a run, the view that shows it, and a caption. */
 import { SECOND_US } from '../../lib/base';
 
 export interface SharedMoment {
   /** Virtual microseconds. */
   readonly from: number;
   readonly to: number;
-  /** Name of a lens; another release may have others. */
+  /** A view name. Other releases may have other views. */
   readonly view: string;
-  /** Machine whose terminal is in sight; '' for none. */
+  /** The node whose terminal is shown, or '' for none. */
   readonly terminal: string;
   /** Plain text. */
   readonly caption: string;
@@ -15,13 +15,13 @@ export interface SharedMoment {
 
 export const MAX_CAPTION = 240;
 export const MAX_MOMENT_US = 300 * SECOND_US;
-/** Of wall time: what lasts longer is played faster. */
+/** The longest playback, in wall time. Longer moments are sped up. */
 const PLAYED_US = 20 * SECOND_US;
 
 export const speedOf = ({ from, to }: SharedMoment): number =>
   Math.max(1, Math.ceil((to - from) / PLAYED_US));
 
-/** The moment that a link holds, if that is one. */
+/** Validates the moment in a link. */
 export function momentIn(value: unknown): SharedMoment | undefined {
   const { from, to, view, terminal, caption } = (value ?? {}) as Record<string, unknown>;
   if (!isInstant(from) || !isInstant(to) || to < from || to - from > MAX_MOMENT_US)

@@ -1,4 +1,4 @@
-/** Opens a run that came as a link, or as a file with one in it. */
+/** Opens a run from a link, or from a file that contains one. */
 import { changeRun } from '../runs/go-on';
 import { host } from '../state/cluster';
 import { knowLines } from '../state/command-store';

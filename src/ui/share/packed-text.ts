@@ -1,4 +1,4 @@
-/** Texts packed small, with letters that an address may have. */
+/** Text compression to URL-safe base64. */
 import { FlateErrorCode, Inflate, deflateSync, strFromU8, strToU8, type FlateError } from 'fflate';
 import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../lib/base';
 import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
@@ -15,16 +15,16 @@ export function packText(text: string, maxBytes = JSON_MAX_BYTES): string {
   const bytes = strToU8(text);
   if (bytes.length > maxBytes) throw new Error(RUN_TOO_LARGE);
   const level = bytes.length > BEST_COMPRESSION_MAX ? 1 : 9;
-  const letters = toBase64(deflateSync(bytes, { level }));
-  return letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  const encoded = toBase64(deflateSync(bytes, { level }));
+  return encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 export function unpackText(
-  letters: string,
+  encoded: string,
   maxBytes = JSON_MAX_BYTES,
 ): { readonly text: string } | Unreadable {
-  // One letter alone holds no whole byte: the rest of its group is missing.
-  const packed = fromBase64(letters.length % 4 === 1 ? letters.slice(0, -1) : letters);
+  // A single trailing character is not a whole byte: the rest of its group is missing.
+  const packed = fromBase64(encoded.length % 4 === 1 ? encoded.slice(0, -1) : encoded);
   if (!packed) return 'changed';
   if (packed.length === 0) return 'cut';
   try {
@@ -35,7 +35,7 @@ export function unpackText(
   }
 }
 
-/** In small pieces, so that an address that holds gigabytes of zeros is noticed in time. */
+/** Inflates in small chunks, to catch a decompression bomb early. */
 function inflate(packed: Uint8Array, maxBytes: number): Uint8Array {
   const parts: Uint8Array[] = [];
   let size = 0;

@@ -1,12 +1,12 @@
 /**
- * Pictures of a part of the page, drawn by the browser itself: a copy of its elements with the page's style sheets,
- * as an SVG image. That asks for no permission and no secure address, as a capture of the screen would.
+ * Screenshots of an element, made by rendering a copy of it with the page's style sheets as an SVG image. Unlike
+ * screen capture, this needs no permission and no secure context.
  */
 import { toBase64 } from '../../lib/base';
 
-/** An image has no time of its own: what moves would stand at its beginning. */
+/** Animations don't run in an image, and would show their first frame. */
 const STILL = '*, ::before, ::after { animation: none !important; transition: none !important }';
-/** Of the fonts' subsets the one with the Latin letters. */
+/** Matches the Latin subset of a font. */
 const LATIN = /unicode-range:\s*U\+(0+-0*FF|0*\?\?)(?![\w?])/i;
 const FONT = /@font-face\s*\{[^}]*\}/g;
 
@@ -35,13 +35,13 @@ export async function makeCamera(
   };
 }
 
-/** Programs print signs that neither XML nor an address may hold. */
+/** Strips characters that programs can print but that XML and URLs don't allow. */
 function asXml(element: Element): string {
   const text = new XMLSerializer().serializeToString(element);
   return text.replace(/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '');
 }
 
-/** With what a clone leaves behind: what canvases show, what is chosen, how far things are scrolled. */
+/** A deep copy, including what `cloneNode` omits: canvas contents, selected options and scroll positions. */
 function copyOf(part: HTMLElement): HTMLElement {
   const copy = part.cloneNode(true) as HTMLElement;
   const copies = [...copy.querySelectorAll<HTMLElement>('*')];
@@ -62,16 +62,16 @@ function copyOf(part: HTMLElement): HTMLElement {
   return copy;
 }
 
-/** As it was written: the browser's own text of its rules loses shorthands with variables in them. */
+/** The style sheet's source. The browser's own serialization loses shorthands that contain variables. */
 async function rulesOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
-  // Extensions of the browser add their own.
+  // Skip style sheets added by browser extensions.
   if (href !== null && new URL(href).origin !== location.origin) return '';
   const text = href === null ? (ownerNode?.textContent ?? '') : await (await fetch(href)).text();
   const fonts = (text.match(FONT) ?? []).map((rule) => fontOf(rule, href ?? location.href));
   return [...(await Promise.all(fonts)), text.replace(FONT, '')].join('\n');
 }
 
-/** An image fetches nothing: its fonts stand in it. Without them it has the system's. */
+/** Inlines a font, because an image can't load anything. On failure, system fonts are used. */
 async function fontOf(rule: string, base: string): Promise<string> {
   const [, address] = /url\(["']?(.*?)["']?\)/.exec(rule) ?? [];
   if (address === undefined || !LATIN.test(rule)) return '';

@@ -48,7 +48,7 @@ test('each thing that can be wrong with it has a sentence of its own', () => {
   expect(readRun(addressOf('http://x/', { run: later, lines: [] }))).toContain('newer Drydock');
   expect(readRun(later)).toContain('newer Drydock');
   for (const text of ['', 'Dear all,', '{}', '[1]', 'null', '{"name":"web","version":"2.0"}'])
-    expect(readRun(text), text).toContain('no run in this');
+    expect(readRun(text), text).toContain('No run found');
 });
 
 test('names of machines that would lead elsewhere are no names', () => {

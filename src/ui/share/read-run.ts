@@ -1,6 +1,5 @@
 /**
- * Reads a run out of whatever text somebody has of it: a link, a message or a file with the link in it, or the
- * run itself as `ClusterHost.saveRun` gives it.
+ * Parses a run from a link, from a message or file that contains a link, or from the output of `ClusterHost.saveRun`.
  */
 import { tryParseRun } from '../../host';
 import { unpack, type SharedRun } from './run-link';
@@ -8,17 +7,17 @@ import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
 import { readTextFile } from './text-file';
 
 const NONE =
-  'There is no run in this: a saved run is a link with “#run=” in it, or a text file with such a link.';
+  'No run found. A saved run is a link that contains “#run=”, or a text file with such a link.';
 const CUT =
-  'This link is not whole: its end was cut off on the way. Ask for it again, or for the run as a file.';
+  'This link is incomplete: its end was cut off. Ask for the link again, or for the run as a file.';
 const CHANGED =
-  'This link holds no run that can be repeated: some of its letters were lost or changed on the way. ' +
-  'Ask for it again, or for the run as a file.';
+  'This link is damaged: some of its characters were lost or changed. ' +
+  'Ask for the link again, or for the run as a file.';
 const NEWER =
   'This run was saved by a newer Drydock, in a format that this page cannot read yet. ' +
-  'Open it on the page that it comes from.';
+  'Open it on the site where it was saved.';
 
-/** Some mail programs wrap the address in one of their own, with its signs as numbers. */
+/** Some email clients wrap the link in a redirect, which percent-encodes it. */
 const LINK = /(?:#|%23)run(?:=|%3D)([\w-]*)/i;
 
 /** The largest run as a link in UTF-16. Its text still fits in a string. */
@@ -35,7 +34,7 @@ export function looksLikeRun(text: string): boolean {
   );
 }
 
-/** The run, or the sentence that says what is wrong with it. */
+/** Returns the run, or an error message. */
 export function readRun(text: string): SharedRun | string {
   const link = LINK.exec(text);
   const shared = link ? unpackFrom(text, link) : { run: text.trim(), lines: [] };
@@ -45,12 +44,12 @@ export function readRun(text: string): SharedRun | string {
   const run = tryParseRun(shared.run);
   if (run === 'newer') return NEWER;
   if (run === 'none') return link ? CHANGED : NONE;
-  // Numbers of inputs on a way that was left are given again.
+  // Input IDs from an abandoned branch are reused.
   const ids = new Set(run.inputs.map((input) => input.id));
   return { ...shared, lines: shared.lines.filter(([id]) => ids.has(id)) };
 }
 
-/** Mail programs break long lines: where the link ends too early, the lines below may go on with it. */
+/** Email clients wrap long lines, so a truncated link may continue on the following lines. */
 function unpackFrom(text: string, link: RegExpExecArray): ReturnType<typeof unpack> {
   const shared = unpack(link[1]!);
   if (shared !== 'cut') return shared;

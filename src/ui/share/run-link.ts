@@ -1,16 +1,16 @@
 /**
- * A run in an address: seed, room and every input, packed small. Whoever opens it has the same cluster at
- * the same instant, to the last bit, without any server having seen it.
+ * Run links: the seed, the scenario and every input, compressed into the URL fragment. The run replays
+ * deterministically, and no server sees it.
  */
 import { momentIn, type SharedMoment } from './moment';
 import { packText, unpackText, type Unreadable } from './packed-text';
 import { LINK_MAX_LENGTH, LINK_TOO_LONG } from './size-limits';
 
-/** A run as `ClusterHost.saveRun` gives it, and the lines that were typed, by the number of their input. */
+/** The output of `ClusterHost.saveRun`, and the typed commands by input ID. */
 export interface SharedRun {
   readonly run: string;
   readonly lines: readonly (readonly [number, string])[];
-  /** What of it is to be shown first. */
+  /** The moment to show first. */
   readonly moment?: SharedMoment | undefined;
 }
 
@@ -22,7 +22,7 @@ interface RunText {
   }[];
 }
 
-/** Ids and times as steps from the one before: thousands of keystrokes then look alike, and pack well. */
+/** IDs and times as deltas, so that thousands of keystrokes compress well. */
 type Steps = readonly (readonly [number, number, unknown])[];
 
 const KEY = 'run=';
@@ -50,7 +50,7 @@ export function addressOf(page: string, shared: SharedRun): string {
   return `${page.split('#')[0]}#${KEY}${text}`;
 }
 
-/** The run that an address holds; undefined if it holds none, or a damaged one. */
+/** The run in a URL fragment, or undefined if it is missing or damaged. */
 export function runFrom(hash: string): SharedRun | undefined {
   const text = hash.replace(/^#/, '');
   if (!text.startsWith(KEY)) return undefined;
@@ -58,9 +58,9 @@ export function runFrom(hash: string): SharedRun | undefined {
   return typeof shared === 'string' ? undefined : shared;
 }
 
-/** What an address holds after its key, or what became of it on its way. */
-export function unpack(letters: string): SharedRun | Unreadable {
-  const unpacked = unpackText(letters);
+/** Decodes the text after `run=`, or returns why it can't. */
+export function unpack(encoded: string): SharedRun | Unreadable {
+  const unpacked = unpackText(encoded);
   if (typeof unpacked === 'string') return unpacked;
   try {
     const { rest, steps, lines, moment } = JSON.parse(unpacked.text) as {

@@ -1,6 +1,6 @@
-/** Pictures become a film by the browser's own recorder, on this computer. */
+/** Video encoding with the browser's MediaRecorder. */
 
-/** In the order in which programs for slides and chats like them. */
+/** Ordered by how well slide and chat apps support them. */
 const KINDS = [
   ['video/mp4;codecs=avc1', 'mp4'],
   ['video/webm;codecs=vp9', 'webm'],
@@ -23,7 +23,7 @@ export interface Video {
   readonly extension: string;
 }
 
-/** Takes pictures, as many as the computer can, until `action` has ended. */
+/** Captures frames as fast as the computer allows, until `action` ends. */
 export async function captureFrames(
   camera: () => Promise<HTMLImageElement>,
   action: () => Promise<void>,
@@ -32,7 +32,7 @@ export async function captureFrames(
   const first = await camera();
   const canvas = document.createElement('canvas');
   const scale = Math.min(1, WIDTH / first.width);
-  // Encoders want even numbers.
+  // Encoders need even dimensions.
   canvas.width = 2 * Math.round((first.width * scale) / 2);
   canvas.height = 2 * Math.round((first.height * scale) / 2);
   const context = canvas.getContext('2d', { alpha: false })!;

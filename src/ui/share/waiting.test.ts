@@ -49,8 +49,8 @@ test('a repetition tells how far it is, and has its patience', () => {
   expect(told(times(3, { repeats }))).toEqual(['nothing', 'nothing', 'a repetition']);
   expect(kinds([{}, ...times(60, { heardMs: 900, repeats })])).not.toContain('a computation');
   expect(kinds([{}, ...times(130, { heardMs: 900, repeats })])).toContain('a computation');
-  expect(repetitionWords(9_400_000, 26_000_000)).toBe('Repeating the run: 9 of 26 s');
-  expect(repetitionWords(40_000_000, 25_100_000)).toBe('Repeating the run: 26 of 26 s');
-  expect(repetitionWords(125_000_000, 36_000_000_000)).toBe('Repeating the run: 2 of 600 min');
-  expect(repetitionWords(5, undefined)).toBe('Repeating the run');
+  expect(repetitionWords(9_400_000, 26_000_000)).toBe('Replaying the run: 9 of 26 s');
+  expect(repetitionWords(40_000_000, 25_100_000)).toBe('Replaying the run: 26 of 26 s');
+  expect(repetitionWords(125_000_000, 36_000_000_000)).toBe('Replaying the run: 2 of 600 min');
+  expect(repetitionWords(5, undefined)).toBe('Replaying the run');
 });

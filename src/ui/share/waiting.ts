@@ -1,7 +1,7 @@
 /**
- * What the page waits for when nothing moves: machines that start, a run that is repeated, or a cluster that
- * hears nobody any more because one machine is at a computation without an end. Slow computers take long over
- * all three, so silence counts only as far as the page itself was awake, and against the time of the start.
+ * Detects why the page isn't moving: nodes are starting, a run is replaying, or one node's endless computation blocks
+ * the cluster. All three take longer on a slow computer, so silence only counts while the page is awake, and the
+ * threshold scales with the startup time.
  */
 import { create } from 'zustand';
 import { host } from '../state/cluster';
@@ -11,17 +11,17 @@ import { useSeek } from '../state/seek';
 export type Waiting =
   | { readonly for: 'nothing' }
   | { readonly for: 'the start' }
-  /** Virtual microseconds; the end is not known at once. */
+  /** Virtual microseconds. The end isn't known at first. */
   | { readonly for: 'a repetition'; readonly at: number; readonly until: number | undefined }
   | { readonly for: 'a computation'; readonly seconds: number };
 
-/** What one look at the cluster finds; times are milliseconds of the page's clock. */
+/** One poll of the cluster. Times are milliseconds on the page's clock. */
 export interface Look {
   readonly nowMs: number;
-  /** When the cluster was last heard of: a running clock is told each second. */
+  /** The time of the cluster's last update. A running cluster sends one every second. */
   readonly heardMs: number;
   readonly ready: boolean;
-  /** The clock stands, or nobody sees the page and browsers let it sleep. */
+  /** The cluster is paused, or the page is hidden and may be throttled. */
   readonly rests: boolean;
   readonly repeats: false | Omit<Extract<Waiting, { for: 'a repetition' }>, 'for'>;
 }
@@ -31,19 +31,19 @@ export interface Watch {
   readonly lookedMs: number;
   readonly silentMs: number;
   readonly repeatsMs: number;
-  /** How long the machines took to start: undefined until they have. */
+  /** How long the nodes took to start. Undefined until they have. */
   readonly startMs: number | undefined;
 }
 
 const LOOK_MS = 1000;
-/** A look that comes later than this finds news that wait to be read. */
+/** A poll later than this means that the page was blocked, and updates may be queued. */
 const LATE_MS = 2 * LOOK_MS;
-/** What is over sooner is not worth a word. */
+/** Shorter waits get no notice. */
 const SHORT_MS = 2000;
 const STUCK_MS = 12_000;
-/** A silence of so many starts is none of a slow computer. */
+/** Silence for this many startup times can't be explained by a slow computer. */
 const STUCK_STARTS = 3;
-/** A repetition goes through long computations, too. */
+/** A replay gets this many times longer, because it repeats long computations too. */
 const STUCK_REPEATING = 10;
 
 const NOTHING: Waiting = { for: 'nothing' };
@@ -81,7 +81,7 @@ export function lookAgain(before: Watch, look: Look): Watch {
 
 export const useWaiting = create<Waiting>(() => NOTHING);
 
-/** Looks at the cluster until told to end. */
+/** Polls the cluster. Returns a function that stops polling. */
 export function watchCluster(): () => void {
   let watch = beginWatch(performance.now());
   const timer = setInterval(() => {
@@ -100,10 +100,10 @@ export function watchCluster(): () => void {
   return () => clearInterval(timer);
 }
 
-/** "Repeating the run: 9 of 26 s" */
+/** "Replaying the run: 9 of 26 s" */
 export function repetitionWords(at: number, until: number | undefined): string {
-  if (until === undefined) return 'Repeating the run';
+  if (until === undefined) return 'Replaying the run';
   const [unit, us] = until < 180_000_000 ? ['s', 1_000_000] : ['min', 60_000_000];
   const end = Math.ceil(until / us);
-  return `Repeating the run: ${Math.min(end, Math.floor(at / us))} of ${end} ${unit}`;
+  return `Replaying the run: ${Math.min(end, Math.floor(at / us))} of ${end} ${unit}`;
 }

@@ -1,7 +1,7 @@
 /**
- * The way back from a cluster that hears nobody any more. A program can ask more of its machine's processor
- * than anybody would wait for (a regular expression that tries all ways), and then not even ^C arrives; or the
- * simulator itself fails. The run is kept as it grows (`runs/`); where the browser keeps nothing, this page does.
+ * Recovery from an unresponsive cluster. A program can block the simulator (with catastrophic regex backtracking, for
+ * example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run (`runs/`),
+ * or an in-memory copy if storage is unavailable.
  */
 import { dropLastLine, currentRun } from '../runs/go-on';
 import { beforeLastLine } from '../runs/last-line';
@@ -17,7 +17,7 @@ import { LINK_MAX_LENGTH } from './size-limits';
 const LOOK_MS = 4000;
 
 interface Kept extends SharedRun {
-  /** How many lines had been typed by then. */
+  /** The number of commands typed when the copy was made. */
   readonly typed: number;
 }
 
@@ -25,7 +25,7 @@ let kept: Kept | undefined;
 let keptInput = -1;
 let isTooLarge = false;
 
-/** Keeps the run in memory where the browser keeps nothing, until told to end. */
+/** Keeps an in-memory copy of the run while storage is unavailable. Returns a function that stops it. */
 export function watchOver(): () => void {
   const timer = setInterval(() => {
     if (!useRuns.getState().refusal || !host().can.rewind) return;
@@ -34,7 +34,7 @@ export function watchOver(): () => void {
   return () => clearInterval(timer);
 }
 
-/** The run is about to take in so many bytes from outside. */
+/** Call this before adding `count` bytes from outside to the run. */
 export function expectBytes(count: number): void {
   isTooLarge ||= (count * 4) / 3 > LINK_MAX_LENGTH;
 }
@@ -49,14 +49,14 @@ async function keep(): Promise<void> {
 
 export const canGoBack = () => currentRun() !== undefined || kept !== undefined;
 
-/** Opens the page anew with the run as it was before the last line. */
+/** Reloads the page with the run as it was before the last command. */
 export async function goBack(): Promise<void> {
   if (currentRun() !== undefined) await dropLastLine();
   else if (kept) location.replace(linkTo(location.href, withoutLastLine(kept)));
   location.reload();
 }
 
-/** Opens the page anew with the run as it stands. */
+/** Reloads the page with the whole run. */
 export async function reopen(): Promise<void> {
   if (currentRun() === undefined && host().can.rewind && newestInput() > 0) {
     try {

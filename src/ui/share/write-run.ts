@@ -15,7 +15,7 @@ export function writeRun(run: RunPart['run']): string {
   return text;
 }
 
-/** Of all byte arrays in a value. */
+/** The base64 length of all byte arrays in a value. */
 function base64Length(value: unknown): number {
   if (value instanceof Uint8Array) return (value.length * 4) / 3;
   if (typeof value !== 'object' || value === null) return 0;

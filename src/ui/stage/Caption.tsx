@@ -1,4 +1,4 @@
-/** Below the picture, in the largest type: what is said, typed and answered in this moment. */
+/** The caption below the view: the current moment's narration, commands and output. */
 import { Because } from '../canvas/Because';
 import { useLab } from '../guide/lab-store';
 import { Preparation } from '../guide/Preparation';
@@ -8,9 +8,9 @@ import { usePage } from '../state/page-store';
 import type { CaptionLine } from './show';
 import { useStage } from './stage-store';
 
-/** Letters in a row of the largest type; what needs more rows than there are is set smaller. */
+/** Characters per row at the largest size. Longer captions use a smaller size. */
 const ROW = 85;
-/** Of what is typed, answered and waited for there is room for the last few lines. */
+/** The number of command, output and wait lines that fit. */
 const ACTIONS = 3;
 
 export function Caption() {
@@ -26,14 +26,14 @@ export function Caption() {
     (line) => !isWords(line) && (line.kind !== 'until' || line === shown.at(-1)),
   );
   const room = words ? ACTIONS - 1 : ACTIONS;
-  // The command stays above the end of its answer.
+  // Keep the command above the last lines of its output.
   const kept = actions.length > room ? [actions[0]!, ...actions.slice(1 - room)] : actions;
-  const letters = words && 'text' in words ? words.text.length : 0;
+  const length = words && 'text' in words ? words.text.length : 0;
   return (
     <div
       className="stage-caption"
-      data-long={letters > ROW * Math.min(2, ACTIONS - kept.length)}
-      data-words={letters > 0}
+      data-long={length > ROW * Math.min(2, ACTIONS - kept.length)}
+      data-words={length > 0}
       aria-live="polite"
     >
       {asks && <Preparation />}
@@ -48,7 +48,7 @@ export function Caption() {
 function Idle() {
   return (
     <p className="because">
-      <kbd>L</kbd> lists what there is to show, <kbd>Return</kbd> lets you type.
+      Press <kbd>L</kbd> to choose what to show, or <kbd>Return</kbd> to type.
     </p>
   );
 }

@@ -1,4 +1,4 @@
-/** What there is to show: the lab that is open, and the ready-made failures. A remote's keys walk through it. */
+/** The stage's menu: the current lab and the failure scenarios. It can be operated with a presenter's remote. */
 import type { KeyboardEvent } from 'react';
 import { DEMO_GROUPS } from '../../host';
 import { restartLab, useLab } from '../guide/lab-store';
@@ -40,7 +40,7 @@ export function Programme() {
           </button>
         )}
         <button type="button" onClick={() => void putOn(undefined)}>
-          The cluster as it is
+          Show the current cluster
         </button>
       </section>
       {currentMode() === 'simulated' &&
@@ -61,7 +61,7 @@ export function Programme() {
 function LabChoice() {
   const { lab, progress, isForeign } = useLab();
   const isUsed = useCluster((s) => s.play !== undefined) || progress.finished;
-  // The remote would type on real machines what nobody has read.
+  // The remote would run unreviewed commands on real nodes.
   if (isForeign && currentMode() === 'real') return null;
   const isRestart = isUsed && !isForeign;
   return (
@@ -72,13 +72,13 @@ function LabChoice() {
     >
       {lab.title}
       <small>
-        {isRestart ? 'with new machines' : `from step ${progress.step + 1} of ${lab.steps.length}`}
+        {isRestart ? 'on a new cluster' : `from step ${progress.step + 1} of ${lab.steps.length}`}
       </small>
     </button>
   );
 }
 
-/** A remote has two keys: one goes round, the other chooses. */
+/** A remote has two keys: one cycles through the choices, and the other selects. */
 function walk(event: KeyboardEvent<HTMLElement>): void {
   const all = [...event.currentTarget.querySelectorAll('button')];
   const at = all.indexOf(event.target as HTMLButtonElement);

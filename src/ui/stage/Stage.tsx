@@ -1,4 +1,7 @@
-/** The main page as a room sees it: one lens, a terminal, a caption, all large. A remote steps through a show. */
+/**
+ * The stage: the main page in presentation mode, with one view, a terminal and a caption. A remote steps through a
+ * show.
+ */
 import { useEffect, useLayoutEffect, useSyncExternalStore, type CSSProperties } from 'react';
 import { DEMO_GROUPS } from '../../host';
 import { Canvas } from '../canvas/Canvas';
@@ -19,9 +22,9 @@ import { StageBar } from './StageBar';
 import { TITLE, useStage } from './stage-store';
 import { useStageKeys } from './use-stage-keys';
 
-/** The stage is laid out for so many pixels, and zoomed to fill the screen. */
+/** The stage is laid out at this size and zoomed to fill the screen. */
 const LAID_OUT = { width: 1200, height: 675 };
-/** A lens is as large as the room that a terminal leaves it. */
+/** The view's zoom factor for each layout. */
 const VIEW = { picture: 1.1, both: 0.85, terminal: 1 };
 const TERMINAL_PX = 14;
 
@@ -54,7 +57,7 @@ export function Stage() {
       )}
       {parts !== 'picture' && (
         <div className="stage-terminals" data-typing={isTyping} onClick={startTyping}>
-          {/* A terminal that comes to the front would take the keys. */}
+          {/* Otherwise a newly active terminal would take keyboard focus. */}
           <div inert={!isTyping}>
             <Boundary name="The terminals">
               <TerminalPanel />
@@ -67,7 +70,7 @@ export function Stage() {
         <section className="stage-title" aria-label="Title">
           <h2>{card.title}</h2>
           {card.about !== '' && <p>{card.about}</p>}
-          <p role="status">{curtain ? 'Its swarm is being made.' : 'Press → to begin.'}</p>
+          <p role="status">{curtain ? 'Preparing the swarm…' : 'Press → to start.'}</p>
         </section>
       )}
       {panel === 'programme' && <Programme />}
@@ -84,7 +87,10 @@ function followWindow(changed: () => void): () => void {
   return () => removeEventListener('resize', changed);
 }
 
-/** `?stage` stands in the address while it is open, for a reload and for the next lab; `?stage=NAME` names a failure. */
+/**
+ * Keeps `?stage` in the URL while the stage is open, so it survives a reload. `?stage=NAME` starts a failure
+ * scenario.
+ */
 function useAddress(): void {
   const isReady = useCluster((s) => s.ready);
   const isUnderway = useSeek((s) => s.underway);
@@ -95,7 +101,7 @@ function useAddress(): void {
     if (name === '') return;
     const demo = DEMO_GROUPS.flatMap(([, demos]) => demos).find((each) => each.name === name);
     if (demo && currentMode() === 'simulated') void showFailure(demo);
-    else showError(`There is no ready-made failure “${name}” here.`);
+    else showError(`The failure scenario “${name}” isn’t available.`);
   }, [isReady, isUnderway]);
   useEffect(() => () => writeAddress(false), []);
 }

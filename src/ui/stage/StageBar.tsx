@@ -1,4 +1,4 @@
-/** The line above the stage: what is shown, how far it has come, the clock; and buttons for who has no keys. */
+/** The bar above the stage: title, progress, clock, and buttons for mouse and touch. */
 import { ChevronLeft, ChevronRight, Keyboard, List, RotateCcw, Share2, X } from 'lucide-react';
 import { Clock } from '../bar/Clock';
 import { host } from '../state/cluster';
@@ -10,7 +10,7 @@ import { playAgain, TITLE, useStage } from './stage-store';
 const BUTTONS = [
   ['Back', ChevronLeft, back, true],
   ['Next', ChevronRight, next, false],
-  ['This moment again', RotateCcw, () => void playAgain(), true],
+  ['Replay this moment', RotateCcw, () => void playAgain(), true],
   ['What to show', List, () => togglePanel('programme'), false],
   ['Share this moment', Share2, () => setShare(true), true],
   ['Keys', Keyboard, () => togglePanel('keys'), false],
@@ -31,12 +31,12 @@ export function StageBar() {
         {heading !== undefined && <span>{heading}</span>}
       </h1>
       <p className="stage-note" role="status">
-        {isRecordingVideo && 'A film is being made. Escape drops it.'}
-        {isTyping && 'Keys go to the terminal until F6.'}
+        {isRecordingVideo && 'Recording video. Press Escape to cancel.'}
+        {isTyping && 'Typing in the terminal. Press F6 to stop.'}
       </p>
       {!curtain && (
         <p className="stage-time">
-          <span data-paused={isPaused}>{isPaused ? 'time stands' : pace}</span> <Clock />
+          <span data-paused={isPaused}>{isPaused ? 'Paused' : pace}</span> <Clock />
         </p>
       )}
       <div

@@ -1,4 +1,4 @@
-/** What can be done on the main page's stage, one key for each. Those that talks have too (keys.ts) are the same. */
+/** The stage's keyboard shortcuts. Talks (keys.ts) use the same keys for the actions they share. */
 import { viewList } from '../views/table';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
@@ -16,13 +16,13 @@ import { frontTerminal } from '../terminal/terminal-session';
 import { goTo, playAgain, putOn, TITLE, turn, useStage, type StageState } from './stage-store';
 
 export interface Action {
-  /** As `KeyboardEvent.key` has them, letters small. */
+  /** Values of `KeyboardEvent.key`, in lowercase. */
   readonly keys: readonly string[];
-  /** As a keyboard has them. */
+  /** The label in the list of shortcuts. */
   readonly shown: string;
   readonly does: string;
   readonly run: (key: string) => void;
-  /** What the cluster must be able to do. */
+  /** The host capability that the action needs. */
   readonly needs?: 'pacing' | 'rewind' | 'own';
 }
 
@@ -38,35 +38,45 @@ const letter = (key: string, does: string, run: () => void, needs?: Action['need
 });
 
 const ACTIONS: readonly Action[] = [
-  { keys: ['PageDown', 'ArrowRight', ' '], shown: 'PageDown → Space', does: 'next', run: next },
-  { keys: ['PageUp', 'ArrowLeft'], shown: 'PageUp ←', does: 'back', run: back },
-  letter('R', 'this moment again', () => void playAgain(), 'rewind'),
-  { keys: ['Home'], shown: 'Home', does: 'to the title', run: () => goTo(TITLE), needs: 'rewind' },
-  letter('L', 'the list of what to show', () => togglePanel('programme')),
-  letter('P', 'stop time, or let it pass', stopTime, 'pacing'),
-  letter('X', 'time 1×, 10×, 0.1×', changePace, 'pacing'),
-  letter('K', 'the leader loses its power', () => toLeader('crash'), 'own'),
-  letter('I', 'the leader is cut off', () => toLeader('partition'), 'own'),
-  letter('M', 'mend everything', () => void chaos('mend'), 'own'),
+  { keys: ['PageDown', 'ArrowRight', ' '], shown: 'PageDown → Space', does: 'Next', run: next },
+  { keys: ['PageUp', 'ArrowLeft'], shown: 'PageUp ←', does: 'Back', run: back },
+  letter('R', 'Replay this moment', () => void playAgain(), 'rewind'),
+  {
+    keys: ['Home'],
+    shown: 'Home',
+    does: 'Go to the title',
+    run: () => goTo(TITLE),
+    needs: 'rewind',
+  },
+  letter('L', 'Choose what to show', () => togglePanel('programme')),
+  letter('P', 'Pause or resume', stopTime, 'pacing'),
+  letter('X', 'Change speed: 1×, 10×, 0.1×', changePace, 'pacing'),
+  letter('K', 'Crash the leader', () => toLeader('crash'), 'own'),
+  letter('I', 'Isolate the leader', () => toLeader('partition'), 'own'),
+  letter('M', 'Clear all faults', () => void chaos('mend'), 'own'),
   {
     keys: viewList.slice(0, 9).map((_view, i) => String(i + 1)),
     shown: `1 to ${Math.min(9, viewList.length)}`,
-    does: 'the views',
+    does: 'Switch views',
     run: (key) => setView(viewList[Number(key) - 1]![0]),
   },
-  letter('C', 'picture, terminal or both', () => set((s) => ({ parts: after(PARTS, s.parts) }))),
-  { keys: ['Enter'], shown: 'Return', does: 'type in the terminal; F6 ends it', run: startTyping },
-  letter('S', 'share this moment, as a link or a film', () => setShare(true), 'rewind'),
-  // The button of a remote that begins a show sends F5.
-  { ...letter('F', 'full screen', fillScreen), keys: ['f', 'F5'] },
-  { keys: ['+', '=', '-'], shown: '+ −', does: 'larger or smaller type', run: resize },
-  letter('T', 'dark or light', () => setTheme(after(['dark', 'light'], usePage.getState().theme))),
+  letter('C', 'Show the view, the terminal or both', () =>
+    set((s) => ({ parts: after(PARTS, s.parts) })),
+  ),
+  { keys: ['Enter'], shown: 'Return', does: 'Type in the terminal (F6 to stop)', run: startTyping },
+  letter('S', 'Share this moment as a link or video', () => setShare(true), 'rewind'),
+  // A remote's start button sends F5.
+  { ...letter('F', 'Toggle full screen', fillScreen), keys: ['f', 'F5'] },
+  { keys: ['+', '=', '-'], shown: '+ −', does: 'Change the text size', run: resize },
+  letter('T', 'Switch between dark and light', () =>
+    setTheme(after(['dark', 'light'], usePage.getState().theme)),
+  ),
   {
-    ...letter('B', 'a blank screen', () => set((s) => ({ isBlank: !s.isBlank }))),
+    ...letter('B', 'Blank the screen', () => set((s) => ({ isBlank: !s.isBlank }))),
     keys: ['b', '.'],
   },
-  letter('?', 'these keys', () => togglePanel('keys')),
-  { keys: ['Escape'], shown: 'Escape', does: 'close what is open, or leave', run: escape },
+  letter('?', 'Show these shortcuts', () => togglePanel('keys')),
+  { keys: ['Escape'], shown: 'Escape', does: 'Close the panel, or leave the stage', run: escape },
 ];
 
 export const actions = (): readonly Action[] =>
@@ -82,7 +92,7 @@ export function next(): void {
   turn(1);
 }
 
-/** Before the title comes the list. */
+/** Going back from the title opens the menu. */
 export function back(): void {
   if (useStage.getState().moment === TITLE) set({ panel: 'programme' });
   else turn(-1);
@@ -97,7 +107,7 @@ export function stopTyping(): void {
   set({ isTyping: false });
 }
 
-/** The cluster goes on from where it stands. */
+/** The cluster resumes from its current state. */
 export function leaveStage(): void {
   void putOn(undefined).then(() => {
     set({ panel: 'programme', isTyping: false, isBlank: false });
@@ -125,7 +135,7 @@ function changePace(): void {
 
 function toLeader(verb: string): void {
   const leader = leaderName();
-  if (leader === undefined) showError('No manager leads now.');
+  if (leader === undefined) showError('There is no leader right now.');
   else void chaos(`${verb} ${leader}`);
 }
 
@@ -133,7 +143,7 @@ function fillScreen(): void {
   const asked = document.fullscreenElement
     ? document.exitFullscreen()
     : document.documentElement.requestFullscreen?.();
-  void asked?.catch(() => showError('The browser keeps its frame: its own key is F11.'));
+  void asked?.catch(() => showError('The browser blocked full screen. Try F11.'));
 }
 
 function resize(key: string): void {

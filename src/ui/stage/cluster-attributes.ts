@@ -35,7 +35,7 @@ const RULES = new Map<string, Rule>([
 const WORD =
   /([^\s=]+)(?:\s*=(?:\s*(?:"([^"]*)"|'([^']*)'|[“„]([^“”„]*)[”“]|‘([^‘’]*)’)|(\S*)))?|=/g;
 
-/** Attributes of `<drydock-cluster>`. What is reported is left out. */
+/** Parses the attributes for `<drydock-cluster>`. Invalid ones are reported and skipped. */
 export function readAttributes(
   info: string,
   report: (text: string) => void,

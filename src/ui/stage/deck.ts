@@ -1,4 +1,4 @@
-/** The slides of a talk, of which one is shown. Its moments come one by one, and go back in the cluster's own time. */
+/** A talk's slide deck. Moments play one at a time, and going back rewinds the cluster. */
 import { markdownHtml } from '../../labs/markdown';
 import type { DrydockCluster } from '../embed/embed-api';
 import type { Moment, Piece, StageCluster, Talk } from './read-talk';
@@ -7,7 +7,7 @@ import { problemList } from './talk-problems';
 /** A moment with the cluster that it belongs to. */
 interface Step extends Moment {
   readonly cluster: DrydockCluster;
-  /** Second of the cluster's time before it. */
+  /** The cluster's time before this step, in seconds. */
   before?: number;
 }
 
@@ -16,11 +16,11 @@ interface Slide {
   readonly caption: HTMLElement;
   readonly clusters: readonly DrydockCluster[];
   readonly steps: readonly Step[];
-  /** How many of them have been done. */
+  /** The number of steps played. */
   done: number;
 }
 
-/** The way to a moment that a link names. */
+/** The speed for catching up to the moment in a link. */
 const QUICK = 20;
 
 export class Deck {
@@ -28,9 +28,9 @@ export class Deck {
   private readonly slides: readonly Slide[];
   private readonly count = document.createElement('footer');
   private at = 0;
-  /** Moments that are to be done on the way to where the address leads. */
+  /** The number of moments to play to reach the one in the URL. */
   private wanted = 0;
-  /** Moments are done one after the other, however fast the keys come. */
+  /** Moments play in order, however fast keys are pressed. */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(talk: Talk) {
@@ -79,7 +79,7 @@ export class Deck {
     slide.done++;
     this.tell();
     step.before = (await step.cluster.state()).seconds;
-    // A line without an end is no reason to wait with the next moment.
+    // Not awaited: a command that never ends must not block the next moment.
     void step.cluster.play(step.commands).catch(() => undefined);
   }
 
@@ -110,7 +110,7 @@ export class Deck {
     for (const [i, { place, clusters }] of this.slides.entries()) {
       place.dataset['place'] = i === at ? 'here' : i === at + 1 ? 'next' : 'away';
       place.inert = i !== at;
-      // The next one's machines start meanwhile, and wait.
+      // Start the next slide's clusters early, paused.
       if (i === at + 1) for (const each of clusters) void each.pause().catch(() => undefined);
       if (i === at) for (const each of clusters) void each.resume().catch(() => undefined);
     }

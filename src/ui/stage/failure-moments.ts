@@ -1,4 +1,4 @@
-/** Cuts a ready-made failure that has been played into moments: each begins with a deed, and holds what came of it. */
+/** Splits a played failure scenario into moments. Each starts with an action and includes its effects. */
 import { SECOND_US } from '../../lib/base';
 import type { Demonstration } from '../../host';
 import { linesOf, type Play } from '../state/play';
@@ -6,17 +6,17 @@ import type { CaptionLine, ShowMoment, Span } from './show';
 
 export interface FailureMoment extends ShowMoment, Span {}
 
-/** Between deeds that follow each other more closely there is nothing to be seen. */
+/** Actions closer together than this share a moment. */
 const TOGETHER_US = 1000;
-/** For what the last one sets going. */
+/** Time for the last action's effects. */
 const AFTERMATH_US = 3 * SECOND_US;
-const WHOLE = 'The swarm is whole: nothing is broken yet.';
+const WHOLE = 'The swarm is healthy. Nothing is broken yet.';
 
 export function failureMoments({ script }: Demonstration, play: Play): FailureMoment[] {
   const all = play.parts.flatMap((part) =>
     linesOf({ parts: [part] }).map((line) => ({ ...line, at: part.at })),
   );
-  // Before the script's own lines stand those that make its swarm; behind them, that it has ended.
+  // The script's own lines follow those that set up its swarm, and precede the final "ended" line.
   const own = script.split('\n').filter((line) => !/^\s*(wait |machine |$)/.test(line)).length;
   const first = all.filter(({ kind }) => kind !== 'answer').at(-own)!;
   const groups: { readonly at: number; readonly lines: CaptionLine[] }[] = [];
@@ -26,11 +26,11 @@ export function failureMoments({ script }: Demonstration, play: Play): FailureMo
     const last = groups.at(-1);
     const isAction = line.kind === 'typed' && !waits;
     if (!last || (isAction && at - last.at > TOGETHER_US)) {
-      // What is said between two deeds may tell of either: it stays.
+      // Narration between two actions may describe either, so both moments show it.
       const between = last?.lines.slice(-1).filter(({ kind }) => kind === 'said');
       groups.push({ at, lines: between ?? [] });
     }
-    // What is said as the next deed begins is read while time stands just before that.
+    // Narration at the start of the next action is shown during the pause just before it.
     groups
       .at(-1)!
       .lines.push(waits ? { kind: 'until', text: line.until, at } : { ...line, at: at - 1 });

@@ -1,6 +1,6 @@
 /**
- * A ready-made failure on the stage. It is played once behind the curtain, at full speed; a run repeats
- * to the last bit, so the remote then only has to let its time pass, from one deed to the next.
+ * A failure scenario on the stage. It is first played at full speed behind the title card. Runs are deterministic, so
+ * the remote then only replays it from one action to the next.
  */
 import { SECOND_US } from '../../lib/base';
 import { parseRun, serialiseRun, type Demonstration } from '../../host';
@@ -32,11 +32,11 @@ export async function showFailure(demo: Demonstration): Promise<void> {
     if (isWanted()) await putOn(show);
   } catch (error) {
     await putOn(undefined);
-    showError(`This failure could not be made ready: ${(error as Error).message}.`);
+    showError(`This scenario could not be prepared: ${(error as Error).message}.`);
   }
 }
 
-/** Undefined if nobody waits for it any more. */
+/** Undefined if the presenter has moved on. */
 async function rehearse({ name }: Demonstration, isWanted: () => boolean) {
   const { speed } = await simulated().clock();
   const present = () => useCluster.getState().play;
@@ -55,7 +55,7 @@ async function rehearse({ name }: Demonstration, isWanted: () => boolean) {
   return play;
 }
 
-/** What an earlier failure has left may spoil this one. The run so far stays among the kept ones. */
+/** Starts a new cluster, because an earlier scenario's leftovers could break this one. The previous run stays saved. */
 async function takeNewMachines(): Promise<void> {
   const { marks: _marks, ...run } = parseRun(await host().saveRun())!;
   await changeRun(async () => {
@@ -68,7 +68,7 @@ async function takeNewMachines(): Promise<void> {
 function showOf(demo: Demonstration, play: Play, run: string): Show {
   const moments = failureMoments(demo, play);
   let { ways } = useSeek.getState();
-  /** Who has done something of their own in between has left the run that was rehearsed. */
+  /** Reloads the rehearsed run if the presenter's own input has branched off from it. */
   const returnTo = async (at: number) => {
     if (useSeek.getState().ways === ways) return pauseAt(at);
     ({ ways } = useSeek.getState());

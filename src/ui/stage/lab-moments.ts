@@ -1,12 +1,12 @@
 /**
- * Cuts a lab into moments: one for each deed of its solution, with the paragraph that leads to it,
- * and one for each other paragraph. Questions are put to the room before they are answered.
+ * Splits a lab into moments: one for each action in its solution, with the paragraph that introduces it, and one for
+ * every other paragraph. A question is shown first without its answer.
  */
 import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../labs';
 import type { CaptionLine, ShowMoment } from './show';
 
 export interface LabMoment extends ShowMoment {
-  /** A deed and what is waited for behind it; before them the heading, where a step begins. */
+  /** An action and the waits that follow it. A step's first moment starts with its heading. */
   readonly does: readonly SolutionLine[];
 }
 
@@ -44,7 +44,7 @@ function draftsOf({ parts, solution }: LabStep): Draft[] {
     }
     const at = parts.findIndex((part, i) => i >= told && offers(part, line));
     const count = drafts.length;
-    // What the text leaves to the learner is done once it has said so, up to the next thing that it offers itself.
+    // An action left to the learner runs after the text that asks for it, before the next block.
     const next = parts.findIndex((part, i) => i >= told && !isProse(part));
     tellUpTo(at >= 0 ? at + 1 : next >= 0 ? next : parts.length);
     if (drafts.length === count) drafts.push(telling([]));
@@ -93,7 +93,7 @@ function captionOf(line: SolutionLine): CaptionLine {
   }
   if (line.kind === 'chaos') return { kind: 'typed', node: '', text: `chaos ${line.line}` };
   if (line.kind === 'write')
-    return { kind: 'answer', text: `${line.path.replace(/^\/root\//, '')} is written` };
+    return { kind: 'answer', text: `${line.path.replace(/^\/root\//, '')} saved` };
   const keys = line.kind === 'keys' ? line.keys.join('').replace('\x03', 'Ctrl C') : '';
   return { kind: 'answer', text: keys };
 }

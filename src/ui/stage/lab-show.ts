@@ -1,4 +1,4 @@
-/** A lab on the stage: the remote types its solution, and a press back loads the run as it was before. */
+/** A lab on the stage. Next types the solution, and Back reloads the run as it was before. */
 import { SECOND_US } from '../../lib/base';
 import { prepareStep, useLab } from '../guide/lab-store';
 import { HURRY, perform, type Until } from '../guide/perform';
@@ -12,9 +12,9 @@ import { shortly } from './passage';
 import type { Cue, Show } from './show';
 import { putOn, useStage } from './stage-store';
 
-/** How long a moment that is hurried may still take, in virtual time; the page sees its end somewhat later. */
+/** The virtual time that a skipped moment may still take. The page notices its end slightly later. */
 const PATIENCE_US = 300 * SECOND_US;
-/** Of the time that a presenter talks after a deed, so much belongs to it. */
+/** How much of the time after an action counts as part of its moment. */
 const AFTERMATH_US = 10 * SECOND_US;
 
 class Dropped extends Error {}
@@ -51,7 +51,7 @@ export async function showLab(): Promise<void> {
   await putOn(show);
 }
 
-/** All that a press back has to restore. */
+/** The state that Back restores. */
 async function mark() {
   const { progress, prepared, due } = useLab.getState();
   const [run, { now }] = await Promise.all([host().saveRun(), simulated().clock()]);
@@ -60,11 +60,11 @@ async function mark() {
   return { run, at: now, view, later, guide: { progress, prepared, due } };
 }
 
-/** On real machines the guide would ask first, but it is not on the stage; only Drydock's own labs get here. */
+/** In real mode the guide would ask first, but the stage has no guide. Only built-in labs get here. */
 function prepared(until: Until): Promise<void> {
   const { preparation, isForeign } = useLab.getState();
   if (preparation === 'asks' && !isForeign) prepareStep(true);
-  return until(() => useLab.getState().preparation !== 'runs', 'its machines');
+  return until(() => useLab.getState().preparation !== 'runs', 'the lab’s setup');
 }
 
 async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {

@@ -25,10 +25,7 @@ function show(text: string): void {
   const talk = readTalk(text);
   if (talk.slides.length === 0) {
     const error = talk.problems.find(({ isError }) => isError);
-    return welcome(
-      show,
-      error ? `Line ${error.line}: ${error.text}.` : 'This file has no slide in it.',
-    );
+    return welcome(show, error ? `Line ${error.line}: ${error.text}.` : 'This file has no slides.');
   }
   document.title = talk.title;
   const deck = new Deck(talk);
@@ -38,7 +35,7 @@ function show(text: string): void {
   addEventListener('hashchange', () => deck.goToAddress());
 }
 
-/** The element for other people's pages serves this one as well. */
+/** Talks use the same `<drydock-cluster>` element as embeds. */
 function loadClusters(): Promise<unknown> {
   const script = document.createElement('script');
   script.src = './embed.js';

@@ -1,10 +1,10 @@
-/** Plays a stretch of a run that is known already, and stops time at its very end. */
+/** Replays a span of a known run and pauses exactly at its end. */
 import { host, simulated } from '../state/cluster';
 import { repeating } from '../state/seek';
 import type { Cue, Span } from './show';
 
 const LOOK_MS = 50;
-/** So much wall time before the end the rest is skipped: what comes behind it must not be seen. */
+/** Seek to the end when it is this close in wall time, so that playback never overshoots. */
 const BRAKE_MS = 200;
 
 export const shortly = () => new Promise((resolve) => setTimeout(resolve, LOOK_MS));

@@ -1,4 +1,4 @@
-/** What "this moment" is to somebody who shares it: the one on the stage, or the time since their last deed. */
+/** The moment to share: the one on the stage, or else the time since the user's last action. */
 import { SECOND_US } from '../../lib/base';
 import { MAX_CAPTION, MAX_MOMENT_US, type SharedMoment } from '../share/moment';
 import { useCluster } from '../state/cluster-store';
@@ -8,7 +8,7 @@ import { virtualNow } from '../state/virtual-time';
 import type { CaptionLine, Span } from './show';
 import { useStage } from './stage-store';
 
-/** A deed longer ago than this is no part of it; it is then the last seconds. */
+/** If the last action is older than this, the moment is just the last few seconds. */
 const RECENT_US = 60 * SECOND_US;
 const LAST_US = 10 * SECOND_US;
 
@@ -31,7 +31,7 @@ function sinceLastAction(): Span {
   return { from: Math.max(0, from), to };
 }
 
-/** Its words, or else its command. */
+/** The moment's narration, or else its command. */
 function captionOf(lines: readonly CaptionLine[]): string {
   const line =
     lines.find(({ kind }) => kind === 'said' || kind === 'markdown') ??

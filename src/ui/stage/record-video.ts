@@ -1,4 +1,4 @@
-/** Saves a moment as a film: the stage plays it once more before a camera, and all is then as it was. */
+/** Video export. The stage replays a moment while it is recorded, and then the page is restored. */
 import { captureFrames, type Video } from '../share/video';
 import type { SharedMoment } from '../share/moment';
 import { makeCamera } from '../share/picture';
@@ -10,9 +10,9 @@ import { shortly, pauseAt } from './passage';
 import { setScene, showOf } from './shared-show';
 import { putOn, useStage } from './stage-store';
 
-/** The last picture stays, to be read. */
+/** How long the last frame is held, so that it can be read. */
 const END_MS = 1500;
-/** For the stage's code to come and its lens to be drawn. */
+/** The timeout for loading the stage and drawing its view. */
 const PATIENCE_MS = 20_000;
 
 export async function saveVideo(moment: SharedMoment): Promise<void> {
@@ -34,7 +34,7 @@ export async function saveVideo(moment: SharedMoment): Promise<void> {
     });
     if (!isDropped()) save(made, formatClock(moment.from).slice(0, 8).replaceAll(':', '-'));
   } catch (error) {
-    trouble = `The film could not be made: ${(error as Error).message}.`;
+    trouble = `The video could not be recorded: ${(error as Error).message}.`;
   }
   await pauseAt(now);
   host().setSpeed(speed);
@@ -50,10 +50,10 @@ async function stageDrawn(): Promise<HTMLElement> {
     const stage = document.querySelector<HTMLElement>('.stage:has(.canvas-view > *)');
     if (stage) return stage;
   }
-  throw new Error('the stage did not come');
+  throw new Error('the stage did not load');
 }
 
-/** What a graphics card has drawn of a terminal cannot be read back: its text is set in its place. */
+/** A WebGL terminal can't be read back, so it is replaced with its text. */
 function dress(copy: HTMLElement): void {
   copy.dataset['film'] = '';
   const screen = copy.querySelector('.xterm-screen:has(canvas)');

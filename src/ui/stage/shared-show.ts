@@ -1,4 +1,4 @@
-/** A moment that came in a link, or is filmed: the stage plays it in its view, below it the caption. */
+/** Plays a shared moment on the stage, with its view and caption. Used for links and video export. */
 import { viewNamed } from '../views/names';
 import { speedOf, type SharedMoment } from '../share/moment';
 import { host } from '../state/cluster';

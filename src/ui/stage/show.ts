@@ -1,12 +1,12 @@
-/** What a presenter's remote steps through on the main page's stage: a ready-made failure, a lab, a shared moment. */
+/** Types for a show, which a presenter steps through on the stage: a failure scenario, a lab or a shared moment. */
 
 /** A line of a caption. */
 export type CaptionLine = {
-  /** Virtual time from which on it is shown; from the start if there is none. */
+  /** The virtual time at which it appears. By default it is shown from the start. */
   readonly at?: number;
 } & (
   | { readonly kind: 'said' | 'markdown' | 'answer' | 'until'; readonly text: string }
-  /** `node` is '' for what is done to the room. */
+  /** `node` is '' for `chaos` commands. */
   | { readonly kind: 'typed'; readonly node: string; readonly text: string }
   | {
       readonly kind: 'choices';
@@ -16,7 +16,7 @@ export type CaptionLine = {
 );
 
 export interface ShowMoment {
-  /** Of the part of the show that it belongs to. */
+  /** The heading of the section that it belongs to. */
   readonly heading?: string;
   readonly lines: readonly CaptionLine[];
 }
@@ -29,21 +29,21 @@ export interface Span {
 
 /** What the presenter has pressed since a moment began. */
 export interface Cue {
-  /** The next one is wanted: this one ends as fast as it can. */
+  /** The presenter pressed Next, so this moment should finish quickly. */
   readonly isHurried: () => boolean;
-  /** An earlier one is wanted, or another show. */
+  /** The presenter went back or chose another show. */
   readonly isDropped: () => boolean;
 }
 
 export interface Show {
   readonly title: string;
-  /** Stands below the title, before the first moment. */
+  /** Shown below the title, before the first moment. */
   readonly about: string;
   readonly moments: readonly ShowMoment[];
-  /** From the end of the moment before it to its own end. */
+  /** Plays from the end of the previous moment to the end of this one. */
   play(moment: number, cue: Cue): Promise<void>;
   /** Takes the cluster to where it was before that moment. */
   undo(moment: number): Promise<void>;
-  /** Of a moment that has begun. */
+  /** The time span of a moment that has started. */
   spanOf(moment: number): Span | undefined;
 }

@@ -1,4 +1,6 @@
-/** The stage: which show is on, at which moment, and how it looks. Presses are done in their order, however fast they come. */
+/**
+ * Stage state: the show, its current moment and the layout. Key presses are handled in order, however fast they come.
+ */
 import { create } from 'zustand';
 import { host } from '../state/cluster';
 import { showError } from '../state/page-store';
@@ -10,7 +12,7 @@ export const TITLE = -1;
 export interface StageState {
   readonly show: Show | undefined;
   readonly moment: number;
-  /** What hides the cluster while a show is made ready. */
+  /** The title card that hides the cluster while a show is prepared. */
   readonly curtain: Pick<Show, 'title' | 'about'> | undefined;
   readonly panel: 'programme' | 'keys' | undefined;
   readonly parts: 'picture' | 'both' | 'terminal';
@@ -18,7 +20,7 @@ export interface StageState {
   readonly isTyping: boolean;
   readonly isBlank: boolean;
   readonly isRecordingVideo: boolean;
-  /** Of the type, as a factor. */
+  /** The text size, as a factor. */
   readonly size: number;
 }
 
@@ -35,11 +37,11 @@ export const useStage = create<StageState>(() => ({
 }));
 
 let wanted = TITLE;
-/** Counts what makes the moment under way void. */
+/** Incremented to cancel the moment that is playing. */
 let drops = 0;
 let following: Promise<void> | undefined;
 
-/** Ends what plays; the cluster stays as it is. */
+/** Stops playback and leaves the cluster as it is. */
 export async function halt(): Promise<void> {
   drops++;
   wanted = useStage.getState().moment;
@@ -60,14 +62,13 @@ export function goTo(moment: number): void {
   const { show, moment: present } = useStage.getState();
   if (!show) return;
   showError('');
-  if (moment < present && !host().can.rewind)
-    return showError('Real machines cannot be taken back in time.');
+  if (moment < present && !host().can.rewind) return showError('Real nodes can’t be rewound.');
   wanted = Math.max(TITLE, Math.min(moment, show.moments.length - 1));
   if (wanted < present) drops++;
   follow();
 }
 
-/** The moment that is shown, from its beginning. */
+/** Replays the current moment. */
 export async function playAgain(): Promise<void> {
   const { show, moment } = useStage.getState();
   if (!show || moment === TITLE || !host().can.rewind) return;

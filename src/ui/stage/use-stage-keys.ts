@@ -1,11 +1,11 @@
-/** Who gets a key on the stage. Those of a presenter's remote work wherever the focus is. */
+/** Keyboard routing on the stage. A remote's keys work wherever the focus is. */
 import { useEffect } from 'react';
 import { usePage } from '../state/page-store';
 import { actions, stopTyping } from './actions';
 import { useStage } from './stage-store';
 
 const REMOTE = ['PageDown', 'PageUp', 'F5'];
-/** The list has its own use for them. */
+/** The menu handles these keys itself. */
 const CHOOSING = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'Home'];
 
 export function useStageKeys(): void {

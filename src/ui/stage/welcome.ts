@@ -1,4 +1,4 @@
-/** Where no talk is named: a place for its file. */
+/** The talk page's start screen, where the user chooses a file. */
 import { readTextFile } from '../share/text-file';
 
 const SAMPLE = `# Why a swarm has three managers
@@ -12,7 +12,7 @@ docker swarm init --advertise-addr eth0
 node2$ docker swarm join --token {manager-token} 192.168.0.11:2377
 node3$ docker swarm join --token {manager-token} 192.168.0.11:2377
 wait the swarm has 3 ready nodes
-> The leader loses its power
+> The leader crashes
 node2$ chaos crash node1
 \`\`\`
 `;
@@ -29,14 +29,14 @@ export function welcome(show: (text: string) => void, trouble = ''): void {
   ];
   title.textContent = 'A talk with live clusters';
   told.textContent =
-    `${trouble} Choose its Markdown file, or drop it here. Lines --- part the slides:`.trim();
+    `${trouble} Choose a Markdown file, or drop it here. Separate slides with a line of ---:`.trim();
   told.setAttribute('role', 'status');
   field.type = 'file';
   field.accept = '.md,.markdown,.txt';
-  field.ariaLabel = 'File of the talk';
+  field.ariaLabel = 'Talk file';
   sample.textContent = SAMPLE;
   button.type = 'button';
-  button.textContent = 'Show this one';
+  button.textContent = 'Show this example';
   button.onclick = () => show(SAMPLE);
   const take = (file: File | undefined) => void (file && readTextFile(file).then(show));
   field.onchange = () => take(field.files?.[0]);

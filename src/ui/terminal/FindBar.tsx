@@ -1,4 +1,4 @@
-/** Looks for a text in what a terminal has shown. */
+/** The search bar for a terminal's scrollback. */
 import { ArrowDown, ArrowUp, X } from 'lucide-react';
 import { useState } from 'react';
 
@@ -28,16 +28,11 @@ export function FindBar({ find, close }: Props) {
         onChange={(event) => setText(event.target.value)}
         onKeyDown={(event) => event.key === 'Escape' && close()}
       />
-      <span aria-live="polite">{found ? '' : 'not found'}</span>
-      <button type="submit" aria-label="Further up" title="Further up (Return)">
+      <span aria-live="polite">{found ? '' : 'No matches'}</span>
+      <button type="submit" aria-label="Find previous" title="Find previous (Return)">
         <ArrowUp size={14} aria-hidden />
       </button>
-      <button
-        type="button"
-        aria-label="Further down"
-        title="Further down"
-        onClick={() => look('down')}
-      >
+      <button type="button" aria-label="Find next" title="Find next" onClick={() => look('down')}>
         <ArrowDown size={14} aria-hidden />
       </button>
       <button type="button" aria-label="Close the search" onClick={close}>

@@ -1,4 +1,4 @@
-/** The shells in sight, side by side. */
+/** The visible terminals, side by side. */
 import { X } from 'lucide-react';
 import { Fragment, useRef } from 'react';
 import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels';
@@ -43,7 +43,7 @@ export function Panes({ shells }: { readonly shells: Shells }) {
 }
 
 function PaneBar({ shell, isFront }: { readonly shell: Shell; readonly isFront: boolean }) {
-  const label = shell.slot === 0 ? `Put ${nameOf(shell)} away` : `End ${nameOf(shell)}`;
+  const label = shell.slot === 0 ? `Hide ${nameOf(shell)}` : `Close ${nameOf(shell)}`;
   return (
     <div className="terminal-pane-bar" data-front={isFront}>
       {nameOf(shell)}

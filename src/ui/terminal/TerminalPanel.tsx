@@ -1,4 +1,4 @@
-/** The terminals below the canvas: tabs, and one or more shells in sight. */
+/** The terminal panel below the canvas: tabs, and one or more visible terminals. */
 import { Columns2, FilePen, Plus, Search } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { hideEditor, showFiles, useEditor } from '../editor/editor-store';
@@ -72,7 +72,7 @@ export function TerminalPanel() {
 }
 
 function Add({ node }: { readonly node: string }) {
-  const label = `Another terminal of ${node}`;
+  const label = `New terminal on ${node}`;
   return (
     <button
       type="button"
@@ -111,7 +111,7 @@ function Tools({ node, finding, editing, find }: ToolsProps) {
           type="button"
           className="terminal-tool"
           aria-label="Edit a file"
-          title="Edit a file of the machine (or type: edit app.py)"
+          title="Edit a file on this node (or type: edit app.py)"
           aria-pressed={editing}
           onClick={() => (editing ? hideEditor() : showFiles(node))}
         >
@@ -122,7 +122,7 @@ function Tools({ node, finding, editing, find }: ToolsProps) {
         type="button"
         className="terminal-tool terminal-split"
         aria-label="Split the terminal"
-        title="Split: another terminal beside this one"
+        title="Split the terminal"
         onClick={() => setShells((shells) => addShell(shells, true))}
       >
         <Columns2 size={14} aria-hidden />

@@ -1,4 +1,4 @@
-/** The place where a terminal's screen hangs while it is in sight; the terminal itself lives on. */
+/** Mounts a terminal while it is visible. The terminal itself outlives this component. */
 import { useEffect, useRef } from 'react';
 import { CrashNote } from '../faults/Crash';
 import { usePage } from '../state/page-store';
@@ -19,9 +19,9 @@ export function TerminalScreen({ node, slot }: Props) {
     const session = terminalOf(node, usePage.getState().theme, slot);
     startBefore({ node, slot });
     session.attach(element);
-    // Arrow keys walk along the terminals' own tabs.
+    // Leave focus on the tabs while the user moves through them with the arrow keys.
     const tabbing = document.activeElement?.matches('.terminal-tab') === true;
-    // A frame leaves the focus to the page around it, until somebody comes.
+    // In an iframe, don't take focus from the host page.
     const isHere = parent === window || document.hasFocus();
     if (!hasTouch() && !tabbing && isHere) session.terminal.focus();
     const observer = new ResizeObserver(() => session.resize());

@@ -1,4 +1,4 @@
-/** A tab for each machine in the colour of its state, and behind it one for each further shell there. */
+/** Terminal tabs: one per node, colored by its state, followed by one for each extra shell on that node. */
 import { X } from 'lucide-react';
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { hasCrashed } from '../faults/Crash';
@@ -71,7 +71,7 @@ function Tab({ shell, selected, walk }: TabProps) {
       tabIndex={selected ? 0 : -1}
       className="terminal-tab"
       data-state={state}
-      // A click leaves the focus to the terminal; arrow keys keep it on the tabs.
+      // A click focuses the terminal. Arrow keys keep focus on the tabs.
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => {
         bring(shell);
@@ -83,7 +83,7 @@ function Tab({ shell, selected, walk }: TabProps) {
       {nameOf(shell)}
       <span className="visually-hidden">, {STATE_WORDS[state]}</span>
       {slot > 0 && (
-        <span className="terminal-end" title="End this shell" aria-hidden onClick={end}>
+        <span className="terminal-end" title="Close this terminal" aria-hidden onClick={end}>
           <X size={12} />
         </span>
       )}
@@ -95,7 +95,7 @@ type TabState = 'crashed' | 'off' | 'frozen' | 'leader' | 'manager' | 'worker' |
 
 const STATE_WORDS: Readonly<Record<TabState, string>> = {
   crashed: 'crashed',
-  off: 'no power',
+  off: 'powered off',
   frozen: 'frozen',
   leader: 'leader',
   manager: 'manager',

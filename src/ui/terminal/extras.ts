@@ -1,14 +1,14 @@
-/** What a terminal can do without until its first prompt stands: it comes a little later. */
+/** Terminal add-ons, loaded after the first prompt. */
 import type { SearchAddon } from '@xterm/addon-search';
 import type { Terminal } from '@xterm/xterm';
 
-/** Browsers allow some 16 contexts; beyond this many terminals the DOM draws. */
+/** Browsers allow about 16 WebGL contexts. Further terminals use the DOM renderer. */
 const MAX_WEBGL = 6;
 let webglInUse = 0;
 
 /**
- * `openLink` gets the addresses that are clicked. What is printed reaches no clipboard (OSC 52): any log or
- * shared run could hold it.
+ * `openLink` receives clicked URLs. OSC 52 (clipboard writes) is left out, because any log or shared run could
+ * contain it.
  */
 export async function loadExtras(
   terminal: Terminal,
@@ -27,7 +27,7 @@ export async function loadExtras(
   return finder;
 }
 
-/** The quick renderer where there is one; the DOM renderer otherwise, and when the context is lost. */
+/** Uses WebGL if available. Falls back to the DOM renderer, also when the context is lost. */
 async function useWebgl(terminal: Terminal): Promise<void> {
   if (webglInUse >= MAX_WEBGL || !webglWanted()) return;
   webglInUse++;
@@ -46,8 +46,8 @@ async function useWebgl(terminal: Terminal): Promise<void> {
 }
 
 /**
- * `drydock.renderer` = `dom` keeps the text in the page's elements (tests, screen readers). Frames do so, too: all
- * those of a page have the same few contexts.
+ * `drydock.renderer` = `dom` keeps the text in the DOM, for tests and screen readers. Iframes always use the DOM,
+ * because they share their page's few WebGL contexts.
  */
 function webglWanted(): boolean {
   if (parent !== window) return false;

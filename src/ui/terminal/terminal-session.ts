@@ -1,6 +1,6 @@
 /**
- * One terminal of one node: an xterm that lives as long as the page, whatever tab is in front. Its bytes
- * go straight between the host and the screen; React sees none of them.
+ * One terminal on one node: an xterm instance that lives as long as the page, whichever tab is active. Bytes go
+ * directly between the host and the screen, bypassing React.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { SearchAddon } from '@xterm/addon-search';
@@ -22,7 +22,7 @@ import { wantsEditor } from './wants-editor';
 
 const SHELL_ENDED = '\r\n\x1b[2mThe shell has ended. Press Return for a new one.\x1b[0m\r\n';
 
-/** Told of everything that a node's terminals print (the guide's checks). */
+/** Receives all terminal output, for the guide's checks. */
 export type PrintListener = (node: string, text: string) => void;
 const printListeners = new Set<PrintListener>();
 
@@ -31,27 +31,27 @@ export function onPrinted(listener: PrintListener): () => void {
   return () => printListeners.delete(listener);
 }
 
-/** Of all terminals, while they are shown to a room. */
+/** The font size of all terminals while on the stage. */
 let largeType: number | undefined;
 const fontSize = () => largeType ?? (innerWidth < 1200 ? 12 : 13);
 
 export class TerminalSession {
   readonly terminal: Terminal;
   private readonly fit = new FitAddon();
-  /** The shell in front; after `exit` there is another, and in the past the first one again. */
+  /** The current shell. `exit` replaces it, and a rewind can bring back the first one. */
   private line: HostTerminal | undefined;
   private firstLine: HostTerminal | undefined;
   private opened = false;
   private isGone = false;
-  /** Its size is that of another time for a moment. */
+  /** True while the terminal is temporarily resized to redraw earlier output. */
   private isDrawingAgain = false;
-  /** Somebody has typed here. */
+  /** Whether the user has typed here. */
   isUsed = false;
-  /** What this shell was last given at its prompt, since the page was opened. */
+  /** The last command entered at this shell's prompt since the page loaded. */
   lastLine: string | undefined;
   private search: SearchAddon | undefined;
   private readonly typed = new TypedLine();
-  /** Keys since the last Return, and what stood on the cursor's line and was typed when it came. */
+  /** The keys since the last Return. `lastAsked` is the cursor's line plus the keys at that Return. */
   private keys = '';
   private lastAsked = '';
 
@@ -71,7 +71,7 @@ export class TerminalSession {
       screenReaderMode: usePage.getState().screenReader,
       rightClickSelectsWord: false,
       theme: TERMINAL_THEMES[theme],
-      // Links that an escape sequence puts behind a text (OSC 8). Where they lead out, xterm shows the address and asks.
+      // OSC 8 hyperlinks. In real mode, xterm's default handler shows the URL and asks first.
       linkHandler:
         currentMode() === 'simulated' ? { activate: (_event, address) => follow(address) } : null,
     });
@@ -84,7 +84,7 @@ export class TerminalSession {
     void loadExtras(this.terminal, follow).then((search) => (this.search = search));
   }
 
-  /** Puts the screen into a place on the page; the shell starts at the first time. */
+  /** Mounts the terminal. The first call starts the shell. */
   attach(place: HTMLElement): void {
     const { element } = this.terminal;
     if (element) place.append(element);
@@ -93,13 +93,13 @@ export class TerminalSession {
     if (!this.opened) this.connect();
   }
 
-  /** The page does not wait for the font: columns are counted anew when it has come. */
+  /** Opens without waiting for the font, and measures the columns again once it loads. */
   private open(place: HTMLElement): void {
     this.terminal.open(place);
     scrollByTouch(this.terminal, this.terminal.element!);
     const { textarea } = this.terminal;
-    // A key that opens something else is let go of there. xterm would wait for that, and drop the next text that
-    // comes without keys: dictated, or from the keyboard of a phone.
+    // A shortcut that moves focus sends its keyup elsewhere. xterm would keep waiting for it, and drop the next text
+    // that arrives without key events, such as dictation or a phone's keyboard.
     textarea?.addEventListener('blur', () => textarea.dispatchEvent(new KeyboardEvent('keyup')));
     const { fontFamily } = this.terminal.options;
     void document.fonts?.load(`${fontSize()}px ${fontFamily}`).then(() => {
@@ -130,12 +130,12 @@ export class TerminalSession {
     this.firstLine ??= line;
   }
 
-  /** A terminal that is gone has drawn all. */
+  /** Resolves once the text is drawn, or immediately if the terminal is disposed. */
   private draw(text: string): Promise<void> | void {
     if (!this.isGone) return new Promise((resolve) => this.terminal.write(text, resolve));
   }
 
-  /** Time has changed, and what stands here with it. Shells are told in the order of their making. */
+  /** Redraws the terminal after a seek. Shells are reported in creation order. */
   private showAgain(
     line: HostTerminal,
     text: string,
@@ -153,7 +153,7 @@ export class TerminalSession {
     if (state === 'never') this.connect();
   }
 
-  /** In the size that it was printed for: xterm breaks the lines anew when it becomes another. */
+  /** Writes text at the width it was printed for. xterm rewraps it when the size is restored. */
   private write(text: string, size: TerminalSize | undefined): void {
     const { cols, rows } = this.terminal;
     if (!size || size.cols === cols) return this.terminal.write(text);
@@ -167,7 +167,7 @@ export class TerminalSession {
     });
   }
 
-  /** Copy and paste as terminals have them; Return starts a new shell after `exit`. */
+  /** Handles the usual copy and paste keys. After `exit`, Return starts a new shell. */
   private handleKey(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return event.isTrusted;
     if (!this.opened && event.key === 'Enter') {
@@ -191,34 +191,33 @@ export class TerminalSession {
       void this.copy(event.shiftKey);
       return false;
     }
-    // The browser's own paste event brings Ctrl-V and Ctrl-Shift-V.
+    // The browser's paste event handles Ctrl-V and Ctrl-Shift-V.
     if (event.ctrlKey && event.code === 'KeyV') return false;
     if (event.ctrlKey && event.shiftKey && event.code === 'KeyF') return false;
     return event.key !== 'F6';
   }
 
-  /** Looks for a text above the cursor, or below it; false if there is none. */
+  /** Searches up or down. Returns false if there is no match. */
   find(text: string, direction: 'up' | 'down'): boolean {
     if (!this.search) return false;
     return direction === 'up' ? this.search.findPrevious(text) : this.search.findNext(text);
   }
 
-  /** As a right click does it: copies what is selected, else pastes. */
+  /** Right-click behavior: copies the selection, or pastes if there is none. */
   async copyOrPaste(): Promise<void> {
     if (this.terminal.hasSelection()) await this.copy();
     else {
       const text = await readClipboard();
       if (text !== undefined) this.terminal.paste(text);
-      else showError('The browser does not let the page read the clipboard: Ctrl V pastes it.');
+      else showError('The browser blocked access to the clipboard. Press Ctrl V to paste.');
     }
     this.terminal.focus();
   }
 
-  /** What is selected, if anything is. It stays selected only where the next ^C is no question. */
+  /** Copies the selection. Unless `stays`, clears it so that the next ^C interrupts. */
   private async copy(stays = false): Promise<void> {
     const text = this.terminal.getSelection();
-    if (text !== '' && !(await copyText(text)))
-      showError('The browser does not let the page copy.');
+    if (text !== '' && !(await copyText(text))) showError('The browser blocked copying.');
     if (!stays) this.terminal.clearSelection();
   }
 
@@ -234,22 +233,22 @@ export class TerminalSession {
     this.terminal.options.theme = TERMINAL_THEMES[theme];
   }
 
-  /** Lets the shell start, if it has not. */
+  /** Starts the shell if it isn't running. */
   start(): void {
     if (!this.opened) this.connect();
   }
 
-  /** Whether the shell waits for a line and none is begun. */
+  /** Whether the shell is at an empty prompt. */
   atPrompt(): boolean {
     return this.lineAtPrompt() === '';
   }
 
-  /** Somebody has typed a part of a line at the shell's prompt, and no Return. */
+  /** Whether the user has typed part of a command at the prompt. */
   hasBegunLine(): boolean {
     return this.keys !== '' && !!this.lineAtPrompt();
   }
 
-  /** Whether a shell asks for the rest of a line. */
+  /** Whether the shell shows a continuation prompt. */
   wantsMore(): boolean {
     return /^>( |$)/.test(this.lineAtCursor());
   }
@@ -278,14 +277,14 @@ export class TerminalSession {
     if (this.opened) this.line?.write(data);
   }
 
-  /** Whether the shell is only about to show its first prompt: what is typed now is for it. */
+  /** Whether the shell has yet to print its first prompt. Anything typed now goes to that prompt. */
   private isBlank(): boolean {
     const { active } = this.terminal.buffer;
     const isTop = active.type === 'normal' && active.baseY + active.cursorY === 0;
     return isTop && active.getLine(0)?.translateToString(true) === '';
   }
 
-  /** What stands behind the prompt on the cursor's line. Before it may stand what ended without a newline. */
+  /** The text after the prompt on the cursor's line. Output without a final newline may precede the prompt. */
   private lineAtPrompt(): string | undefined {
     return /\[[^[\]]*\] \S+ [#$] ?(.*)$/.exec(this.lineAtCursor())?.[1];
   }
@@ -311,7 +310,7 @@ export class TerminalSession {
 
 const sessions = new Map<string, TerminalSession>();
 
-/** The terminal of a node; `slot` tells several of one node apart. */
+/** A node's terminal. `slot` distinguishes several on one node. */
 export function terminalOf(node: string, theme: Theme, slot = 0): TerminalSession {
   const key = `${node}/${slot}`;
   let session = sessions.get(key);
@@ -328,7 +327,7 @@ export function frontTerminal(): TerminalSession {
   return terminalOf(node, theme, slot);
 }
 
-/** The shells of a machine begin in their order, by which a run that was kept finds them again. */
+/** Starts a node's earlier shells first, because a saved run identifies shells by their order. */
 export function startBefore({ node, slot }: Shell): void {
   const { shells, theme } = usePage.getState();
   const more = shells.more.filter((shell) => shell.node === node && shell.slot < slot);
@@ -337,7 +336,7 @@ export function startBefore({ node, slot }: Shell): void {
     terminalOf(node, theme, before).start();
 }
 
-/** Ends the shells that are no more: closed ones, and those of machines that are gone. */
+/** Disposes of closed terminals, and those of removed nodes. */
 export function keepTerminals(nodes: readonly string[], { more }: Shells): void {
   const kept = new Set([
     ...nodes.map((node) => `${node}/0`),
@@ -354,7 +353,7 @@ export function themeTerminals(theme: Theme): void {
   for (const session of sessions.values()) session.setTheme(theme);
 }
 
-/** In pixels; undefined for the usual size. */
+/** In pixels. Undefined restores the default size. */
 export function sizeTerminals(size: number | undefined): void {
   largeType = size;
   for (const session of sessions.values()) {

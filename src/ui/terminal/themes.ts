@@ -1,4 +1,4 @@
-/** Colours of the terminals, to go with the page's own. */
+/** Terminal colors that match the page's themes. */
 import type { ITheme } from '@xterm/xterm';
 import type { Theme } from '../state/page-store';
 

@@ -1,6 +1,6 @@
 /**
- * The line that is being typed at a shell's prompt. Keys are counted as they are pressed, for the echo
- * may come late; where history, completion or moves within the line are used, the screen is asked.
+ * Tracks the command being typed at a prompt. It follows keystrokes, because the echo may lag. After history,
+ * completion or cursor keys it reads the screen instead.
  */
 type ReadLine = () => string | undefined;
 
@@ -8,10 +8,10 @@ export class TypedLine {
   private text = '';
   /** Whether `text` is the whole line: it began at an empty prompt and only grew or shrank at its end. */
   private certain = false;
-  /** The line before, until something is typed after it: its echo may still be on its way. */
+  /** The previous command, until the next keystroke. Its echo may still be arriving. */
   private last: string | undefined;
 
-  /** `atPrompt` answers what stands behind the prompt now; undefined if there is no prompt. */
+  /** `atPrompt` returns the text after the prompt, or undefined if there is no prompt. */
   add(keys: string, atPrompt: ReadLine): void {
     if (keys === '') return;
     if (this.text === '') {
@@ -38,7 +38,7 @@ export class TypedLine {
   }
 }
 
-/** A shell would ask for the rest of it. */
+/** Whether a shell would show a continuation prompt for this line. */
 export function hasOpenQuote(line: string): boolean {
   const bare = line.replace(/\\.|'[^']*'|"(?:[^"\\]|\\.)*"|`[^`]*`/g, '');
   return /['"`]/.test(bare) || bare.split('(').length > bare.split(')').length;

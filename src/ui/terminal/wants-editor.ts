@@ -1,8 +1,8 @@
-/** At the start of a command, behind any prompt or the mark of a pasted text. */
+/** Matches `edit` at the start of a command, after any prompt or bracketed-paste marker. */
 const EDIT = /(?:^|[;&|({#$%>~]|\b(?:do|then|else|sudo|time))\s*edit\s/m;
 
 /**
- * Whether who typed this wants the editor. Machines of release 752ef0b ask for it by printed text, which any log
- * or shared run can hold; `typed` is what was typed, and stood on the cursor's line, at the last Return here.
+ * Whether the user asked for the editor. Release 752ef0b opens it with printed text, which any log or shared run
+ * could contain. `typed` is the cursor's line and the keys at the last Return.
  */
 export const wantsEditor = (typed: string): boolean => EDIT.test(typed);

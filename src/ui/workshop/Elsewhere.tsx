@@ -1,7 +1,4 @@
-/**
- * In a step's place while a lab from elsewhere is fetched, if it cannot be had, or where a list of labs was
- * found.
- */
+/** Shown instead of a step while an external lab loads, if it fails to load, or if the URL is a list of labs. */
 import { loadText, useLab } from '../guide/lab-store';
 import { useCollection } from './foreign';
 import './workshop.css';
@@ -26,7 +23,7 @@ export function Elsewhere() {
       </>
     );
   }
-  if (trouble === '') return <p role="status">Fetching {lab.id}.</p>;
+  if (trouble === '') return <p role="status">Loading {lab.id}…</p>;
   return (
     <div role="alert">
       <p>This lab cannot be shown: {trouble}.</p>
@@ -37,7 +34,7 @@ export function Elsewhere() {
   );
 }
 
-/** This page with that lab, and machines of its own. */
+/** The URL that opens that lab on a new cluster. */
 function addressOf(lab: string): string {
   const address = new URL(location.pathname, location.href);
   address.searchParams.set('lab', lab);

@@ -1,4 +1,4 @@
-/** What is wrong with the text, each a way to its line, and how the proof stands. */
+/** Problems in the lab's text, each linked to its line, and the results of verification. */
 import { useDraft } from './draft';
 
 export function Findings({ goTo }: { readonly goTo: (line: number) => void }) {
@@ -17,7 +17,7 @@ export function Findings({ goTo }: { readonly goTo: (line: number) => void }) {
         </button>
       ))}
       {problems.length === 0 && !proof && (
-        <p>{steps === 1 ? 'One step' : `${steps} steps`}, and nothing wrong with the text.</p>
+        <p>{steps === 1 ? '1 step' : `${steps} steps`}, no problems found.</p>
       )}
       {proof?.steps.map(({ title, proved, failures }) => (
         <div key={title}>
@@ -25,8 +25,8 @@ export function Findings({ goTo }: { readonly goTo: (line: number) => void }) {
             <b>{title}</b>{' '}
             {failures.length === 0 &&
               (proved === 1
-                ? 'its check fails before and holds after it'
-                : `its ${proved} checks fail before and hold after it`)}
+                ? 'its check fails before the step and passes after it'
+                : `its ${proved} checks fail before the step and pass after it`)}
           </p>
           {failures.map(({ line, text, shown }) => (
             <button key={text} type="button" data-kind="error" onClick={() => goTo(line)}>
@@ -39,14 +39,16 @@ export function Findings({ goTo }: { readonly goTo: (line: number) => void }) {
       {proof && (
         <p role="status">
           {proof.state === 'runs' &&
-            `The solution is played: step ${proof.steps.length + 1} of ${steps}.`}
-          {proof.state === 'stopped' && 'The proof was stopped.'}
-          {proof.state === 'ended' && proof.trouble !== '' && `No proof: ${proof.trouble}.`}
+            `Running the solution: step ${proof.steps.length + 1} of ${steps}.`}
+          {proof.state === 'stopped' && 'Verification stopped.'}
+          {proof.state === 'ended' &&
+            proof.trouble !== '' &&
+            `Verification failed: ${proof.trouble}.`}
           {proof.state === 'ended' &&
             proof.trouble === '' &&
             proof.steps.length === steps &&
             proof.steps.every(({ failures }) => failures.length === 0) &&
-            'Proved: the lab can be solved, and no check holds too early.'}
+            'Verified: the lab can be solved, and no check passes too early.'}
         </p>
       )}
     </div>

@@ -1,4 +1,4 @@
-/** Before a lab from elsewhere begins: what its commands need and these machines do not have. */
+/** A warning before an external lab starts: the commands, images and packages that the simulator lacks. */
 import { useEffect, useState } from 'react';
 import type { Lab } from '../../labs';
 import { NEEDS_US, needsScript } from '../../labs/texts';
@@ -6,7 +6,7 @@ import { tryScript } from '../guide/hidden-shell';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 
-const UNFINISHED = 'perhaps more: there was no time to look into all of its images and packages';
+const UNFINISHED = 'possibly more: the check of its images and packages timed out';
 
 export function Lacks({ lab }: { readonly lab: Lab }) {
   const [lacks, setLacks] = useState<readonly string[]>([]);
@@ -27,7 +27,10 @@ export function Lacks({ lab }: { readonly lab: Lab }) {
   if (lacks.length === 0) return null;
   return (
     <div className="guide-earlier" role="note">
-      <p>These machines do not have all that this lab needs. Steps that use it will fail:</p>
+      <p>
+        The simulator doesn’t have everything this lab needs. Steps that use the following will
+        fail:
+      </p>
       <ul>
         {lacks.map((lack) => (
           <li key={lack}>{lack}</li>

@@ -1,7 +1,4 @@
-/**
- * Writing a lab: the text here, the guide beside it as learners will see it, the machines below to try things
- * and to record them.
- */
+/** The lab editor. The guide beside it previews the lab, and the terminals below are for trying and recording steps. */
 import { Circle, Download, FolderOpen, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { makeEditor, type CodeEditor } from '../editor/code-mirror';
@@ -58,9 +55,7 @@ export function Workshop() {
     const address = new URL(location.pathname, location.href);
     address.hash = hash;
     const isCopied = await copyText(address.href);
-    tell(
-      isCopied ? 'The link is copied: it holds the whole lab.' : 'The browser lets nothing copy.',
-    );
+    tell(isCopied ? 'Link copied. It contains the whole lab.' : 'The browser blocked copying.');
   };
   return (
     <section className="workshop" aria-label="Write a lab">
@@ -69,7 +64,7 @@ export function Workshop() {
         <VerifyButton prove={() => void verifyDraft(editor.current!.text)} />
         <button
           type="button"
-          title="With new machines"
+          title="Open the lab on a new cluster"
           onClick={() => withLink(editor.current!.text, openWithHash, tell)}
         >
           <Play size={14} aria-hidden /> Try it
@@ -94,7 +89,7 @@ function withLink(text: string, use: (hash: string) => unknown, tell: (why: stri
   try {
     use(linkOf(new Map([[LAB_FILE, text]])));
   } catch (error) {
-    tell(`No link: ${(error as Error).message}.`);
+    tell(`Can’t create a link: ${(error as Error).message}.`);
   }
 }
 
@@ -103,7 +98,11 @@ function RecordButtons({ write }: { readonly write: (text: string) => void }) {
   const start = () => record(write, () => useDraft.getState().lab?.steps.length ?? 0);
   if (!isOn) {
     return (
-      <button type="button" title="Write down what you do in the terminals" onClick={start}>
+      <button
+        type="button"
+        title="Turn what you do in the terminals into lab steps"
+        onClick={start}
+      >
         <Circle size={14} aria-hidden /> Record what I do
       </button>
     );
@@ -114,7 +113,7 @@ function RecordButtons({ write }: { readonly write: (text: string) => void }) {
         <Square size={14} aria-hidden /> Stop recording
       </button>
       <button type="button" disabled={actions === 0} onClick={() => endStep(write)}>
-        Step done
+        Finish step
       </button>
     </>
   );
@@ -126,7 +125,7 @@ function VerifyButton({ prove }: { readonly prove: () => void }) {
   if (isRunning) {
     return (
       <button type="button" className="workshop-on" onClick={stopVerification}>
-        <Square size={14} aria-hidden /> Stop the proof
+        <Square size={14} aria-hidden /> Stop verifying
       </button>
     );
   }
@@ -134,10 +133,10 @@ function VerifyButton({ prove }: { readonly prove: () => void }) {
     <button
       type="button"
       disabled={!canRun || currentMode() === 'real'}
-      title="Play the solution on machines of its own: each check has to fail before its step and to hold after it"
+      title="Run the solution on a separate cluster. Each check must fail before its step and pass after it."
       onClick={prove}
     >
-      <ShieldCheck size={14} aria-hidden /> Prove it
+      <ShieldCheck size={14} aria-hidden /> Verify
     </button>
   );
 }
@@ -172,7 +171,7 @@ function FileButtons({
         type="file"
         hidden
         accept=".md,.markdown,.txt"
-        aria-label="A lab's file"
+        aria-label="Lab file"
         onChange={({ target }) =>
           void target.files?.[0]?.text().then((text) => editor.current?.setText(text))
         }

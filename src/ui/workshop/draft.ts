@@ -1,4 +1,4 @@
-/** The lab that somebody writes here: its text, what is wrong with it, and how its proof stands. */
+/** The lab being written: its text, its problems and its verification state. */
 import { create } from 'zustand';
 import type { Lab } from '../../labs';
 import { readLab, type LabProblem } from '../../labs/texts';
@@ -16,7 +16,7 @@ interface Draft {
 interface Verification {
   readonly steps: readonly StepResult[];
   readonly state: 'runs' | 'ended' | 'stopped';
-  /** Why there were no machines; '' if there were. */
+  /** Why the cluster failed to start, or ''. */
   readonly trouble: string;
 }
 
@@ -29,7 +29,7 @@ machines: 1
 
 ## Start a container
 
-Say what it is about. Then let them run something:
+Explain the topic, then give the reader a command to run:
 
 \`\`\`run node1
 docker run -d --name web -p 8080:80 nginx
@@ -55,7 +55,7 @@ export function openDraft(): string {
   return text;
 }
 
-/** A proof holds for the text that was proved. */
+/** Changing the text discards the verification result. */
 export function setDraft(text: string): void {
   if (text !== useDraft.getState().text) {
     stopMachines();
@@ -84,7 +84,7 @@ export function showStepAt(line: number): void {
 
 let machines: PageMachines | undefined;
 
-/** Plays the text's solution on machines of its own, step by step. */
+/** Runs the lab's solution on a separate cluster, step by step. */
 export async function verifyDraft(text: string): Promise<void> {
   setDraft(text);
   const { lab } = useDraft.getState();

@@ -1,6 +1,6 @@
 /**
- * A lab dropped onto the page, as a file or a folder: it goes into the address, so that a reload and a link
- * have it.
+ * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and can
+ * be shared.
  */
 import {
   CATALOGUE_FILE,
@@ -17,14 +17,14 @@ import { linkOf } from './lab-files';
 const NAMES = [LAB_FILE, CATALOGUE_FILE];
 const LISTED_MAX = 5;
 
-/** Whether what was dropped is a lab, and no project. */
+/** Whether the dropped files are a lab rather than a project. */
 export const isLab = (names: readonly string[]): boolean =>
   names.some((name) => NAMES.includes(name.toLowerCase())) ||
   (names.some((name) => name.toLowerCase() === INDEX_FILE) &&
     names.some((name) => /\.(md|markdown)$/i.test(name))) ||
   (names.length === 1 && (/\.(md|markdown)$/i.test(names[0]!) || isPacked(names[0]!)));
 
-/** Opens the one lab in a zip file or a git bundle. False if it holds none. Throws a sentence. */
+/** Opens the only lab in a zip file or git bundle. Returns false if there is none. Errors are meant for the user. */
 export function openPacked(name: string, bytes: Uint8Array): boolean {
   const labs = packedLabs(name, bytes);
   if (labs.length === 0) return false;
@@ -34,18 +34,18 @@ export function openPacked(name: string, bytes: Uint8Array): boolean {
   }
   const some = labs.slice(0, LISTED_MAX).map(([folder]) => folder.replace(/\/$/, ''));
   throw new Error(
-    `it holds ${labs.length} labs (${some.join(', ')}${labs.length > LISTED_MAX ? ', ...' : ''}): drop the folder of one`,
+    `it contains ${labs.length} labs (${some.join(', ')}${labs.length > LISTED_MAX ? ', ...' : ''}): drop one lab’s folder`,
   );
 }
 
-/** Throws the sentence that says what is wrong with it. */
+/** Throws an error for the user if the lab is invalid. */
 export function openDropped(given: LabFiles): void {
   const imported = importLab(given);
   const files = imported ? new Map([[LAB_FILE, imported.text]]) : given;
   const names = [...files.keys()];
   const main = names.find((name) => name.toLowerCase() === LAB_FILE) ?? names[0] ?? '';
   if (names.length > 1 && main.toLowerCase() !== LAB_FILE)
-    throw new Error('it holds several labs: drop one of them, or serve the folder');
+    throw new Error('it contains several labs: drop one of them, or serve the folder');
   const { lab, problems } = readLab(main, files.get(main) ?? '', files);
   const wrong = problems.find(({ isError }) => isError);
   if (wrong || !lab) throw new Error(wrong ? `line ${wrong.line}: ${wrong.text}` : 'it is empty');
@@ -55,7 +55,7 @@ export function openDropped(given: LabFiles): void {
   openWithHash(hash);
 }
 
-/** With machines that nobody has used. */
+/** Reloads the page with a new cluster. */
 export function openWithHash(hash: string): void {
   const address = new URL(location.pathname, location.href);
   address.hash = hash;

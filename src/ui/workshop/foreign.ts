@@ -1,6 +1,6 @@
 /**
- * Labs that somebody else wrote, read from the link that holds them or from the place that it names. They
- * are text: fetched without cookies, shown without pictures and links, remembered nowhere.
+ * External labs, read from a link or fetched from a URL. They are untrusted text: fetched without cookies, shown
+ * without images or links, and never stored.
  */
 import { create } from 'zustand';
 import type { Lab } from '../../labs';
@@ -19,16 +19,16 @@ import { readTextFile } from '../share/text-file';
 import { currentMode } from '../state/cluster';
 import { filesOfLink } from './lab-files';
 
-/** A list of labs that was opened in the place of one. */
+/** Set when the URL turns out to be a list of labs. */
 export const useCollection = create<{
   readonly collection: LabCollection | undefined;
-  /** Address from which its links are told. */
+  /** The base URL for its links. */
   readonly base: string;
 }>(() => ({ collection: undefined, base: '' }));
 
 const TEXT_MAX = 2_000_000;
 
-/** Undefined where the page opens anew, or shows a list of labs instead. Rejects with a sentence. */
+/** Undefined if the page reloads or shows a list of labs instead. Errors are meant for the user. */
 export async function openForeignLab(id: string): Promise<Lab | undefined> {
   const isLink = location.hash.startsWith('#lab=');
   const given = isLink ? filesOfLink(location.hash) : await fetchLab(new URL(id, location.href));
@@ -47,7 +47,7 @@ const mainFile = (files: LabFiles): string =>
     ? LAB_FILE
     : ([...files.keys()].find((name) => /\.(md|markdown)$/i.test(name)) ?? '');
 
-/** What the lab wants of its machines stands in the address; without it they are made anew. */
+/** Puts the lab's cluster settings into the URL, and reloads if they differ from the defaults. */
 function hasItsMachines({ nodes, engine, seed }: Lab): boolean {
   const address = new URL(location.href);
   const { searchParams: query } = address;
@@ -65,10 +65,10 @@ function hasItsMachines({ nodes, engine, seed }: Lab): boolean {
 }
 const DEFAULT_NODES = 3;
 
-/** Files are asked for as the lab names them. Undefined where a list of labs was there. */
+/** Fetches a lab and the files it refers to. Undefined if the URL is a list of labs. */
 async function fetchLab(asked: URL): Promise<LabFiles | undefined> {
   const address = rawAddress(asked);
-  if (!/^https?:$/.test(address.protocol)) throw new Error(`${address.href} is no web address`);
+  if (!/^https?:$/.test(address.protocol)) throw new Error(`${address.href} is not a web address`);
   const isFolder = !/\.\w+$/.test(address.pathname);
   if (isFolder && !address.pathname.endsWith('/')) address.pathname += '/';
   const index = isFolder ? new URL(INDEX_FILE, address) : address;
@@ -99,7 +99,7 @@ async function fetchLab(asked: URL): Promise<LabFiles | undefined> {
   return files;
 }
 
-/** Of Katacoda's format: the index names the other files. */
+/** Fetches a Katacoda scenario, whose index names the other files. */
 async function fetchScenario(index: URL, text: string): Promise<LabFiles> {
   const files = new Map([[INDEX_FILE, text]]);
   const beside = new Wanted(files);
@@ -116,27 +116,27 @@ class Wanted extends Map<string, string> {
   readonly wanted = new Set<string>();
 
   override get(name: string): string | undefined {
-    // A map that is being made has no such set yet.
+    // `wanted` is still undefined while the Map constructor runs.
     if (!this.has(name)) this.wanted?.add(name);
     return super.get(name);
   }
 }
 
-/** GitHub shows a file on a page of its own, and lets other pages read the file itself only. */
+/** Converts a GitHub page URL to the raw file's URL, which allows cross-origin reads. */
 function rawAddress(asked: URL): URL {
   const [, repository, rest] = /^\/([^/]+\/[^/]+)\/(?:blob|tree)\/(.+)$/.exec(asked.pathname) ?? [];
   if (asked.hostname !== 'github.com' || repository === undefined) return asked;
   return new URL(`https://raw.githubusercontent.com/${repository}/${rest}`);
 }
 
-/** `isOptional`: undefined where there is no such file. */
+/** With `isOptional`, a missing file gives undefined. */
 async function fetchText(address: URL, isOptional: boolean): Promise<string | undefined> {
   const asked = { credentials: 'omit', referrerPolicy: 'no-referrer' } as const;
   const response = await fetch(address, asked).catch(() => undefined);
   if (!response) {
     if (isOptional) return undefined;
     throw new Error(
-      `${address.href} cannot be read: nobody answers, or the server does not let other pages read it (CORS)`,
+      `${address.href} cannot be read: the server is unreachable or doesn’t allow cross-origin requests (CORS)`,
     );
   }
   const isPage = /html/.test(response.headers.get('content-type') ?? '');
@@ -144,8 +144,8 @@ async function fetchText(address: URL, isOptional: boolean): Promise<string | un
     if (isOptional) return undefined;
     throw new Error(
       isPage
-        ? `${address.href} is a web page, no lab`
-        : `${address.href} answers ${response.status}`,
+        ? `${address.href} is a web page, not a lab`
+        : `${address.href} returned HTTP ${response.status}`,
     );
   }
   const text = await readTextFile(response);

@@ -3,7 +3,7 @@ import { decodeUtf8, readGitBundle, toHex, type GitObject } from '../../lib/base
 
 const NAME_BYTES = 20;
 
-/** Throws a sentence. */
+/** Throws an error for the user if the bundle is invalid. */
 export function readBundle(bytes: Uint8Array): Map<string, Uint8Array> {
   const { refs, objects } = readGitBundle(bytes);
   let object = objects.get(refs.get('HEAD') ?? [...refs.values()][0] ?? '');
@@ -26,7 +26,7 @@ function walk(
     const id = toHex(body.subarray(end + 1, end + 1 + NAME_BYTES));
     at = end + 1 + NAME_BYTES;
     const object = objects.get(id);
-    // A folder cannot hold itself: its name is a digest of what is in it.
+    // The recursion ends: a tree can't contain itself, because its ID is a hash of its contents.
     if (mode === '40000') walk(objects, id, `${folder}${name}/`, files);
     else if (object) files.set(folder + name, object.body);
   }

@@ -1,4 +1,4 @@
-/** A lab that somebody brings: its texts by their places, packed into an address or read from one. */
+/** Lab links: a lab's files, by path, compressed into a URL fragment. */
 import type { LabFiles } from '../../labs/texts';
 import { packText, unpackText } from '../share/packed-text';
 import { JSON_MAX_BYTES, LINK_MAX_LENGTH } from '../share/size-limits';
@@ -15,20 +15,22 @@ export function linkOf(files: LabFiles): string {
   return hash;
 }
 
-/** Throws the sentence that says what is wrong with it. */
+/** Throws an error for the user if the link is invalid. */
 export function filesOfLink(hash: string): LabFiles {
   const unpacked = unpackText(hash.slice(KEY.length));
   if (unpacked === 'cut')
-    throw new Error('this link is not whole: its end was cut off on the way. Ask for it again');
+    throw new Error('this link is incomplete: its end was cut off. Ask for it again');
   if (unpacked === 'too large')
     throw new Error(`the lab in this link is larger than ${JSON_MAX_BYTES / 1e6} MB`);
   try {
     const files = JSON.parse(unpacked === 'changed' ? '' : unpacked.text) as unknown;
     if (Array.isArray(files) && files.every(isFile)) return new Map(files);
   } catch {
-    // Said below.
+    // Reported below.
   }
-  throw new Error('some letters of this link were lost or changed on the way. Ask for it again');
+  throw new Error(
+    'this link is damaged: some of its characters were lost or changed. Ask for it again',
+  );
 }
 
 function isFile(entry: unknown): entry is readonly [string, string] {

@@ -1,4 +1,4 @@
-/** Machines of their own for a proof, in workers beside those of the page: they run as fast as they can. */
+/** A separate cluster for verifying a lab. It runs at full speed in its own worker. */
 import { encodeUtf8 } from '../../lib/base';
 import type { ClusterUpdate, SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
@@ -12,10 +12,10 @@ interface Line extends LabTerminal {
   type(data: string): void;
 }
 
-/** Between two looks: short at first, for most commands are. */
+/** The polling interval. It starts short, because most commands finish quickly. */
 const LOOK_US = 100_000;
 const LOOK_MAX_US = 1_000_000;
-/** Somewhat longer than between two updates. */
+/** Slightly longer than the interval between updates. */
 const UPDATE_MS = 150;
 
 export class PageMachines implements LabCluster {
@@ -38,7 +38,7 @@ export class PageMachines implements LabCluster {
     });
   }
 
-  /** `run`: a saved run, at whose end they begin. */
+  /** `run`: a saved run to replay first. */
   async start(run: string | undefined): Promise<void> {
     await this.host.start();
     if (run !== undefined) await this.host.loadRun(run);
@@ -108,7 +108,7 @@ export class PageMachines implements LabCluster {
     return this.screens[node]!;
   }
 
-  /** What is shown comes a moment after what was asked; where nothing has changed, nothing comes. */
+  /** Waits for the update that follows a request. If nothing changed, none arrives. */
   private async catchUp(at: number): Promise<void> {
     const end = performance.now() + UPDATE_MS;
     while (this.now < at && performance.now() < end) {

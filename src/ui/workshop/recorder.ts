@@ -1,7 +1,4 @@
-/**
- * Writes down what somebody does, as steps of a lab: commands, files that were saved, and what the cluster then
- * shows.
- */
+/** Records the user's commands and saved files as lab steps, and proposes checks from the resulting cluster state. */
 import { create } from 'zustand';
 import { shellName, type LabView } from '../../labs';
 import { proposeChecks } from '../../labs/writing';
@@ -14,25 +11,25 @@ import { followLines, newestInput, useCommands, type CommandRecord } from '../st
 
 interface Recorder {
   readonly isOn: boolean;
-  /** What the step under way holds so far. */
+  /** The number of actions in the current step. */
   readonly actions: number;
 }
 export const useRecorder = create<Recorder>(() => ({ isOn: false, actions: 0 }));
 
 const FENCE = '```';
-/** Typed for oneself, not for the lab. */
+/** Commands that don't belong in a lab. */
 const ASIDE = /^(edit|nano|vi|vim|clear|history|exit)\b/;
 const TOKEN = /SWMTKN-1-[a-z0-9]+-[a-z0-9]+/;
 
 let stop: (() => void) | undefined;
 let before: LabView = { screens: {}, printed: {} };
 let lastId = 0;
-/** Commands are written in their order, though a token has to be asked for. */
+/** Keeps commands in order, although looking up a token is asynchronous. */
 let writing: Promise<unknown> = Promise.resolve();
 
 const view = (): LabView => ({ screens: useCluster.getState().screens, printed: {} });
 
-/** `write` puts a text at the lab's end; `countSteps` tells how many steps there are. */
+/** `write` appends text to the lab. `countSteps` returns the number of steps. */
 export function record(write: (text: string) => void, countSteps: () => number): void {
   before = view();
   lastId = newestInput();
@@ -41,7 +38,7 @@ export function record(write: (text: string) => void, countSteps: () => number):
     write(actions === 0 ? `\n## Step ${countSteps() + 1}\n\n${block}` : `\n${block}`);
     useRecorder.setState({ actions: actions + 1 });
   };
-  /** Of each machine, the shell that was last typed in. */
+  /** The shell last typed in, by node. */
   const slots = new Map<string, number>();
   const lines = followLines(() => {
     const { node, slot } = frontShell(usePage.getState().shells);
@@ -78,7 +75,7 @@ function textOf({ did, text }: CommandRecord): string | undefined {
   return did === 'chaos' ? `chaos ${text}` : text;
 }
 
-/** A token belongs to one swarm: the next learner has another. */
+/** Replaces a join token with a placeholder, because every swarm has its own. */
 async function withoutTokens(text: string): Promise<string> {
   const [token] = TOKEN.exec(text) ?? [];
   if (token === undefined) return text;
@@ -91,7 +88,7 @@ function blockOf(head: string, text: string): string {
   return `${fence}${head}\n${text}\n${fence}\n`;
 }
 
-/** The step is done: what has changed since its beginning becomes its checks. */
+/** Ends the step, and turns what changed during it into checks. */
 export function endStep(write: (text: string) => void): void {
   if (useRecorder.getState().actions === 0) return;
   const now = view();

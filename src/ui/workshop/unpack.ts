@@ -1,4 +1,4 @@
-/** Labs that come packed: a zip file, or a git bundle. Only their texts are of interest. */
+/** Extracts the text files of labs from a zip file or a git bundle. */
 import { unzipSync } from 'fflate';
 // Not labs/texts, which only Vite can load: `npm run labs` imports this file too.
 import { INDEX_FILE, isScenarioIndex, LAB_FILE, plainPath } from '../../labs/markdown';
@@ -12,7 +12,7 @@ export const isPacked = (name: string): boolean => /\.(zip|bundle)$/i.test(name)
 
 const isText = (body: Uint8Array): boolean => encodingOf(body) !== 'utf-8' || !body.includes(0);
 
-/** Throws a sentence. */
+/** Throws an error for the user if the archive is invalid. */
 export function unpackTexts(name: string, bytes: Uint8Array): Map<string, string> {
   let count = 0;
   const files = name.toLowerCase().endsWith('.zip')
