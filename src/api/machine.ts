@@ -4,7 +4,7 @@
  */
 import type { ApiHead, ApiRequest } from './http';
 import type { LookAnswer } from './look';
-import type { NodeScreen } from './screen';
+import type { NodeScreen, ScreenPart } from './screen';
 import type { XrayRecord } from './xray';
 
 /** Traffic classes on the LAN. The page colors them; the network model treats them all the same. */
@@ -314,9 +314,14 @@ export interface Machine {
   crash?(now: number, message: string): Output[];
   /**
    * The node's state as the page shows it. Read-only: it sends nothing, consumes no randomness and changes
-   * nothing.
+   * nothing. With `parts`, the fields of all other parts are empty.
    */
-  observe(): NodeScreen;
+  observe(parts?: readonly ScreenPart[]): NodeScreen;
+  /**
+   * Values that are cheap to read and stay identical until this part of the screen changes. Undefined means that
+   * it may have changed. The engine's values miss changes that publish no Docker event, such as a container's uptime.
+   */
+  revision?(part: ScreenPart): readonly unknown[] | undefined;
   /** Answers one query from the page synchronously, without changing the node's state. */
   look?(request: ApiRequest, now: number): LookAnswer;
   /** Returns an independent copy that behaves identically. */

@@ -97,3 +97,13 @@ export interface NodeScreen {
   readonly raft: RaftScreen | undefined;
   readonly gossip: GossipScreen | undefined;
 }
+
+/** The parts of a screen that can be read separately, with their fields. */
+export const SCREEN_FIELDS = {
+  engine: ['info', 'containers', 'images', 'networks'],
+  swarm: ['cluster'],
+  raft: ['raft'],
+  gossip: ['gossip'],
+} as const satisfies Record<string, readonly (keyof NodeScreen)[]>;
+export type ScreenPart = keyof typeof SCREEN_FIELDS;
+export const SCREEN_PARTS = Object.keys(SCREEN_FIELDS) as readonly ScreenPart[];

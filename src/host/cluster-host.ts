@@ -10,6 +10,7 @@ import type {
   MessageKind,
   NodeScreen,
   RequestReport,
+  ScreenPart,
   XrayRecord,
 } from '../api';
 import type { Fault, SavedRun } from '../sim/loop';
@@ -132,6 +133,12 @@ export interface ClusterUpdate {
   readonly knownUntil: number | undefined;
 }
 
+/**
+ * Something that a subscriber can ask for: a part of the nodes' screens, or `events` (flights and X-ray records).
+ * The clock, the list of nodes, links, inputs and request counts are always sent.
+ */
+export type Topic = ScreenPart | 'events';
+
 /** An incremental update for a saved run, starting at the first input that the receiver doesn't have. */
 export interface RunPart {
   /** The number of inputs at the start of the receiver's copy of the run that stay unchanged. */
@@ -222,7 +229,11 @@ export interface ClusterHost {
   start(): Promise<void>;
   stop(): Promise<void>;
 
-  subscribe(listener: (update: ClusterUpdate) => void): () => void;
+  /**
+   * The simulator reads only the topics that some subscriber asks for (by default, all). A listener may get
+   * more than it asked for. Real engines and the simulator builds of older releases send all that they have.
+   */
+  subscribe(listener: (update: ClusterUpdate) => void, topics?: readonly Topic[]): () => void;
   /** The listener is called when the cluster fails permanently, with a message for the report. */
   onFailure(listener: (message: string) => void): () => void;
   /**

@@ -12,7 +12,7 @@ import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim/loop';
 import type { ApiRequest, LookAnswer } from '../api';
 import { NO_BYTES } from '../lib/base';
 import { attempt } from './attempt';
-import type { ClockState, RunPart, Speed } from './cluster-host';
+import type { ClockState, RunPart, Speed, Topic } from './cluster-host';
 import { ExecRecord, Execs } from './execs';
 import type { Eventually, Fleet } from './fleet';
 import { KnownRun, changesNothing, lastCallOf, sized, sizesOf, terminalsOf } from './known-run';
@@ -98,7 +98,7 @@ export class ClusterDriver implements ClusterControl {
     this.fleet = await this.makeFleet(plan, this.questions.ask);
     this.history = new History(this.fleet);
     this.loop = new SimulationLoop(plan.scenario);
-    this.updates = new UpdateMaker(this.loop, this.fleet);
+    this.updates = new UpdateMaker(this.loop, this.fleet, plan.topics);
     this.pacer = new Pacer(performance.now(), plan.speed, plan.paused);
     if (!plan.awaitsRun) await this.begin();
   }
@@ -189,6 +189,14 @@ export class ClusterDriver implements ClusterControl {
       if (entry) answer = await this.fleet.look(entry.index, request, this.loop.now);
     });
     return answer;
+  }
+
+  watch(topics: readonly Topic[]): Promise<void> {
+    return this.perform(() => {
+      this.plan = { ...this.plan, topics };
+      this.updates.watch(topics);
+      return this.sendUpdate();
+    });
   }
 
   resend(): Promise<void> {
@@ -359,7 +367,7 @@ export class ClusterDriver implements ClusterControl {
     this.marks = new RunChecksums(run.marks, loop.now, (strayed) =>
       this.send([{ kind: 'strayed', at: strayed }]),
     );
-    this.updates = new UpdateMaker(loop, this.fleet);
+    this.updates = new UpdateMaker(loop, this.fleet, this.plan.topics);
     this.known = new KnownRun(loop, run.until);
     this.lastLoaded = loop.log.newestId();
     this.execs.expire(loop.now, true);

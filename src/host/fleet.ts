@@ -6,7 +6,7 @@
 import { NO_BYTES, assert, encodeUtf8, noteFault } from '../lib/base';
 import type { ApiRequest, LookAnswer, Machine, MachineConfig } from '../api';
 import { NodeRunner, type MachineFactory, type NodeResult, type NodeWork } from '../sim/loop';
-import { ScreenSource, type ScreenPatch } from './screens';
+import { ScreenSource, type Observation, type ScreenPatch } from './screens';
 
 export type Eventually<T> = T | Promise<T>;
 
@@ -15,11 +15,8 @@ export interface Fleet {
   run(work: readonly NodeWork[]): Eventually<readonly NodeResult[]>;
   /** Discards a node and returns the digest of its inputs and outputs. */
   remove(index: number): Eventually<string>;
-  /**
-   * Returns the changes to these nodes' screens (the state that the page displays); with `whole`, the
-   * complete screens.
-   */
-  observe(indices: readonly number[], whole: boolean): Eventually<readonly ScreenPatch[]>;
+  /** Returns the changes to these nodes' screens (the state that the page displays). */
+  observe(indices: readonly number[], how: Observation): Eventually<readonly ScreenPatch[]>;
   /** Queries a node's state without side effects. */
   look(index: number, request: ApiRequest, now: number): Eventually<LookAnswer>;
   /** Digests of each node's inputs and outputs, by node index. */
@@ -74,12 +71,12 @@ export class LocalFleet implements Fleet {
     return runner.digest();
   }
 
-  observe(indices: readonly number[], whole: boolean): ScreenPatch[] {
-    if (whole) this.screens.forget();
+  observe(indices: readonly number[], how: Observation): ScreenPatch[] {
+    if (how.depth === 'whole') this.screens.forget();
     const patches: ScreenPatch[] = [];
     for (const index of indices) {
       const { machine } = this.runner(index);
-      const patch = this.patchOf(machine);
+      const patch = this.patchOf(machine, how);
       if (patch) patches.push(patch);
     }
     return patches;
@@ -89,10 +86,10 @@ export class LocalFleet implements Fleet {
    * If a node's displayed state (its screen) can't be computed, the node keeps running and the previous state
    * stays on display.
    */
-  private patchOf(machine: Machine): ScreenPatch | undefined {
+  private patchOf(machine: Machine, how: Observation): ScreenPatch | undefined {
     const { name } = machine.config;
     try {
-      return this.screens.patch(name, machine.observe());
+      return this.screens.read(machine, how);
     } catch (thrown) {
       noteFault(undefined, 'view', `the screen of ${name}`, thrown);
       return undefined;

@@ -12,16 +12,16 @@ import type {
   Capabilities,
   ClusterUpdate,
   HostTerminal,
-  LoggedInput,
   RunPart,
   Speed,
   TerminalHandlers,
   SeekHandlers,
+  Topic,
 } from './cluster-host';
-import type { ClusterControl, ClusterPlan, FromCluster, RawUpdate, ToCluster } from './messages';
+import type { ClusterControl, ClusterPlan, FromCluster, ToCluster } from './messages';
 import { NoMachines, TODAYS, machinesOf } from './machines';
 import type { Ask } from './questions';
-import { ScreenStore } from './screens';
+import { Subscribers } from './subscribers';
 import { grown, type TerminalText } from './terminal-log';
 import type { ExecAnswer, ExecRequest, SimulatedHost } from './sim-host';
 
@@ -39,8 +39,6 @@ export type Connect = (
   broke: (message: string) => void,
 ) => Promise<Connection>;
 
-const MAX_INPUTS = 1000;
-
 const SIMULATED: Capabilities = {
   ...{ pacing: true, rewind: true, xray: true, own: true, change: true },
   refuses: {},
@@ -52,13 +50,10 @@ export class MessageHost implements SimulatedHost {
   /** Terminals of a loaded run that the page has not opened yet, with their contents. */
   private readonly unopened = new Map<string, TerminalText>();
   private readonly calls = new Map<string, ApiHandlers>();
-  private readonly listeners = new Set<(update: ClusterUpdate) => void>();
+  private readonly subscribers = new Subscribers();
   private readonly seekHandlers = new Set<SeekHandlers>();
   private readonly failureListeners = new Set<(message: string) => void>();
   private readonly noticeListeners = new Set<(text: string, offline: boolean) => void>();
-  private screens = new ScreenStore();
-  private last: ClusterUpdate | undefined;
-  private inputs: readonly LoggedInput[] = [];
   private failure: string | undefined;
   private outgoing: ToCluster[] = [];
   private lastCall = 0;
@@ -74,6 +69,7 @@ export class MessageHost implements SimulatedHost {
 
   async start(): Promise<void> {
     const { connection, broken } = await this.reach(this.connect);
+    this.askForTopics();
     this.connection = connection;
     const started = connection.control.start(this.plan);
     this.send();
@@ -109,8 +105,8 @@ export class MessageHost implements SimulatedHost {
    * keeps running until the new one is ready.
    */
   private async changeMachines(machines: string, connect: Connect): Promise<void> {
-    const { speed, paused } = this.last?.clock ?? this.plan;
-    const plan = { ...this.plan, machines, speed, paused, awaitsRun: true };
+    const { speed, paused } = this.subscribers.last?.clock ?? this.plan;
+    const plan = { ...this.plan, machines, speed, paused, awaitsRun: true, topics: undefined };
     // Older simulator builds can't delay startup until a run is loaded, so give them just one node in the
     // meantime.
     const scenario = { ...plan.scenario, nodes: 1 };
@@ -118,7 +114,9 @@ export class MessageHost implements SimulatedHost {
     await Promise.race([connection.control.start({ ...plan, scenario }), broken]);
     void this.connection?.control.stop();
     this.connection?.close();
-    Object.assign(this, { connection, plan, failure: undefined, screens: new ScreenStore() });
+    Object.assign(this, { connection, plan, failure: undefined });
+    this.subscribers.forgetScreens();
+    this.askForTopics();
     this.send();
   }
 
@@ -130,14 +128,21 @@ export class MessageHost implements SimulatedHost {
     connection.close();
   }
 
-  subscribe(listener: (update: ClusterUpdate) => void): () => void {
-    this.listeners.add(listener);
-    const { last, inputs } = this;
-    if (last) {
-      const screens = this.screens.screens(last.nodes.map((node) => node.name));
-      listener({ ...last, screens, inputs, flights: [], xray: [] });
-    }
-    return () => this.listeners.delete(listener);
+  subscribe(listener: (update: ClusterUpdate) => void, topics?: readonly Topic[]): () => void {
+    const remove = this.subscribers.add(listener, topics);
+    this.askForTopics();
+    return () => {
+      remove();
+      this.askForTopics();
+    };
+  }
+
+  /** Tells the simulator which topics the subscribers now want. */
+  private askForTopics(): void {
+    const { topics } = this.subscribers;
+    if (!this.can.pacing || this.isOlder || topics.join() === this.plan.topics?.join()) return;
+    this.plan = { ...this.plan, topics };
+    if (this.failure === undefined) void this.connection?.control.watch(topics);
   }
 
   onFailure(listener: (message: string) => void): () => void {
@@ -334,7 +339,7 @@ export class MessageHost implements SimulatedHost {
           this.calls.delete(message.call);
           break;
         case 'update':
-          this.takeUpdate(message.update);
+          if (!this.subscribers.take(message.update)) void this.connection?.control.resend();
           break;
         case 'notice':
           for (const listener of this.noticeListeners) listener(message.text, !!message.offline);
@@ -365,7 +370,7 @@ export class MessageHost implements SimulatedHost {
   private rewind(at: number): void {
     for (const call of this.calls.values()) call.end();
     this.calls.clear();
-    this.inputs = [];
+    this.subscribers.forgetInputs();
     for (const { rewound } of this.seekHandlers) rewound(at);
   }
 
@@ -390,19 +395,6 @@ export class MessageHost implements SimulatedHost {
       const shown = known.get(terminal) ?? { terminal, text: '', state: 'never' };
       handlers.rewound?.(shown.text, shown.state, shown.size);
     }
-  }
-
-  private takeUpdate({ patches, links, ...rest }: RawUpdate): void {
-    const names = rest.nodes.map((node) => node.name);
-    if (!this.screens.apply(patches)) void this.connection?.control.resend();
-    this.screens.keepOnly(new Set(names));
-    const changed = new Set(patches.map((patch) => patch.node));
-    const screens = this.screens.screens(names.filter((name) => changed.has(name)));
-    const requests = rest.requests === 'unchanged' ? this.last?.requests : rest.requests;
-    const update = { ...rest, screens, requests, links: links ?? this.last?.links ?? [] };
-    this.last = update;
-    this.inputs = [...this.inputs, ...rest.inputs].slice(-MAX_INPUTS);
-    for (const listener of this.listeners) listener(update);
   }
 
   private fail(message: string): void {

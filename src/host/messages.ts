@@ -4,9 +4,9 @@
  */
 import type { ApiHead, ApiRequest, LookAnswer, MachineConfig } from '../api';
 import type { NodeResult, NodeWork, Scenario } from '../sim/loop';
-import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed } from './cluster-host';
+import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host';
 import type { Question, Reply } from './questions';
-import type { ScreenPatch } from './screens';
+import type { Observation, ScreenPatch } from './screens';
 import type { TerminalText } from './terminal-log';
 
 /**
@@ -77,6 +77,8 @@ export type ToCluster =
 /** An update that carries patches to the nodes' displayed state, before the page has applied them. */
 export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links' | 'requests'> {
   readonly patches: readonly ScreenPatch[];
+  /** The topics that were read for this update; by default, all. */
+  readonly topics?: readonly Topic[] | undefined;
   /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
   readonly requests?: ClusterUpdate['requests'] | 'unchanged';
@@ -139,6 +141,8 @@ export interface ClusterPlan {
   readonly machines?: string;
   /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
+  /** The topics that updates carry; by default, all. */
+  readonly topics?: readonly Topic[] | undefined;
 }
 
 export interface ExecRequest {
@@ -172,6 +176,8 @@ export interface ClusterControl {
   removeNode(node: string): Promise<void>;
   /** Sends a complete update now. */
   resend(): Promise<void>;
+  /** Limits updates to these topics. Older simulator builds and the backend don't accept this call. */
+  watch(topics: readonly Topic[]): Promise<void>;
   /** Runs the simulation to virtual time `at` as fast as possible, regardless of the speed setting. */
   runTo(at: number): Promise<void>;
   /** Runs a command to completion: at full speed if paused, otherwise at the set speed. */
@@ -201,7 +207,7 @@ export type ToNodes =
   | { readonly kind: 'add'; readonly index: number; readonly config: MachineConfig }
   | { readonly kind: 'run'; readonly work: readonly NodeWork[] }
   | { readonly kind: 'remove'; readonly index: number }
-  | { readonly kind: 'observe'; readonly indices: readonly number[]; readonly whole: boolean }
+  | { readonly kind: 'observe'; readonly indices: readonly number[]; readonly how: Observation }
   | {
       readonly kind: 'look';
       readonly index: number;

@@ -66,7 +66,7 @@ function serve(
       reply({ kind: 'digest', digest: fleet.remove(message.index) });
       return undefined;
     case 'observe':
-      reply({ kind: 'screens', patches: fleet.observe(message.indices, message.whole) });
+      reply({ kind: 'screens', patches: fleet.observe(message.indices, message.how) });
       return undefined;
     case 'look':
       reply({ kind: 'look', answer: fleet.look(message.index, message.request, message.now) });

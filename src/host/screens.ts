@@ -3,7 +3,7 @@
  * screen is diffed against the previous one where its node runs, and only the diff is sent, with a sequence
  * number. A page that misses a number requests everything again.
  */
-import type { NodeScreen } from '../api';
+import { SCREEN_FIELDS, type Machine, type NodeScreen, type ScreenPart } from '../api';
 import { applyPatch, diff, type Patch } from './patch';
 
 export interface ScreenPatch {
@@ -13,12 +13,44 @@ export interface ScreenPatch {
   readonly patch: Patch;
 }
 
+export interface Observation {
+  readonly parts: readonly ScreenPart[];
+  /**
+   * `quick` reads only the parts whose revision changed, `exact` also reads the engine (see `Machine.revision`),
+   * and `whole` sends everything again.
+   */
+  readonly depth: 'quick' | 'exact' | 'whole';
+}
+
+type Revision = readonly unknown[] | undefined;
+const isSame = (a: Revision, b: Revision) =>
+  a !== undefined && a.length === b?.length && a.every((value, at) => value === b[at]);
+
 /**
  * The sending side, which runs with the nodes. It remembers the state last sent for each node, so that it can
  * send only the changes.
  */
 export class ScreenSource {
   private readonly sent = new Map<string, { screen: NodeScreen; number: number }>();
+  private readonly revisions = new Map<string, Partial<Record<ScreenPart, Revision>>>();
+
+  /** Like `patch`, but reads only those parts of the node's screen that may have changed. */
+  read(machine: Machine, { parts, depth }: Observation): ScreenPatch | undefined {
+    const { name } = machine.config;
+    const before = this.sent.get(name)?.screen;
+    const known = before && this.revisions.get(name);
+    const revisions = Object.fromEntries(parts.map((part) => [part, machine.revision?.(part)]));
+    const kept = parts.filter(
+      (part) => isSame(known?.[part], revisions[part]) && (part !== 'engine' || depth === 'quick'),
+    );
+    if (kept.length === parts.length) return undefined;
+    const fresh = machine.observe(parts.filter((part) => !kept.includes(part)));
+    const old = kept.flatMap((part) =>
+      SCREEN_FIELDS[part].map((field) => [field, before![field]] as const),
+    );
+    this.revisions.set(name, revisions);
+    return this.patch(name, { ...fresh, ...Object.fromEntries(old) });
+  }
 
   /** Returns the changes to a node's displayed state since the last call, or undefined if there are none. */
   patch(node: string, screen: NodeScreen): ScreenPatch | undefined {
@@ -32,8 +64,10 @@ export class ScreenSource {
 
   /** Makes the next patch carry the node's whole displayed state. */
   forget(node?: string): void {
-    if (node === undefined) this.sent.clear();
-    else this.sent.delete(node);
+    for (const map of [this.sent, this.revisions]) {
+      if (node === undefined) map.clear();
+      else map.delete(node);
+    }
   }
 }
 

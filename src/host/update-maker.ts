@@ -2,16 +2,12 @@
  * Producer of page updates: the changes since the last update, about every 100 ms of wall time while there is
  * activity. Reading a node's displayed state has no side effects.
  */
-import {
-  describeAction,
-  type SimulationLoop,
-  type NodeEntry,
-  type OutsideAction,
-} from '../sim/loop';
-import type { RequestReport } from '../api';
-import type { ClockState, LinkState, LoggedInput, XrayEvent } from './cluster-host';
+import { describeAction, type SimulationLoop, type OutsideAction } from '../sim/loop';
+import { SCREEN_PARTS, type RequestReport } from '../api';
+import type { ClockState, LinkState, LoggedInput, Topic, XrayEvent } from './cluster-host';
 import type { Fleet } from './fleet';
 import type { RawUpdate } from './messages';
+import { ScreenSchedule } from './screen-schedule';
 
 /** Wall time between two updates. */
 export const UPDATE_MS = 100;
@@ -23,7 +19,8 @@ const MAX_INPUTS = 400;
 const MAX_FULL_MESH = 24;
 
 export class UpdateMaker {
-  private readonly stepsSent = new Map<number, number>();
+  private screens!: ScreenSchedule;
+  private topics: readonly Topic[] | undefined;
   private xray: XrayEvent[] = [];
   private inputsSent = 0;
   private linksSent = -1;
@@ -35,11 +32,28 @@ export class UpdateMaker {
   constructor(
     private readonly loop: SimulationLoop,
     private readonly fleet: Fleet,
-  ) {}
+    topics: readonly Topic[] | undefined,
+  ) {
+    this.watch(topics);
+  }
 
   addXray(event: XrayEvent): void {
+    if (!this.wants('events')) return;
     if (this.xray.length >= MAX_XRAY) this.xray.splice(0, MAX_XRAY / 2);
     this.xray.push(event);
+  }
+
+  /** Limits later updates to these topics; undefined means all. */
+  watch(topics: readonly Topic[] | undefined): void {
+    this.topics = topics;
+    this.screens = new ScreenSchedule(
+      this.fleet,
+      SCREEN_PARTS.filter((part) => this.wants(part)),
+    );
+  }
+
+  private wants(topic: Topic): boolean {
+    return this.topics?.includes(topic) ?? true;
   }
 
   /** Makes the next update to the page carry the full cluster state, not just the changes. */
@@ -54,30 +68,35 @@ export class UpdateMaker {
   }
 
   async make(nowMs: number, clock: ClockState): Promise<Omit<RawUpdate, 'knownUntil'>> {
-    const { loop, whole } = this;
+    const { loop, whole, topics } = this;
     this.lastMs = nowMs;
     this.whole = false;
     this.stateSent = stateOf(clock, loop);
-    const changed = loop.nodes.filter((node) => whole || this.hasStepped(node));
-    for (const { index, steps } of changed) this.stepsSent.set(index, steps);
     const links = this.takeLinks(whole);
     const inputs = this.takeInputs(whole);
     const requests = this.takeRequests(whole);
-    const { flights, counts } = loop.lan.traffic.take();
+    const { flights: sent, counts } = loop.lan.traffic.take();
+    const flights = this.wants('events') ? sent : [];
     const { xray } = this;
     this.xray = [];
     const nodes = loop.nodes.map(({ config, power, frozen }) => {
       const { name, address } = config;
       return { name, address, power, frozen, faults: loop.faults(name) };
     });
-    const patches =
-      changed.length === 0
-        ? []
-        : await this.fleet.observe(
-            changed.map((node) => node.index),
-            whole,
-          );
-    return { clock, nodes, links, patches, flights, xray, inputs, requests, traffic: counts };
+    const depth = whole ? 'whole' : this.screens.depthAt(nowMs, nodes.length, clock.paused);
+    const patches = await this.screens.read(loop.nodes, depth);
+    return {
+      clock,
+      nodes,
+      links,
+      patches,
+      flights,
+      xray,
+      inputs,
+      requests,
+      traffic: counts,
+      topics,
+    };
   }
 
   private somethingNew(clock: ClockState): boolean {
@@ -89,12 +108,8 @@ export class UpdateMaker {
       this.linksSent !== loop.lan.network.version ||
       this.requestsSent !== loop.clients.report() ||
       this.stateSent !== stateOf(clock, loop) ||
-      loop.nodes.some((node) => this.hasStepped(node))
+      this.screens.hasNews(loop.nodes)
     );
-  }
-
-  private hasStepped(node: NodeEntry): boolean {
-    return this.stepsSent.get(node.index) !== node.steps;
   }
 
   private takeLinks(whole: boolean): LinkState[] | undefined {

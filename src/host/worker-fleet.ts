@@ -7,7 +7,7 @@ import type { NodeResult, NodeWork } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
 import type { Ask } from './questions';
-import type { ScreenPatch } from './screens';
+import type { Observation, ScreenPatch } from './screens';
 
 /** The subset of Worker that is used here, in the browser and in Node. */
 export interface WorkerLike {
@@ -111,10 +111,10 @@ export class WorkerFleet implements Fleet {
     return digest;
   }
 
-  async observe(indices: readonly number[], whole: boolean): Promise<readonly ScreenPatch[]> {
+  async observe(indices: readonly number[], how: Observation): Promise<readonly ScreenPatch[]> {
     const shares = this.byLane(indices, (index) => index);
     const answers = await Promise.all(
-      shares.map(([lane, own]) => lane.ask({ kind: 'observe', indices: own, whole }, 'screens')),
+      shares.map(([lane, own]) => lane.ask({ kind: 'observe', indices: own, how }, 'screens')),
     );
     return answers.flatMap((answer) => answer.patches);
   }

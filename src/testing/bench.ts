@@ -20,6 +20,7 @@ import { measureReload } from './bench/reload';
 import type { Measurement, Row } from './bench/row';
 import { measureScale } from './bench/scale';
 import { measureServe } from './bench/serve';
+import { measureUpdates } from './bench/updates';
 import { exitOnHelp } from './usage';
 
 /** Measurements by name, in the order of the table. */
@@ -31,6 +32,7 @@ const MEASUREMENTS: Readonly<Record<(typeof BENCHMARKS)[number], Measurement>> =
   cluster: measureCluster,
   busy: measureBusy,
   scale: measureScale,
+  updates: measureUpdates,
   images: measureImages,
   'build-context': measureBuildContext,
   compose: measureCompose,

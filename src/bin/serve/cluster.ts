@@ -77,6 +77,6 @@ export function namesOf(host: SimulatedHost): Promise<readonly string[]> {
     const stop = host.subscribe(({ nodes }) => {
       resolve(nodes.map(({ name }) => name));
       queueMicrotask(() => stop());
-    });
+    }, []);
   });
 }

@@ -33,16 +33,20 @@ export class PublishedPorts {
     private readonly say: (line: string) => void,
     private readonly address = '127.0.0.1',
   ) {
-    this.stopListening = host.subscribe(({ screens, nodes }) => {
-      for (const [name, screen] of Object.entries(screens)) this.screens.set(name, screen);
-      const all = nodes.flatMap(({ name }) => this.screens.get(name) ?? []);
-      const wanted = new Map<number, string>();
-      for (const { name } of nodes)
-        for (const port of publishedPorts(all, name)) if (!wanted.has(port)) wanted.set(port, name);
-      for (const [port, node] of wanted) void this.open(port, node, true);
-      for (const [port, { shown }] of this.servers)
-        if (shown && !wanted.has(port)) this.close(port);
-    });
+    this.stopListening = host.subscribe(
+      ({ screens, nodes }) => {
+        for (const [name, screen] of Object.entries(screens)) this.screens.set(name, screen);
+        const all = nodes.flatMap(({ name }) => this.screens.get(name) ?? []);
+        const wanted = new Map<number, string>();
+        for (const { name } of nodes)
+          for (const port of publishedPorts(all, name))
+            if (!wanted.has(port)) wanted.set(port, name);
+        for (const [port, node] of wanted) void this.open(port, node, true);
+        for (const [port, { shown }] of this.servers)
+          if (shown && !wanted.has(port)) this.close(port);
+      },
+      ['engine', 'swarm'],
+    );
   }
 
   /** Call when a container has just started, because its client may try its ports immediately. */

@@ -111,6 +111,17 @@ export class Engine implements EngineParts, Wakeable {
     };
   }
 
+  /** Values that change when `observe` has something new to show, apart from the passing of time. */
+  revision(): unknown[] {
+    const { events, disk, swarm } = this.core;
+    return [
+      events.latest,
+      disk.containers.size,
+      disk.images.images.size,
+      JSON.stringify(swarm?.status()),
+    ];
+  }
+
   /** Starts the daemon from the state on its disk. */
   boot(): void {
     makeEngineFolders(this.core.kernel);

@@ -50,6 +50,10 @@ export class Events {
     return this.streams.size;
   }
 
+  get latest(): EngineEvent | undefined {
+    return this.past.at(-1);
+  }
+
   publish(
     type: string,
     action: string,

@@ -83,6 +83,14 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     };
   }
 
+  /** Values that change whenever `screen` does. */
+  revision(): unknown[] {
+    const values: unknown[] = [this.db];
+    for (const member of this.db?.memberlist.members.values() ?? [])
+      values.push(member.name, member.address, member.state, member.incarnation);
+    return values;
+  }
+
   // --- calls from gossip
 
   send(to: string, label: string, bytes: number, message: GossipMessage): void {

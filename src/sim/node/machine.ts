@@ -2,6 +2,7 @@
  * A complete simulated node: kernel, engine and swarm on one disk and one network interface, driven by inputs
  * and its own timers (`Machine` in api/machine.ts). A power loss discards everything but the disk.
  */
+import { SCREEN_PARTS } from '../../api';
 import type {
   ApiRequest,
   Input,
@@ -10,11 +11,12 @@ import type {
   MachineConfig,
   NodeScreen,
   Output,
+  ScreenPart,
 } from '../../api';
 import { Runtime, deepClone, noteFault } from '../../lib/base';
 import { Disk } from './disk';
 import { lookAt } from './look';
-import { observeMachine } from './observe';
+import { observeMachine, revisionOf } from './observe';
 import { Outbox } from './outbox';
 import { System } from './system';
 
@@ -107,8 +109,13 @@ export class NodeMachine implements Machine {
     }
   }
 
-  observe(): NodeScreen {
-    const screen = observeMachine(this.config, this.system);
+  revision(part: ScreenPart): readonly unknown[] | undefined {
+    const values = revisionOf(this.system, part);
+    return values && [this.crashed, ...values];
+  }
+
+  observe(parts = SCREEN_PARTS): NodeScreen {
+    const screen = observeMachine(this.config, this.system, parts);
     return this.crashed === undefined ? screen : { ...screen, crashed: this.crashed };
   }
 

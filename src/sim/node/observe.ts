@@ -1,36 +1,43 @@
 /** The page's view of a node: a side-effect-free read of its current state. */
-import type { MachineConfig, NodeScreen } from '../../api';
+import type { MachineConfig, NodeScreen, ScreenPart } from '../../api';
 import type { System } from './system';
 
 const NOTHING = Object.freeze([]);
+const NO_ENGINE = { info: undefined, containers: NOTHING, images: NOTHING, networks: NOTHING };
 
-export function observeMachine(config: MachineConfig, system: System | undefined): NodeScreen {
-  const { name, address } = config;
+export function observeMachine(
+  { name, address }: MachineConfig,
+  system: System | undefined,
+  parts: readonly ScreenPart[],
+): NodeScreen {
   const daemon = system?.daemon;
-  if (!daemon) {
-    return {
-      name,
-      address,
-      power: 'off',
-      info: undefined,
-      containers: NOTHING,
-      images: NOTHING,
-      networks: NOTHING,
-      cluster: undefined,
-      raft: undefined,
-      gossip: undefined,
-    };
-  }
-  const { info, containers, images, networks } = daemon.engine.observe();
+  const source = (part: ScreenPart) => (parts.includes(part) ? daemon : undefined);
   return {
     name,
     address,
-    power: 'on',
-    info,
-    containers,
-    images,
-    networks,
-    ...daemon.swarm.observe(),
-    gossip: daemon.gossip.screen(),
+    power: daemon ? 'on' : 'off',
+    ...(source('engine')?.engine.observe() ?? NO_ENGINE),
+    cluster: source('swarm')?.swarm.observe(),
+    raft: source('raft')?.swarm.life?.manager?.raftScreen(),
+    gossip: source('gossip')?.gossip.screen(),
   };
+}
+
+/** See `Machine.revision`. */
+export function revisionOf(system: System | undefined, part: ScreenPart): unknown[] | undefined {
+  const daemon = system?.daemon;
+  if (!daemon) return [];
+  const manager = daemon.swarm.life?.manager;
+  switch (part) {
+    case 'engine':
+      return [daemon, ...daemon.engine.revision()];
+    case 'swarm':
+      if (!manager) return [daemon];
+      return [manager, manager.store.revision, JSON.stringify(manager.consensus.members())];
+    case 'raft':
+      // A manager's election timer changes with every tick and heartbeat.
+      return manager ? undefined : [daemon];
+    case 'gossip':
+      return [daemon, ...daemon.gossip.revision()];
+  }
 }

@@ -7,6 +7,7 @@ export const BENCHMARKS = [
   'cluster',
   'busy',
   'scale',
+  'updates',
   'images',
   'build-context',
   'compose',

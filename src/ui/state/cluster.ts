@@ -4,11 +4,14 @@
  */
 import { LAB_CATALOGUE, type LabEntry } from '../../labs';
 import { versionNamed } from '../../api/versions';
-import type { ClusterHost, SimulatedHost } from '../../host';
+import type { ClusterHost, SimulatedHost, Topic } from '../../host';
 import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
 import { contained } from '../faults/fault-store';
 import { applyFailure, applyNotice, applyUpdate, useCluster } from './cluster-store';
 import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
+
+/** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
+const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'events'];
 
 let current: ClusterHost | undefined;
 let starting: Promise<void> | undefined;
@@ -100,7 +103,7 @@ export async function startSession(options: SessionOptions, nodes?: number): Pro
   if (made.can.own) useCluster.setState({ nodes: firstNodes(nodes ?? options.nodes) });
   made.subscribe((update) => {
     contained('The picture of the cluster', undefined, () => applyUpdate(update));
-  });
+  }, PAGE_TOPICS);
   made.onFailure(applyFailure);
   made.onNotice(applyNotice);
   try {

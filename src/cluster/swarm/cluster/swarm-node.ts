@@ -7,7 +7,7 @@ import {
   type ApiCall,
   type ApiError,
   type NodeScreen,
-  type RaftScreen,
+  type Task,
   type SwarmStatus,
 } from '../../../api';
 import type { Runtime } from '../../../lib/base';
@@ -27,7 +27,7 @@ import {
 import type { LogRequest, LogSink } from '../leader';
 import { PORT_CLOSED, type RpcReply } from '../rpc';
 import type { ConsensusFactory, Executor, ExecutorEvent, SwarmTransport } from '../seams';
-import { SwarmClock } from '../store';
+import { SwarmClock, type StoredTask } from '../store';
 import type { SwarmDisk } from './identity';
 import type { LocalNode } from './local-node';
 import { LOCAL_ROUTES } from './local-routes';
@@ -191,23 +191,28 @@ export class SwarmNode implements LocalNode {
   }
 
   /** Returns this manager's own store contents and Raft state, for display on the page. Has no side effects. */
-  observe(): { readonly cluster: NodeScreen['cluster']; readonly raft: RaftScreen | undefined } {
+  observe(): NodeScreen['cluster'] {
     const manager = this.life?.manager;
-    if (!manager) return { cluster: undefined, raft: undefined };
+    if (!manager) return undefined;
     const { store, consensus } = manager;
     const members = consensus.members();
     return {
-      cluster: {
-        nodes: store.all('node').map((node) => nodeAnswer(node, members)),
-        services: store.all('service').map(serviceAnswer),
-        tasks: store.all('task').map(taskAnswer),
-        networks: store.all('network').filter(isShownNetwork),
-        secrets: store.all('secret').map(secretAnswer),
-        configs: store.all('config').map(configAnswer),
-      },
-      raft: manager.raftScreen(),
+      nodes: store.all('node').map((node) => nodeAnswer(node, members)),
+      services: store.all('service').map(serviceAnswer),
+      tasks: store.all('task').map(shownTask),
+      networks: store.all('network').filter(isShownNetwork),
+      secrets: store.all('secret').map(secretAnswer),
+      configs: store.all('config').map(configAnswer),
     };
   }
+}
+
+/** Stored tasks are frozen. Reusing their API objects lets a diff skip the unchanged ones by identity. */
+const shownTasks = new WeakMap<StoredTask, Task>();
+
+function shownTask(task: StoredTask): Task {
+  if (!shownTasks.has(task)) shownTasks.set(task, taskAnswer(task));
+  return shownTasks.get(task)!;
 }
 
 function notManager(life: NodeLife): ApiError {

@@ -39,6 +39,8 @@ export class Store implements ReadView {
   private inFlight: InFlight | undefined;
   private nextToken = 1;
   private pumping = false;
+  /** Increases whenever the contents change. */
+  revision = 0;
 
   constructor(
     private readonly runtime: Runtime,
@@ -139,6 +141,7 @@ export class Store implements ReadView {
 
   /** Replaces the store's contents and notifies listeners of the differences. */
   restore(snapshot: StoreSnapshot): void {
+    this.revision++;
     const old = this.tables;
     this.tables = new StoreTables();
     const events: StoreEvent[] = [];
@@ -159,6 +162,7 @@ export class Store implements ReadView {
   }
 
   private applyChanges(changes: readonly StoreChange[]): void {
+    this.revision++;
     const events: StoreEvent[] = [];
     for (const change of changes) {
       const event = this.tables.apply(change);

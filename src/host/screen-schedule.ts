@@ -1,0 +1,58 @@
+/**
+ * The schedule for reading the nodes' screens. A node that ran gets a quick read at every update, which costs
+ * almost nothing unless something changed, and an exact read now and then (screens.ts).
+ */
+import type { ScreenPart } from '../api';
+import type { NodeEntry } from '../sim/loop';
+import type { Fleet } from './fleet';
+import type { Observation, ScreenPatch } from './screens';
+
+/** Wall time between two exact reads. Larger clusters wait longer, so that the cost stays the same. */
+const EXACT_MS = 1000;
+const EXACT_MS_PER_NODE = 50;
+
+/** A node's step count at its last read, by node index. */
+type Steps = Map<number, number>;
+
+export class ScreenSchedule {
+  private readonly lastRead: Steps = new Map();
+  private readonly lastExact: Steps = new Map();
+  private exactMs = -Infinity;
+
+  constructor(
+    private readonly fleet: Fleet,
+    private readonly parts: readonly ScreenPart[],
+  ) {}
+
+  hasNews(nodes: readonly NodeEntry[]): boolean {
+    return this.parts.length > 0 && nodes.some(ranSince(this.lastRead));
+  }
+
+  /** A paused cluster is always read exactly, because no later read would correct it. */
+  depthAt(nowMs: number, nodes: number, isPaused: boolean): Observation['depth'] {
+    const isDue = nowMs - this.exactMs >= Math.max(EXACT_MS, nodes * EXACT_MS_PER_NODE);
+    if (!isDue && !isPaused) return 'quick';
+    this.exactMs = nowMs;
+    return 'exact';
+  }
+
+  async read(
+    all: readonly NodeEntry[],
+    depth: Observation['depth'],
+  ): Promise<readonly ScreenPatch[]> {
+    const { parts, lastRead, lastExact } = this;
+    const nodes =
+      depth === 'whole' ? all : all.filter(ranSince(depth === 'quick' ? lastRead : lastExact));
+    if (parts.length === 0 || nodes.length === 0) return [];
+    for (const { index, steps } of nodes) {
+      lastRead.set(index, steps);
+      if (depth !== 'quick') lastExact.set(index, steps);
+    }
+    return this.fleet.observe(
+      nodes.map(({ index }) => index),
+      { parts, depth },
+    );
+  }
+}
+
+const ranSince = (read: Steps) => (node: NodeEntry) => read.get(node.index) !== node.steps;

@@ -1,0 +1,71 @@
+/** The subscribers of a cluster. Rebuilds the cluster's state from raw updates and passes it on to them. */
+import { SCREEN_PARTS } from '../api';
+import type { ClusterUpdate, LoggedInput, Topic } from './cluster-host';
+import type { RawUpdate } from './messages';
+import { ScreenStore } from './screens';
+
+const TOPICS: readonly Topic[] = [...SCREEN_PARTS, 'events'];
+const MAX_INPUTS = 1000;
+
+interface Subscriber {
+  readonly listener: (update: ClusterUpdate) => void;
+  readonly topics: readonly Topic[];
+  /** True until the subscriber has received its first update. */
+  isNew: boolean;
+}
+
+export class Subscribers {
+  last: ClusterUpdate | undefined;
+  private readonly all = new Set<Subscriber>();
+  private screens = new ScreenStore();
+  private inputs: readonly LoggedInput[] = [];
+  /** The topics that the last update carried. */
+  private carried = TOPICS;
+
+  /** The topics that at least one subscriber wants. */
+  get topics(): Topic[] {
+    return TOPICS.filter((topic) => [...this.all].some(({ topics }) => topics.includes(topic)));
+  }
+
+  /** Adds a subscriber, and returns the function that removes it. */
+  add(listener: Subscriber['listener'], topics = TOPICS): () => void {
+    const subscriber = { listener, topics, isNew: true };
+    this.all.add(subscriber);
+    if (this.last) this.deliver(subscriber, { ...this.last, flights: [], xray: [] });
+    return () => this.all.delete(subscriber);
+  }
+
+  /** Passes an update on. Returns false if an earlier one was missed, so that a complete one is needed. */
+  take({ patches, links, topics = TOPICS, ...rest }: RawUpdate): boolean {
+    const names = rest.nodes.map((node) => node.name);
+    const isComplete = this.screens.apply(patches);
+    this.screens.keepOnly(new Set(names));
+    const changed = new Set(patches.map((patch) => patch.node));
+    const screens = this.screens.screens(names.filter((name) => changed.has(name)));
+    const requests = rest.requests === 'unchanged' ? this.last?.requests : rest.requests;
+    const update = { ...rest, screens, requests, links: links ?? this.last?.links ?? [] };
+    this.last = update;
+    this.carried = topics;
+    this.inputs = [...this.inputs, ...rest.inputs].slice(-MAX_INPUTS);
+    for (const subscriber of [...this.all]) this.deliver(subscriber, update);
+    return isComplete;
+  }
+
+  forgetInputs(): void {
+    this.inputs = [];
+  }
+
+  forgetScreens(): void {
+    this.screens = new ScreenStore();
+  }
+
+  /** A new subscriber waits for an update that carries its topics, and then gets the whole state. */
+  private deliver(subscriber: Subscriber, update: ClusterUpdate): void {
+    const { listener, topics, isNew } = subscriber;
+    if (!isNew) return listener(update);
+    if (!topics.every((topic) => this.carried.includes(topic))) return;
+    subscriber.isNew = false;
+    const screens = this.screens.screens(update.nodes.map((node) => node.name));
+    listener({ ...update, screens, inputs: this.inputs });
+  }
+}

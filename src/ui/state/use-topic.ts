@@ -1,0 +1,8 @@
+/** A subscription to data that only some views show. The data arrives in `useCluster`. */
+import { useEffect } from 'react';
+import type { Topic } from '../../host';
+import { host } from './cluster';
+
+export function useTopic(topic: Topic): void {
+  useEffect(() => host().subscribe(() => undefined, [topic]), [topic]);
+}
