@@ -1,7 +1,9 @@
 /** Browser test for steady traffic: the button beside a port, the request strip, and rewinding to a failure. */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
+import { SIZES, expectToFit } from './layout';
 import { openPage, type } from './terminal';
+import { showPicture } from './views';
 
 test('sends traffic to a port, and rewinds to a failed request', async ({ page }) => {
   await openPage(page);
@@ -18,6 +20,12 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
   await expect(strip.getByRole('status')).toContainText('went to node1, which is down');
   await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
   await accessible(page);
+  for (const size of SIZES.toReversed()) {
+    await page.setViewportSize(size);
+    await showPicture(page);
+    await expectToFit(page, `the request strip at ${size.width}x${size.height}`, '.traffic');
+  }
+  expect((await strip.boundingBox())!.height).toBeLessThanOrEqual(50);
   await strip.getByRole('button', { name: 'Stop traffic' }).click();
   await strip.getByRole('button', { name: 'Clear' }).click();
   await expect(strip).toBeHidden();

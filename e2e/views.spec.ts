@@ -149,10 +149,14 @@ test('request: traces each hop and shows where a request stopped', async ({ page
   const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
   await cluster.type('node1', 'chaos demo mesh-cut\n');
   await cluster.waitFor('Demo finished.', 600);
-  await expect(view.locator('.hops')).toContainText('round robin chooses');
-  await view.locator('.request-list [data-outcome="no answer"]').click();
-  await expect(view.locator('.hops-sum')).toContainText(
-    'It left node3 for node2, but that link is cut',
+  await view.locator('.hops').getByRole('button', { name: 'Details' }).click();
+  await expect(view.locator('.hops')).toContainText('round robin picks');
+  await view
+    .locator('.request-list')
+    .getByRole('button', { name: /timed out/ })
+    .click();
+  await expect(view.locator('.hops-result')).toContainText(
+    'node3 sent the request to node2, but that link is cut',
   );
   await accessible(page);
 });

@@ -73,7 +73,7 @@ test("engines report which peers they consider alive, and kernels report a reque
   await type(page, 'node1', 'docker run -d --name web -p 8082:80 nginx:1.12', /[0-9a-f]{64}/);
   await openView(page, 'Request');
   await type(page, 'node2', 'curl -s --retry 9 --retry-connrefused node1:8082', /Welcome/);
-  await expect(page.getByText('web on node1 answers')).toBeVisible();
+  await expect(page.getByText('Answered by web on node1')).toBeVisible();
   const init =
     'docker swarm init --advertise-addr eth0 >/dev/null; docker swarm join-token -q worker';
   const [token] = /SWMTKN-\S+/.exec(await type(page, 'node1', init, /SWMTKN-\S+\n/))!;
@@ -81,7 +81,7 @@ test("engines report which peers they consider alive, and kernels report a reque
   const service = 'docker service create -q --name mesh --constraint node.role==worker -p 80:80';
   await type(page, 'node1', `${service} nginx:1.12`, /[a-z0-9]{25}\n/);
   await type(page, 'node1', 'curl -s --retry 20 --retry-connrefused localhost', /Welcome/);
-  await expect(page.getByText(/mesh\.1.* on node2 answers/)).toBeVisible();
+  await expect(page.getByText(/Answered by mesh\.1.* on node2/)).toBeVisible();
   await openView(page, 'Gossip');
   const views = page.getByRole('table', { name: 'Who believes what about whom' });
   await expect(views.getByText('alive')).toHaveCount(2);

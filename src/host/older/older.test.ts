@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { HopStep } from '../../api';
-import { hopText } from '../../ui/state/hop-words';
 import { hopStep } from './hops';
 import { withPrintedEdits } from './printed-edit';
 
@@ -36,14 +35,34 @@ const HOPS: readonly HopStep[] = [
   { step: 'answer', in: 'node1', to: '127.0.0.1', port: 80 },
 ];
 
+/** The sentences that release 752ef0b reports for `HOPS`, in the same order. */
+const SENTENCES = [
+  'web.1 asks 127.0.0.11 for db: 10.0.1.2, 10.0.1.3',
+  'node1 asks 192.168.0.1 for example.com: no record',
+  'node1 asks 192.168.0.1 for nowhere: no such name',
+  'curl in node1 connects to 127.0.0.1:80',
+  'port 80 of the node: DOCKER-INGRESS sends it to 172.18.0.2:80',
+  'port 8080 of the node: DOCKER sends it to 172.17.0.2:80',
+  'docker-proxy on port 8080 connects to 172.17.0.2:80',
+  'ingress_sbox marks port 80 as 256',
+  'mark 256: round robin chooses 10.0.0.5 of 3',
+  'VXLAN 4096 to node 192.168.0.12 for 10.0.0.5',
+  'br0 to 10.0.0.5 (web.2)',
+  '10.0.0.5:80 of web.2 sees 10.0.0.2',
+  '127.0.0.1:80 of node1 sees 127.0.0.1',
+  'nobody listens at 127.0.0.1:81',
+  'IPVS has no destination for mark 256',
+  'node1 hears from 127.0.0.1:80',
+];
+
 test.each(HOPS)('parses a 752ef0b sentence about a connection: %o', (hop) => {
   const container = 'container' in hop ? hop.container : undefined;
-  expect(hopStep(hopText(hop), container)).toEqual(hop);
+  expect(hopStep(SENTENCES[HOPS.indexOf(hop)]!, container)).toEqual(hop);
 });
 
 test('leaves the location unset if the sentence does not name one', () => {
   const hop: HopStep = { step: 'timeout', in: 'node1', to: '10.0.0.9', port: 80 };
-  expect(hopStep(hopText(hop), undefined)).toEqual({ ...hop, in: '' });
+  expect(hopStep('no answer from 10.0.0.9:80', undefined)).toEqual({ ...hop, in: '' });
 });
 
 test('converts only the edit escape sequence of 752ef0b to a message', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { hopText } from './hop-words';
 
-test('each step of a request through the mesh has its sentence', () => {
+test('describes each hop of a request through the routing mesh', () => {
   const to = '10.0.0.6';
   const port = 8080;
   const container = undefined;
@@ -18,18 +18,20 @@ test('each step of a request through the mesh has its sentence', () => {
       hopText({ step: 'answer', in: 'node1', to: '127.0.0.1', port }),
     ].join('\n'),
   ).toBe(`curl in node1 connects to localhost:8080
-port 8080 of the node: DOCKER-INGRESS sends it to 172.18.0.2:8080
-ingress-sbox marks port 8080 as 256
-web: round robin chooses 10.0.0.6 of 2
-VXLAN 4096 to node 192.168.0.12 for 10.0.0.6
-br0 to 10.0.0.6 (web.1)
-10.0.0.6:80 of web.1 sees 10.0.0.2
-node1 hears from 127.0.0.1:8080`);
+the iptables chain DOCKER-INGRESS forwards port 8080 to 172.18.0.2:8080
+ingress-sbox sets firewall mark 256 for port 8080
+round robin picks 10.0.0.6 for web (1 of 2)
+VXLAN 4096 carries the packet for 10.0.0.6 to the node at 192.168.0.12
+bridge br0 delivers the packet to web.1 at 10.0.0.6
+web.1 accepts the connection on 10.0.0.6:80 from 10.0.0.2
+node1 receives a response from 127.0.0.1:8080`);
 });
 
-test('what a real kernel does not tell is left out', () => {
+test('leaves out details that a real kernel does not expose', () => {
   const real = { in: '', to: '172.17.0.2', port: 80, from: '', container: 'c0ffee' };
-  expect(hopText({ step: 'accept', ...real })).toBe('172.17.0.2:80');
+  expect(hopText({ step: 'accept', ...real })).toBe(
+    'the server accepts the connection on 172.17.0.2:80',
+  );
   expect(hopText({ step: 'connect', in: '', program: '', to: 'localhost', port: 80 })).toBe(
     'a program connects to localhost:80',
   );

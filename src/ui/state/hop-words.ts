@@ -1,52 +1,47 @@
-/** What happened to a connection on one machine, as a sentence without its first capital. */
+/** Sentences that describe the hops of a connection. They start in lowercase, so they can follow a colon. */
 import type { HopStep } from '../../api';
 
 export function hopText(hop: HopStep): string {
   switch (hop.step) {
-    case 'dns': {
-      const found = hop.addresses && (hop.addresses.join(', ') || 'no record');
-      return `${hop.in} asks ${hop.server} for ${hop.name}: ${found ?? 'no such name'}`;
-    }
+    case 'dns':
+      return `${hop.in} looks up ${hop.name} at ${hop.server}: ${lookupResult(hop)}`;
     case 'connect': {
-      const who = hop.program === '' ? 'a program' : `${hop.program} in ${hop.in}`;
-      return `${who} connects to ${hop.to}:${hop.port}`;
+      const client = hop.program === '' ? 'a program' : `${hop.program} in ${hop.in}`;
+      return `${client} connects to ${hop.to}:${hop.port}`;
     }
     case 'published-port':
       return publishedText(hop);
     case 'ingress-sandbox':
       return hop.mark === undefined
-        ? `iptables leads port ${hop.port} on to ${hop.in}, where the kernel picks a task`
-        : `${hop.in} marks port ${hop.port} as ${hop.mark}`;
+        ? `iptables forwards port ${hop.port} to ${hop.in}, where the kernel picks a task`
+        : `${hop.in} sets firewall mark ${hop.mark} for port ${hop.port}`;
     case 'ipvs':
-      return `${hop.service}: round robin chooses ${hop.to} of ${hop.of}`;
+      return `round robin picks ${hop.to} for ${hop.service} (1 of ${hop.of})`;
     case 'vxlan':
-      return `VXLAN ${hop.vni} to node ${hop.via} for ${hop.to}`;
+      return `VXLAN ${hop.vni} carries the packet for ${hop.to} to the node at ${hop.via}`;
     case 'bridge':
-      return `${hop.bridge} to ${hop.to} (${hop.into})`;
+      return `bridge ${hop.bridge} delivers the packet to ${hop.into} at ${hop.to}`;
     case 'accept': {
-      const place = `${hop.to}:${hop.port}`;
-      return hop.from === '' ? place : `${place} of ${hop.in} sees ${hop.from}`;
+      const accepts = `${hop.in || 'the server'} accepts the connection on ${hop.to}:${hop.port}`;
+      return hop.from === '' ? accepts : `${accepts} from ${hop.from}`;
     }
     case 'refused':
       return hop.why === 'no-listener'
-        ? `nobody listens at ${hop.to}:${hop.port}`
-        : `IPVS has no destination for mark ${hop.mark}`;
+        ? `nothing is listening on ${hop.to}:${hop.port}`
+        : `IPVS has no destination for firewall mark ${hop.mark}`;
     case 'timeout':
-      return `no answer from ${hop.to}:${hop.port}`;
+      return `no response from ${hop.to}:${hop.port}`;
     case 'answer':
-      return `${hop.in} hears from ${hop.to}:${hop.port}`;
+      return `${hop.in} receives a response from ${hop.to}:${hop.port}`;
   }
 }
 
+export function lookupResult({ addresses }: HopStep & { step: 'dns' }): string {
+  return addresses ? addresses.join(', ') || 'no record' : 'name not found';
+}
+
 function publishedText({ by, port, to, toPort }: HopStep & { step: 'published-port' }): string {
-  switch (by) {
-    case 'docker-proxy':
-      return to === ''
-        ? `docker-proxy takes port ${port} and asks the container's ${toPort}`
-        : `docker-proxy on port ${port} connects to ${to}:${toPort}`;
-    case 'iptables':
-      return `iptables leads port ${port} on to ${to}:${toPort}`;
-    default:
-      return `port ${port} of the node: ${by} sends it to ${to}:${toPort}`;
-  }
+  const forwarder = by.startsWith('DOCKER') ? `the iptables chain ${by}` : by;
+  const target = to === '' ? `the container's port ${toPort}` : `${to}:${toPort}`;
+  return `${forwarder} forwards port ${port} to ${target}`;
 }

@@ -1,4 +1,4 @@
-/** The way to what answers at a published port: a tab in real mode, a page of our own in the simulated room. */
+/** A link to a published port. It opens a new tab in real mode, and the built-in browser in the simulator. */
 import type { MouseEvent, ReactNode } from 'react';
 import { Activity, Square } from 'lucide-react';
 import { currentMode, host } from '../state/cluster';
@@ -17,7 +17,7 @@ interface Props {
 
 export function PortLink({ node, port, children }: Props) {
   const address = useCluster((s) => s.screens[node]?.address);
-  const title = `Opens what answers at port ${port} of ${node}`;
+  const title = `Open port ${port} of ${node}`;
   if (currentMode() === 'simulated') {
     const open = (event: MouseEvent) => {
       event.stopPropagation();

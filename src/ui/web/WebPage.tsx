@@ -1,4 +1,4 @@
-/** What a machine serves at a published port, as a browser in the room would show it. */
+/** A small browser that shows the web page at a simulated node's published port. */
 import { ExternalLink, RotateCw, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { opensPalette } from '../state/page-keys';
@@ -19,28 +19,28 @@ const isMessage = (data: unknown): data is Message =>
   typeof data === 'object' && data !== null && 'to' in data && typeof data.to === 'string';
 
 export function WebPage({ opened }: { readonly opened: string }) {
-  const [wanted, go] = useState<Visit>({ address: opened });
+  const [target, go] = useState<Visit>({ address: opened });
   const [answer, setAnswer] = useState<WebAnswer>();
   const [typed, setTyped] = useState(opened);
   const frame = useRef<HTMLIFrameElement>(null);
 
   useEffect(() => {
-    let isLate = false;
-    void visit(wanted)
-      .catch((error: unknown) => ({ address: wanted.address, page: '', error: String(error) }))
+    let isStale = false;
+    void visit(target)
+      .catch((error: unknown) => ({ address: target.address, page: '', error: String(error) }))
       .then((got) => {
-        if (isLate) return;
+        if (isStale) return;
         setAnswer(got);
         setTyped(got.address);
       });
     return () => {
-      isLate = true;
+      isStale = true;
     };
-  }, [wanted]);
+  }, [target]);
   useEffect(() => {
-    const hear = ({ source, data }: MessageEvent<unknown>) => {
+    const onMessage = ({ source, data }: MessageEvent<unknown>) => {
       if (source !== frame.current?.contentWindow) return;
-      // A page may say so by itself; it takes the focus from nobody but its own reader.
+      // A page can forge this message, so accept it only while the frame has the focus.
       if (isKey(data) && document.activeElement === frame.current && opensPalette(data.key)) {
         setPalette(true);
       }
@@ -48,8 +48,8 @@ export function WebPage({ opened }: { readonly opened: string }) {
       const form = typeof data.form === 'string' ? data.form : undefined;
       go({ address: new URL(data.to, answer.address).href, form });
     };
-    addEventListener('message', hear);
-    return () => removeEventListener('message', hear);
+    addEventListener('message', onMessage);
+    return () => removeEventListener('message', onMessage);
   }, [answer]);
 
   return (
@@ -65,7 +65,7 @@ export function WebPage({ opened }: { readonly opened: string }) {
           go({ address: /^https?:/.test(typed) ? typed : `http://${typed}` });
         }}
       >
-        <button type="button" aria-label="Load again" onClick={() => go({ address: typed })}>
+        <button type="button" aria-label="Reload" onClick={() => go({ address: typed })}>
           <RotateCw size={14} aria-hidden />
         </button>
         <input
@@ -78,18 +78,18 @@ export function WebPage({ opened }: { readonly opened: string }) {
           <X size={15} aria-hidden />
         </button>
       </form>
-      {answer && <Answered answer={answer} frame={frame} />}
+      {answer && <Content answer={answer} frame={frame} />}
     </section>
   );
 }
 
-interface AnsweredProps {
+interface ContentProps {
   readonly answer: WebAnswer;
   readonly frame: RefObject<HTMLIFrameElement | null>;
 }
 
-/** The frame comes with its page, or it would show a white one first. */
-function Answered({ answer, frame }: AnsweredProps) {
+/** The frame is mounted only once its page has loaded, to avoid a white flash. */
+function Content({ answer, frame }: ContentProps) {
   if (answer.error !== '') {
     return (
       <p className="web-error" role="alert">
@@ -100,7 +100,7 @@ function Answered({ answer, frame }: AnsweredProps) {
   return (
     <iframe
       ref={frame}
-      title={`What answers at ${answer.address}`}
+      title={`Web page at ${answer.address}`}
       sandbox="allow-scripts allow-forms"
       srcDoc={answer.page}
     />

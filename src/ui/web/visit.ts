@@ -1,25 +1,24 @@
 /**
- * A browser in the simulated room: `curl` on a machine asks what a browser would ask, so each visit is a
- * request like any other, in the Request view too. What it gets is made ready for a frame that reaches
- * nothing else: styles, scripts and pictures of the same site are put into the page itself.
+ * Page loading for the simulated browser. It runs `curl` on a node, so every visit also appears in the Request
+ * panel. The frame has no network access, so the site's styles, scripts and images are inlined.
  */
 import { simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 
-/** An address in the room, as `http://node1:8080/path`. */
+/** A URL in the cluster, such as `http://node1:8080/path`. */
 export interface Visit {
   readonly address: string;
-  /** `a=1&b=2` of a form that was sent. */
+  /** The body of a submitted form, such as `a=1&b=2`. */
   readonly form?: string | undefined;
 }
 
 export interface WebAnswer {
-  /** Where redirects led to. */
+  /** The URL after redirects. */
   readonly address: string;
-  /** For the frame; '' if nobody answered. */
+  /** The HTML for the frame; '' if the request failed. */
   readonly page: string;
-  /** What curl said if nobody answered. */
+  /** The error message from curl, if the request failed. */
   readonly error: string;
 }
 
@@ -38,12 +37,12 @@ interface Answer {
   readonly error: string;
 }
 
-async function ask(url: URL, form?: string, encode = false): Promise<Answer> {
+async function curl(url: URL, form?: string, encode = false): Promise<Answer> {
   const cookies = [...(jar.get(url.host) ?? [])].map(([name, value]) => `${name}=${value}`);
   const given = cookies.length > 0 ? `-b ${quoted(cookies.join('; '))} ` : '';
   const sent = form === undefined ? '' : `--data-raw ${quoted(form)} `;
   const line = `curl -sS ${given}${sent}${encode ? '' : '-i '}${quoted(url.href)}${encode ? ' | base64 -w0' : ''}`;
-  const { stdout, stderr } = await simulated().exec({ node: visitorOf(url), command: line });
+  const { stdout, stderr } = await simulated().exec({ node: clientNodeFor(url), command: line });
   const end = encode ? 0 : stdout.indexOf('\r\n\r\n');
   const head = stdout.slice(0, Math.max(0, end)).split('\r\n');
   const headers = head.slice(1).map((one) => /^([^:]+): *(.*)$/.exec(one) ?? ['', '', '']);
@@ -63,25 +62,25 @@ async function ask(url: URL, form?: string, encode = false): Promise<Answer> {
   };
 }
 
-/** A machine that is visited asks itself; for the rest of the world, the one whose terminal is in front. */
-function visitorOf({ hostname }: URL): string {
-  const isMachine = useCluster.getState().nodes.some(({ name }) => name === hostname);
-  return isMachine ? hostname : usePage.getState().terminal;
+/** The node that runs curl: the visited node itself, or for other hosts, the node of the active terminal. */
+function clientNodeFor({ hostname }: URL): string {
+  const isNode = useCluster.getState().nodes.some(({ name }) => name === hostname);
+  return isNode ? hostname : usePage.getState().terminal;
 }
 
 export async function visit({ address, form }: Visit): Promise<WebAnswer> {
   let url = new URL(address);
-  let answer = await ask(url, form);
+  let answer = await curl(url, form);
   for (let i = 0; i < REDIRECTS_MAX && answer.status >= 300 && answer.location; i++) {
     url = new URL(answer.location, url);
-    answer = await ask(url);
+    answer = await curl(url);
   }
   const { body, type, error } = answer;
   if (error !== '') return { address: url.href, page: '', error };
   return { address: url.href, page: await framed(body, type, url), error: '' };
 }
 
-/** The page with all that it needs of its own site inside it. */
+/** Returns the page with its same-site resources inlined. */
 async function framed(body: string, type: string, url: URL): Promise<string> {
   const page = new DOMParser().parseFromString(body, 'text/html');
   if (!/html/.test(type)) {
@@ -103,17 +102,17 @@ async function embed(part: Element, site: URL): Promise<void> {
   if (url.host !== site.host) return part.remove();
   if (part.localName === 'img') {
     const type = url.pathname.endsWith('.svg') ? 'image/svg+xml' : 'image/png';
-    part.setAttribute('src', `data:${type};base64,${(await ask(url, undefined, true)).body}`);
+    part.setAttribute('src', `data:${type};base64,${(await curl(url, undefined, true)).body}`);
     return;
   }
   const own = part.ownerDocument.createElement(part.localName === 'link' ? 'style' : 'script');
-  own.textContent = (await ask(url)).body;
+  own.textContent = (await curl(url)).body;
   part.replaceWith(own);
 }
 
 const POLICY = "default-src 'unsafe-inline' data:; connect-src 'none'";
 
-/** Tells the page around the frame of links and forms, which lead nowhere from here, and of its own keys. */
+/** A script that forwards link clicks, form submissions and the search shortcut to the parent page. */
 const LISTEN = `
 addEventListener('keydown', (event) => {
   const { code, ctrlKey, shiftKey, metaKey, altKey } = event;

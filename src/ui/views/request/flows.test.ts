@@ -1,39 +1,75 @@
 import { expect, test } from 'vitest';
 import type { HopStep } from '../../../api';
-import { flowsOf, formatTime, lostOnTheWayTo, stretchesOf, targetOf } from './flows';
+import { flowsOf, formatTime, lostOnTheWayTo, targetOf } from './flows';
+import { pathOf } from './path';
+import { verdictOf } from './words';
 
 function hop(at: number, node: string, step: HopStep) {
   return { at, node, cause: 7, record: { kind: 'hop', flow: 'node1/1', ...step } as const };
 }
 
+const ID = 'abcdef0123456789';
+const TASK = {
+  Id: ID,
+  Names: [`/web.1.${'x'.repeat(25)}`],
+  Labels: { 'com.docker.swarm.task.id': 'x' },
+};
+const NODES = {
+  node1: { address: '192.168.0.11', containers: [] },
+  node3: { address: '192.168.0.13', containers: [TASK] },
+};
+const HEALTHY = { nodes: [], links: [] };
 const SERVED = { in: 'web.1', to: '10.0.0.7', port: 80 };
 const TIMEOUT = { in: 'node1', to: '127.0.0.1', port: 80 };
-const WAY = [
+const HOPS = [
   hop(0, 'node1', { step: 'connect', in: 'node1', program: 'curl', to: '127.0.0.1', port: 80 }),
   hop(20, 'node1', { step: 'ipvs', service: 'web', to: '10.0.0.7', of: 5 }),
   hop(30, 'node1', { step: 'vxlan', vni: 4096, via: '192.168.0.13', to: '10.0.0.7' }),
-  hop(400, 'node3', { step: 'accept', ...SERVED, from: '10.0.0.2', container: 'abc' }),
+  hop(400, 'node3', { step: 'accept', ...SERVED, from: '10.0.0.2', container: ID }),
   hop(900, 'node1', { step: 'answer', in: 'node1', to: '127.0.0.1', port: 80 }),
 ];
 
-test('hops become a way from machine to machine', () => {
-  const flow = flowsOf(WAY)[0]!;
+test('groups hops into a path from node to node', () => {
+  const flow = flowsOf(HOPS)[0]!;
   expect(flow.outcome).toBe('answered');
   expect(targetOf(flow)).toBe('127.0.0.1:80');
-  expect(stretchesOf(flow).map((s) => [s.node, s.hops.length, s.container])).toEqual([
-    ['node1', 3, ''],
-    ['node3', 1, 'abc'],
-  ]);
+  const request = pathOf(flow, NODES);
+  expect(request).toMatchObject({ nodes: ['node1', 'node3'], from: undefined, failure: undefined });
+  expect(request.to).toEqual({ node: 'node3', id: ID, name: 'web.1', isTask: true });
+  expect(verdictOf(request, HEALTHY).title).toBe('Answered by web.1 on node3');
 });
 
-test('a request without an answer was lost on its way to the next node', () => {
-  const lost = [...WAY.slice(0, 3), hop(3_000_000, 'node1', { ...TIMEOUT, step: 'timeout' })];
+test('finds the address that a timed-out request was last sent to', () => {
+  const lost = [...HOPS.slice(0, 3), hop(3_000_000, 'node1', { ...TIMEOUT, step: 'timeout' })];
   expect(lostOnTheWayTo(flowsOf(lost)[0]!)).toBe('192.168.0.13');
-  const local = [WAY[0]!, hop(3_000_000, 'node1', { ...TIMEOUT, step: 'timeout' })];
+  const local = [HOPS[0]!, hop(3_000_000, 'node1', { ...TIMEOUT, step: 'timeout' })];
   expect(lostOnTheWayTo(flowsOf(local)[0]!)).toBe('127.0.0.1');
-  expect(lostOnTheWayTo(flowsOf(WAY)[0]!)).toBe('');
+  expect(lostOnTheWayTo(flowsOf(HOPS)[0]!)).toBe('');
 });
 
-test('times have units', () => {
+test('formats times with units', () => {
   expect([20, 1900, 3_000_000].map(formatTime)).toEqual(['20 µs', '1.9 ms', '3.0 s']);
+});
+
+test('names the failing hop and the reason', () => {
+  const explain = (hops: typeof HOPS, faults: Parameters<typeof verdictOf>[1] = HEALTHY) => {
+    const request = pathOf(flowsOf(hops)[0]!, NODES);
+    const { title, reason } = verdictOf(request, faults);
+    return `${request.failure?.hop} ${title}: ${reason}`;
+  };
+  const lost = [...HOPS.slice(0, 3), hop(3_000_000, 'node1', { ...TIMEOUT, step: 'timeout' })];
+  expect(explain(lost, { nodes: [], links: [{ from: 'node1', to: 'node3', cut: true }] })).toBe(
+    '3 Timed out: node1 sent the request to node3, but that link is cut.',
+  );
+  const bridge = { bridge: 'br0', to: '10.0.0.7', into: 'web.1', container: ID };
+  const refusal = hop(500, 'node3', { step: 'refused', why: 'no-listener', ...SERVED });
+  expect(
+    explain([...HOPS.slice(0, 3), hop(400, 'node3', { step: 'bridge', ...bridge }), refusal]),
+  ).toBe(
+    '4 Connection refused: The request reached web.1 on node3, but nothing is listening on port 80.',
+  );
+  const lookup = { in: 'node1', server: '127.0.0.11', name: 'db', addresses: undefined };
+  expect(explain([hop(0, 'node1', { step: 'dns', ...lookup })])).toBe(
+    "0 Name not found: The DNS server at 127.0.0.11 doesn't know db.",
+  );
 });

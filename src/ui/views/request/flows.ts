@@ -1,17 +1,8 @@
-/** Hops put together into the connections that they belong to, newest first. */
+/** Hops grouped by the connection (flow) that they belong to, newest first. */
 import type { HopRecord } from '../../../api';
 import type { XrayEvent } from '../../../host';
-import { hopText } from '../../state/hop-words';
 
 export type Hop = HopRecord & { readonly at: number; readonly node: string };
-
-/** A stretch of the way on one machine. */
-export interface Stretch {
-  readonly node: string;
-  readonly hops: readonly Hop[];
-  /** Container that was reached there, '' for none. */
-  readonly container: string;
-}
 
 export interface Flow {
   readonly flow: string;
@@ -21,7 +12,7 @@ export interface Flow {
   readonly hops: readonly Hop[];
 }
 
-/** So many connections are kept in sight. */
+/** The maximum number of connections to list. */
 const SHOWN = 30;
 
 export function flowsOf(events: readonly XrayEvent[]): readonly Flow[] {
@@ -51,29 +42,13 @@ function flowOf(flow: string, events: readonly XrayEvent[]): Flow {
     flow,
     at: first.at,
     cause: sorted[0]!.cause,
-    // A mesh that tried a dead address and then another one has answered after all.
+    // A client may try a dead address first, and then succeed with another one.
     outcome: answered ? 'answered' : (failed ?? 'under way'),
     hops,
   };
 }
 
-/** The way there, machine by machine; the answer comes back the same way and is left out. */
-export function stretchesOf(flow: Flow): readonly Stretch[] {
-  const stretches: { node: string; hops: Hop[]; container: string }[] = [];
-  for (const hop of flow.hops) {
-    if (hop.step === 'answer') continue;
-    let last = stretches.at(-1);
-    if (last?.node !== hop.node) {
-      last = { node: hop.node, hops: [], container: '' };
-      stretches.push(last);
-    }
-    last.hops.push(hop);
-    if ('container' in hop) last.container = hop.container ?? last.container;
-  }
-  return stretches;
-}
-
-/** Address of the node for which a request left the last one that saw it; '' if it got stuck on one. */
+/** The address that a timed-out request was last sent to; '' if it never left its node. */
 export function lostOnTheWayTo(flow: Flow): string {
   if (flow.outcome !== 'no answer') return '';
   const last = flow.hops.findLast((hop) => hop.step !== 'timeout');
@@ -81,10 +56,13 @@ export function lostOnTheWayTo(flow: Flow): string {
   return last?.step === 'connect' && /^[\d.]+$/.test(last.to) ? last.to : '';
 }
 
-/** "localhost:80"; what happened first if no connection was opened, or its beginning is forgotten. */
-export function targetOf(flow: Flow): string {
-  const first = flow.hops[0]!;
-  return first.step === 'connect' ? `${first.to}:${first.port}` : hopText(first);
+/** The request's destination, such as "localhost:80", or the name of a DNS lookup. */
+export function targetOf({ hops }: Flow): string {
+  const name = hops.find((hop) => hop.step === 'dns')?.name;
+  const connect = hops.find((hop) => hop.step === 'connect');
+  if (connect) return `${name ?? connect.to}:${connect.port}`;
+  // The first hops of an old request may have been dropped.
+  return name ?? hops.find((hop) => 'to' in hop)?.to ?? 'unknown';
 }
 
 /** "820 µs", "1.9 ms", "3.0 s" */
