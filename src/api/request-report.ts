@@ -29,6 +29,19 @@ export interface RequestSecond extends RequestCounts {
   readonly firstFailure?: RequestFailure;
 }
 
+/** The path of one finished request, as far as it got. */
+export interface RequestPath {
+  /** When the request finished, in virtual microseconds. */
+  readonly at: number;
+  /** The node that the client sent the request to. */
+  readonly entry: string;
+  /** The node that the request was forwarded to; the entry node if it wasn't forwarded. */
+  readonly node: string;
+  /** The name of the task or container that the request reached. */
+  readonly container: string | undefined;
+  readonly failure: FailureReason | undefined;
+}
+
 /** The counts are totals since the traffic started or was reset. */
 export interface RequestReport extends RequestCounts {
   readonly port: number;
@@ -36,6 +49,8 @@ export interface RequestReport extends RequestCounts {
   readonly rate: number;
   /** Per-second request counts for the most recent seconds that had any requests, oldest first. */
   readonly seconds: readonly RequestSecond[];
+  /** The paths of the most recent requests, oldest first. Absent if the cluster doesn't trace them. */
+  readonly recent?: readonly RequestPath[];
 }
 
 export function sumOfCounts(counts: Readonly<Record<string, number>> = {}): number {

@@ -40,7 +40,7 @@ test('requests reach the tasks through the routing mesh, and close their connect
   const cluster = withTraffic('80 10', 3);
   expect(run(cluster, 'chaos traffic stop')).toMatch(/^traffic to port 80 is stopped\nanswered: /);
   cluster.runFor(SECOND_US);
-  const { answered, failed, rate, seconds } = cluster.requests()!;
+  const { answered, failed, rate, seconds, recent = [] } = cluster.requests()!;
   const log = run(cluster, 'docker service logs web 2>&1');
   const logged = log.split('\n').filter((line) => line.includes('chaos-traffic'));
   expect({ answered, failed, rate }).toEqual({
@@ -50,6 +50,9 @@ test('requests reach the tasks through the routing mesh, and close their connect
   });
   expect(new Set(logged.map((line) => line.slice(0, 5))).size).toBe(3);
   expect(seconds[1]!.answered).toEqual({ 'nginx:1.24': 10 });
+  const reached = new Set(recent.map(({ container }) => container));
+  expect(reached).toEqual(new Set(['web.1', 'web.2', 'web.3']));
+  expect(recent.some(({ entry, node }) => entry !== node)).toBe(true);
   expect(run(cluster, 'docker exec $(docker ps -q) cat /proc/net/tcp').trim()).not.toMatch(/ 01 /);
   expect(cluster.takeXray().filter(({ record }) => record.kind === 'hop')).toEqual([]);
   cluster.chaos('traffic reset');

@@ -123,7 +123,8 @@ export class Clients implements Wire {
     const { answered, failed } = tally.totals;
     if (last?.rate === rate && last.answered === answered && last.failed === failed) return last;
     const seconds = Object.freeze([...tally.seconds]);
-    return (this.lastReport = Object.freeze({ port, rate, answered, failed, seconds }));
+    const recent = Object.freeze([...tally.recent]);
+    return (this.lastReport = Object.freeze({ port, rate, answered, failed, seconds, recent }));
   }
 
   // --- for the simulation loop

@@ -118,6 +118,7 @@ export class Request {
     const { trail, wire, reader } = this;
     const outcome = reason ? trail.failure(wire.now, reason, reader.head?.status) : trail.image;
     this.tally.add(this.sentAt, outcome);
+    this.tally.addPath(trail.path(wire.now, reason));
   }
 
   private send(segment: Segment): void {

@@ -1,8 +1,9 @@
 /** Request counts: totals, and a bounded history with one entry per second of virtual time. */
 import { SECOND_US, deepFreeze } from '../../../lib/base';
-import type { RequestCounts, RequestFailure, RequestSecond } from '../../../api';
+import type { RequestCounts, RequestFailure, RequestPath, RequestSecond } from '../../../api';
 
 const MAX_SECONDS = 300;
+const MAX_PATHS = 24;
 /** The maximum number of images that get their own response count. Any further images share one count. */
 const MAX_IMAGES = 50;
 const OTHER_IMAGES = 'other images';
@@ -17,6 +18,12 @@ export class Tally {
   totals: RequestCounts = deepFreeze({ answered: {}, failed: {} });
   /** Request counts for each second. The entries are immutable, so snapshots can share them. */
   readonly seconds: RequestSecond[] = [];
+  /** The paths of the most recent requests, which the page draws. */
+  readonly recent: RequestPath[] = [];
+
+  addPath(path: RequestPath): void {
+    if (this.recent.push(Object.freeze(path)) > MAX_PATHS) this.recent.shift();
+  }
 
   add(sentAt: number, given: Outcome): void {
     const outcome = typeof given === 'string' ? this.imageKey(given) : given;

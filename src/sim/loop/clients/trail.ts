@@ -2,7 +2,7 @@
  * The path of one request through the cluster, assembled from the routing steps that the nodes report, and an
  * explanation if the request fails.
  */
-import type { FailureReason, HopStep, RequestFailure } from '../../../api';
+import type { FailureReason, HopStep, RequestFailure, RequestPath } from '../../../api';
 
 /**
  * The name that is reported instead of an image when the server isn't in a container's network namespace, as
@@ -41,6 +41,13 @@ export class Trail {
       this.isAccepted = true;
       this.image = hop.image?.replace(/@sha256:.*/, '') ?? HOST_NETWORK;
     }
+  }
+
+  path(at: number, failure: FailureReason | undefined): RequestPath {
+    const { entry, container, task } = this;
+    if (this.isEntryDown) return { at, entry, node: entry, container: undefined, failure };
+    const node = container?.node ?? task?.node ?? entry;
+    return { at, entry, node, container: container?.name, failure };
   }
 
   /** `status` is the HTTP status of a `5xx` failure. */
