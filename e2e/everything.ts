@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { type } from './terminal';
 import { VIEWS, openView } from './views';
+import { chooseFromMenu } from './menu';
 
 /** Opens every lazy-loaded part of the page. */
 export async function pressEverything(page: Page): Promise<void> {
@@ -16,15 +17,15 @@ export async function pressEverything(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Help', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'Breaking things' })).toBeVisible();
+  await chooseFromMenu(page, 'Help');
+  await expect(page.getByRole('heading', { name: 'Inject faults' })).toBeVisible();
   const opening = page.waitForEvent('popup');
-  await page.getByRole('link', { name: 'Licences' }).click();
+  await page.getByRole('link', { name: 'Third-party licenses' }).click();
   const notices = await opening;
   await expect(notices.locator('body')).toContainText('react-dom');
   await notices.close();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /^Commands/ }).click();
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
   await expect(page.getByRole('option', { name: /crash/i }).first()).toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'Failures' }).click();
@@ -32,7 +33,7 @@ export async function pressEverything(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Edit a file' }).click();
   await expect(page.locator('.editor')).toBeVisible();
   await page.getByRole('button', { name: 'Edit a file' }).click();
-  await page.getByRole('button', { name: 'My runs', exact: true }).click();
+  await chooseFromMenu(page, 'My runs');
   await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText(
     'saved automatically in this browser',
   );

@@ -5,6 +5,7 @@ import { listenToCluster, plantFaults, plantScreen } from './faults';
 import { enter, front, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
 import { openView } from './views';
+import { chooseFromMenu } from './menu';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;
@@ -91,7 +92,7 @@ test('takes screenshots of internal errors', inThird(0), async ({ page }) => {
 
 async function crash(page: Page): Promise<void> {
   await page.keyboard.press('Control+Shift+K');
-  await expect(page.getByRole('combobox', { name: 'Commands' })).toBeFocused();
+  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused();
   await page.keyboard.type('crash: node2');
   await page.keyboard.press('Enter');
   await expect(page.locator('.machine[data-power="off"]')).toContainText('node2');
@@ -125,7 +126,7 @@ test('a lazy chunk that fails to load shows an error in its place, and loads onc
   await openView(page, 'Raft');
   const view = page.getByRole('tabpanel', { name: 'Raft' }).locator('.boundary');
   await expect(view).toContainText('The Raft view could not be fetched');
-  await page.getByRole('button', { name: 'Help' }).click();
+  await chooseFromMenu(page, 'Help');
   const help = page.locator('.boundary.bar-panel');
   await expect(help).toContainText('The help could not be fetched');
   await page.screenshot({ path: 'test-results/fault-fetch.png' });
@@ -134,7 +135,7 @@ test('a lazy chunk that fails to load shows an error in its place, and loads onc
   await type(page, 'node1', 'echo goes on', /\ngoes on\n/);
   await page.unroute(code);
   await help.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByRole('heading', { name: 'Breaking things' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Inject faults' })).toBeVisible();
   await view.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('.boundary')).toHaveCount(0);
   await expect(page.getByRole('tabpanel', { name: 'Raft' })).not.toBeEmpty();

@@ -8,6 +8,7 @@ import { expect, test } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
 import { openPage, prompt, shows, type } from './terminal';
 import { FULL_ONLY } from './thirds';
+import { chooseFromMenu } from './menu';
 
 const GOLDEN = join(import.meta.dirname, 'golden/332bc3f9');
 const read = (file: string) => readFileSync(join(GOLDEN, file), 'utf8');
@@ -57,14 +58,14 @@ test.describe('332bc3f9', FULL_ONLY, () => {
     await openPage(page, '/');
     await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible(REPLAY);
     await shows(page, '5040 notes/big.txt');
-    await page.getByRole('button', { name: 'My runs', exact: true }).click();
+    await chooseFromMenu(page, 'My runs');
     await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('Monday <b>Zoë</b>');
   });
 
   test('an exported run is imported', async ({ page }) => {
     await openPage(page, '/?nodes=1');
     await prompt(page);
-    await page.getByRole('button', { name: 'My runs', exact: true }).click();
+    await chooseFromMenu(page, 'My runs');
     await page
       .getByLabel('Import', { exact: true })
       .setInputFiles(join(GOLDEN, 'browser/my-runs-export.txt'));

@@ -61,7 +61,7 @@ test(
         await device.send('Emulation.setDeviceMetricsOverride', metrics);
         const name = `${fullWidth}x${fullHeight} at ${zoom}00 %`;
         if (width <= 720) {
-          for (const button of ['Share', 'Help', 'Guide', 'Terminal'])
+          for (const button of ['Share', 'Menu', 'Guide', 'Terminal'])
             await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
               ratio: 0.9,
             });
@@ -133,13 +133,13 @@ test('the command palette gets the first keystroke, wherever the focus is', asyn
   await prompt(page);
   // The command palette's code hasn't loaded yet, but the typed characters aren't lost.
   await page.keyboard.press('Control+Shift+K');
-  await page.keyboard.type('chan');
-  await expect(page.getByRole('textbox', { name: 'Commands' })).toHaveValue('chan');
+  await page.keyboard.type('swit');
+  await expect(page.getByRole('textbox', { name: 'Search' })).toHaveValue('swit');
   bring();
-  const field = page.getByRole('combobox', { name: 'Commands' });
-  await expect(field).toHaveValue('chan');
-  await page.keyboard.type('ge to');
-  await expect(field).toHaveValue('change to');
+  const field = page.getByRole('combobox', { name: 'Search' });
+  await expect(field).toHaveValue('swit');
+  await page.keyboard.type('ch to');
+  await expect(field).toHaveValue('switch to');
   await page.keyboard.press('Escape');
   await enter(page, 'edit notes');
   await shows(page, /\[node1\] ~ # edit notes\n/);

@@ -4,6 +4,7 @@ import { accessible } from './accessible';
 import { front, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
 import { openView } from './views';
+import { chooseFromMenu } from './menu';
 
 interface TabState {
   readonly drydock?: { readonly id: string };
@@ -49,7 +50,7 @@ test(
     await later.getByRole('button', { name: 'Start a new run' }).click();
     await shows(later, /^\[node1\] ~ # ?$/);
 
-    await later.getByRole('button', { name: 'My runs' }).click();
+    await chooseFromMenu(later, 'My runs');
     await accessible(later);
     const runs = later.getByRole('dialog', { name: 'My runs' });
     await runs.getByRole('button', { name: 'Rename docker swarm init' }).click();
@@ -100,7 +101,7 @@ test(
     }, address);
     await other.dispatchEvent('body', 'drop', { dataTransfer: data });
     await expect.poll(() => keptRun(other)).not.toBe(theirs);
-    await other.getByRole('button', { name: 'My runs' }).click();
+    await chooseFromMenu(other, 'My runs');
     await expect(other.getByRole('dialog', { name: 'My runs' }).getByRole('listitem')).toHaveCount(
       3,
     );
@@ -191,7 +192,7 @@ test("closed or failing storage loses nothing and isn't reported as full", async
 
   await page.evaluate(() => (window as Faults).connection!.close());
   await type(page, 'node1', 'echo two >> work; wc -w work', '2 work');
-  await page.getByRole('button', { name: 'My runs' }).click();
+  await chooseFromMenu(page, 'My runs');
   await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('Open now');
   await expect(page.getByRole('note')).toContainText('may delete your runs');
   await page.keyboard.press('Escape');
@@ -214,7 +215,7 @@ test('the simulation pauses after an hour of inactivity', async ({ page }) => {
   await expect(page.getByText('Paused after an hour')).toBeHidden();
   await page.clock.fastForward('00:02:00');
   await expect(page.getByText('Paused after an hour of inactivity')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Resume time' })).toBeVisible();
   await page.getByRole('button', { name: 'Keep it running' }).click();
   await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
   await page.clock.fastForward('02:00:00');

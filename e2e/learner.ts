@@ -201,8 +201,11 @@ export class Learner {
    */
   private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
     if (isDeepStrictEqual(await look(), wanted)) return;
-    const pace = (label: string) =>
-      this.page.locator(`.bar-speed:text-is("${label}")`).dispatchEvent('click');
+    const pace = async (label: string) => {
+      await this.page.locator('.bar-speed').dispatchEvent('click');
+      const item = this.page.locator('.popup-menu button', { hasText: new RegExp(`^${label}`) });
+      await item.dispatchEvent('click');
+    };
     await pace(speed);
     await expect
       .poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] })

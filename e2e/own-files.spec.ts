@@ -10,6 +10,7 @@ import { writeTar } from '../src/lib/go-compat';
 import { accessible } from './accessible';
 import { drop } from './folder-drop';
 import { openPage, prompt, speed, type } from './terminal';
+import { chooseFromMenu } from './menu';
 
 const ONE = '/?nodes=1';
 const META = { type: 'file', mode: 0o644, uid: 0, gid: 0, mtimeSeconds: 0 } as const;
@@ -79,7 +80,7 @@ test('a run that is too large for a link is shared as a file, which opens', asyn
   const text = String(await downloadBy(page.getByRole('button', { name: 'Save as a file' })));
   await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: 'My runs', exact: true }).click();
+  await chooseFromMenu(page, 'My runs');
   const runs = page.getByRole('dialog', { name: 'My runs' });
   const importText = (content: string) => {
     const buffer = Buffer.from(`\ufeff${content}\r\n`, 'utf16le');

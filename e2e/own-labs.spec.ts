@@ -62,7 +62,7 @@ const guide = (page: Page) => page.getByRole('region', { name: 'Step' });
 
 async function solve(page: Page): Promise<void> {
   const step = guide(page);
-  await expect(page.getByText('One machine, simulated')).toBeVisible();
+  await expect(page.getByText('1 node, simulated')).toBeVisible();
   await expect(step).toContainText('[spy] Read on (https://elsewhere.test/) <img src=x>');
   await expect(step.locator('img, a')).toHaveCount(0);
   await expect(page.getByText('The lab prepares its machines.')).toHaveCount(0);
@@ -115,7 +115,7 @@ test('a lab and a catalog load from another URL', async ({ page }) => {
   );
   await page.getByRole('button', { name: 'Leave it' }).click();
   await expect(page.getByRole('heading', { name: 'Make the first manager' })).toBeVisible();
-  await expect(page.getByText('3 machines, simulated')).toBeVisible();
+  await expect(page.getByText('3 nodes, simulated')).toBeVisible();
 });
 
 test('a dropped lab is stored in the URL', async ({ page }) => {

@@ -7,6 +7,7 @@ import { accessible } from './accessible';
 import { enter, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
 import { focusButton, openView } from './views';
+import { chooseFromMenu } from './menu';
 
 const SIZES = [
   ['desk', 1440, 900],
@@ -25,7 +26,7 @@ test('first visit at every size, both themes', inThird(2), async ({ page }) => {
     await expect(page.getByText('press Run in the guide')).toBeVisible();
     await expect(page.locator('.machine')).toHaveCount(3);
     for (const theme of THEMES) {
-      await page.getByRole('button', { name: new RegExp(theme, 'i') }).click();
+      await chooseFromMenu(page, `Switch to ${theme} theme`);
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
       await accessible(page);
       await page.screenshot({ path: `test-results/first-${size}-${theme}.png` });
@@ -63,13 +64,13 @@ test('the page works without a mouse', async ({ page }) => {
   await page.keyboard.press('F6');
   await expect(page.locator('.xterm-helper-textarea')).not.toBeFocused();
   await page.keyboard.press('Control+Shift+K');
-  await expect(page.getByRole('combobox', { name: 'Commands' })).toBeFocused();
+  await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused();
   await page.keyboard.type('crash: node3');
   await page.keyboard.press('Enter');
   await expect(page.locator('.machine[data-power="off"]')).toContainText('node3');
   await expect(page.locator('.because')).toContainText('chaos crash node3');
   await page.keyboard.press('Control+Shift+K');
-  await page.keyboard.type('change to');
+  await page.keyboard.type('switch to');
   await page.keyboard.press('Enter');
   await expect(page.locator('html')).toHaveAttribute('data-theme', /dark|light/);
 });

@@ -46,7 +46,7 @@ test('a URL in a terminal opens inside the cluster', async ({ page, context }) =
   // The page's keyboard shortcuts also work inside the frame.
   await page.frameLocator('.web iframe').locator('h1').click();
   await page.keyboard.press('Control+Shift+K');
-  const commands = page.getByRole('combobox', { name: 'Commands' });
+  const commands = page.getByRole('combobox', { name: 'Search' });
   await expect(commands).toBeFocused();
   await page.keyboard.type('raft');
   await expect(commands).toHaveValue('raft');

@@ -5,6 +5,7 @@
 import { expect, test, type WebSocketRoute } from '@playwright/test';
 import { mockBackend } from './mock-backend';
 import { enter, openPage, prompt } from './terminal';
+import { chooseFromMenu } from './menu';
 
 const F = '```';
 const LAB = `---
@@ -35,7 +36,7 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
   await expect(guide.getByRole('note')).toContainText(/your real machines.*from-a-check/s);
   // Presentation mode doesn't offer this lab, because the presenter's remote would then run commands that
   // nobody has reviewed.
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await chooseFromMenu(page, 'Present on the stage');
   await expect(page.getByRole('button', { name: 'Show the current cluster' })).toBeVisible();
   await expect(page.locator('.stage-lab')).toHaveCount(0);
   await page.getByRole('button', { name: 'Show the current cluster' }).click();
@@ -62,7 +63,7 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
 test("the stage prepares real nodes and types into them, and can't go back", async ({ page }) => {
   const heard = await mockBackend(page, 1);
   await openPage(page, '/?nodes=1&lab=02-images-in-layers');
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await chooseFromMenu(page, 'Present on the stage');
   const programme = page.getByRole('navigation', { name: 'What to show' });
   await expect(programme.getByRole('button', { name: /Each layer only once/ })).toBeFocused();
   await expect(programme.getByRole('heading')).toHaveText(['Step by step']);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { startSwarm, type SwarmOptions } from '../src/bin/testing';
 import { openPage, prompt, type } from './terminal';
+import { chooseFromMenu } from './menu';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-tests-'));
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -42,10 +43,10 @@ test('a run saved by a test resumes and opens in the page', async ({ page }) => 
 
   await openPage(page);
   await prompt(page);
-  await page.getByRole('button', { name: 'My runs', exact: true }).click();
+  await chooseFromMenu(page, 'My runs');
   await page.getByLabel('Import').setInputFiles(file);
   await page.getByRole('button', { name: 'first', exact: true }).click();
-  await page.getByRole('button', { name: 'Let time run' }).click();
+  await page.getByRole('button', { name: 'Resume time' }).click();
   await type(page, 'node2', nodes, stdout.trim().split('\n')[1]);
 });
 

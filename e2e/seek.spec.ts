@@ -13,17 +13,21 @@ test('seeks back, branches, returns and shares the run', inThird(2), async ({ pa
   await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
   await expect(page.locator('.machine')).toContainText(['web.1', '', '']);
 
-  await page.getByRole('button', { name: 'Back to before your last command' }).click();
-  await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
+  await page.getByRole('button', { name: 'Rewind to before your last command' }).click();
+  await expect(page.getByRole('button', { name: 'Resume time' })).toBeVisible();
   await expect(page.locator('.machine').first()).not.toContainText('web.1');
+  await page.getByRole('button', { name: 'Timeline' }).click();
+  await expect(page.getByRole('slider', { name: 'Timeline' })).toContainText('service create');
   await accessible(page);
+  await page.getByRole('button', { name: 'Timeline' }).click();
   await shows(page, /# docker service create -d --name web nginx$/);
   await page.keyboard.press('Control+c');
   await prompt(page);
   await type(page, 'node1', 'docker service create -d --name other redis', /\n\w{25}\n/);
   await expect(page.locator('.machine').first()).toContainText('other.1');
 
-  await page.getByRole('button', { name: 'Way 1' }).click();
+  await page.getByRole('button', { name: 'Branches' }).click();
+  await page.getByRole('menuitem', { name: 'Branch 1' }).click();
   await expect(page.locator('.machine').first()).toContainText('web.1');
   await expect(page.locator('.machine').first()).not.toContainText('other.1');
 

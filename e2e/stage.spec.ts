@@ -8,6 +8,7 @@ import type { DrydockCluster } from '../src/ui/embed/embed-api';
 import { accessible } from './accessible';
 import { openPage, shows } from './terminal';
 import { inThird } from './thirds';
+import { chooseFromMenu } from './menu';
 
 const TALK = `# One machine
 
@@ -74,7 +75,7 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
 
 test('a remote steps through a lab on the stage, and back', async ({ page }) => {
   await openPage(page, './?lab=01-first-container');
-  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await chooseFromMenu(page, 'Present on the stage');
   await expect(page.getByRole('button', { name: /Your first container/ })).toBeFocused();
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
   await press(page, 'PageDown');

@@ -106,5 +106,6 @@ export async function fillEditor(page: Page, text: string): Promise<void> {
 
 /** Sets the simulation speed. */
 export async function speed(page: Page, label: '1×' | '10×' | 'max'): Promise<void> {
-  await page.getByRole('button', { name: label, exact: true }).click();
+  await page.getByRole('button', { name: /^Speed/ }).click();
+  await page.getByRole('menuitemradio', { name: new RegExp(`^${label}`) }).click();
 }

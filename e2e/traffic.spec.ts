@@ -18,7 +18,7 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
     .nth(1)
     .click();
   await expect(strip.getByRole('status')).toContainText('went to node1, which is down');
-  await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Resume time' })).toBeVisible();
   await accessible(page);
   for (const size of SIZES.toReversed()) {
     await page.setViewportSize(size);

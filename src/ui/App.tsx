@@ -1,20 +1,15 @@
-/** The page's frame: bar, guide, canvas, terminals, inspector, timeline (visual guide, "Layout"). */
-import { useEffect, useRef, type ComponentType } from 'react';
-import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels';
+/** The page's frame: the top bar, notices, the desktop or phone layout, and dialogs. */
+import { useEffect, type ComponentType } from 'react';
 import './App.css';
 import { DropTarget } from './archive/DropTarget';
 import { TopBar } from './bar/TopBar';
-import { Canvas } from './canvas/Canvas';
-import { First } from './canvas/First';
 import { Boundary } from './faults/Boundary';
 import { FaultLine } from './faults/FaultLine';
 import { fetchParts, lazyPart } from './faults/lazy-part';
-import { Guide } from './guide/Guide';
-import { LazyInspector } from './inspector/LazyInspector';
 import { Palette, PaletteList } from './palette/Palette';
 import { UpdateLine } from './offline/UpdateLine';
 import { keepPage } from './offline/updates';
-import { PaneSeparator } from './panes/PaneSeparator';
+import { Desktop } from './panes/Desktop';
 import { Cards } from './phone/Cards';
 import { useIsPhone } from './phone/use-is-phone';
 import { currentMode, host } from './state/cluster';
@@ -26,11 +21,9 @@ import { RunMachines } from './share/RunMachines';
 import { StallNotice, WaitingNote, WayBack } from './share/StallNotice';
 import { RunLine } from './runs/RunLine';
 import { usePageKeys } from './state/page-keys';
-import { TerminalPanel } from './terminal/TerminalPanel';
-import { Timeline } from './timeline/Timeline';
 
-/** The palette's commands come once the page stands still. */
-const PALETTE_AFTER_MS = 2500;
+/** Lazy-loaded code is prefetched after this delay, once the page has settled. */
+const PREFETCH_AFTER_MS = 2500;
 const Help = lazyPart(() => import('./help/Help').then((m) => m.Help));
 const Classroom = lazyPart(() => import('./classroom/Classroom').then((m) => m.Classroom));
 const LabMap = lazyPart(() => import('./map/LabMap').then((m) => m.LabMap));
@@ -45,7 +38,10 @@ function Notice({ text }: { readonly text: string }) {
     <p className="app-notice" role="status">
       {text}
       {saves && (
-        <a href={aboutCluster('/files')} title="The home folders of all nodes, in one archive">
+        <a
+          href={aboutCluster('/files')}
+          title="Download the home directories of all nodes as one archive"
+        >
           Save my files
         </a>
       )}
@@ -68,12 +64,12 @@ export function App() {
   const phone = useIsPhone();
   usePageKeys();
   useEffect(() => {
-    const timer = setTimeout(() => void PaletteList.fetch(), PALETTE_AFTER_MS);
+    const timer = setTimeout(() => void PaletteList.fetch(), PREFETCH_AFTER_MS);
     return () => clearTimeout(timer);
   }, []);
   useEffect(() => {
     if (!ready) return;
-    const timer = setTimeout(() => void fetchParts().then(keepPage), PALETTE_AFTER_MS);
+    const timer = setTimeout(() => void fetchParts().then(keepPage), PREFETCH_AFTER_MS);
     return () => clearTimeout(timer);
   }, [ready]);
   return (
@@ -87,13 +83,8 @@ export function App() {
           <Stage />
         </Boundary>
       )}
-      {!stageOpen && (phone ? <Cards /> : <Desk />)}
+      {!stageOpen && (phone ? <Cards /> : <Desktop />)}
       <FaultLine />
-      {!phone && !stageOpen && (
-        <Boundary name="The timeline">
-          <Timeline />
-        </Boundary>
-      )}
       <RunMachines />
       <div className="app-corner">
         {failure === undefined && <WaitingNote />}
@@ -101,12 +92,12 @@ export function App() {
         <UpdateLine />
         <DropTarget />
       </div>
-      <Overlay name="The command palette" open={paletteOpen} Part={Palette} />
+      <Overlay name="The search dialog" open={paletteOpen} Part={Palette} />
       <Overlay name="The help" open={helpOpen} Part={Help} />
-      <Overlay name="The sharing of runs" open={shareOpen} Part={Share} />
+      <Overlay name="The Share dialog" open={shareOpen} Part={Share} />
       <Overlay name="The list of runs" open={runsOpen} Part={MyRuns} />
-      <Overlay name="The map of the labs" open={mapOpen} Part={LabMap} />
-      <Overlay name="The class" open={classOpen} Part={Classroom} />
+      <Overlay name="The list of labs" open={mapOpen} Part={LabMap} />
+      <Overlay name="The class list" open={classOpen} Part={Classroom} />
     </div>
   );
 }
@@ -117,7 +108,7 @@ interface OverlayProps {
   readonly Part: ComponentType;
 }
 
-/** What lies over the page while it is open, and is drawn anew when it is opened again. */
+/** A dialog with its own error boundary. It is mounted only while it is open. */
 function Overlay({ name, open, Part }: OverlayProps) {
   if (!open) return null;
   return (
@@ -127,43 +118,13 @@ function Overlay({ name, open, Part }: OverlayProps) {
   );
 }
 
-function Desk() {
-  const group = useRef<GroupImperativeHandle>(null);
-  return (
-    <main className="app-middle">
-      <Boundary name="The guide">
-        <Guide />
-      </Boundary>
-      <div className="app-centre">
-        <Group orientation="vertical" groupRef={group}>
-          <Panel defaultSize="72%" minSize="15%" className="app-canvas">
-            <Canvas first={<First />} />
-            <LazyInspector />
-          </Panel>
-          <PaneSeparator
-            group={group}
-            winner="terminals"
-            label="Height of the terminals"
-            className="app-separator"
-          />
-          <Panel id="terminals" defaultSize="28%" minSize="15%" className="app-terminals">
-            <Boundary name="The terminals">
-              <TerminalPanel />
-            </Boundary>
-          </Panel>
-        </Group>
-      </div>
-    </main>
-  );
-}
-
 function Failure({ message }: { readonly message: string }) {
   if (currentMode() === 'real') {
     return (
       <div className="app-failure" role="alert">
-        <strong>No real cluster is here.</strong> {message}.
+        <strong>No real cluster is available.</strong> {message}.
         <button type="button" onClick={() => location.reload()}>
-          Ask for one again
+          Try again
         </button>
         <button type="button" onClick={() => changeMode('simulated')}>
           Use the simulator
@@ -173,8 +134,8 @@ function Failure({ message }: { readonly message: string }) {
   }
   return (
     <div className="app-failure" role="alert">
-      <strong>The cluster stopped.</strong> {message}. Reload the page for a new one; the report
-      holds the seed and the instant.
+      <strong>The cluster stopped.</strong> {message}. Reload the page to start a new one. The
+      report includes the seed and the time.
       <button type="button" onClick={() => void copyText(message)}>
         Copy the report
       </button>

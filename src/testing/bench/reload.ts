@@ -59,7 +59,7 @@ async function arrival(page: Page): Promise<number> {
   const at = await page.waitForFunction(
     () => {
       const text = document.querySelector<HTMLElement>('.terminal-screen .xterm-rows')?.innerText;
-      const isBusy = document.querySelector('.timeline')?.getAttribute('aria-busy') !== 'false';
+      const isBusy = document.querySelector('.rewind')?.getAttribute('aria-busy') !== 'false';
       return !isBusy && /\[node\d\] ~ [#$]/.test(text ?? '') ? performance.now() : 0;
     },
     undefined,
@@ -76,7 +76,8 @@ export const measureReload: Measurement = async () => {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
     await page.goto(`${server.address}?nodes=3`);
-    await page.getByRole('button', { name: 'My runs' }).click();
+    await page.getByRole('button', { name: 'Menu', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'My runs' }).click();
     const buffer = Buffer.from(addressOf('http://x/', { run, lines: [] }));
     const file = { name: 'hour.txt', mimeType: 'text/plain', buffer };
     await page.locator('.runs input[type="file"]').setInputFiles(file);

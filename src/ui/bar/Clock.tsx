@@ -1,21 +1,24 @@
-/** Virtual time, drawn between updates by the speed that the host reports. */
+/** The simulation clock. While time runs, it is extrapolated between updates; while paused, no timer runs. */
 import { useEffect, useRef } from 'react';
 import { useCluster } from '../state/cluster-store';
-import { formatClock, virtualNow } from '../state/virtual-time';
+import { formatTime, virtualNow } from '../state/virtual-time';
 
-/** Each change paints the bar anew; nobody reads more of them. */
-const LOOK_MS = 100;
+const REDRAW_MS = 100;
 
 export function Clock() {
-  const place = useRef<HTMLTimeElement>(null);
+  const element = useRef<HTMLTimeElement>(null);
+  const pausedAt = useCluster((s) => (s.clock.paused ? s.clock.now : undefined));
   useEffect(() => {
     const draw = () => {
-      const text = formatClock(virtualNow(useCluster.getState()));
-      if (place.current && place.current.textContent !== text) place.current.textContent = text;
+      const state = useCluster.getState();
+      const text = formatTime(virtualNow(state), state.clock.paused || state.clock.speed < 1);
+      if (element.current && element.current.textContent !== text)
+        element.current.textContent = text;
     };
     draw();
-    const timer = setInterval(draw, LOOK_MS);
+    if (pausedAt !== undefined) return;
+    const timer = setInterval(draw, REDRAW_MS);
     return () => clearInterval(timer);
-  }, []);
-  return <time className="bar-clock" ref={place} aria-label="Time of the cluster" />;
+  }, [pausedAt]);
+  return <time className="bar-clock" ref={element} title="Time since the cluster started" />;
 }

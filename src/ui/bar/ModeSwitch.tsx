@@ -1,41 +1,35 @@
-/** Which kind of engines the page shows and, where a backend serves it, one click to the other kind. */
+/** The size and kind of the cluster and, with a backend, the switch between simulated and real engines. */
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { changeMode, hasBackend, type Mode } from '../state/mode';
+import { plural } from '../state/words';
 
 const MODES: readonly (readonly [Mode, string, string])[] = [
-  [
-    'simulated',
-    'Simulated',
-    'Machines simulated in this page: time can stand still, all can be seen',
-  ],
-  ['real', 'Real', 'A dockerd for each machine, on the computer that serves this page'],
+  ['simulated', 'Simulated', 'Nodes run in this page. You can pause, rewind and see inside them.'],
+  ['real', 'Real', 'Each node runs its own dockerd on the computer that serves this page.'],
 ];
 
 export function ModeSwitch() {
   const count = useCluster((s) => s.nodes.length);
-  const machines = count === 0 ? '' : count === 1 ? 'One machine' : `${count} machines`;
+  const nodes = count === 0 ? '' : plural(count, 'node');
   const mode = currentMode();
   if (!hasBackend()) {
-    if (machines === '') return null;
+    if (nodes === '') return null;
     return (
-      <span
-        className="bar-scene"
-        title="On a Linux host, npm run real opens this page on real engines"
-      >
-        {machines}, simulated
+      <span className="bar-scene" title="To use real engines, run npm run real on a Linux host">
+        {nodes}, simulated
       </span>
     );
   }
   return (
     <>
       <span className="bar-scene">
-        {machines}
+        {nodes}
         {!host().can.change && (
-          <span title="Commands that could change it are refused"> · only looking</span>
+          <span title="Commands that could change the cluster are refused"> · read-only</span>
         )}
       </span>
-      <div className="bar-mode" role="group" aria-label="Kind of engines" data-mode={mode}>
+      <div className="bar-mode" role="group" aria-label="Mode" data-mode={mode}>
         {MODES.map(([name, text, title]) => (
           <button
             key={name}

@@ -1,114 +1,95 @@
-/** Pause, one event, the pace of time, the clock. A click leaves the focus in the terminal. */
-import { Pause, Play, StepBack, StepForward } from 'lucide-react';
+/** Time controls in the top bar: pause, step, rewind, the clock and the speed. */
+import { ChevronDown, ChevronUp, Pause, Play, StepBack, StepForward } from 'lucide-react';
+import type { ButtonHTMLAttributes } from 'react';
+import { MenuButton } from '../controls/Menu';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
+import { toggleTimeline, usePage } from '../state/page-store';
 import { seekBack } from '../state/seek';
+import { Branches } from '../timeline/Branches';
+import { RewindBar } from '../timeline/RewindBar';
 import { Clock } from './Clock';
-
-const SPEEDS = [
-  [0.1, '0.1×', 'a tenth of real time'],
-  [1, '1×', 'real time'],
-  [10, '10×', 'ten times real time'],
-  [Infinity, 'max', 'as fast as it goes'],
-] as const;
+import { SPEEDS, runAt } from './speeds';
 
 export function TimeControls({ phone }: { readonly phone: boolean }) {
-  return currentMode() === 'real' ? <RealTime /> : <SimulatedTime phone={phone} />;
+  const isOpen = usePage((s) => s.timelineOpen);
+  const Chevron = isOpen ? ChevronUp : ChevronDown;
+  return (
+    <div
+      className="bar-time"
+      role="group"
+      aria-label="Time"
+      // A click on a button leaves the focus in the terminal.
+      onMouseDown={(event) => (event.target as Element).closest('button') && event.preventDefault()}
+    >
+      {currentMode() === 'real' ? <RealTime /> : <SimulatedTime phone={phone} />}
+      <IconButton label="Timeline" aria-expanded={isOpen} onClick={toggleTimeline}>
+        <Chevron size={16} aria-hidden />
+      </IconButton>
+    </div>
+  );
 }
 
 function RealTime() {
-  const why = 'Real engines run in real time: it cannot be paused, sped up or taken back';
   return (
-    <div className="bar-time" role="group" aria-label="Time" title={why}>
+    <>
+      <span className="bar-real" title="Real engines can't be paused, sped up or rewound">
+        Real time
+      </span>
       <Clock />
-      <span className="bar-real">real time</span>
-    </div>
+    </>
   );
 }
 
 function SimulatedTime({ phone }: { readonly phone: boolean }) {
   const ready = useCluster((s) => s.ready);
   const paused = useCluster((s) => s.clock.paused);
-  const speed = useCluster((s) => s.clock.speed);
-  const setSpeed = (value: number) => {
-    host().setSpeed(value);
-    host().resume();
-  };
-  const label = paused ? 'Let time run' : 'Pause time';
+  const current = useCluster((s) => s.clock.speed);
+  const hasCommands = useCommands((s) => s.commands.length > 0);
+  const speeds = SPEEDS.map(({ speed, label, hint }) => ({
+    label,
+    hint,
+    isChecked: speed === current,
+    run: () => runAt(speed),
+  }));
+  const speed = speeds.find(({ isChecked }) => isChecked)?.label ?? `${+current.toFixed(2)}×`;
   return (
-    <div
-      className="bar-time"
-      role="group"
-      aria-label="Time"
-      onMouseDown={(event) => event.target instanceof HTMLSelectElement || event.preventDefault()}
-    >
-      {!phone && <BackButton />}
-      <button
-        type="button"
-        className="bar-step"
-        aria-label={label}
-        title={label}
+    <>
+      {!phone && <Branches />}
+      {!phone && (
+        <IconButton
+          label="Rewind to before your last command"
+          disabled={!ready || !host().can.rewind || !hasCommands}
+          onClick={seekBack}
+        >
+          <StepBack size={14} aria-hidden />
+        </IconButton>
+      )}
+      <IconButton
+        label={paused ? 'Resume time' : 'Pause time'}
+        data-main
         disabled={!ready}
         onClick={() => (paused ? host().resume() : host().pause())}
       >
-        {paused ? <Play size={14} aria-hidden /> : <Pause size={14} aria-hidden />}
-      </button>
-      <button
-        type="button"
-        className="bar-step"
-        aria-label="One event"
-        title="One event (while paused)"
-        disabled={!paused}
-        onClick={() => host().stepEvent()}
-      >
+        {paused ? <Play size={15} aria-hidden /> : <Pause size={15} aria-hidden />}
+      </IconButton>
+      <IconButton label="Step one event" disabled={!paused} onClick={() => host().stepEvent()}>
         <StepForward size={14} aria-hidden />
-      </button>
+      </IconButton>
+      <RewindBar />
       <Clock />
-      {phone ? (
-        <select
-          aria-label="Pace of time"
-          value={String(speed)}
-          onChange={(event) => setSpeed(Number(event.target.value))}
-        >
-          {SPEEDS.map(([value, text]) => (
-            <option key={text} value={String(value)}>
-              {text}
-            </option>
-          ))}
-        </select>
-      ) : (
-        SPEEDS.map(([value, text, words]) => (
-          <button
-            key={text}
-            type="button"
-            className="bar-speed"
-            aria-pressed={!paused && speed === value}
-            title={words}
-            disabled={!ready}
-            onClick={() => setSpeed(value)}
-          >
-            {text}
-          </button>
-        ))
-      )}
-    </div>
+      <MenuButton className="bar-speed" label={`Speed: ${speed}`} items={speeds} disabled={!ready}>
+        {speed}
+      </MenuButton>
+    </>
   );
 }
 
-function BackButton() {
-  const can = useCluster((s) => s.ready && host().can.rewind);
-  const some = useCommands((s) => s.commands.length > 0);
+type IconProps = ButtonHTMLAttributes<HTMLButtonElement> & { readonly label: string };
+
+function IconButton({ label, ...attributes }: IconProps) {
   return (
-    <button
-      type="button"
-      className="bar-step"
-      aria-label="Back to before your last command"
-      title="Back to before your last command"
-      disabled={!can || !some}
-      onClick={seekBack}
-    >
-      <StepBack size={14} aria-hidden />
-    </button>
+    <button type="button" className="bar-step" aria-label={label} title={label} {...attributes} />
   );
 }

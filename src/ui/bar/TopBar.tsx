@@ -1,20 +1,14 @@
-/** The slim bar at the top: name, scene, time controls, commands, theme, help. */
-import {
-  CircleQuestionMark,
-  Command,
-  History,
-  Moon,
-  PanelLeft,
-  Presentation,
-  Share2,
-  Sun,
-  Users,
-} from 'lucide-react';
+/** The top bar: labs, time controls, search, sharing and the main menu. The timeline expands below it. */
+import { Ellipsis, Search, Share2, Users } from 'lucide-react';
+import { MenuButton, type MenuItem } from '../controls/Menu';
+import { Boundary } from '../faults/Boundary';
+import { lazyPart } from '../faults/lazy-part';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import {
   setClass,
   setHelp,
+  setMap,
   setPalette,
   setRuns,
   setShare,
@@ -29,54 +23,74 @@ import './bar.css';
 import { ModeSwitch } from './ModeSwitch';
 import { TimeControls } from './TimeControls';
 
+const Timeline = lazyPart(() => import('../timeline/Timeline').then((m) => m.Timeline));
+
 export function TopBar({ phone }: { readonly phone: boolean }) {
+  const timelineOpen = usePage((s) => s.timelineOpen);
+  const hasLabs = useCluster(() => host().can.own);
   return (
     <header className="bar">
-      <div className="bar-name">
-        <img src="./icon.svg" width={22} height={22} alt="" />
-        <strong>Drydock</strong>
-        <ModeSwitch />
+      <div className="bar-row">
+        <div className="bar-name">
+          <img src="./icon.svg" width={22} height={22} alt="" />
+          <strong>Drydock</strong>
+          {!phone && hasLabs && (
+            <button
+              type="button"
+              className="bar-button"
+              aria-haspopup="dialog"
+              onClick={() => setMap(true)}
+            >
+              Labs
+            </button>
+          )}
+          <ModeSwitch />
+        </div>
+        <TimeControls phone={phone} />
+        <div className="bar-end">
+          <button
+            type="button"
+            className="bar-button bar-search"
+            aria-label="Search"
+            aria-keyshortcuts={PALETTE_KEY.name}
+            title={`Search views, labs and actions (${PALETTE_KEY.text})`}
+            onClick={() => setPalette(true)}
+          >
+            <Search size={14} aria-hidden /> <span>Search</span>
+          </button>
+          {hasClass() && currentMode() === 'real' ? <ClassButton /> : <ShareButton />}
+          <MainMenu phone={phone} hasLabs={hasLabs} />
+        </div>
       </div>
-      <TimeControls phone={phone} />
-      <div className="bar-end">
-        {!phone && <GuideButton />}
-        {!phone && currentMode() === 'simulated' && <RunsButton />}
-        {hasClass() && currentMode() === 'real' ? <ClassButton /> : <ShareButton />}
-        <button
-          type="button"
-          className="bar-button"
-          aria-label="Commands"
-          aria-keyshortcuts={PALETTE_KEY.name}
-          onClick={() => setPalette(true)}
-        >
-          <Command size={14} aria-hidden /> <span>Commands</span> <kbd>{PALETTE_KEY.text}</kbd>
-        </button>
-        {!phone && <StageButton />}
-        <ThemeButton />
-        <HelpButton />
-      </div>
+      {timelineOpen && (
+        <Boundary name="The timeline" isHidden>
+          <Timeline />
+        </Boundary>
+      )}
     </header>
   );
 }
 
-function GuideButton() {
-  const open = usePage((s) => s.guideOpen);
-  const label = open ? 'Fold the guide' : 'Unfold the guide';
+function MainMenu({ phone, hasLabs }: { readonly phone: boolean; readonly hasLabs: boolean }) {
+  const guideOpen = usePage((s) => s.guideOpen);
+  const other = usePage((s) => (s.theme === 'dark' ? 'light' : 'dark'));
+  const items: (MenuItem | false)[] = [
+    phone && hasLabs && { label: 'Labs', run: () => setMap(true) },
+    phone && { label: 'Search', run: () => setPalette(true) },
+    currentMode() === 'simulated' && { label: 'My runs', run: () => setRuns(true) },
+    !phone && { label: 'Present on the stage', run: takeStage },
+    { label: `Switch to ${other} theme`, run: () => setTheme(other), startsGroup: true },
+    !phone && { label: guideOpen ? 'Hide the guide' : 'Show the guide', run: toggleGuide },
+    { label: 'Help', run: () => setHelp(true), startsGroup: true },
+  ];
   return (
-    <button
-      type="button"
-      className="bar-button"
-      onClick={toggleGuide}
-      aria-label={label}
-      aria-expanded={open}
-      title={label}
-    >
-      <PanelLeft size={16} aria-hidden />
-    </button>
+    <MenuButton className="bar-button" label="Menu" items={items.filter((item) => item !== false)}>
+      <Ellipsis size={16} aria-hidden />
+    </MenuButton>
   );
 }
 
-/** A run of real engines cannot be shared: the teacher's list of clusters stands in its place. */
+/** A run on real engines can't be shared, so the teacher's class list takes the place of Share. */
 function ClassButton() {
   const open = usePage((s) => s.classOpen);
   return (
@@ -85,25 +99,10 @@ function ClassButton() {
       className="bar-button"
       aria-label="Class"
       aria-expanded={open}
-      title="The clusters of your class"
+      title="See your students' clusters"
       onClick={() => setClass(!open)}
     >
       <Users size={14} aria-hidden /> <span>Class</span>
-    </button>
-  );
-}
-
-function RunsButton() {
-  const open = usePage((s) => s.runsOpen);
-  return (
-    <button
-      type="button"
-      className="bar-button"
-      aria-expanded={open}
-      title="The runs that this browser keeps"
-      onClick={() => setRuns(!open)}
-    >
-      <History size={14} aria-hidden /> <span>My runs</span>
     </button>
   );
 }
@@ -117,57 +116,11 @@ function ShareButton() {
       className="bar-button"
       aria-label="Share"
       aria-expanded={open}
-      title={can ? 'A link to this run, as it stands' : 'A run of real engines cannot be repeated'}
+      title={can ? 'Get a link to this run' : 'Only simulated runs can be shared'}
       disabled={!can}
       onClick={() => setShare(!open)}
     >
       <Share2 size={14} aria-hidden /> <span>Share</span>
-    </button>
-  );
-}
-
-function StageButton() {
-  return (
-    <button
-      type="button"
-      className="bar-button"
-      aria-label="Stage"
-      title="Stage: full screen, large type, a presenter's remote"
-      onClick={takeStage}
-    >
-      <Presentation size={16} aria-hidden />
-    </button>
-  );
-}
-
-function ThemeButton() {
-  const theme = usePage((s) => s.theme);
-  const other = theme === 'dark' ? 'light' : 'dark';
-  return (
-    <button
-      type="button"
-      className="bar-button bar-theme"
-      aria-label={`Change to ${other}`}
-      title={`Change to ${other}`}
-      onClick={() => setTheme(other)}
-    >
-      {theme === 'dark' ? <Sun size={16} aria-hidden /> : <Moon size={16} aria-hidden />}
-    </button>
-  );
-}
-
-function HelpButton() {
-  const open = usePage((s) => s.helpOpen);
-  return (
-    <button
-      type="button"
-      className="bar-button"
-      aria-label="Help"
-      aria-expanded={open}
-      title="Help: signs and keys"
-      onClick={() => setHelp(!open)}
-    >
-      <CircleQuestionMark size={16} aria-hidden />
     </button>
   );
 }

@@ -1,86 +1,64 @@
-/** What the signs and keys mean, in a panel at the side that leaves the rest in reach. */
+/** The help panel: a legend, keyboard shortcuts and how to inject faults. */
 import { useState } from 'react';
-import { X } from 'lucide-react';
-import { RankGlyph } from '../views/overview/RankGlyph';
+import { Crown, X } from 'lucide-react';
+import { Dialog } from '../controls/Dialog';
 import { isMac, PALETTE_KEY } from '../state/page-keys';
 import { setHelp } from '../state/page-store';
 import './help.css';
 
-const KEYS = [
-  [PALETTE_KEY.text, 'every command of the page'],
-  ['F6', 'on to the next part of the page, also out of a terminal'],
+const SHORTCUTS = [
+  [PALETTE_KEY.text, 'Search views, labs and actions'],
+  ['F6', 'Move to the next part of the page, even from a terminal'],
   isMac
-    ? ['⌘ C, ⌘ V', 'copy and paste in a terminal; a right click does either']
-    : ['Ctrl C', 'in a terminal: copy what is selected; with nothing selected, interrupt'],
-  ...(isMac ? [] : [['Ctrl V', 'paste in a terminal; a right click copies or pastes'] as const]),
-  ['Ctrl Shift F', 'find in a terminal'],
-  ['Double click', 'on a line between two parts: room for one of them, and back'],
-  ['Tab, arrows, Return', 'on the canvas: go to a machine or link, move it, inspect it'],
-  ['Shift F10 or the menu key', 'what can be done to that machine or link'],
-  ['Escape', 'close what is open'],
+    ? ['⌘ C, ⌘ V', 'Copy and paste in a terminal. A right-click also copies or pastes']
+    : ['Ctrl C', 'Copy the selection in a terminal, or interrupt if nothing is selected'],
+  ...(isMac
+    ? []
+    : [['Ctrl V', 'Paste in a terminal. A right-click also copies or pastes'] as const]),
+  ['Ctrl Shift F', 'Find in a terminal'],
+  ['Double-click', 'Maximize or restore a pane, on the divider next to it'],
+  ['Tab, Enter', 'Select and inspect an object in the picture'],
+  ['Shift F10', 'Open the menu of the selected node or link'],
+  ['Escape', 'Close a dialog or menu'],
 ] as const;
 
-const CHANNELS = [
-  ['raft', 'Raft: managers agree on a log'],
-  ['dispatcher', 'dispatcher: managers give tasks, workers send heartbeats'],
-  ['gossip', 'gossip: engines tell each other who is alive'],
-  ['request', 'requests: your traffic to a service'],
-  ['own', 'what your last command caused'],
+const LEGEND = [
+  ['running', 'Running, healthy, committed or answered'],
+  ['pending', 'In progress or not ready'],
+  ['broken', 'Broken: failed, down, cut or refused'],
+  ['stopped', 'Stopped, or an old version'],
+  ['yours', 'Your selection, or changed by your last command'],
+  ['leader', 'The leader of the managers'],
+  ['raft', 'Raft message: managers agree on a log'],
+  ['gossip', 'Gossip message: nodes detect failures'],
 ] as const;
 
-/** Beside the page; a page in one file holds it (scripts/build/single.ts). */
-function addressOfNotices(): string {
-  const held = document.getElementById('notices')?.textContent;
-  if (!held) return './notices.txt';
-  return URL.createObjectURL(new Blob([held], { type: 'text/plain;charset=utf-8' }));
+/** The notices are a file next to the page, except in the single-file build (scripts/build/single.ts). */
+function noticesUrl(): string {
+  const inline = document.getElementById('notices')?.textContent;
+  if (!inline) return './notices.txt';
+  return URL.createObjectURL(new Blob([inline], { type: 'text/plain;charset=utf-8' }));
 }
 
 export function Help() {
-  const [notices] = useState(addressOfNotices);
+  const [notices] = useState(noticesUrl);
   return (
-    <aside
-      className="help"
-      aria-label="Help"
-      onKeyDown={(event) => event.key === 'Escape' && setHelp(false)}
-    >
-      <button
-        type="button"
-        className="help-close"
-        aria-label="Close the help"
-        ref={(button) => button?.focus()}
-        onClick={() => setHelp(false)}
-      >
-        <X size={14} aria-hidden />
-      </button>
-      <h2>Signs</h2>
-      <ul className="help-signs">
-        <li data-rank="manager">
-          <RankGlyph rank="manager" off={false} /> a manager: keeps the swarm's state and votes
-        </li>
-        <li data-rank="leader">
-          <RankGlyph rank="leader" off={false} /> with a gold ring and a crown: the leader
-        </li>
-        <li>
-          <RankGlyph rank="worker" off={false} /> a worker: runs tasks
-        </li>
-        <li>
-          <RankGlyph rank="alone" off={false} /> in no swarm
-        </li>
-        <li data-power="off">
-          <RankGlyph rank="alone" off /> without power
-        </li>
-      </ul>
-      <h2>Messages</h2>
-      <ul className="help-signs">
-        {CHANNELS.map(([channel, text]) => (
-          <li key={channel}>
-            <i data-channel={channel} aria-hidden /> {text}
+    <Dialog title="Help" className="bar-panel help" onClose={() => setHelp(false)}>
+      <h3>Legend</h3>
+      <ul className="help-legend">
+        {LEGEND.map(([kind, text]) => (
+          <li key={kind}>
+            <i data-kind={kind} aria-hidden>
+              {kind === 'leader' && <Crown size={14} />}
+              {kind === 'broken' && <X size={14} strokeWidth={3} />}
+            </i>
+            {text}
           </li>
         ))}
       </ul>
-      <h2>Keys</h2>
+      <h3>Shortcuts</h3>
       <dl className="help-keys">
-        {KEYS.map(([keys, text]) => (
+        {SHORTCUTS.map(([keys, text]) => (
           <div key={keys}>
             <dt>
               <kbd>{keys}</kbd>
@@ -89,17 +67,16 @@ export function Help() {
           </div>
         ))}
       </dl>
-      <h2>Breaking things</h2>
+      <h3>Inject faults</h3>
       <p>
-        Right-click a machine or a link, draw a line with <b>Cut links</b>, or type{' '}
-        <code>chaos help</code> in any terminal. <code>chaos undo</code> takes the last step back.
+        Right-click a node or a link, draw a line with <b>Cut links</b>, or run{' '}
+        <code>chaos help</code> in any terminal. <code>chaos undo</code> reverts the last fault.
       </p>
       <p>
         <a href={notices} target="_blank" rel="noreferrer">
-          Licences
-        </a>{' '}
-        of what this page is made of
+          Third-party licenses
+        </a>
       </p>
-    </aside>
+    </Dialog>
   );
 }

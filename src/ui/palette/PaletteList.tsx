@@ -1,15 +1,16 @@
-/** Every command of the page, by a few letters of what is wanted. */
+/** The search field and its results. */
 import { Command } from 'cmdk';
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useCluster } from '../state/cluster-store';
 import { setPalette } from '../state/page-store';
 import { paletteItems } from './commands';
 import { findItems } from './find-items';
 
 interface Props {
-  /** What was typed before this list had come. */
+  /** The text typed before this component loaded. */
   readonly typed: string;
-  /** Enter was pressed as well. */
+  /** Whether Enter was pressed before this component loaded. */
   readonly isEntered: boolean;
 }
 
@@ -18,24 +19,26 @@ export function PaletteList({ typed, isEntered }: Props) {
   const [text, setText] = useState(typed);
   const found = useMemo(() => findItems(items, text), [items, text]);
   const choose = (item: (typeof items)[number]) => {
-    setPalette(false);
+    // The page is inert until the dialog is gone, and the action may want to move the focus.
+    flushSync(() => setPalette(false));
     item.run();
   };
   const first = useRef(isEntered ? found[0] : undefined);
   useEffect(() => {
-    if (first.current) choose(first.current);
+    const item = first.current;
+    if (item) queueMicrotask(() => choose(item));
   }, []);
   const groups = [...new Set(found.map((item) => item.group))];
   return (
-    <Command className="palette" label="Commands" loop shouldFilter={false}>
+    <Command label="Search" loop shouldFilter={false}>
       <Command.Input
-        placeholder="Type a command: crash node2, raft, pause"
+        placeholder="Search views, labs and actions, such as raft or crash node2"
         value={text}
         onValueChange={setText}
         ref={(input: HTMLInputElement | null) => input?.focus()}
       />
       <Command.List>
-        <Command.Empty>Nothing of that name. Docker commands go into a terminal.</Command.Empty>
+        <Command.Empty>No results. To run a Docker command, type it in a terminal.</Command.Empty>
         {groups.map((group) => (
           <Command.Group key={group} heading={group}>
             {found

@@ -1,4 +1,4 @@
-/** Everything that the page can do, as a list to search. */
+/** The actions that search offers. */
 import { currentMode, host } from '../state/cluster';
 import { changeMode, hasBackend } from '../state/mode';
 import { canJoinAll, joinAll } from '../state/join-all';
@@ -19,8 +19,11 @@ import {
   showTerminal,
   takeStage,
   toggleGuide,
+  toggleTimeline,
   usePage,
 } from '../state/page-store';
+import { seekBack } from '../state/seek';
+import { SPEEDS, runAt } from '../bar/speeds';
 import { addShell } from '../state/shells';
 import { chooseLab, currentLab, moveStep, useLab } from '../guide/lab-store';
 import { runCommand } from '../guide/run-command';
@@ -35,7 +38,7 @@ import { nodeActions, possible, clusterActions } from '../views/overview/actions
 export interface PaletteItem {
   readonly group: string;
   readonly label: string;
-  /** Keys or the chaos line that does the same. */
+  /** The equivalent shortcut or command. */
   readonly hint?: string;
   run(): void;
 }
@@ -60,7 +63,7 @@ function stepItems(): PaletteItem[] {
     part.kind === 'command' ? [part.command] : [],
   );
   return commands.map((command) => ({
-    group: 'This step of the lab',
+    group: 'Current lab step',
     label: command.text,
     hint: command.node,
     run: () => void runCommand(command),
@@ -86,31 +89,24 @@ function viewItems(): PaletteItem[] {
 function modeItems(): PaletteItem[] {
   if (!hasBackend()) return [];
   const other = currentMode() === 'real' ? 'simulated' : 'real';
-  const label = other === 'real' ? 'Use real engines' : 'Use simulated machines';
+  const label = other === 'real' ? 'Use real engines' : 'Use the simulator';
   return [{ group: 'Page', label, run: () => changeMode(other) }];
 }
 
 function timeItems({ clock }: ClusterState): PaletteItem[] {
   if (!host().can.pacing) return [];
-  const faster = [
-    [0.1, 'Time at a tenth'],
-    [1, 'Time as it is'],
-    [10, 'Time ten times faster'],
-    [Infinity, 'Time as fast as it goes'],
-  ] as const;
   return [
     {
       group: 'Time',
-      label: clock.paused ? 'Let time run' : 'Pause time',
+      label: clock.paused ? 'Resume time' : 'Pause time',
       run: () => (clock.paused ? host().resume() : host().pause()),
     },
-    ...faster.map(([speed, label]) => ({
+    { group: 'Time', label: 'Rewind to before your last command', run: seekBack },
+    { group: 'Time', label: 'Show or hide the timeline', run: toggleTimeline },
+    ...SPEEDS.map(({ speed, label, hint }) => ({
       group: 'Time',
-      label,
-      run: () => {
-        host().setSpeed(speed);
-        host().resume();
-      },
+      label: `Speed ${label}: ${hint}`,
+      run: () => runAt(speed),
     })),
   ];
 }
@@ -120,20 +116,20 @@ const HEAL = { label: 'Heal all links', line: 'heal' };
 function nodeItems(state: ClusterState): PaletteItem[] {
   const each = state.nodes.flatMap((node): PaletteItem[] => [
     {
-      group: 'Machines',
-      label: `Terminal of ${node.name}`,
+      group: 'Nodes',
+      label: `Open the ${node.name} terminal`,
       run: () => {
         showTerminal(node.name);
         showCard('terminal');
       },
     },
     {
-      group: 'Machines',
+      group: 'Nodes',
       label: `Inspect ${node.name}`,
       run: () => select({ kind: 'node', node: node.name }),
     },
     ...possible(nodeActions(node), host().can).map(({ label, line }) => ({
-      group: 'Break and mend',
+      group: 'Faults',
       label: `${label}: ${node.name}`,
       hint: `chaos ${line}`,
       run: () => void chaos(line),
@@ -142,7 +138,7 @@ function nodeItems(state: ClusterState): PaletteItem[] {
   const names = state.nodes.map((n) => n.name);
   const cuts = names.flatMap((a, i) =>
     names.slice(i + 1).map((b) => ({
-      group: 'Break and mend',
+      group: 'Faults',
       label: `Cut the link between ${a} and ${b}`,
       hint: `chaos cut ${a} ${b}`,
       run: () => void chaos(`cut ${a} ${b}`),
@@ -153,22 +149,22 @@ function nodeItems(state: ClusterState): PaletteItem[] {
     ...each,
     ...(names.length <= 7 ? cuts : []),
     ...possible([...clusterActions(state.nodes), HEAL], host().can).map(({ label, line }) => ({
-      group: 'Break and mend',
+      group: 'Faults',
       label,
       hint: `chaos ${line}`,
       run: () => void chaos(line),
     })),
     {
-      group: 'Break and mend',
+      group: 'Faults',
       label: 'Cut links by drawing a line',
       run: () => {
         setView('topology');
         setCutting(true);
       },
     },
-    { group: 'Machines', label: 'Add a machine', run: () => void addNode() },
+    { group: 'Nodes', label: 'Add a node', run: () => void addNode() },
     ...(canJoinAll()
-      ? [{ group: 'Machines', label: 'Join all into one swarm', run: () => void joinAll() }]
+      ? [{ group: 'Nodes', label: 'Join all nodes into one swarm', run: () => void joinAll() }]
       : []),
   ];
 }
@@ -184,7 +180,7 @@ function serviceItems(state: ClusterState): PaletteItem[] {
 function demoItems(): PaletteItem[] {
   if (!host().can.own) return [];
   return DEMO_GROUPS.flatMap(([, demos]) => demos).map((demo) => ({
-    group: 'Ready-made failures',
+    group: 'Failure demos',
     label: demo.title,
     hint: `chaos demo ${demo.name}`,
     run: () => void startDemo(demo),
@@ -195,12 +191,12 @@ function pageItems(): PaletteItem[] {
   const { theme, screenReader, terminal } = usePage.getState();
   const other = theme === 'dark' ? 'light' : 'dark';
   return [
-    { group: 'Page', label: `Change to ${other}`, run: () => setTheme(other) },
-    { group: 'Page', label: 'Stage: show it to a room', run: takeStage },
-    { group: 'Page', label: 'Fold or unfold the guide', run: toggleGuide },
+    { group: 'Page', label: `Switch to ${other} theme`, run: () => setTheme(other) },
+    { group: 'Page', label: 'Present on the stage', run: takeStage },
+    { group: 'Page', label: 'Show or hide the guide', run: toggleGuide },
     {
       group: 'Page',
-      label: `Another terminal of ${terminal}`,
+      label: `New terminal on ${terminal}`,
       run: () => setShells((shells) => addShell(shells, false)),
     },
     {
@@ -210,10 +206,10 @@ function pageItems(): PaletteItem[] {
     },
     {
       group: 'Page',
-      label: screenReader ? 'Terminals without screen reader' : 'Terminals for a screen reader',
+      label: `Turn ${screenReader ? 'off' : 'on'} screen reader mode for terminals`,
       run: () => setScreenReader(!screenReader),
     },
-    { group: 'Page', label: 'Help: keys and signs', run: () => setHelp(true) },
+    { group: 'Page', label: 'Help: legend and shortcuts', run: () => setHelp(true) },
     ...(currentMode() === 'simulated'
       ? [
           { group: 'Page', label: 'My runs', run: () => setRuns(true) },
@@ -226,7 +222,7 @@ function pageItems(): PaletteItem[] {
 
 function labItems(): PaletteItem[] {
   return [
-    { group: 'Lab', label: 'Map of the labs', run: () => setMap(true) },
+    { group: 'Lab', label: 'All labs', run: () => setMap(true) },
     { group: 'Lab', label: 'Write a lab', run: writeLab },
     ...LAB_CATALOGUE.map(({ id, title }) => ({
       group: 'Lab',

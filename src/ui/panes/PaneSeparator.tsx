@@ -1,10 +1,10 @@
-/** A line between two parts of the page. A double click gives one of them the room, the next one gives it back. */
+/** The divider between two panes. A double-click maximizes one pane, and another restores the layout. */
 import { useRef, type RefObject } from 'react';
 import { Separator, type GroupImperativeHandle, type Layout } from 'react-resizable-panels';
 
 interface Props {
   readonly group: RefObject<GroupImperativeHandle | null>;
-  /** Id of the panel that gets the room; the others keep their least. */
+  /** The ID of the panel to maximize. The others shrink to their minimum size. */
   readonly winner: string;
   readonly label: string;
   readonly className: string;
@@ -12,7 +12,7 @@ interface Props {
 
 export function PaneSeparator({ group, winner, label, className }: Props) {
   const before = useRef<Layout>(undefined);
-  const turn = () => {
+  const toggle = () => {
     const handle = group.current!;
     const layout = handle.getLayout();
     const panels = Object.keys(layout);
@@ -25,9 +25,9 @@ export function PaneSeparator({ group, winner, label, className }: Props) {
     <Separator
       className={className}
       aria-label={label}
-      title="Double-click: room for one side, and back"
+      title="Drag to resize. Double-click to maximize or restore."
       disableDoubleClick
-      onDoubleClick={turn}
+      onDoubleClick={toggle}
     />
   );
 }

@@ -1,4 +1,4 @@
-/** On a phone: guide, cluster and terminal are three full-screen cards to swipe. */
+/** The phone layout: the guide, the cluster and the terminal are three cards to swipe between. */
 import { BookOpen, Network, SquareTerminal } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { Canvas } from '../canvas/Canvas';
@@ -9,7 +9,6 @@ import { LazyInspector } from '../inspector/LazyInspector';
 import { RemarkNote } from '../remarks/place';
 import { showCard, usePage, type Card } from '../state/page-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';
-import { Timeline } from '../timeline/Timeline';
 import { KeyRow } from './KeyRow';
 import './phone.css';
 import { StepLine } from './StepLine';
@@ -54,22 +53,19 @@ export function Cards() {
         <div className="card card-canvas">
           <Canvas first={<First />} />
           <LazyInspector />
-          <Boundary name="The timeline">
-            <Timeline />
-          </Boundary>
         </div>
         <div className="card card-terminal">
           <Boundary name="The terminals">
             <TerminalPanel />
           </Boundary>
-          <Boundary name="The remark" isHidden>
+          <Boundary name="The hint" isHidden>
             <RemarkNote />
             <StepLine />
           </Boundary>
           <KeyRow />
         </div>
       </main>
-      <nav className="cards-nav" aria-label="Parts of the page">
+      <nav className="cards-nav" aria-label="Page sections">
         {CARDS.map(([name, label, Icon]) => (
           <button
             key={name}

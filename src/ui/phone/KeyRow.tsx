@@ -1,4 +1,4 @@
-/** Keys that a phone's keyboard lacks, above it. */
+/** A row of the keys that a phone's keyboard lacks. */
 import { useState } from 'react';
 import { frontTerminal } from '../terminal/terminal-session';
 
@@ -14,7 +14,7 @@ const KEYS = [
   ['-', '-', 'Dash'],
 ] as const;
 
-/** Letters that go with Ctrl, offered once Ctrl is pressed. */
+/** The keys shown after Ctrl is pressed. */
 const CONTROLS = ['C', 'D', 'Z', 'R', 'L', 'A', 'E'] as const;
 
 export function KeyRow() {

@@ -1,11 +1,11 @@
-/** On a phone the guide is out of sight while one types: this has the step's next line, and says when it is done. */
+/** The line below a phone's terminal, where the guide is out of view: the step's next command, or that it is done. */
 import { ChevronLeft } from 'lucide-react';
 import { stepDone } from '../../labs';
 import { useLab } from '../guide/lab-store';
 import { useCommands } from '../state/command-store';
 import { showCard, usePage } from '../state/page-store';
 
-/** What two rows hold: the terminal above keeps its size while it prints. */
+/** The longest command that fits in two rows. A fixed height keeps the terminal from resizing. */
 const FITS = 64;
 
 export function StepLine() {

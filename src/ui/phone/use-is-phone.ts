@@ -1,4 +1,4 @@
-/** Whether there is room for one part of the page at a time only. */
+/** The breakpoint below which the page uses the phone layout. */
 import { useSyncExternalStore } from 'react';
 
 const query = matchMedia('(max-width: 720px)');

@@ -1,6 +1,5 @@
 /**
- * Keys that work wherever the focus is: the palette, and the way from part to part of the page. They are not those
- * of a shell: Ctrl K erases to the end of its line.
+ * Global shortcuts: search, and F6 to move between regions. They avoid a shell's shortcuts, such as Ctrl-K.
  */
 import { useEffect } from 'react';
 import { setPalette, usePage } from './page-store';
@@ -17,7 +16,7 @@ export function opensPalette({ code, ctrlKey, shiftKey, metaKey, altKey }: Key):
   return isMac ? metaKey && !ctrlKey && !shiftKey : ctrlKey && shiftKey && !metaKey;
 }
 
-/** Parts of the page in the order in which F6 visits them, by what takes the focus in each. */
+/** The element that takes the focus in each region, in the order that F6 visits them. */
 const PARTS = [
   '.guide-body',
   '.canvas-views [role="tab"][tabindex="0"]',
@@ -31,13 +30,13 @@ export function usePageKeys(): void {
     const listen = (event: KeyboardEvent) => {
       if (opensPalette(event)) {
         event.preventDefault();
-        // Neither a terminal nor the editor has a use for it.
+        // Keep the shortcut from reaching a terminal or the editor.
         event.stopPropagation();
         setPalette(!usePage.getState().paletteOpen);
       } else if (event.key === 'F6') {
         event.preventDefault();
-        goOn(event.shiftKey ? -1 : 1);
-      } else if (beginsCommand(event)) {
+        focusNextRegion(event.shiftKey ? -1 : 1);
+      } else if (startsCommand(event)) {
         document.querySelector<HTMLElement>(FRONT_TERMINAL)?.focus();
       }
     };
@@ -50,12 +49,15 @@ const FRONT_TERMINAL =
   '.app-terminals .terminal-pane-inside:not(:has([data-front="false"])) textarea';
 
 /**
- * A letter after a click in the guide or on a view's name is meant for the terminal. Left there it would be lost, and
- * the command's first blank would press that button again.
+ * Whether a key is the start of a command, typed after a click in the guide or a bar. It belongs in the terminal:
+ * otherwise it would be lost, and the command's first space would press the focused button again.
  */
-function beginsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+function startsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   if (!/^[a-z./]$/i.test(key) || ctrlKey || metaKey || altKey) return false;
-  if (!(target instanceof Element) || document.querySelector('dialog[open], [role="dialog"]'))
+  if (
+    !(target instanceof Element) ||
+    document.querySelector('dialog[open], [role="dialog"], [role="menu"]')
+  )
     return false;
   const takesText =
     'input:not([type="radio"], [type="checkbox"]), textarea, select, [contenteditable]';
@@ -63,7 +65,7 @@ function beginsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent)
   return isIdle && !target.closest(takesText);
 }
 
-function goOn(step: 1 | -1): void {
+function focusNextRegion(step: 1 | -1): void {
   const parts = PARTS.flatMap((part) => document.querySelector<HTMLElement>(part) ?? []);
   const here = parts.findIndex((part) => {
     const region = part.closest('.guide, .canvas, .inspector, .terminals, .bar');

@@ -1,4 +1,4 @@
-/** What belongs to the page alone: theme, view, selection, which terminal is in front. */
+/** UI state that isn't part of the cluster: theme, view, selection, active terminal and open dialogs. */
 import { create } from 'zustand';
 import type { Flight } from '../../host';
 import type { ViewName } from '../views/table';
@@ -33,34 +33,35 @@ interface PageState {
   readonly selection: Selection;
   /** The node that the picture shows from inside, in a cluster of several. */
   readonly openNode: string | undefined;
-  /** Node whose terminal is in front. */
+  /** The node whose terminal is active. */
   readonly terminal: string;
   readonly shells: Shells;
   readonly guideOpen: boolean;
-  /** What the guide leads through. */
+  /** The guide's selected tab. */
   readonly guide: 'lab' | 'failures';
   readonly paletteOpen: boolean;
+  readonly timelineOpen: boolean;
   readonly card: Card;
   /** Whether a drag on the canvas cuts links instead of moving it. */
   readonly cutting: boolean;
-  /** What went wrong with the last thing the mouse did; '' if nothing did. */
+  /** The error from the last action outside a terminal, or ''. */
   readonly errorMessage: string;
-  /** Terminals for screen readers: xterm keeps its text in the page's own elements. */
+  /** Screen reader mode, in which xterm mirrors its text in the DOM. */
   readonly screenReader: boolean;
   readonly helpOpen: boolean;
   readonly shareOpen: boolean;
   readonly classOpen: boolean;
   readonly runsOpen: boolean;
   readonly mapOpen: boolean;
-  /** The cluster is shown to a room. */
+  /** Whether the page is in presentation mode. */
   readonly stageOpen: boolean;
-  /** Somebody writes a lab. */
+  /** Whether the lab editor is open. */
   readonly workshopOpen: boolean;
-  /** Address in the simulated room that is open; undefined if none is. */
+  /** The URL of the cluster's web page that is open, if any. */
   readonly web: string | undefined;
 }
 
-/** An address with it opens the map of the labs. */
+/** The URL fragment that opens the list of labs. */
 export const MAP_HASH = '#labs';
 
 export const usePage = create<PageState>(() => ({
@@ -73,6 +74,7 @@ export const usePage = create<PageState>(() => ({
   guideOpen: true,
   guide: 'lab',
   paletteOpen: false,
+  timelineOpen: false,
   card: 'guide',
   cutting: false,
   errorMessage: '',
@@ -102,7 +104,7 @@ export function setTheme(theme: Theme): void {
   try {
     localStorage.setItem('drydock.theme', theme);
   } catch {
-    // A page without storage forgets the theme.
+    // Without storage, the theme lasts until the page is closed.
   }
   usePage.setState({ theme });
 }
@@ -115,12 +117,14 @@ export const setShells = (change: (shells: Shells) => Shells): void =>
     const shells = change(before);
     return { shells, terminal: frontShell(shells).node };
   });
-/** Brings the machine's own shell to the front. */
+/** Activates the node's first terminal. */
 export const showTerminal = (node: string): void =>
   setShells((shells) => showShell(shells, { node, slot: 0 }));
 export const setGuide = (guide: PageState['guide']): void =>
   usePage.setState({ guide, guideOpen: true, card: 'guide' });
 export const toggleGuide = (): void => usePage.setState((s) => ({ guideOpen: !s.guideOpen }));
+export const toggleTimeline = (): void =>
+  usePage.setState((s) => ({ timelineOpen: !s.timelineOpen }));
 export const setPalette = (paletteOpen: boolean): void => usePage.setState({ paletteOpen });
 export const showCard = (card: Card): void => usePage.setState({ card });
 export const setCutting = (cutting: boolean): void => usePage.setState({ cutting });
@@ -128,19 +132,19 @@ export const showError = (problem: string): void => usePage.setState({ errorMess
 export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOpen });
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
 export const setWorkshop = (workshopOpen: boolean): void => usePage.setState({ workshopOpen });
-/** The text stands where the cluster is drawn. */
+/** Opens the lab editor in place of the picture. */
 export function writeLab(): void {
   usePage.setState({ workshopOpen: true, guideOpen: true, card: 'canvas' });
 }
 export const setRuns = (runsOpen: boolean): void => usePage.setState({ runsOpen });
 export function setMap(mapOpen: boolean): void {
-  // After a reload it would be open again.
+  // Otherwise a reload would open the list again.
   if (!mapOpen && location.hash === MAP_HASH)
     history.replaceState(history.state, '', location.pathname + location.search);
   usePage.setState({ mapOpen });
 }
 export const setStage = (stageOpen: boolean): void => usePage.setState({ stageOpen });
-/** Browsers give the whole screen only in answer to a click or a key, and some never. */
+/** Opens the stage in full screen. Browsers allow that only in response to a click or a key, and some never do. */
 export function takeStage(): void {
   setStage(true);
   void document.documentElement.requestFullscreen?.().catch(() => undefined);
@@ -151,7 +155,7 @@ export function setScreenReader(screenReader: boolean): void {
   try {
     localStorage.setItem('drydock.screen-reader', screenReader ? 'yes' : 'no');
   } catch {
-    // A page without storage forgets it.
+    // Without storage, the setting lasts until the page is closed.
   }
   usePage.setState({ screenReader });
 }

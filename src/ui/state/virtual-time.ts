@@ -21,6 +21,12 @@ export function formatClock(us: number): string {
   return `${clock}:${two(seconds % 60)}.${String(ms % 1000).padStart(3, '0')}`;
 }
 
+/** Formats a time as "07:42" or "07:42.310". Hours are included only after the first hour. */
+export function formatTime(us: number, withMilliseconds = false): string {
+  const text = formatClock(us).replace(/^00:/, '');
+  return withMilliseconds ? text : text.slice(0, -4);
+}
+
 /** "0.4 s", "12.1 s", "3 min" for the time since something. */
 export function formatAgo(us: number): string {
   const seconds = Math.max(0, us) / 1_000_000;

@@ -1,4 +1,4 @@
-/** The marks of the three lanes, drawn on one canvas: there can be hundreds. What is to come is faint. */
+/** The timeline's three lanes, on a canvas because there can be hundreds of marks. Future events are faint. */
 import { useEffect, useRef } from 'react';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands } from '../state/command-store';
@@ -14,7 +14,7 @@ export function Lanes({ range }: { readonly range: TimeRange }) {
   const xray = useCluster((s) => s.xray);
   const hops = useCluster((s) => s.hops);
   const story = useCluster((s) => s.story);
-  /** Undefined while nothing is known of what is to come. */
+  /** Undefined unless the run has been rewound. */
   const now = useCluster((s) => (s.knownUntil === undefined ? undefined : s.clock.now));
   const later = useSeek((s) => s.later);
   const last = useCommands((s) => lastChange(s.commands)?.id);
@@ -25,9 +25,9 @@ export function Lanes({ range }: { readonly range: TimeRange }) {
     drawLanes(strip);
     drawMarks(strip, { xray, hops, story }, last);
     if (now === undefined) return;
-    const toCome = { ...strip, range: { ...range, from: Math.max(range.from, now) } };
+    const future = { ...strip, range: { ...range, from: Math.max(range.from, now) } };
     strip.context.globalAlpha = FAINT;
-    drawMarks(toCome, later, undefined);
+    drawMarks(future, later, undefined);
     strip.context.globalAlpha = 1;
   }, [range, xray, hops, story, last, theme, now, later]);
 

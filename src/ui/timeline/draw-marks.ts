@@ -1,4 +1,4 @@
-/** The marks of the three lanes on their canvas: elections and commits, tasks, requests. */
+/** Canvas drawing for the timeline's lanes: elections and commits, tasks, and requests. */
 import type { XrayEvent } from '../../host';
 import type { StoryEvent } from '../state/story';
 import type { TimeRange } from './marks';
@@ -6,13 +6,13 @@ import type { TimeRange } from './marks';
 export const LANES_HEIGHT = 43;
 const LANE_Y = [10, 23, 36] as const;
 
-const STORY_COLOURS: Partial<Record<StoryEvent['kind'], string>> = {
+const STORY_COLORS: Partial<Record<StoryEvent['kind'], string>> = {
   wins: '--gold',
-  commits: '--indigo',
+  commits: '--violet',
   down: '--vermilion',
   back: '--teal',
 };
-const TASK_COLOURS: Readonly<Record<string, string>> = {
+const TASK_COLORS: Readonly<Record<string, string>> = {
   running: '--teal',
   failed: '--vermilion',
   rejected: '--vermilion',
@@ -27,12 +27,12 @@ export interface Marks {
   readonly hops: readonly XrayEvent[];
 }
 
-/** A canvas for one drawing: `paint` takes a colour of the theme by name, `x` an instant. */
+/** A drawing context. `paint` selects a theme color by name, and `x` converts a time to pixels. */
 export interface Strip {
   readonly context: CanvasRenderingContext2D;
   readonly width: number;
   readonly range: TimeRange;
-  readonly paint: (colour: string) => void;
+  readonly paint: (color: string) => void;
   readonly x: (at: number) => number;
 }
 
@@ -48,7 +48,7 @@ export function stripOn(element: HTMLCanvasElement, range: TimeRange): Strip {
     context,
     width,
     range,
-    paint: (colour) => (context.fillStyle = style.getPropertyValue(colour).trim()),
+    paint: (color) => (context.fillStyle = style.getPropertyValue(color).trim()),
     x: (at) => ((at - range.from) / (range.to - range.from)) * width,
   };
 }
@@ -58,20 +58,21 @@ export function drawLanes({ context, width, paint }: Strip): void {
   for (const y of LANE_Y) context.fillRect(0, y - 0.5, width, 1);
 }
 
-/** `last` is the input whose consequences have the accent. */
+/** The effects of the input `last` are drawn in the accent color. */
 export function drawMarks(strip: Strip, marks: Marks, last: number | undefined): void {
   const { context, paint, x, range } = strip;
   const seen = ({ at }: { readonly at: number }) => at >= range.from;
   for (const { at, kind } of marks.story.filter(seen)) {
     const election = kind !== 'commits';
-    paint(STORY_COLOURS[kind] ?? '--amber');
+    paint(STORY_COLORS[kind] ?? '--amber');
     const half = election ? 5 : 3;
     context.fillRect(x(at) - 1, LANE_Y[0] - half, election ? 3 : 2, 2 * half);
   }
   for (const { at, cause, record } of marks.xray.filter(seen)) {
     if (record.kind !== 'task') continue;
-    paint(cause === last ? '--accent' : (TASK_COLOURS[record.state] ?? '--amber'));
-    const half = record.state in TASK_COLOURS ? 4 : 2;
+    const color = TASK_COLORS[record.state] ?? '--amber';
+    paint(cause === last && color !== '--vermilion' ? '--accent' : color);
+    const half = record.state in TASK_COLORS ? 4 : 2;
     context.fillRect(x(at) - 1, LANE_Y[1] - half, 2, 2 * half);
   }
   paint('--teal');

@@ -1,4 +1,4 @@
-/** Which span of time the strip shows, and which of the learner's commands have room for a label. */
+/** Timeline geometry: the visible time range, and the command labels that fit. */
 import type { CommandRecord } from '../state/command-store';
 
 export interface TimeRange {
@@ -6,18 +6,24 @@ export interface TimeRange {
   readonly to: number;
 }
 
-/** How far the strip reaches, in microseconds: at first a little, later at most three minutes. */
+/** The shortest and the longest visible range, in microseconds. */
 const MIN_SPAN_US = 40_000_000;
 const SPAN_US = 180_000_000;
-/** The now marker rests here once the run is longer than that, and the rest is room for labels. */
+/** The marker stops at this fraction of the width, which leaves space for labels. */
 const NOW_AT = 0.88;
-/** About the width of a letter, and what a label has around it, in pixels. */
+/** The approximate width of a character, and a label's padding. */
 const CHARACTER_PX = 6.6;
 const AROUND_PX = 16;
-/** From here on they stand to the left of their marks. */
+/** Beyond this fraction of the width, labels go to the left of their marks. */
 const LEFT_FROM = 0.76;
 
-/** `end` is how far the run is known; the strip moves only to keep `now` on it. */
+export const percentOf = ({ from, to }: TimeRange, at: number): string =>
+  `${((at - from) / (to - from)) * 100}%`;
+
+/** The range of the rewind bar. */
+export const wholeRange = (end: number): TimeRange => ({ from: 0, to: Math.max(MIN_SPAN_US, end) });
+
+/** The range of the timeline. It ends near `end`, the end of the run, unless `now` would be out of view. */
 export function rangeOf(end: number, now = end): TimeRange {
   const span = Math.min(SPAN_US, Math.max(MIN_SPAN_US, end / NOW_AT));
   const last = Math.max(0, end - span * NOW_AT);
@@ -27,13 +33,13 @@ export function rangeOf(end: number, now = end): TimeRange {
 
 export interface CommandLabel {
   readonly command: CommandRecord;
-  /** Whether the label stands before its mark, so that it does not run into the end. */
+  /** Whether the label is to the left of its mark, so that it isn't cut off. */
   readonly left: boolean;
-  /** '' where the one before leaves no room: only the mark is drawn. */
+  /** Empty if a newer label is in the way. */
   readonly text: string;
 }
 
-/** `width` of the strip in pixels. */
+/** `width` is the timeline's width in pixels. */
 export function labelsOf(
   commands: readonly CommandRecord[],
   range: TimeRange,
@@ -42,21 +48,21 @@ export function labelsOf(
   const shown = commands.filter((command) => command.at >= range.from);
   const taken: (readonly [number, number])[] = [];
   const labels: CommandLabel[] = [];
-  // From the newest back: the newest is the one that has to be read. Looks have no label.
+  // Newer commands get their labels first. Read-only commands get none.
   for (const command of shown.toReversed()) {
     const at = (command.at - range.from) / (range.to - range.from);
     const text = shortLabel(command.text);
     const long = (text.length * CHARACTER_PX + AROUND_PX) / width;
     const left = at > LEFT_FROM || at + long > 1;
     const span = left ? ([at - long, at] as const) : ([at, at + long] as const);
-    const room = command.changes && taken.every(([from, to]) => span[1] <= from || span[0] >= to);
-    labels.unshift({ command, left, text: room ? text : '' });
-    if (room) taken.push(span);
+    const fits = command.changes && taken.every(([from, to]) => span[1] <= from || span[0] >= to);
+    labels.unshift({ command, left, text: fits ? text : '' });
+    if (fits) taken.push(span);
   }
   return labels;
 }
 
-/** "docker service create --detach ... nginx" is "service create". */
+/** Shortens "docker service create --detach ... nginx" to "service create". */
 export function shortLabel(text: string): string {
   const lines = text.split(/[;|&]+/).map((line) => line.trim().replace(/^(do|then|time) /, ''));
   const line = lines.find((one) => /^(docker|chaos|curl) /.test(one)) ?? lines[0]!;

@@ -1,0 +1,59 @@
+/** The layout on a wide screen: the guide at the left, and the picture above the terminals. */
+import { useEffect, useRef, useState } from 'react';
+import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels';
+import { Canvas } from '../canvas/Canvas';
+import { First } from '../canvas/First';
+import { Boundary } from '../faults/Boundary';
+import { Guide } from '../guide/Guide';
+import { LazyInspector } from '../inspector/LazyInspector';
+import { TerminalPanel } from '../terminal/TerminalPanel';
+import { PaneSeparator } from './PaneSeparator';
+import { terminalShare } from './split';
+
+function defaultLayout() {
+  const terminals = terminalShare(innerHeight);
+  return { picture: 100 - terminals, terminals };
+}
+
+export function Desktop() {
+  const group = useRef<GroupImperativeHandle>(null);
+  const [initial] = useState(defaultLayout);
+  // The split follows the window's height until the user moves the divider.
+  useEffect(() => {
+    let layout = initial;
+    const follow = () => {
+      const current = group.current?.getLayout()['terminals'] ?? 0;
+      if (Math.abs(current - layout.terminals) > 0.1) return;
+      layout = defaultLayout();
+      group.current?.setLayout(layout);
+    };
+    addEventListener('resize', follow);
+    return () => removeEventListener('resize', follow);
+  }, [initial]);
+  return (
+    <main className="app-middle">
+      <Boundary name="The guide">
+        <Guide />
+      </Boundary>
+      <div className="app-center">
+        <Group orientation="vertical" groupRef={group} defaultLayout={initial}>
+          <Panel id="picture" minSize="15%" className="app-canvas">
+            <Canvas first={<First />} />
+            <LazyInspector />
+          </Panel>
+          <PaneSeparator
+            group={group}
+            winner="terminals"
+            label="Height of the terminals"
+            className="app-separator"
+          />
+          <Panel id="terminals" minSize="15%" className="app-terminals">
+            <Boundary name="The terminals">
+              <TerminalPanel />
+            </Boundary>
+          </Panel>
+        </Group>
+      </div>
+    </main>
+  );
+}
