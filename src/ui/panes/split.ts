@@ -2,11 +2,11 @@
 
 const TOP_BAR_PX = 44;
 /** The tab row and padding around the terminal's rows. */
-const FRAME_PX = 42;
+const FRAME_PX = 49;
 const ROW_PX = 21;
 const [MIN_ROWS, MAX_ROWS] = [7, 15];
 /** The terminal grows beyond its minimum only once the picture is this tall. */
-const PICTURE_PX = 490;
+const PICTURE_PX = 485;
 
 /** Returns the terminals' share of the height, in percent. */
 export function terminalShare(windowHeight: number): number {
