@@ -11,7 +11,7 @@ export async function pressEverything(page: Page): Promise<void> {
     await openView(page, view);
     await expect(page.getByRole('tabpanel', { name: view })).not.toBeEmpty();
     if (view !== 'Raft') continue;
-    await page.getByText('Why election timeouts are random').click();
+    await page.getByRole('tab', { name: 'Timeouts' }).click();
     await expect(page.locator('.elections')).toContainText('ms');
   }
   await page.getByRole('button', { name: 'Share', exact: true }).click();

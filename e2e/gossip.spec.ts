@@ -55,7 +55,7 @@ test('gossip: a node is cut off, suspected and declared dead, then refutes it', 
 
 test('raft: the election experiment runs in the page', async ({ page }) => {
   await page.goto('/?embed=1&view=raft&nodes=1&commands=docker%20swarm%20init');
-  await page.getByText('Why election timeouts are random').click();
+  await page.getByRole('tab', { name: 'Timeouts' }).click();
   await expect(page.getByText(/Half of 150 crashes had a new leader after \d+ ms/)).toBeVisible();
   await page.getByRole('slider', { name: 'Election timeouts' }).fill('0');
   await expect(page.getByText('most had no leader after 10 s')).toBeVisible();

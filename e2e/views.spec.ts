@@ -115,13 +115,24 @@ test('raft: a preset failure, its safety properties and its elections', async ({
   await speed(page, '10×');
   await page.getByRole('button', { name: 'The leader is cut off: two leaders at once' }).click();
   await expect(page.getByText('The end', { exact: true })).toBeVisible();
-  await expect(page.locator('.story')).toContainText('node1 steps down in term 2');
-  await expect(page.locator('.raft-card[data-role="leader"]')).toHaveCount(1);
-  await expect(page.locator('.promises li[data-broken="false"]')).toHaveCount(6);
-  await page.locator('.log li button').last().click();
+  await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
+  await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
+  await page.locator('.raft [data-object="node:node1"]').click();
+  await expect(page.getByRole('region', { name: 'Manager node1' })).toContainText('Match index');
+  await accessible(page);
+  await page.keyboard.press('Escape');
+  await page
+    .getByRole('list', { name: 'Log of node1' })
+    .getByRole('button', { name: /label node\d from=majority, committed/ })
+    .click();
   await expect(page.locator('.inspector')).toContainText('In the log');
-  await page.getByRole('tab', { name: 'Messages' }).click();
-  await page.getByLabel('Which messages').selectOption({ index: 1 });
+  const details = page.getByRole('tablist', { name: 'Raft details' });
+  await details.getByRole('tab', { name: 'Events' }).click();
+  await expect(page.locator('.raft-events')).toContainText('node1 steps down in term 2');
+  await details.getByRole('tab', { name: 'Safety' }).click();
+  await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
+  await details.getByRole('tab', { name: 'Messages' }).click();
+  await page.getByLabel('Messages to show').selectOption({ index: 1 });
   await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
   await accessible(page);
   // After switching from a view's tab to a node's tab, keystrokes go to the node.

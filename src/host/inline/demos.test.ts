@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { RaftScreen } from '../../api';
 import { sample } from '../../testing/sample';
 import { DEMONSTRATIONS } from '../../sim/loop';
-import { resetSafetyChecks, checkSafety } from '../../ui/state/promises';
+import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
 import { InlineCluster } from '.';
 
 const LIMIT_US = 600_000_000;

@@ -1,13 +1,14 @@
 /**
- * The Raft paper's election experiment, run in the page when it is opened: how long a cluster is without a
- * leader, by how much its election timeouts differ.
+ * The Raft paper's election experiment, run in the page: how long a cluster has no leader, for several
+ * ranges of election timeouts.
  */
 import { useState } from 'react';
 import { GIVEN_UP_MS, SPREADS } from '../../sim/experiments';
+import './experiments.css';
 import { useExperiment } from './use-experiment';
 
 const TRIALS = 150;
-const [WIDTH, HEIGHT, LEFT, BOTTOM] = [220, 140, 44, 22];
+const [WIDTH, HEIGHT, LEFT, BOTTOM] = [340, 170, 44, 22];
 const SHORTEST_MS = 80;
 
 export function ElectionTimes() {
@@ -16,10 +17,12 @@ export function ElectionTimes() {
   const { fromMs, toMs } = SPREADS[chosen]!;
   const times = runs?.[chosen];
   return (
-    <>
+    <div className="elections">
+      <h2>Why election timeouts are random</h2>
       <p>
-        Five managers, and the leader dies. Each waits a while of its own before it stands: two that
-        stand at once split the votes, and all wait again.
+        The leader of five managers crashes. Each follower waits for a random timeout before it
+        starts an election. If two start at once, they can split the vote, and everyone has to wait
+        again.
       </p>
       <label>
         <input
@@ -33,17 +36,17 @@ export function ElectionTimes() {
         />
         {fromMs} to {toMs} ms
       </label>
-      {runs ? <Curves runs={runs} chosen={chosen} /> : <p>Crashing leaders...</p>}
-      {times && <p>{resultOf(times)} Swarm draws 10 to 19 s.</p>}
-    </>
+      {runs ? <Curves runs={runs} chosen={chosen} /> : <p>Running the experiment…</p>}
+      {times && <p>{resultOf(times)} Swarm picks a timeout from 10 to 19 s.</p>}
+    </div>
   );
 }
 
 function resultOf(times: readonly number[]): string {
-  const half = times[times.length >> 1]!;
-  if (half >= GIVEN_UP_MS)
-    return `In ${times.length} crashes, most had no leader after 10 s: all stood at the same instant, again and again.`;
-  return `Half of ${times.length} crashes had a new leader after ${Math.round(half)} ms.`;
+  const median = times[times.length >> 1]!;
+  if (median >= GIVEN_UP_MS)
+    return `In ${times.length} crashes, most had no leader after 10 s: the followers kept starting their elections at the same instant.`;
+  return `Half of ${times.length} crashes had a new leader after ${Math.round(median)} ms.`;
 }
 
 function Curves({ runs, chosen }: { readonly runs: readonly number[][]; readonly chosen: number }) {
@@ -69,7 +72,7 @@ function Curves({ runs, chosen }: { readonly runs: readonly number[][]; readonly
         <g key={share}>
           <path d={`M${LEFT} ${y(share)}H${WIDTH - 4}`} className="elections-line" />
           <text x={LEFT - 6} y={y(share) + 4} textAnchor="end">
-            {100 * share} %
+            {100 * share}%
           </text>
         </g>
       ))}

@@ -1,4 +1,4 @@
-/** Runs an experiment in its worker, which is made when the first one is asked for. */
+/** Runs experiments in a worker, which starts on first use. */
 import { wrap, type Remote } from 'comlink';
 import { useEffect, useState } from 'react';
 import type { Laboratory } from '../../sim/experiments';
@@ -13,22 +13,22 @@ function laboratory(): Remote<Laboratory> {
 }
 
 type Name = keyof Laboratory;
-type Answer<N extends Name> = ReturnType<Laboratory[N]>;
+type Result<N extends Name> = ReturnType<Laboratory[N]>;
 
-/** The answer: undefined until the first one is there, the one before while the next is on its way. */
+/** Returns undefined until the first result arrives, and the previous result while the next is computed. */
 export function useExperiment<N extends Name>(
   name: N,
   ...settings: Parameters<Laboratory[N]>
-): Answer<N> | undefined {
-  const [answer, setAnswer] = useState<Answer<N>>();
-  const asked = JSON.stringify(settings);
+): Result<N> | undefined {
+  const [result, setResult] = useState<Result<N>>();
+  const serialized = JSON.stringify(settings);
   useEffect(() => {
     let wanted = true;
-    const run = laboratory()[name] as unknown as (...all: unknown[]) => Promise<Answer<N>>;
-    void run(...(JSON.parse(asked) as unknown[])).then((found) => wanted && setAnswer(found));
+    const run = laboratory()[name] as unknown as (...all: unknown[]) => Promise<Result<N>>;
+    void run(...(JSON.parse(serialized) as unknown[])).then((found) => wanted && setResult(found));
     return () => {
       wanted = false;
     };
-  }, [name, asked]);
-  return answer;
+  }, [name, serialized]);
+  return result;
 }

@@ -8,7 +8,7 @@ import { select, setView } from '../state/page-store';
 import { clusterRecords } from '../state/session';
 import { formatAgo, formatClock } from '../state/virtual-time';
 import { plural } from '../state/words';
-import { cellText } from '../views/raft/entry-words';
+import { entryNames } from '../views/raft/entry-names';
 import { targetOf, flowsOf } from '../views/request/flows';
 
 export function CauseFacts({ id }: { readonly id: number }) {
@@ -64,7 +64,7 @@ function Entries({ command }: Props) {
             <button type="button" onClick={() => setView('raft')}>
               {entry.index}
             </button>{' '}
-            {cellText(entry)}
+            {entryNames(entry)[0]}
           </li>
         ))}
       </ol>

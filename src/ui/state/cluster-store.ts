@@ -15,7 +15,7 @@ import type { MessageKind, NodeScreen, RaftScreen } from '../../api';
 import { contained, noteFaults } from '../faults/fault-store';
 import { noteInputs } from './command-store';
 import { playOf, playUntil, type Play } from './play';
-import { resetSafetyChecks, checkSafety, type Broken } from './promises';
+import { resetSafetyChecks, checkSafety, type Broken } from './safety';
 import { storyOf, type StoryEvent } from './story';
 
 /** How many past events the page keeps. */

@@ -1,4 +1,4 @@
-/** Which managers can talk to which: the sides of a partition, and how long a cut-off leader still leads. */
+/** The sides of a network partition, and the time until a leader without a quorum steps down. */
 import type { NodeScreen, RaftScreen } from '../../api';
 import type { LinkState, NodeState } from '../../host';
 import { groupsOf } from '../views/overview/cut';
@@ -19,7 +19,7 @@ export function managersOf(screens: Readonly<Record<string, NodeScreen>>): Manag
   );
 }
 
-/** Managers that run, in groups that hear each other both ways; one group where all is well. */
+/** Groups the running managers by two-way connectivity. Without a partition, there is one group. */
 export function sidesOf(
   managers: readonly Manager[],
   nodes: readonly NodeState[],
@@ -38,7 +38,7 @@ export function sidesOf(
   }));
 }
 
-/** Members of the cluster as this manager counts them. */
+/** The number of Raft members, according to this manager. */
 export function membersOf(manager: Manager): number {
   return Math.max(manager.raft.members.length, 1);
 }
@@ -47,17 +47,17 @@ export function majorityOf(members: number): number {
   return Math.floor(members / 2) + 1;
 }
 
-/** A leader counts who answered it every ten ticks of a second. */
+/** A leader checks its quorum every ten ticks. A tick is one second. */
 const CHECK_TICKS = 10;
 
-/** Seconds until a leader without a majority notices it; undefined where it has one or does not lead. */
+/** Seconds until a leader without a quorum steps down; undefined for any other manager. */
 export function stepsDownIn(manager: Manager, side: Side | undefined): number | undefined {
   const { raft, screen } = manager;
   if (raft.role !== 'leader' || screen.power === 'off' || !side) return undefined;
   const needed = majorityOf(membersOf(manager));
   if (side.managers.length >= needed) return undefined;
   const left = CHECK_TICKS - raft.electionElapsed;
-  // Those who answered since the last check still count at the next one.
+  // Followers that have responded since the last check still count at the next one.
   const active = raft.progress.filter((p) => p.active).length;
   return active >= needed ? left + CHECK_TICKS : left;
 }

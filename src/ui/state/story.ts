@@ -1,6 +1,6 @@
 /**
- * What managers did between two looks at them, in words: who stood for election and why, who voted for
- * whom, who won, what was committed, which machines the leader calls Down. Read off the screens, so it is as fine as the page's updates are.
+ * Events derived from two consecutive states of the managers: elections, votes, commits, and nodes that the
+ * leader marks as Down. Event times are only as precise as the page's updates.
  */
 import type { NodeScreen, RaftScreen } from '../../api';
 
@@ -9,9 +9,9 @@ export interface StoryEvent {
   readonly node: string;
   readonly kind: 'stands' | 'votes' | 'wins' | 'steps-down' | 'commits' | 'down' | 'back';
   readonly text: string;
-  /** Whom it votes for. */
+  /** The candidate that gets the vote. */
   readonly candidate?: string;
-  /** Why it stands: "no leader for 12 s". */
+  /** The reason for an election: "no leader for 12 s". */
   readonly why?: string;
 }
 
@@ -26,11 +26,11 @@ export function storyOf(before: Screens, after: Screens, at: number): StoryEvent
     const names = namesOf(after, is);
     events.push(...changes(was, is, names).map((change) => ({ at, node, ...change })));
   }
-  return [...events, ...verdicts(before, after, at)];
+  return [...events, ...statusChanges(before, after, at)];
 }
 
-/** What the leader now thinks of machines otherwise than before. */
-function verdicts(before: Screens, after: Screens, at: number): StoryEvent[] {
+/** Nodes whose status the leader has changed to or from Down. */
+function statusChanges(before: Screens, after: Screens, at: number): StoryEvent[] {
   const leader = Object.values(after).find((s) => s.power === 'on' && s.raft?.role === 'leader');
   const old = leader && before[leader.name]?.cluster?.nodes;
   const nodes = leader?.cluster?.nodes;
@@ -41,8 +41,8 @@ function verdicts(before: Screens, after: Screens, at: number): StoryEvent[] {
     if (was === undefined || was === is || (was !== 'down' && is !== 'down')) return [];
     const name = node.Description.Hostname;
     return is === 'down'
-      ? [{ at, node: leader.name, kind: 'down', text: `calls ${name} Down` }]
-      : [{ at, node: leader.name, kind: 'back', text: `has ${name} back` }];
+      ? [{ at, node: leader.name, kind: 'down', text: `marks ${name} as Down` }]
+      : [{ at, node: leader.name, kind: 'back', text: `sees ${name} reconnect` }];
   });
 }
 
@@ -55,9 +55,9 @@ function changes(
 ): Change[] {
   const found: Change[] = [];
   const { term } = is;
-  const stood = is.role === 'candidate' || is.role === 'pre-candidate';
-  if (stood && (was?.role !== is.role || was.term !== term)) {
-    found.push(standing(was, term));
+  const isCandidate = is.role === 'candidate' || is.role === 'pre-candidate';
+  if (isCandidate && (was?.role !== is.role || was.term !== term)) {
+    found.push(electionStart(was, term));
   }
   const voted = is.votedFor !== '' && is.votedFor !== is.raftId;
   if (voted && (was?.votedFor !== is.votedFor || was.term !== term)) {
@@ -65,8 +65,11 @@ function changes(
     found.push({ kind: 'votes', text: `votes for ${candidate} in term ${term}`, candidate });
   }
   if (is.role === 'leader' && was?.role !== 'leader') {
-    // An engine that is only asked does not tell its term.
-    found.push({ kind: 'wins', text: term === 0 ? 'leads' : `leads term ${term}` });
+    // The Docker API doesn't report the term, so it is 0 for an attached engine.
+    found.push({
+      kind: 'wins',
+      text: term === 0 ? 'becomes the leader' : `becomes the leader of term ${term}`,
+    });
   }
   if (was?.role === 'leader' && is.role !== 'leader') {
     const text = term === 0 ? 'steps down' : `steps down in term ${term}`;
@@ -80,11 +83,11 @@ function changes(
   return found;
 }
 
-function standing(was: RaftScreen | undefined, term: number): Change {
-  const text = `stands for election in term ${term}`;
+function electionStart(was: RaftScreen | undefined, term: number): Change {
+  const text = `starts an election for term ${term}`;
   if (!was || was.electionTimeout === 0) return { kind: 'stands', text };
   const why = `no leader for ${was.electionTimeout} s`;
-  return { kind: 'stands', text: `${why}: ${text}`, why };
+  return { kind: 'stands', text: `${text} (${why})`, why };
 }
 
 function namesOf(screens: Screens, raft: RaftScreen): (raftId: string) => string {

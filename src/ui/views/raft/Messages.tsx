@@ -1,4 +1,4 @@
-/** Raft's messages from manager to manager: the last ones, or an election again and slowly. */
+/** A ladder diagram of Raft messages: the latest ones, or an election replayed in slow motion. */
 import { useEffect, useMemo, useState } from 'react';
 import type { Flight } from '../../../host';
 import { useCluster } from '../../state/cluster-store';
@@ -10,9 +10,9 @@ import { electionsOf, ladderOf, type Ladder, type Rung } from './ladder';
 const ROW = 34;
 const STEP = 58;
 const LEFT = 64;
-/** So many of the last messages are shown. */
+/** The number of recent messages shown. */
 const LAST = 14;
-/** Wall time for each instant of a replay. */
+/** Wall time per step of a replay. */
 const SLOW_MS = 600;
 
 export function Messages({ names }: { readonly names: readonly string[] }) {
@@ -29,18 +29,18 @@ export function Messages({ names }: { readonly names: readonly string[] }) {
     <div className="ladder">
       <p>
         <select
-          aria-label="Which messages"
+          aria-label="Messages to show"
           value={chosen ?? ''}
           onChange={({ target }) => choose(target.value === '' ? undefined : Number(target.value))}
         >
-          <option value="">The last messages</option>
+          <option value="">Latest messages</option>
           {elections.map(({ at, title }) => (
             <option key={at} value={at}>
               {formatClock(at).slice(3, 10)} {title}
             </option>
           ))}
         </select>{' '}
-        {election ? 'again, slowly' : 'in their order; choose an election to see it slowly'}
+        {election ? 'Replayed in slow motion.' : 'Select an election to replay it in slow motion.'}
       </p>
       <Rungs
         key={election?.at ?? 'last'}
@@ -55,7 +55,7 @@ export function Messages({ names }: { readonly names: readonly string[] }) {
 interface RungsProps {
   readonly names: readonly string[];
   readonly ladder: Ladder;
-  /** One instant after the other. */
+  /** Whether to reveal the messages step by step. */
   readonly slow: boolean;
 }
 
@@ -64,7 +64,7 @@ function Rungs({ names, ladder, slow }: RungsProps) {
   const width = LEFT + (ladder.ranks + 1) * STEP;
   const y = (name: string) => names.indexOf(name) * ROW + 18;
   return (
-    <div className="ladder-scroll" tabIndex={0} role="region" aria-label="Messages in their order">
+    <div className="ladder-scroll" tabIndex={0} role="region" aria-label="Message sequence">
       <svg width={width} height={names.length * ROW} role="img" aria-label={textOf(ladder.rungs)}>
         {names.map((name) => (
           <g key={name}>
@@ -90,7 +90,7 @@ interface MessageProps {
   readonly arrived: boolean;
 }
 
-function Message({ rung: { flight, from, to, told }, y, arrived }: MessageProps) {
+function Message({ rung: { flight, from, to, hasLabel }, y, arrived }: MessageProps) {
   const lost = flight.arrivesAt === undefined;
   const part = lost || !arrived ? 0.5 : 1;
   const x1 = LEFT + from * STEP + 12;
@@ -111,7 +111,7 @@ function Message({ rung: { flight, from, to, told }, y, arrived }: MessageProps)
       ) : (
         <circle cx={x2} cy={y2} r={3.5} />
       )}
-      {told && (
+      {hasLabel && (
         <text x={x2 + 6} y={y2 - 5}>
           {flight.label}
         </text>
@@ -120,15 +120,15 @@ function Message({ rung: { flight, from, to, told }, y, arrived }: MessageProps)
   );
 }
 
-/** How many instants are to be seen: one more after the other in a replay, else all. */
+/** The number of visible steps. It counts up during a replay; otherwise all steps are visible. */
 function useReplay(slow: boolean, ranks: number): number {
   const [shown, show] = useState(1);
   const still = useIsStill() || !slow;
   useEffect(() => {
-    if (still) return;
-    const timer = setInterval(() => show((count) => Math.min(count + 1, ranks + 1)), SLOW_MS);
-    return () => clearInterval(timer);
-  }, [still, ranks]);
+    if (still || shown > ranks) return;
+    const timer = setTimeout(() => show(shown + 1), SLOW_MS);
+    return () => clearTimeout(timer);
+  }, [still, shown, ranks]);
   return still ? ranks + 1 : shown;
 }
 

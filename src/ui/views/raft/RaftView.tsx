@@ -1,190 +1,110 @@
-/** The Raft view: every manager with what it believes, the logs side by side, and the arithmetic. */
+/** The Raft view: a picture of the managers, with messages, events, safety and timeouts as details. */
 import { useMemo, useState } from 'react';
-import { useCluster } from '../../state/cluster-store';
-import {
-  majorityOf,
-  managersOf,
-  membersOf,
-  sidesOf,
-  stepsDownIn,
-  type Manager,
-} from '../../state/sides';
-import { usePage } from '../../state/page-store';
-import { useIsPhone } from '../../phone/use-is-phone';
 import { OnlySimulated } from '../../canvas/OnlySimulated';
+import { Tabs, type Tab } from '../../controls/Tabs';
+import { lazyPart } from '../../faults/lazy-part';
 import { currentMode, host } from '../../state/cluster';
-import { Elections } from '../../experiments/Elections';
-import { LogStrip } from './LogStrip';
-import { ManagerCard } from './ManagerCard';
+import { useCluster } from '../../state/cluster-store';
+import { managersOf } from '../../state/sides';
+import { Events } from './Events';
+import { Managers } from './Managers';
 import { Messages } from './Messages';
-import { Promises } from './Promises';
-import { Quorum } from './Quorum';
-import { columnsOf } from './columns';
-import { Story } from './Story';
+import { Safety } from './Safety';
+import { partitionsOf, summarize, type Partition } from './model';
 import './raft.css';
 
-/** On a narrower page fewer entries stand side by side. */
-const SMALL_DESK = 1100;
-/** With more managers than these, cards and cells say less, so that all logs are in sight. */
-const MANY = { wide: 3, narrow: 1 } as const;
+const ElectionTimes = lazyPart(() =>
+  import('../../experiments/ElectionTimes').then((m) => m.ElectionTimes),
+);
+
+type Part = 'Managers' | 'Messages' | 'Events' | 'Safety' | 'Timeouts';
 
 export function RaftView() {
-  const nodes = useCluster((s) => s.nodes);
-  const links = useCluster((s) => s.links);
-  const managers = useManagers();
-  const narrow = useIsNarrow();
-  if (managers.length === 0) return <NoManagers />;
-  const leader = managers
-    .filter((m) => m.raft.role === 'leader' && m.screen.power === 'on')
-    .sort((a, b) => b.raft.term - a.raft.term)[0];
-  const members = membersOf(leader ?? managers[0]!);
-  const sides = sidesOf(managers, nodes, links);
-  const sideOf = (name: string) => sides.find((side) => side.names.includes(name));
+  const partitions = usePartitions();
+  const [part, setPart] = useState<Part>('Managers');
+  const tabs = useTabs();
+  if (partitions.length === 0) return <NoSwarm />;
+  const { text, tone } = summarize(partitions);
+  const names = partitions.flatMap(({ members }) => members.map(({ name }) => name));
   return (
-    <div
-      className="raft"
-      data-many={managers.length > (narrow ? MANY.narrow : MANY.wide)}
-      data-crowded={managers.length > MANY.wide}
-      tabIndex={0}
-      role="region"
-      aria-label="Raft"
-    >
-      <div className="raft-main">
-        <div className="raft-cards">
-          {managers.map((manager) => (
-            <ManagerCard
-              key={manager.screen.name}
-              manager={manager}
-              leader={leader}
-              all={managers}
-              stepsDown={stepsDownIn(manager, sideOf(manager.screen.name))}
-              side={sides.length > 1 ? sides.indexOf(sideOf(manager.screen.name)!) : 0}
-            />
-          ))}
-        </div>
-        {currentMode() === 'real' ? (
-          <SealedLog />
-        ) : (
-          <LogsOrMessages managers={managers} leader={leader} members={members} />
-        )}
+    <div className="raft" role="region" aria-label="Raft">
+      <div className="raft-bar">
+        <p className="raft-summary" data-tone={tone} aria-live="polite">
+          {text}
+        </p>
+        <Tabs label="Raft details" tabs={tabs} selected={part} onSelect={setPart} />
       </div>
-      <aside className="raft-side" aria-label="Quorum">
-        <Quorum managers={managers} leader={leader} sides={sides} />
-        {host().can.own && <Promises />}
-        <Story />
-        <Elections />
-      </aside>
+      {part === 'Managers' ? (
+        <div className="raft-part" role="tabpanel" aria-label={part}>
+          <Managers partitions={partitions} />
+          {currentMode() === 'real' && <EncryptedLog />}
+        </div>
+      ) : (
+        <div
+          key={part}
+          className="raft-text"
+          role="tabpanel"
+          aria-label={part}
+          tabIndex={0}
+          data-scrolls
+        >
+          {part === 'Messages' && <Messages names={names} />}
+          {part === 'Events' && <Events />}
+          {part === 'Safety' && <Safety />}
+          {part === 'Timeouts' && <ElectionTimes />}
+        </div>
+      )}
     </div>
   );
 }
 
-function useIsNarrow(): boolean {
-  return usePage((s) => s.selection !== undefined) || innerWidth < SMALL_DESK;
-}
-
-/** All managers; what one without power had in its log is still on its disk. */
-function useManagers(): readonly Manager[] {
+/** Includes managers that are powered off, whose logs are still on disk. */
+function usePartitions(): readonly Partition[] {
   const screens = useCluster((s) => s.screens);
   const rafts = useCluster((s) => s.rafts);
+  const nodes = useCluster((s) => s.nodes);
+  const links = useCluster((s) => s.links);
   return useMemo(() => {
     const shown = Object.values(screens).map((screen) => {
       const onDisk = screen.power === 'off' ? rafts[screen.name] : undefined;
       return [screen.name, { ...screen, raft: screen.raft ?? onDisk }] as const;
     });
-    return managersOf(Object.fromEntries(shown));
-  }, [screens, rafts]);
+    return partitionsOf(managersOf(Object.fromEntries(shown)), nodes, links);
+  }, [screens, rafts, nodes, links]);
 }
 
-interface PartProps {
-  readonly managers: readonly Manager[];
-  readonly leader: Manager | undefined;
-  readonly members: number;
+function useTabs(): readonly Tab<Part>[] {
+  const isViolated = useCluster((s) => Object.keys(s.broken).length > 0);
+  const attributes = isViolated ? { 'data-violated': true, title: 'A property is violated' } : {};
+  return (['Managers', 'Messages', 'Events', 'Safety', 'Timeouts'] as const)
+    .filter((id) => id !== 'Messages' || currentMode() !== 'real')
+    .filter((id) => id !== 'Safety' || host().can.own)
+    .map((id) => ({ id, label: id, attributes: id === 'Safety' ? attributes : {} }));
 }
 
-function LogsOrMessages({ managers, leader, members }: PartProps) {
-  const [part, showPart] = useState<'Logs' | 'Messages'>('Logs');
-  return (
-    <>
-      <div className="raft-tabs" role="tablist" aria-label="Logs or messages">
-        {(['Logs', 'Messages'] as const).map((name) => (
-          <button
-            key={name}
-            type="button"
-            role="tab"
-            aria-selected={name === part}
-            onClick={() => showPart(name)}
-          >
-            {name}
-          </button>
-        ))}
-        {part === 'Logs' && (
-          <small>
-            an entry counts once {majorityOf(members)} of {members} hold it
-          </small>
-        )}
-      </div>
-      {part === 'Logs' ? (
-        <Logs managers={managers} leader={leader} />
-      ) : (
-        <Messages names={managers.map((m) => m.screen.name)} />
-      )}
-    </>
-  );
-}
-
-function Logs({ managers, leader }: Pick<PartProps, 'managers' | 'leader'>) {
-  const [told, tell] = useState('');
-  const phone = useIsPhone();
-  const narrow = useIsNarrow();
-  const columns = columnsOf(
-    managers.map((m) => m.raft.lastIndex),
-    phone ? 3 : narrow ? 4 : 6,
-  );
-  return (
-    <>
-      <div className="raft-logs">
-        {managers.map((manager) => (
-          <LogStrip
-            key={manager.screen.name}
-            manager={manager}
-            columns={columns}
-            leader={leader}
-            onTell={tell}
-          />
-        ))}
-      </div>
-      <p className="raft-told" aria-live="off">
-        {told ||
-          'Dashed: not committed. The gold bar: up to here committed, as that manager knows.'}
-      </p>
-    </>
-  );
-}
-
-function SealedLog() {
+function EncryptedLog() {
   return (
     <OnlySimulated>
-      A real engine keeps its log to itself, encrypted on its disk.{' '}
+      A real engine encrypts its Raft log.{' '}
       {host().can.own ? (
         <>
-          Roles, terms and votes are what <code>/var/log/dockerd.log</code> of each machine tells.
+          Roles, terms and votes come from each node’s <code>/var/log/dockerd.log</code>.
         </>
       ) : (
         <>
-          Who leads is what the managers answer; terms and votes are in their engines' logs, mostly{' '}
-          <code>journalctl -u docker</code>.
+          For terms and votes, run <code>journalctl -u docker</code> on a manager.
         </>
       )}
     </OnlySimulated>
   );
 }
 
-function NoManagers() {
+function NoSwarm() {
   return (
-    <div className="raft-empty">
+    <div className="lens-empty">
       <p>
-        Raft begins with the first manager. Type{' '}
-        <code>docker swarm init --advertise-addr eth0</code> on node1, and this view shows its log.
+        There is no swarm yet. Run <code>docker swarm init --advertise-addr eth0</code> on node1 to
+        create the first manager and see its Raft log.
       </p>
     </div>
   );

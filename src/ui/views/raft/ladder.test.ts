@@ -17,7 +17,7 @@ const votes = [
   flight('node3', 'node2', 'vote-granted', 900, 1100),
 ];
 
-test('what happens at one instant has one place', () => {
+test('simultaneous events share a rank', () => {
   const { rungs, ranks } = ladderOf(votes);
   expect(rungs.map(({ from, to }) => [from, to])).toEqual([
     [0, 1],
@@ -27,7 +27,7 @@ test('what happens at one instant has one place', () => {
   expect(ranks).toBe(4);
 });
 
-test('elections are told apart by the silence between them', () => {
+test('elections are separated by the silence between them', () => {
   const later = flight('node1', 'node2', 'vote', 20_000_000, 20_000_200);
   expect(electionsOf([...votes, later], 3).map(({ title }) => title)).toEqual([
     'node1 1 of 3 votes',

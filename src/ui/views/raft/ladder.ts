@@ -1,22 +1,22 @@
 /**
- * Messages in the order in which they were sent and arrived. On a LAN all of an election takes two
- * milliseconds between seconds of silence, so places on the ladder are ranks, not times.
+ * Layout of the ladder diagram. On a LAN, an election takes two milliseconds between seconds of silence, so
+ * positions on the ladder are ranks, not times.
  */
 import type { Flight } from '../../../host';
 import { joinNames } from '../../state/words';
 
 export interface Rung {
   readonly flight: Flight;
-  /** Ranks of sending and arrival; of a lost one, where it would have been. */
+  /** The ranks of sending and arrival. A lost message ends one rank after it was sent. */
   readonly from: number;
   readonly to: number;
-  /** Whether its label is written: of equal messages that leave together, the first one's is. */
-  readonly told: boolean;
+  /** Of identical messages that are sent together, only the first has a label. */
+  readonly hasLabel: boolean;
 }
 
 export interface Ladder {
   readonly rungs: readonly Rung[];
-  /** How many different instants there are. */
+  /** The number of distinct instants. */
   readonly ranks: number;
 }
 
@@ -28,14 +28,14 @@ export function ladderOf(flights: readonly Flight[]): Ladder {
   }
   const order = [...instants].sort((a, b) => a - b);
   const rank = new Map(order.map((at, i) => [at, i]));
-  const said = new Set<string>();
+  const labeled = new Set<string>();
   const rungs = flights.map((flight) => {
     const words = `${flight.from} ${flight.sentAt} ${flight.label}`;
-    const told = !said.has(words) && flight.kind !== 'heartbeat-answer';
-    said.add(words);
+    const hasLabel = !labeled.has(words) && flight.kind !== 'heartbeat-answer';
+    labeled.add(words);
     const from = rank.get(flight.sentAt)!;
     const to = flight.arrivesAt === undefined ? from + 1 : rank.get(flight.arrivesAt)!;
-    return { flight, from, to, told };
+    return { flight, from, to, hasLabel };
   });
   return { rungs, ranks: Math.max(order.length, ...rungs.map(({ to }) => to + 1)) };
 }
@@ -46,10 +46,10 @@ export interface Election {
   readonly flights: readonly Flight[];
 }
 
-/** So long nobody asks for votes between two elections. */
+/** The minimum silence between two elections. */
 const QUIET_US = 2_500_000;
 
-/** Elections, newest first, out of the messages that ask for votes and answer. */
+/** Groups vote requests and responses into elections, newest first. */
 export function electionsOf(votes: readonly Flight[], managers: number): readonly Election[] {
   const groups: Flight[][] = [];
   for (const flight of votes) {
@@ -60,7 +60,7 @@ export function electionsOf(votes: readonly Flight[], managers: number): readonl
   return groups.toReversed().map((flights) => {
     const at = flights[0]!.sentAt;
     const candidates = [...new Set(flights.filter((f) => f.kind === 'vote').map((f) => f.from))];
-    // Each votes for itself without a message.
+    // A candidate votes for itself without a message.
     const counts = candidates.map((name) => {
       const yes = flights.filter((f) => f.to === name && f.kind === 'vote-granted' && f.arrivesAt);
       return `${name} ${new Set(yes.map((f) => f.from)).size + 1}`;

@@ -1,37 +1,37 @@
 /**
- * The lamps of the Raft view: what Raft promises, judged from what managers show, with the judges that the
- * fuzzer has (labs/raft-safety, labs/linearizable). A look comes ten times a second, so a lamp that goes
- * out tells of something that was really seen; one that stays lit proves nothing about what lay between.
+ * Checks Raft's safety properties against the state that managers report, with the fuzzer's checkers
+ * (labs/raft-safety, labs/linearizable). The state is sampled ten times a second, so a reported violation
+ * is real, but one that falls between two samples can be missed.
  */
 import type { NodeScreen, RaftLogEntry, RaftScreen } from '../../api';
 import { RaftSafety, explain, type Operation, type SafetyProperty } from '../../labs';
 
-export type PromiseName = SafetyProperty | 'linearizable';
-/** What was seen against a promise, by its name. */
-export type Broken = Readonly<Partial<Record<PromiseName, string>>>;
+export type PropertyName = SafetyProperty | 'linearizable';
+/** The observed violation of each property that has one. */
+export type Broken = Readonly<Partial<Record<PropertyName, string>>>;
 
-/** Reads and writes that are judged together; older ones are settled. */
+/** The number of reads and writes that are checked together. Older ones are settled. */
 const KEEP_OPERATIONS = 24;
 
-/** The judges of one swarm. */
-class Bench {
-  readonly broken: Partial<Record<PromiseName, string>> = {};
+/** The checkers of one swarm. */
+class SwarmChecker {
+  readonly broken: Partial<Record<PropertyName, string>> = {};
   private readonly safety = new RaftSafety<RaftLogEntry>(textOf, (property, detail) => {
     this.broken[property] ??= detail;
   });
   private operations: Operation[] = [];
   private settled: string | undefined;
   private committed: string | undefined;
-  private lastLook = 0;
+  private lastSample = 0;
 
-  look(managers: readonly (readonly [string, RaftScreen])[], at: number): void {
+  check(managers: readonly (readonly [string, RaftScreen])[], at: number): void {
     for (const [name, raft] of managers) this.safety.look(viewOf(name, raft));
-    this.lookAtReads(managers, at);
-    this.lastLook = at;
+    this.checkReads(managers, at);
+    this.lastSample = at;
   }
 
-  /** The log's end is a cell: commits change it, and each manager that takes itself for the leader reads it. */
-  private lookAtReads(managers: readonly (readonly [string, RaftScreen])[], at: number): void {
+  /** Treats the commit index as a register: commits write it, and every manager that acts as leader reads it. */
+  private checkReads(managers: readonly (readonly [string, RaftScreen])[], at: number): void {
     const serving = managers.filter(([, raft]) => serves(raft));
     const [, leader] = serving.toSorted(([, a], [, b]) => b.term - a.term)[0] ?? [];
     delete this.broken.linearizable;
@@ -39,7 +39,7 @@ class Bench {
     const next = String(leader.commit);
     if (this.committed !== next) {
       if (this.committed === undefined) this.settled = next;
-      else this.note('commit', 'swap', this.committed, next, this.lastLook, at);
+      else this.note('commit', 'swap', this.committed, next, this.lastSample, at);
       this.committed = next;
     }
     for (const [name, raft] of serving) {
@@ -47,8 +47,8 @@ class Bench {
       if (!explain(this.operations, this.settled)) continue;
       this.operations.pop();
       this.broken.linearizable =
-        `${name} answers reads from entry ${raft.commit}, though ${next} is committed: it was deposed ` +
-        'and does not know it yet';
+        `${name} serves reads from entry ${raft.commit}, although entry ${next} is committed. It ` +
+        'doesn’t know yet that it has been replaced';
     }
   }
 
@@ -65,7 +65,7 @@ class Bench {
     while (this.operations.length > KEEP_OPERATIONS) this.settle(this.operations.shift()!);
   }
 
-  /** A write is history now, and so is every read that may have come before it. */
+  /** Drops a write from the checked history, along with every read that may have preceded it. */
   private settle({ effect, answeredAt = 0 }: Operation): void {
     if (effect.kind === 'read') return;
     this.settled = effect.after;
@@ -75,13 +75,13 @@ class Bench {
   }
 }
 
-/** It answers calls: it has committed an entry of its own term. */
+/** A leader serves requests once it has committed an entry of its own term. */
 function serves(raft: RaftScreen): boolean {
   const last = raft.log.find((entry) => entry.index === raft.commit);
   return raft.role === 'leader' && last?.term === raft.term;
 }
 
-/** Names may be known to one manager and not to another, so they are left out. */
+/** Leaves out node names, which one manager may know before another. */
 function textOf({ kind, summary, cause }: RaftLogEntry): string {
   return kind === 'membership' ? `${kind} ${cause}` : `${summary} ${cause}`;
 }
@@ -95,7 +95,7 @@ function viewOf(name: string, raft: RaftScreen) {
     role,
     term,
     votedFor,
-    // The screen shows votes that are not on the disk yet; the fuzzer looks closer.
+    // The reported state includes votes that are not on disk yet. Only the fuzzer checks durability.
     durable: false,
     committed: commit,
     applied,
@@ -107,11 +107,11 @@ function viewOf(name: string, raft: RaftScreen) {
   };
 }
 
-const benches = new Map<string, Bench>();
-/** Swarm of each member, by the id of the member that was seen first. */
+const checkers = new Map<string, SwarmChecker>();
+/** The swarm of each member. A swarm is identified by the first member seen. */
 const swarms = new Map<string, string>();
 
-/** Those who count each other as members are of one swarm. */
+/** Managers that list each other as members belong to the same swarm. */
 function swarmOf({ raftId, members }: RaftScreen): string {
   const ids = [raftId, ...members.map((member) => member.raftId)];
   const swarm = ids.map((id) => swarms.get(id)).find((known) => known !== undefined) ?? raftId;
@@ -119,12 +119,12 @@ function swarmOf({ raftId, members }: RaftScreen): string {
   return swarm;
 }
 
-/** Time has gone back: what was seen has not happened yet. */
+/** Forgets all observations, after a rewind. */
 export function resetSafetyChecks(): void {
-  benches.clear();
+  checkers.clear();
 }
 
-/** Looks at all managers; answers what is broken now, swarm by swarm put together. */
+/** Checks all managers and returns the current violations of all swarms. */
 export function checkSafety(screens: Readonly<Record<string, NodeScreen>>, at: number): Broken {
   const bySwarm = new Map<string, (readonly [string, RaftScreen])[]>();
   for (const { name, power, raft } of Object.values(screens)) {
@@ -134,10 +134,10 @@ export function checkSafety(screens: Readonly<Record<string, NodeScreen>>, at: n
   }
   let broken: Broken = {};
   for (const [swarm, managers] of bySwarm) {
-    const bench = benches.get(swarm) ?? new Bench();
-    benches.set(swarm, bench);
-    bench.look(managers, at);
-    broken = { ...broken, ...bench.broken };
+    const checker = checkers.get(swarm) ?? new SwarmChecker();
+    checkers.set(swarm, checker);
+    checker.check(managers, at);
+    broken = { ...broken, ...checker.broken };
   }
   return broken;
 }

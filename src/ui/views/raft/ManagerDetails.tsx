@@ -1,0 +1,90 @@
+/** One manager's Raft state in full: its vote, indexes, replication progress and recent log. */
+import { X } from 'lucide-react';
+import { commandById, useCommands } from '../../state/command-store';
+import { select } from '../../state/page-store';
+import { entryNames } from './entry-names';
+import { STATE_TEXT, divergesAt, stateOf } from './logs';
+import { ROLES, type Member } from './model';
+
+interface Props {
+  readonly member: Member;
+  readonly members: readonly Member[];
+  readonly leader: Member | undefined;
+  readonly onClose: () => void;
+}
+
+const REPLICATION = {
+  probe: 'probe: the leader sends one message at a time to find where the logs match',
+  replicate: 'replicate: the leader sends entries as they arrive',
+  snapshot: 'snapshot: the leader no longer has the missing entries, so it sends its whole state',
+} as const;
+
+export function ManagerDetails({ member, members, leader, onClose }: Props) {
+  const { name, raft } = member;
+  const commands = useCommands((s) => s.commands);
+  const divergence = divergesAt(raft, leader?.raft);
+  return (
+    <section className="raft-details" aria-label={`Manager ${name}`} tabIndex={0} data-scrolls>
+      <header>
+        <h2>{name}</h2>
+        <button type="button" aria-label="Close manager details" onClick={onClose}>
+          <X size={16} aria-hidden />
+        </button>
+      </header>
+      <dl>
+        {factsOf({ member, members, leader }).map(([label, value]) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {raft.log.length > 0 && <h3>Log, newest first</h3>}
+      <ol>
+        {raft.log.toReversed().map((entry) => {
+          const command = commandById(commands, entry.cause);
+          const state = stateOf(entry.index, raft, divergence);
+          const [text] = entryNames(entry, command?.text);
+          return (
+            <li key={entry.index} data-state={state} title={entry.summary}>
+              <span>
+                {entry.index}, term {entry.term}
+              </span>
+              <span>
+                {command ? (
+                  <button type="button" onClick={() => select({ kind: 'cause', id: command.id })}>
+                    {text}
+                  </button>
+                ) : (
+                  text
+                )}
+                {state !== 'committed' && ` (${STATE_TEXT[state]})`}
+              </span>
+            </li>
+          );
+        })}
+      </ol>
+    </section>
+  );
+}
+
+/** Leaves out the values that a real engine doesn't report. */
+function factsOf({ member, members, leader }: Omit<Props, 'onClose'>) {
+  const { raft, state } = member;
+  const nameOf = (id: string) =>
+    raft.members.find(({ raftId }) => raftId === id)?.name ??
+    members.find((other) => other.raft.raftId === id)?.name ??
+    (id.slice(0, 6) || 'none');
+  const facts: (readonly [string, string | number])[] = [['Role', ROLES[state]]];
+  if (raft.term > 0) facts.push(['Term', raft.term], ['Voted for', nameOf(raft.votedFor)]);
+  facts.push(['Known leader', nameOf(raft.leader)]);
+  if (raft.electionTimeout > 0 && raft.role !== 'leader' && state !== 'off')
+    facts.push(['Election timer', `${raft.electionElapsed} of ${raft.electionTimeout} s`]);
+  if (raft.lastIndex > 0) facts.push(['Commit index', raft.commit], ['Last index', raft.lastIndex]);
+  const progress = leader?.raft.progress.find(({ raftId }) => raftId === raft.raftId);
+  if (progress && leader !== member) {
+    facts.push(['Match index', progress.match], ['Next index', progress.next]);
+    facts.push(['Replication', REPLICATION[progress.state]]);
+  }
+  return facts;
+}

@@ -1,0 +1,91 @@
+/** A manager as a dial: its name and term inside its election timer, with its role below. */
+import { majorityOf } from '../../state/sides';
+import { fitText, textWidth } from './fit-text';
+import type { Detail } from './layout';
+import { ROLES, isRunning, type Member } from './model';
+
+interface Props {
+  readonly member: Member;
+  readonly detail: Detail;
+  readonly width: number;
+  readonly isSelected: boolean;
+  readonly onSelect: () => void;
+}
+
+export function ManagerDial({ member, detail, width, isSelected, onSelect }: Props) {
+  const { name, raft, state } = member;
+  const { level, crown, diameter } = detail;
+  const term = raft.term > 0 ? `term ${raft.term}` : '';
+  const notes = notesOf(member);
+  const nameSize = Math.max(1, Math.min(diameter / 5, (diameter * 0.7) / textWidth(name)));
+  const hasTimer = isRunning(member) && state !== 'leader' && raft.electionTimeout > 0;
+  const elapsed = hasTimer ? Math.min(1, raft.electionElapsed / raft.electionTimeout) : 0;
+  return (
+    <button
+      type="button"
+      className="raft-manager"
+      data-object={`node:${name}`}
+      data-role={state}
+      aria-label={[name, term, ROLES[state], notes[0]].filter(Boolean).join(', ')}
+      aria-expanded={isSelected}
+      onClick={onSelect}
+    >
+      <svg className="raft-crown" style={{ height: `${crown}em` }} viewBox="0 0 30 24" aria-hidden>
+        {raft.role === 'leader' && state !== 'off' && (
+          <path d="M3 21 0 4l9 7 6-11 6 11 9-7-3 17z" />
+        )}
+      </svg>
+      <span className="raft-dial" style={{ width: `${diameter}em`, height: `${diameter}em` }}>
+        <svg viewBox="0 0 100 100" aria-hidden>
+          <circle className="raft-ring" cx="50" cy="50" r="46" />
+          <circle
+            className="raft-timer"
+            cx="50"
+            cy="50"
+            r="46"
+            pathLength="1"
+            strokeDasharray={`${elapsed} 1`}
+            transform="rotate(-90 50 50)"
+          />
+          {state === 'off' && <path className="raft-cross" d="m41-5 18 18m0-18L41 13" />}
+        </svg>
+        {level !== 'tiny' && (
+          <>
+            <b style={{ fontSize: `${nameSize}em` }}>{fitText([name], diameter * 0.8)}</b>
+            <span>{fitText([term, `t${raft.term}`], diameter * 0.75)}</span>
+          </>
+        )}
+      </span>
+      <span className="raft-role">
+        {fitText(
+          level === 'tiny' ? [name, name.replace(/^node/, '')] : [ROLES[state]],
+          width - 0.4,
+        )}
+      </span>
+      {level === 'full' && <span className="raft-note">{fitText(notes, width - 0.3)}</span>}
+    </button>
+  );
+}
+
+/** What a manager is waiting for, in a long and a short form. */
+function notesOf({ raft, state, stepsDownIn }: Member): readonly string[] {
+  if (state === 'off') return raft.lastIndex > 0 ? ['log kept on disk', 'log on disk'] : [];
+  if (state === 'frozen') return [`as ${raft.role}`];
+  // A real engine doesn't report its timers.
+  const hasTimer = raft.electionTimeout > 0;
+  if (stepsDownIn !== undefined)
+    return hasTimer ? [`steps down in ${stepsDownIn} s`, `${stepsDownIn} s left`] : ['cut off'];
+  if (state === 'leader') return [];
+  const left = `${Math.max(0, raft.electionTimeout - raft.electionElapsed)} s`;
+  if (raft.votes.length > 0) {
+    const granted = raft.votes.filter((vote) => vote.granted).length;
+    const votes = `${granted} of ${majorityOf(raft.members.length)} votes`;
+    return [`${votes} needed, retry in ${left}`, votes];
+  }
+  const vote = raft.members.find(
+    ({ raftId }) => raftId === raft.votedFor && raftId !== raft.raftId,
+  );
+  if (vote && (raft.leader === '' || !hasTimer))
+    return [`voted for ${vote.name}`, `for ${vote.name}`];
+  return hasTimer ? [`election timeout in ${left}`, `timeout in ${left}`, left] : [];
+}

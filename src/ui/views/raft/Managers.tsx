@@ -1,0 +1,184 @@
+/** The picture of the Raft view: partitions with their quorum, walls, managers, logs and messages. */
+import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { joinNames } from '../../state/words';
+import { Log } from './Log';
+import { ManagerDetails } from './ManagerDetails';
+import { ManagerDial } from './ManagerDial';
+import { MessageLayer } from './MessageLayer';
+import { fitText } from './fit-text';
+import { layOut, type Box, type Size } from './layout';
+import { chooseIndexes } from './logs';
+import type { Partition } from './model';
+
+interface Props {
+  readonly partitions: readonly Partition[];
+}
+
+interface Measured {
+  readonly size: Size;
+  /** Pixels per em. */
+  readonly em: number;
+}
+
+export function Managers({ partitions }: Props) {
+  const scene = useRef<HTMLDivElement>(null);
+  const [measured, setMeasured] = useState<Measured>();
+  const [selected, setSelected] = useState<string>();
+  useLayoutEffect(() => {
+    const element = scene.current!;
+    const measure = () => {
+      const em = parseFloat(getComputedStyle(element).fontSize);
+      const size = { width: element.clientWidth / em, height: element.clientHeight / em };
+      setMeasured(size.width > 0 && size.height > 0 ? { size, em } : undefined);
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  const members = partitions.flatMap((partition) => partition.members);
+  const member = members.find(({ name }) => name === selected);
+  const close = () => {
+    scene.current?.querySelector<HTMLElement>('[aria-expanded=true]')?.focus();
+    setSelected(undefined);
+  };
+  return (
+    <div
+      className="raft-managers"
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape' || !member) return;
+        event.stopPropagation();
+        close();
+      }}
+    >
+      <div ref={scene} className="raft-scene">
+        {measured && <Scene {...{ partitions, selected, ...measured }} onSelect={setSelected} />}
+      </div>
+      {member && (
+        <ManagerDetails
+          {...{ member, members }}
+          leader={partitions.find((partition) => partition.members.includes(member))!.leader}
+          onClose={close}
+        />
+      )}
+    </div>
+  );
+}
+
+interface SceneProps extends Props, Measured {
+  readonly selected: string | undefined;
+  readonly onSelect: (name: string | undefined) => void;
+}
+
+const styleOf = ({ x, y, width, height }: Box): CSSProperties => ({
+  ...{ left: `${x}em`, top: `${y}em` },
+  ...{ width: `${width}em`, height: `${height}em` },
+});
+
+function Scene({ partitions, size, em, selected, onSelect }: SceneProps) {
+  const members = useMemo(() => partitions.flatMap((each) => each.members), [partitions]);
+  const hasLogs = members.some(({ raft }) => raft.log.length > 0);
+  const layout = useMemo(() => {
+    const counts = partitions.map((partition) => partition.members.length);
+    return layOut(counts, size, hasLogs);
+  }, [partitions, size, hasLogs]);
+  const { panels, gaps, cells, detail } = layout;
+  const indexes = partitions.map(({ swarm }) => {
+    const peers = partitions.flatMap((other) => (other.swarm === swarm ? other.members : []));
+    return chooseIndexes(
+      peers.map(({ raft }) => raft),
+      detail.entries,
+    );
+  });
+  return (
+    <>
+      {partitions.map((partition, at) => (
+        <Panel key={at} partition={partition} box={panels[at]!} />
+      ))}
+      {gaps.map(
+        (box, at) =>
+          partitions[at]!.swarm === partitions[at + 1]!.swarm && (
+            <Wall key={at} box={box} number={at + 1} isLevel={layout.isStacked} />
+          ),
+      )}
+      <MessageLayer {...{ members, layout, size, em }} />
+      {members.map((member, at) => {
+        const { name } = member;
+        const cell = cells[at]!;
+        return (
+          <div key={name} className="raft-cell" data-level={detail.level} style={styleOf(cell)}>
+            <ManagerDial
+              {...{ member, detail }}
+              width={cell.width}
+              isSelected={name === selected}
+              onSelect={() => onSelect(name === selected ? undefined : name)}
+            />
+            {hasLogs && (
+              <Log
+                {...{ member, detail }}
+                leader={partitions[cell.panel]!.leader}
+                indexes={indexes[cell.panel]!}
+                hasIndexes={cell.hasIndexes}
+                onOpen={() => onSelect(name)}
+              />
+            )}
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+function Panel({ partition, box }: { readonly partition: Partition; readonly box: Box }) {
+  const { members, reachable, total, hasQuorum } = partition;
+  const count = `${reachable} of ${total}`;
+  const text = `${count}: ${hasQuorum ? 'quorum' : 'no quorum'}`;
+  const names = members.map(({ name }) => name);
+  const isWide = box.width > 14;
+  return (
+    <div
+      className="raft-partition"
+      data-object={`partition:${names.join()}`}
+      data-quorum={hasQuorum}
+      data-wide={isWide}
+      role="img"
+      aria-label={`${joinNames(names)}, ${text}`}
+      style={styleOf(box)}
+    >
+      <b>
+        {isWide
+          ? text
+          : fitText(
+              [text, text.replace(' of ', '/'), count, count.replace(' of ', '/')],
+              box.width - 0.8,
+            )}
+      </b>
+    </div>
+  );
+}
+
+interface WallProps {
+  readonly box: Box;
+  readonly number: number;
+  /** Whether the wall runs from left to right. */
+  readonly isLevel: boolean;
+}
+
+function Wall({ box, number, isLevel }: WallProps) {
+  const points = Array.from({ length: 11 }, (_, step) => {
+    const across = step % 10 === 0 ? 5 : 2 + (step % 2) * 6;
+    return isLevel ? `${step},${across}` : `${across},${step}`;
+  });
+  return (
+    <svg
+      className="raft-wall"
+      data-object={`wall:${number}`}
+      role="img"
+      aria-label="Network partition"
+      viewBox="0 0 10 10"
+      preserveAspectRatio="none"
+      style={styleOf(box)}
+    >
+      <polyline points={points.join(' ')} />
+    </svg>
+  );
+}

@@ -1,0 +1,105 @@
+import { describe, expect, test } from 'vitest';
+import type { NodeScreen, RaftLogEntry, RaftScreen } from '../../../api';
+import type { Flight, LinkState, NodeState } from '../../../host';
+import { dotsAt } from './dots';
+import { entryNames } from './entry-names';
+import { layOut } from './layout';
+import { chooseIndexes, divergesAt } from './logs';
+import { partitionsOf, summarize } from './model';
+
+const entry = (summary: string, index = 1, term = 1): RaftLogEntry => ({
+  ...{ index, term, summary },
+  ...{ kind: 'command', cause: 1 },
+});
+
+test.each([
+  ['service web created', 'docker service create --name web nginx', 'create service web'],
+  ['service web updated', 'docker service scale db=2 web=5', 'scale web to 5'],
+  ['service web updated', 'docker service update -d --image=nginx:1 web', 'update web to nginx:1'],
+  ['node node2 updated', 'clear; docker node update --availability drain node2', 'drain node2'],
+  ['node node2 updated', 'docker node update --label-add a=b node2', 'label node2 a=b'],
+  ['node node3 updated', 'docker node promote $(seq -f node%g 2 3)', 'promote node3'],
+  // The line doesn't say which change this entry holds.
+  ['service a updated', 'docker service scale a=1; docker service scale a=2', 'update service a'],
+  ['service web updated', 'docker service scale web=$n', 'update service web'],
+  ['service web updated', '', 'update service web'],
+  ['new leader', 'docker service scale web=5', 'new leader'],
+])('"%s" after "%s" is named "%s"', (summary, line, name) => {
+  expect(entryNames(entry(summary), line)[0]).toBe(name);
+});
+
+function raftOf(fields: Partial<RaftScreen>, names: readonly string[] = []): RaftScreen {
+  const members = names.map((name) => ({ name, raftId: name }));
+  const lastIndex = fields.log?.at(-1)?.index ?? 0;
+  const defaults = { role: 'follower', term: 1, commit: 0, log: [], progress: [] };
+  return { ...defaults, members, lastIndex, ...fields } as unknown as RaftScreen;
+}
+
+test('the chosen entries include the divergence and the last action, however old', () => {
+  const log = Array.from({ length: 30 }, (_, at) =>
+    entry(at === 14 ? 'service web updated' : 'tasks', at + 1, at < 9 ? 1 : 2),
+  );
+  const majority = raftOf({ log });
+  const minority = raftOf({ log: [...log.slice(0, 9), entry('tasks', 10, 1)] });
+  expect(divergesAt(minority, majority)).toBe(10);
+  expect(chooseIndexes([minority, majority], 4)).toEqual([10, 15, 29, 30]);
+});
+
+describe('partitions', () => {
+  const ALL = ['a', 'b', 'c'];
+  function partitions(rafts: Record<string, Partial<RaftScreen>>, cuts: string[], off = '') {
+    const nodes = ALL.map((name) => ({ name, power: name === off ? 'off' : 'on' }));
+    const managers = nodes.map((node) => ({
+      screen: node as NodeScreen,
+      raft: raftOf({ raftId: node.name, ...rafts[node.name] }, ALL),
+    }));
+    const links = cuts.map(([from, to]) => ({ from, to, cut: true }) as LinkState);
+    return partitionsOf(managers, nodes as unknown as NodeState[], links);
+  }
+  const counts = (...args: Parameters<typeof partitions>) =>
+    partitions(...args).map((each) => `${each.reachable} of ${each.total}`);
+
+  test('only one of two leaders has a quorum', () => {
+    const rafts = { a: { role: 'leader' }, c: { role: 'leader', term: 2 } } as const;
+    expect(counts(rafts, ['ab', 'ac'])).toEqual(['1 of 3', '2 of 3']);
+    expect(summarize(partitions(rafts, ['ab', 'ac'])).text).toBe(
+      'Two leaders at once, but only c can commit.',
+    );
+  });
+
+  test('a manager that is off keeps its place, but neither counts nor connects others', () => {
+    expect(counts({}, [], 'a')).toEqual(['2 of 3']);
+    expect(counts({}, ['bc'], 'a')).toEqual(['1 of 3', '1 of 3']);
+  });
+
+  test('real managers that list no members still count', () => {
+    const unknown = { members: [] };
+    expect(counts({ a: unknown, b: unknown, c: unknown }, [], 'a')).toEqual(['2 of 3']);
+  });
+});
+
+test.each([
+  { width: 74, height: 25 },
+  { width: 28, height: 41 },
+  { width: 45, height: 14 },
+])('every manager fits in $width x $height em', (size) => {
+  for (const counts of [[1], [3], [7], [1, 2], [2, 3], [3, 3, 1], [15]]) {
+    const { cells, panels, detail } = layOut(counts, size, true);
+    for (const { x, y, width, height, panel } of cells) {
+      const box = panels[panel]!;
+      expect(x + width).toBeLessThanOrEqual(Math.min(box.x + box.width, size.width));
+      expect(y + height).toBeLessThanOrEqual(Math.min(box.y + box.height, size.height));
+      expect(detail.diameter).toBeLessThan(Math.min(width, height));
+    }
+    if (size.height > 20 && cells.length <= 3) expect(detail.level).toBe('full');
+  }
+});
+
+test('a vote is drawn after its request has arrived', () => {
+  const flights = [
+    { channel: 'raft', kind: 'vote', from: 'a', to: 'b', sentAt: 0, arrivesAt: 200 },
+    { channel: 'raft', kind: 'vote-granted', from: 'b', to: 'a', sentAt: 900, arrivesAt: 1100 },
+  ] as Flight[];
+  const labels = (now: number) => dotsAt(flights, now, 1).map(({ label }) => label);
+  expect([200_000, 600_000, 900_000].map(labels)).toEqual([['vote?'], ['yes'], []]);
+});
