@@ -41,7 +41,7 @@ test('the Beyond view steps down to runc, shows one failure in three loops, and 
 test('a challenge shows its goal and remembers the lowest command count', async ({ page }) => {
   await openPage(page, '/?lab=14-after-the-restart');
   await expect(page.getByRole('figure', { name: 'Picture' })).toContainText('morning');
-  await expect(page.getByText('The lab prepares its machines')).toBeHidden();
+  await expect(page.getByText('Setting up the lab')).toBeHidden();
   const counts = page.locator('.score dd');
   await type(page, 'node1', 'docker ps; docker update --restart no web', /^web$/m);
   await expect(counts).toHaveText(['1', '–', '1']);

@@ -41,7 +41,7 @@ test('a course page embeds three clusters', inThird(1), async ({ page }) => {
   await page.keyboard.press('Enter');
   await managers!.evaluate((element: DrydockCluster) => element.resume(10));
   await expect(page.locator('#leader')).toHaveText(/node[23]/);
-  await frame(page, 1).getByRole('button', { name: 'Begin again' }).click();
+  await frame(page, 1).getByRole('button', { name: 'Start over' }).click();
   await expect(page.locator('#leader')).toHaveText('node1');
 
   await service!.scrollIntoViewIfNeeded();
@@ -79,8 +79,8 @@ test('a cross-origin page embeds a cluster', async ({ page }) => {
     version: expect.stringMatching(/^28\./),
     screen: expect.stringMatching(/\nbegun\n/),
     failed: { exitCode: 2, stderr: expect.stringContaining('No such file') },
-    wrong: 'Error: there is no machine node9',
-    late: 'Error: "the swarm has 2 nodes" was not so within 1 s',
+    wrong: 'Error: there is no node named node9',
+    late: 'Error: "the swarm has 2 nodes" did not become true within 1 s',
   });
   await other.close();
 });

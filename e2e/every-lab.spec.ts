@@ -34,7 +34,7 @@ for (const [lab, hands] of plays) {
     const learner = new Learner(page, hands);
     await learner.open(lab);
     for (const step of lab.steps) await test.step(step.title, () => learner.doStep(step));
-    await expect(page.getByRole('heading', { name: 'That was the lab' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();
     // A lab's sequel is also played in a separate test, where the sequel's own setup prepares the nodes.
     const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
     if (sequel) {

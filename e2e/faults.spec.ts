@@ -31,14 +31,14 @@ test('a program that ends with an internal error is reported in one unobtrusive 
   const line = page.locator('.fault-line');
   const canvas = await page.locator('.canvas-views').boundingBox();
   await plantFaults(page, 'node2', [MYSQL]);
-  await expect(line).toContainText("mysql on node2 ended by a fault of Drydock's own.");
+  await expect(line).toContainText('mysql on node2 stopped because of a bug in Drydock.');
   // The layout doesn't shift under the pointer, and the terminal keeps keyboard focus.
   expect(await page.locator('.canvas-views').boundingBox()).toEqual(canvas);
   await enter(page, 'hostname');
   await shows(page, /\nnode1\n/);
   await plantFaults(page, 'node2', [{ ...MYSQL, where: 'redis-server', message: 'no list' }]);
-  await expect(line).toContainText('2 faults, the last one: redis-server on node2');
-  await line.getByRole('button', { name: 'Copy a report' }).click();
+  await expect(line).toContainText('2 errors. The latest: redis-server on node2');
+  await line.getByRole('button', { name: 'Copy bug report' }).click();
   await expect(line.getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await pasted(page)).toMatch(
     /^Drydock \d+\.\d+\.\d+, simulated .*\nmysql on node2 .*: nested too deeply\n.*\nRun: http.*#run=/,
@@ -55,10 +55,10 @@ test('a crashed node reports the crash and powers on with one click', async ({ p
   const machine = page.locator('.machine[data-crashed="true"]');
   await expect(machine).toContainText('node2');
   await front(page, 'node2');
-  await expect(page.locator('.crash')).toContainText('node2 crashed by a fault');
+  await expect(page.locator('.crash')).toContainText('node2 crashed because of a bug');
   await expect(page.getByRole('tab', { name: /^node2\b.*crashed/ })).toBeVisible();
   await accessible(page);
-  await machine.getByRole('button', { name: 'Switch on' }).click();
+  await machine.getByRole('button', { name: 'Power on' }).click();
   await expect(machine).toHaveCount(0);
   await expect(page.locator('.crash')).toHaveCount(0);
   await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
@@ -107,7 +107,7 @@ test("a view that fails to render doesn't affect the others", async ({ page }) =
   await openView(page, 'Raft');
   // A malformed record: any component that renders it throws.
   await plantScreen(page, 'node3', { raft: { role: 'leader' } });
-  await expect(page.locator('.boundary')).toContainText("by a fault of Drydock's own");
+  await expect(page.locator('.boundary')).toContainText('because of a bug in Drydock');
   await page.screenshot({ path: 'test-results/fault-view.png' });
   await openView(page, 'Layers');
   await expect(page.locator('.boundary')).toHaveCount(0);
@@ -125,10 +125,10 @@ test('a lazy chunk that fails to load shows an error in its place, and loads onc
   await type(page, 'node1', 'echo kept', /\nkept\n/);
   await openView(page, 'Raft');
   const view = page.getByRole('tabpanel', { name: 'Raft' }).locator('.boundary');
-  await expect(view).toContainText('The Raft view could not be fetched');
+  await expect(view).toContainText('The Raft view could not be loaded');
   await chooseFromMenu(page, 'Help');
   const help = page.locator('.boundary.bar-panel');
-  await expect(help).toContainText('The help could not be fetched');
+  await expect(help).toContainText('The help could not be loaded');
   await page.screenshot({ path: 'test-results/fault-fetch.png' });
   await help.getByRole('button', { name: 'Try again' }).click();
   await expect(help).toBeVisible();

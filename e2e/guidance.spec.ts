@@ -19,7 +19,7 @@ test(
     await expect(page.getByRole('status')).toContainText('was elected');
     await accessible(page);
     await page.getByRole('button', { name: 'Just play' }).click();
-    await expect(page.getByRole('heading', { name: 'See it fail' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Failure scenarios' })).toBeVisible();
     await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
     await page.goto('about:blank');
     await page.goto('/');
@@ -37,7 +37,7 @@ test('the lab map remembers where the learner left off', inThird(2), async ({ pa
   const back = map.getByRole('button', { name: 'Continue where you left off' });
   await expect(back).toContainText('Step 2 of 5: What runs now');
   await back.click();
-  await expect(page.getByText('Last time you came to step 2')).toBeVisible();
+  await expect(page.getByText('Last time you reached step 2')).toBeVisible();
   await page.getByRole('button', { name: 'Your first container' }).click();
   await map.getByRole('button', { name: 'Reset progress' }).click();
   await map.getByRole('button', { name: 'Reset', exact: true }).click();
@@ -59,7 +59,7 @@ test(
     await page.getByRole('radio').first().check();
     await expect(held).toHaveCount(0);
     for (let step = 0; step < 3; step++) await skip.click();
-    await expect(page.getByText('it stays open on the map')).toBeVisible();
+    await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
     await page.getByRole('button', { name: 'Map of the labs' }).click();
     await expect(page.getByRole('dialog', { name: 'Map of the labs' })).toContainText(
       'each with its own cluster',
@@ -71,7 +71,7 @@ test('the guide shows the actual tokens, and a mistake gets a helpful hint', asy
   await openPage(page, '/?nodes=2');
   await prompt(page);
   await enter(page, 'swarm init');
-  const remark = page.getByRole('note', { name: 'Remark' });
+  const remark = page.getByRole('note', { name: 'Tip' });
   await remark.getByRole('button', { name: 'Run on node1' }).click();
   await expect(page.locator('.machine[data-rank="leader"]')).toContainText('node1');
   await page.getByRole('button', { name: 'Next step' }).click();
@@ -85,12 +85,12 @@ test('the guide shows the actual tokens, and a mistake gets a helpful hint', asy
 test('a learner who is new to terminals can get through', inThird(0), async ({ page }) => {
   await openPage(page, '/?lab=01-first-container');
   await prompt(page);
-  await page.getByRole('button', { name: 'Read on' }).click();
-  const remark = page.getByRole('note', { name: 'Remark' });
+  await page.getByRole('button', { name: 'Read more' }).click();
+  const remark = page.getByRole('note', { name: 'Tip' });
   const run = page.locator('.guide-body').getByRole('button', { name: 'Run on node1' });
   // Types without clicking the terminal first.
   await page.keyboard.type('echo "open\n');
-  await expect(remark).toContainText('A quote or a bracket is still open');
+  await expect(remark).toContainText('A quote or parenthesis is still open');
   await run.first().click();
   await shows(page, 'nginx: command not found');
   await prompt(page);

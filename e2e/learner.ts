@@ -41,7 +41,7 @@ export class Learner {
   async doStep(step: LabStep): Promise<void> {
     const { guide, page } = this;
     await expect(guide.getByRole('heading', { level: 1 })).toHaveText(step.title.trim());
-    await expect(guide.getByText('prepares its machines')).toBeHidden({ timeout: 120_000 });
+    await expect(guide.getByText('Setting up the lab')).toBeHidden({ timeout: 120_000 });
     await expect(guide.getByRole('alert')).toBeHidden();
     const open = guide.locator('.check:not([data-state="done"])');
     if (step.checks.length > 0) await expect(open).not.toHaveCount(0);
@@ -87,7 +87,7 @@ export class Learner {
   /** Finds the command's code block in the step's text or, if it isn't there, in the solution. */
   private async blockOf({ node, text }: LabCommand): Promise<Locator> {
     const words = text.replace(/[.*+?^$()|[\]\\]|\{(?!\w+-token)/g, '\\$&');
-    const shown = new RegExp(`^${words.replace(/\{\w+-token\}/g, '(its token ?|SWMTKN\\S+)')}$`);
+    const shown = new RegExp(`^${words.replace(/\{\w+-token\}/g, '(join token ?|SWMTKN\\S+)')}$`);
     const block = this.guide
       .locator('.command')
       .filter({ has: this.page.locator('code', { hasText: shown }) })
@@ -145,7 +145,7 @@ export class Learner {
       const { choices } = part.question;
       const right = choices.flatMap(({ isRight }, at) => (isRight ? at : []));
       for (const at of right) await place.locator('input').nth(at).click();
-      if (right.length > 1) await place.getByRole('button', { name: 'These' }).click();
+      if (right.length > 1) await place.getByRole('button', { name: 'Check answer' }).click();
       if (choices.length === 0) {
         await place.getByRole('textbox').fill(await this.findOut(part.question));
         await place.getByRole('button', { name: 'Answer' }).click();

@@ -58,7 +58,7 @@ test('a newer version of the page waits until the user asks for it', async ({ pa
   // A page checks for updates once it is ready, which takes longer in a background tab.
   await prompt(other);
   await page.bringToFront();
-  const note = page.getByText('A new version is here.');
+  const note = page.getByText('A new version is available.');
   await expect(note).toBeVisible();
   await page.screenshot({ path: 'test-results/update.png' });
   // All lazy chunks still come from the build that this page was loaded from.
@@ -69,7 +69,7 @@ test('a newer version of the page waits until the user asks for it', async ({ pa
 
   const script = (each: Page) => each.locator('script[type=module]').first().getAttribute('src');
   expect(await script(page)).not.toContain('N.js');
-  await page.getByRole('button', { name: 'Load it' }).click();
+  await page.getByRole('button', { name: 'Update now' }).click();
   await expect.poll(() => script(page).catch(() => '')).toContain('N.js');
   await type(page, 'node1', 'cat work', '\nprecious\n');
   await expect(note).toHaveCount(0);

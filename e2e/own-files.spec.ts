@@ -109,6 +109,6 @@ test('lab progress is imported, continued and exported', async ({ page }) => {
 
   // The lab is already open behind the lab map, on its first step.
   await map.getByRole('button', { name: 'Continue where you left off' }).click();
-  await page.getByRole('button', { name: 'Go there without' }).click();
+  await page.getByRole('button', { name: 'Jump ahead anyway' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
 });

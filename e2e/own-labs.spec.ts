@@ -65,19 +65,19 @@ async function solve(page: Page): Promise<void> {
   await expect(page.getByText('1 node, simulated')).toBeVisible();
   await expect(step).toContainText('[spy] Read on (https://elsewhere.test/) <img src=x>');
   await expect(step.locator('img, a')).toHaveCount(0);
-  await expect(page.getByText('The lab prepares its machines.')).toHaveCount(0);
+  await expect(page.getByText('Setting up the lab…')).toHaveCount(0);
   await prompt(page);
   await page.getByLabel('an id').check();
-  await expect(step).toContainText('Now run the command below, and see.');
+  await expect(step).toContainText('Now run the command below to find out.');
   await page.getByRole('button', { name: 'Run on node1' }).click();
-  await expect(step).toContainText('As you said.');
+  await expect(step).toContainText('Your prediction was right.');
   await expect(step).toContainText('That of the container.');
   await page.getByLabel('Your answer').fill('nothing');
   await page.keyboard.press('Enter');
-  await expect(step).toContainText('Not so.');
+  await expect(step).toContainText('Not quite.');
   await page.getByLabel('Your answer').fill(' Prepared');
   await page.keyboard.press('Enter');
-  await expect(step).toContainText('Right.');
+  await expect(step).toContainText('Correct.');
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(1);
   await page.getByRole('button', { name: 'Hint 1 of 2' }).click();
   await expect(step).not.toContainText('Two');
@@ -113,7 +113,7 @@ test('a lab and a catalog load from another URL', async ({ page }) => {
   expect(new Set(asked)).toEqual(
     new Set(['/course/lab.md', '/course/index.json', '/course/catalogue.md', '/course/data.md']),
   );
-  await page.getByRole('button', { name: 'Leave it' }).click();
+  await page.getByRole('button', { name: 'Leave this lab' }).click();
   await expect(page.getByRole('heading', { name: 'Make the first manager' })).toBeVisible();
   await expect(page.getByText('3 nodes, simulated')).toBeVisible();
 });
@@ -143,7 +143,7 @@ test("a lab without checks resumes after a reload and doesn't rerun its setup", 
     ['Two', '\nlab two\n'],
   ] as const) {
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
-    await expect(page.getByText('The lab prepares its machines.')).toHaveCount(0);
+    await expect(page.getByText('Setting up the lab…')).toHaveCount(0);
     await type(page, 'node1', 'xargs < done', done);
     await page.reload();
     await expect(page.getByRole('heading', { name: title })).toBeVisible();

@@ -31,9 +31,9 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
   await openPage(page, '/?nodes=1&lab=./lab.md');
   const guide = page.getByRole('region', { name: 'Step' });
   await expect(guide.getByRole('alert')).toContainText(
-    /which are real.*from-a-file.*from-the-setup/s,
+    /on your real nodes.*from-a-file.*from-the-setup/s,
   );
-  await expect(guide.getByRole('note')).toContainText(/your real machines.*from-a-check/s);
+  await expect(guide.getByRole('note')).toContainText(/your real nodes.*from-a-check/s);
   // Presentation mode doesn't offer this lab, because the presenter's remote would then run commands that
   // nobody has reviewed.
   await chooseFromMenu(page, 'Present on the stage');
@@ -48,11 +48,11 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
   await expect.poll(() => heard.join()).toContain('date');
   expect(heard.join()).not.toMatch(/from-|writeFile/);
 
-  await page.getByRole('button', { name: 'Do it', exact: true }).click();
+  await page.getByRole('button', { name: 'Allow setup' }).click();
   await expect.poll(() => heard.join()).toMatch(/writeFile.*from-the-setup/);
-  await expect(guide.getByText('prepares its machines')).toBeHidden();
+  await expect(guide.getByText('Setting up the lab')).toBeHidden();
   expect(heard.join()).not.toContain('from-a-check');
-  await page.getByRole('button', { name: 'Let them run' }).click();
+  await page.getByRole('button', { name: 'Allow scripts' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   expect(heard.join()).toContain('from-a-check');
   // Permission is granted per script, not per lab.

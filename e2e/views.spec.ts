@@ -99,7 +99,7 @@ test('a dropped archive is loaded, and a bad one is rejected', async ({ page }) 
   await openPage(page, ONE);
   await prompt(page);
   await drop(page, 'noise.tar', btoa('x'.repeat(2000)));
-  await expect(page.getByRole('alert')).toContainText('was refused and nothing has changed');
+  await expect(page.getByRole('alert')).toContainText('was rejected, and nothing was changed');
   await drop(page, 'dropped.tar.gz', ARCHIVE);
   await expect(page.getByText('node1: Loaded image: dropped:1')).toBeVisible();
   await expect(page.locator('.stack-layer')).toContainText('COPY greeting /etc/greeting');
@@ -114,7 +114,7 @@ test('raft: a preset failure, its safety properties and its elections', async ({
   await accessible(page);
   await speed(page, '10×');
   await page.getByRole('button', { name: 'The leader is cut off: two leaders at once' }).click();
-  await expect(page.getByText('The end', { exact: true })).toBeVisible();
+  await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
   await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
   await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
   await page.locator('.raft [data-object="node:node1"]').click();

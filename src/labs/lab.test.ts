@@ -84,7 +84,7 @@ test('a check explains why it does not pass', () => {
   const view = { screens: { node1: { containers } as never }, printed: {} };
   const told = (sentence: string) => parseCheck(sentence)!.evaluate(view).progress;
   expect(told('node1 has no containers')).toBe('still calm, Web');
-  expect(told('container calm is running on node1')).toBe('it has ended');
+  expect(told('container calm is running on node1')).toBe('it has exited');
   expect(told('container calm is exited on node1')).toBe('');
 });
 

@@ -274,7 +274,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       // confirming.
       if (how === 'running' && result.done) return { ...result, isUnsure: true };
       return own?.State === 'exited' && !result.done
-        ? { ...result, progress: 'it has ended' }
+        ? { ...result, progress: 'it has exited' }
         : result;
     },
   ],

@@ -1,4 +1,4 @@
-/** Hands the page to React, and opens the run that the address holds. */
+/** Renders the page and opens the run in the URL, if any. */
 import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { Boundary } from './faults/Boundary';
@@ -15,7 +15,7 @@ const LINK = '#run=';
 
 export function draw(place: HTMLElement, run?: TabRun): void {
   followSeeks();
-  // Before anybody can click: what comes later would take a choice back.
+  // Restore the view before the first render, so that it can't override a click.
   const left = run && viewLeft(run.id);
   if (left !== undefined) showView(left);
   watchPage();
@@ -37,7 +37,7 @@ async function open(run: TabRun | undefined, left: unknown): Promise<void> {
   } else await keepRun();
 }
 
-/** A link was put into the address of a page that is open: what is here stays kept, and the page begins anew. */
+/** Reloads when a link is pasted into the URL of an open page. The current run stays saved. */
 function reopen(): void {
   if (/^#(run|lab)=/.test(location.hash)) location.reload();
   else if (location.hash === MAP_HASH) setMap(true);

@@ -1,4 +1,4 @@
-/** The page: what the entry point starts. The theme comes before the views that build on it. */
+/** The page's entry points. The theme is imported before the views that depend on it. */
 import './theme/tokens.css';
 import './theme/base.css';
 import type { TabRun } from './runs/tab-run';
@@ -6,19 +6,19 @@ export { isFirstVisit } from './opening/first-visit';
 export { runToGoOn } from './runs/tab-run';
 export { optionsFromAddress, startSession } from './state/cluster';
 
-/** Draws the page. Its code comes apart from the cluster's start, which has not to wait for it. */
+/** Renders the page. Its code loads separately, so the cluster can start without waiting for it. */
 export async function drawPage(place: HTMLElement, run?: TabRun): Promise<void> {
   const { draw } = await import('./draw');
   draw(place, run);
 }
 
-/** For the page in somebody else's page, which has a cluster of its own and keeps nothing. */
+/** Renders an embed, which has its own cluster and saves nothing. */
 export async function drawEmbedded(place: HTMLElement): Promise<void> {
   const { draw } = await import('./embed/draw');
   draw(place);
 }
 
-/** For who has never been here: it becomes the page by a click. */
+/** Renders the landing page for first-time visitors. A click turns it into the main page. */
 export async function drawOpening(place: HTMLElement): Promise<void> {
   const { draw } = await import('./opening/draw');
   draw(place);

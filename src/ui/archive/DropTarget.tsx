@@ -1,4 +1,4 @@
-/** The whole page as a place to drop a project or an archive onto, and what became of it. */
+/** Drag and drop onto the whole page, and the notice with the result. */
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import './archive.css';
@@ -22,7 +22,7 @@ function useDropping(): void {
       const { files, items } = event.dataTransfer ?? {};
       if (!files?.[0]) return;
       event.preventDefault();
-      // Only now does the browser tell what they are.
+      // The entries are only readable during the drop event.
       const entries = [...items!].flatMap((item) => item.webkitGetAsEntry() ?? []);
       const file = files[0];
       void import('./take-drop').then(({ takeDrop }) => takeDrop(file, entries));
@@ -49,7 +49,7 @@ export function DropTarget() {
     return (
       <div className="drop-over">
         <p>
-          Let go, and <b>{frontNode()}</b> gets it
+          Drop to add it to <b>{frontNode()}</b>
           <small>a lab, a project folder, an image archive, or any other file</small>
         </p>
       </div>
@@ -57,11 +57,11 @@ export function DropTarget() {
   }
   return (
     <div className="corner-note drop-told" role={drop.kind === 'refused' ? 'alert' : 'status'}>
-      {drop.kind === 'loading' && <p>Loading {drop.name}.</p>}
+      {drop.kind === 'loading' && <p>Loading {drop.name}…</p>}
       {drop.kind === 'loaded' && <p>{drop.text}</p>}
       {drop.kind === 'refused' && (
         <p>
-          <b>{drop.name}</b> was refused and nothing has changed: {drop.text}.
+          <b>{drop.name}</b> was rejected, and nothing was changed: {drop.text}.
         </p>
       )}
       <button type="button" aria-label="Close" onClick={() => setDrop({ kind: 'none' })}>

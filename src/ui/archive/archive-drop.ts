@@ -1,6 +1,6 @@
 /**
- * An archive of `docker save`, or an OCI layout, dropped onto the page: loaded by the engine of the machine
- * whose terminal is in front, as `docker load` does it. The engine judges the archive, not the page.
+ * Loads a dropped `docker save` archive or OCI layout on the active terminal's node, like `docker load`. The engine
+ * validates the archive.
  */
 import { create } from 'zustand';
 import { decodeUtf8 } from '../../lib/base';
@@ -13,7 +13,7 @@ import { useCluster } from '../state/cluster-store';
 
 export type Drop =
   | { readonly kind: 'none' }
-  /** Something is held over the page. */
+  /** A file is being dragged over the page. */
   | { readonly kind: 'over' }
   | { readonly kind: 'loading'; readonly name: string }
   | { readonly kind: 'loaded'; readonly text: string }
@@ -23,7 +23,7 @@ export const useDrop = create<{ readonly drop: Drop }>(() => ({ drop: { kind: 'n
 
 export const setDrop = (drop: Drop): void => useDrop.setState({ drop });
 
-/** A browser tab has no room for more. */
+/** A browser tab can't hold more. */
 const MAX_BYTES = 1 << 30;
 const ATTACHED_MAX_BYTES = MESSAGE_FILE_MB << 20;
 const TAR = { 'content-type': 'application/x-tar' };
@@ -47,14 +47,14 @@ async function request(node: string, file: File): Promise<Answer> {
   return { status: answer.status, text: decodeUtf8(answer.body) };
 }
 
-/** Beside the page's socket, whose messages are too small for most images. */
+/** Uploads over HTTP, because most images are too large for a WebSocket message. */
 async function upload(node: string, body: File): Promise<Answer> {
   try {
     const call = { method: 'POST', headers: TAR, body };
     const answer = await fetch(aboutCluster(`/images/${node}`), call);
-    // A proxy that takes no more says so in a page of its own.
+    // A proxy with a size limit responds with its own error page.
     const isOurs = answer.headers.get('content-type')?.includes('json');
-    const message = `the server answers ${answer.status} ${answer.statusText}`;
+    const message = `the server returned ${answer.status} ${answer.statusText}`;
     return {
       status: answer.status,
       text: isOurs ? await answer.text() : JSON.stringify({ message }),
@@ -64,7 +64,7 @@ async function upload(node: string, body: File): Promise<Answer> {
   }
 }
 
-/** `hint` is added to an error of the engine. */
+/** `hint` is appended to the engine's error message. */
 export async function loadArchive(file: File, hint: string): Promise<void> {
   const node = frontNode();
   const { name } = file;
@@ -73,7 +73,7 @@ export async function loadArchive(file: File, hint: string): Promise<void> {
   const isReal = currentMode() === 'real';
   const isAttached = isReal && !host().can.own;
   if (isAttached && file.size > ATTACHED_MAX_BYTES)
-    return refuse(`an attached engine takes ${MESSAGE_FILE_MB} MB from the page`);
+    return refuse(`the limit for an attached engine is ${MESSAGE_FILE_MB} MB`);
   setDrop({ kind: 'loading', name });
   const answer = await (isReal && !isAttached ? upload(node, file) : request(node, file));
   const lines = answer.text
@@ -83,10 +83,10 @@ export async function loadArchive(file: File, hint: string): Promise<void> {
   const error = lines.find((line) => line.error ?? line.message);
   if (answer.status !== 200 || error) {
     const reason = error?.error ?? error?.message;
-    return refuse(reason === undefined ? `${node} does not answer` : reason + hint);
+    return refuse(reason === undefined ? `${node} isn’t responding` : reason + hint);
   }
   const text = lines.map((line) => (line.stream ?? '').trim()).join(' ');
-  setDrop({ kind: 'loaded', text: `${node}: ${text || 'the archive held no image'}` });
+  setDrop({ kind: 'loaded', text: `${node}: ${text || 'the archive contains no image'}` });
   const { lookAtLoaded } = await import('../views/layers/look-at-loaded');
   lookAtLoaded(node, text);
   setView('layers');

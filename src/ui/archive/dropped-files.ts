@@ -4,7 +4,7 @@ const FILES_MAX = 2000;
 export const BYTES_MAX = 32 << 20;
 
 export interface Found {
-  /** Below the home. */
+  /** Relative to the home directory. */
   readonly path: string;
   readonly file: File;
 }
@@ -50,7 +50,7 @@ export async function gatherFiles(
   return { files, left };
 }
 
-/** A browser lists a folder in parts; the last one is empty. */
+/** Browsers list a folder in batches. An empty batch marks the end. */
 async function* eachChild(folder: FileSystemDirectoryEntry): AsyncGenerator<FileSystemEntry> {
   const reader = folder.createReader();
   for (;;) {

@@ -1,11 +1,11 @@
-/** A lab dropped onto the page, rather than a project: told by the names of its files. */
+/** Detects a dropped lab by its file names, and opens it. */
 import { readTextFile } from '../share/text-file';
 import { isLab, openDropped, openPacked } from '../workshop/drop-lab';
 import { isPacked } from '../workshop/unpack';
 import { setDrop } from './archive-drop';
 import { childrenOf, gatherFiles } from './dropped-files';
 
-/** False where it is none. */
+/** Returns false if the files aren't a lab. */
 export async function dropLab(entries: readonly FileSystemEntry[]): Promise<boolean> {
   const [first] = entries;
   if (!first) return false;

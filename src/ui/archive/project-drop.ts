@@ -1,6 +1,6 @@
 /**
- * A project dropped onto the page: its folder, with all that is in it, goes to the home of the machine whose
- * terminal is in front. Folders that a program makes again stay behind, and the page says which.
+ * Copies a dropped project folder to the home directory of the active terminal's node. Generated folders, such as
+ * node_modules, are skipped and reported.
  */
 import { limitText, readBuildLimits } from '../editor/build-limits';
 import { joinNames, plural } from '../state/words';
@@ -11,7 +11,7 @@ import { BYTES_MAX, gatherFiles, type Found, type Gathered } from './dropped-fil
 
 const COMPOSE = /^(docker-)?compose\.ya?ml$/;
 const BATCH = 100;
-/** Of what has no folder around it. */
+/** The folder name for loose files. */
 const NO_NAME = 'project';
 const HOME = '/root';
 const LIMITS_SHOWN = 4;
@@ -30,7 +30,7 @@ async function writeFiles(node: string, files: readonly Found[]): Promise<void> 
   }
 }
 
-/** Browsers do not tell who may run a file; a first line with `#!` does. */
+/** Browsers don't expose file modes, so a file that starts with `#!` is made executable. */
 const modeOf = ([first, second]: Uint8Array): number =>
   first === 0x23 && second === 0x21 ? 0o755 : 0o644;
 
@@ -69,13 +69,13 @@ export async function dropFile(file: File): Promise<void> {
   setDrop({ kind: 'loaded', text: `${node}: copied to ${path}` });
 }
 
-/** Before the first build, not by it. */
+/** Reports unsupported Dockerfile instructions before the first build. */
 async function tellLimits(node: string, path: string, text: string): Promise<void> {
   const limits = await readBuildLimits(node, path);
   if (limits.length === 0) return;
   const shown = limits.slice(0, LIMITS_SHOWN).map(limitText);
   const more = limits.length - shown.length;
-  const rest = more > 0 ? [`${more} more: "chaos limits ${path}" tells them.`] : [];
+  const rest = more > 0 ? [`Run "chaos limits ${path}" to see ${more} more.`] : [];
   const lines = [text, 'Not everything in its Dockerfile is simulated:', ...shown, ...rest];
   setDrop({ kind: 'loaded', text: lines.join('\n') });
 }

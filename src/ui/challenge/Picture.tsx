@@ -1,4 +1,4 @@
-/** A lab's picture: how things are to stand, as boxes and arrows. All of it is text to a screen reader. */
+/** A lab's diagram of the goal state, drawn as boxes and arrows. A screen reader gets all of it as text. */
 import { Crown, X } from 'lucide-react';
 import { Fragment } from 'react';
 import type { PictureBox } from '../../labs';

@@ -1,4 +1,4 @@
-/** Below a challenge: the commands that it has taken, the record of this browser, and what the solution takes. */
+/** A challenge's score: commands used so far, the best result in this browser, and the solution's count. */
 import { useEffect, useRef, useState } from 'react';
 import { stepDone, type Lab, type LabProgress } from '../../labs';
 import { noteLab, readRecords } from '../guide/lab-records';
@@ -14,7 +14,7 @@ interface Props {
   readonly progress: LabProgress;
 }
 
-/** Real machines are not new for each lab, so nothing says where a challenge began. */
+/** Real nodes aren't reset between labs, so there is no starting point to count from. */
 export const Score = (props: Props) =>
   currentMode() === 'simulated' ? <Counts {...props} /> : null;
 
@@ -26,7 +26,7 @@ function Counts({ lab, progress }: Props) {
   );
   const count = countCommands(commands.map(({ text }) => text));
   const isDone = stepDone(lab.steps.at(-1)!, progress);
-  // Older commands are forgotten, and a script hides its own.
+  // Old commands are discarded, and commands inside a script aren't seen.
   const isKnown = commands.length < COMMANDS_KEPT && count > 0;
   const wasDone = useRef(isDone);
   useEffect(() => {
@@ -48,7 +48,7 @@ function Counts({ lab, progress }: Props) {
           <dd>{count}</dd>
         </div>
         <div data-reached={fewest !== undefined && fewest <= usual}>
-          <dt>your record</dt>
+          <dt>your best</dt>
           <dd>{fewest ?? '–'}</dd>
         </div>
         <div>
@@ -56,7 +56,7 @@ function Counts({ lab, progress }: Props) {
           <dd>{usual}</dd>
         </div>
       </dl>
-      <small>Commands that change things. Looking is free.</small>
+      <small>Only commands that change something count.</small>
     </section>
   );
 }

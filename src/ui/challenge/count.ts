@@ -1,10 +1,10 @@
-/** How many commands a challenge has taken. Only those count that change something: looking and asking are free. */
+/** Command counting for challenges. Read-only commands and requests don't count. */
 import { solutionOf, type Lab } from '../../labs';
 import { changesSomething } from '../state/telling';
 
 const ASKS = /^\s*(curl|wget|ping|nslookup|dig|nc|telnet|ab|watch)\b/;
 
-/** Two on one line are two. The text of a here-document is none. */
+/** Two commands on one line count as two. The body of a here-document doesn't count. */
 export function countCommands(lines: readonly string[]): number {
   return lines
     .flatMap((line) =>
@@ -16,7 +16,7 @@ export function countCommands(lines: readonly string[]): number {
     .filter((part) => changesSomething(part) && !ASKS.test(part)).length;
 }
 
-/** What the lab's own solution takes. */
+/** The command count of the lab's solution. */
 export function countOfSolution(lab: Lab): number {
   return countCommands(
     solutionOf(lab).flatMap((line) =>

@@ -32,14 +32,14 @@ export function Students() {
   const { pupils: students, most, openToken } = roster;
   const lists = [...new Set(students.map(({ list }) => list))];
   return (
-    <div className="classroom-pupils">
+    <div className="classroom-students">
       <h3>Students</h3>
       <OpenLink token={openToken} give={give} />
       {lists.map((name) => (
         <List
           key={name}
           name={name}
-          pupils={students.filter(({ list }) => list === name)}
+          students={students.filter(({ list }) => list === name)}
           most={most}
           give={give}
         />
@@ -112,16 +112,16 @@ function NewList({ most, give }: Desk) {
   );
 }
 
-type Some = { readonly name: string; readonly pupils: readonly ListedStudent[] } & Desk;
+type Some = { readonly name: string; readonly students: readonly ListedStudent[] } & Desk;
 
-function List({ name, pupils: students, ...desk }: Some) {
+function List({ name, students, ...desk }: Some) {
   const table = `data:text/csv;charset=utf-8,${encodeURIComponent(tableOf(students))}`;
   return (
     <details open>
       <summary>
         {name} <small>{students.length === 1 ? '1 student' : `${students.length} students`}</small>
       </summary>
-      <Entry name={`everyone in ${name}`} pupils={students} {...desk}>
+      <Entry name={`everyone in ${name}`} students={students} {...desk}>
         <a href={table} download={`${name}.csv`} aria-label={`Save links for ${name}`}>
           Save links
         </a>
@@ -130,7 +130,7 @@ function List({ name, pupils: students, ...desk }: Some) {
         <Entry
           key={student.id}
           name={student.name}
-          pupils={[student]}
+          students={[student]}
           told={termsInWords(student)}
           {...desk}
         >
@@ -144,7 +144,7 @@ function List({ name, pupils: students, ...desk }: Some) {
 /** One student, or a whole list. */
 function Entry({
   name,
-  pupils: students,
+  students,
   told,
   children,
   most,

@@ -3,7 +3,7 @@ import { closeFile, keepDraft, openFile, restoreEditor, useEditor } from './edit
 
 const empty = useEditor.getState();
 
-test('the editor comes back from what was stored of it, texts that were not saved too', () => {
+test('restores the editor, including unsaved text', () => {
   openFile('node1', '/a');
   openFile('node2', '/b');
   const [a, b] = useEditor.getState().files;
@@ -22,7 +22,7 @@ test('the editor comes back from what was stored of it, texts that were not save
   expect(useEditor.getState().drafts).toEqual({});
 });
 
-test('what is no editor changes nothing', () => {
+test('ignores an invalid saved state', () => {
   useEditor.setState(empty, true);
   for (const stored of [undefined, null, 7, {}, { files: [{ node: 1 }] }, { files: 'all' }])
     restoreEditor(stored);

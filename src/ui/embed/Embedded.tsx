@@ -1,4 +1,4 @@
-/** An embedded cluster: its lens, its terminals, and a narrow line with what a reader needs. */
+/** An embedded cluster: its view, its terminals, and a footer with controls. */
 import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { Canvas } from '../canvas/Canvas';
@@ -19,7 +19,7 @@ import { beginAgain } from './start-state';
 const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
 
 export function Embedded({ options }: { readonly options: EmbedOptions }) {
-  const { lens: view, hasTerminal, caption, commands, run } = options;
+  const { view, hasTerminal, caption, commands, run } = options;
   const isFresh = commands === '' && run === undefined;
   const web = usePage((s) => s.web);
   const failure = useCluster((s) => s.failure);
@@ -28,7 +28,7 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
     <div className="embed">
       <main className="embed-parts" data-parts={view && hasTerminal ? 2 : 1}>
         {view && (
-          <div className="embed-lens">
+          <div className="embed-view">
             <Canvas isFixed first={hasTerminal && isFresh && <First />} />
             <LazyInspector />
           </div>
@@ -56,7 +56,7 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
 function First() {
   return (
     <p className="because" data-kind="first">
-      Type <code>docker swarm init</code> in the terminal of node1.
+      Type <code>docker swarm init</code> in the node1 terminal.
     </p>
   );
 }
@@ -66,23 +66,23 @@ function Foot({ caption }: { readonly caption: string }) {
   const problem = usePage((s) => s.errorMessage);
   const end = useRef<HTMLAnchorElement>(null);
   useWayOut(end);
-  const pace = isStopped ? 'Let time run' : 'Pause time';
+  const pace = isStopped ? 'Resume' : 'Pause';
   return (
     <footer className="embed-foot">
       <button type="button" aria-label={pace} title={pace} onClick={() => stopTime(!isStopped)}>
         {isStopped ? <Play size={14} aria-hidden /> : <Pause size={14} aria-hidden />}
       </button>
-      <button type="button" title="Back to where it began" onClick={() => void beginAgain()}>
-        <RotateCcw size={14} aria-hidden /> <span>Begin again</span>
+      <button type="button" title="Return to the initial state" onClick={() => void beginAgain()}>
+        <RotateCcw size={14} aria-hidden /> <span>Start over</span>
       </button>
       <p role="status">{problem || caption}</p>
-      <kbd className="embed-way-out">F6, Tab leaves</kbd>
+      <kbd className="embed-way-out">F6, then Tab to leave</kbd>
       <a
         ref={end}
         href="./"
         target="_blank"
         rel="noreferrer"
-        title="The same cluster in Drydock’s whole page, in a tab of its own"
+        title="Open this cluster in a new tab, with the full Drydock page"
         onClick={openWhole}
       >
         <ExternalLink size={14} aria-hidden /> <span>Open in Drydock</span>
@@ -91,7 +91,7 @@ function Foot({ caption }: { readonly caption: string }) {
   );
 }
 
-/** Browsers let a click open a tab at once only, and the run takes a moment. */
+/** Opens the tab first: browsers only allow that right after a click, and building the link takes a moment. */
 function openWhole(event: React.MouseEvent): void {
   event.preventDefault();
   const tab = open('about:blank', '_blank');
@@ -99,7 +99,7 @@ function openWhole(event: React.MouseEvent): void {
   void Promise.resolve(CALLS.link()).then((link) => tab.location.replace(link));
 }
 
-/** Terminals take the Tab key for themselves: F6 goes to the last thing here, from which Tab goes on in the page. */
+/** Terminals capture Tab, so F6 focuses the last control here. From there, Tab continues in the host page. */
 function useWayOut(end: React.RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const listen = (event: KeyboardEvent) => {

@@ -1,4 +1,4 @@
-/** What scripts of the page around an embedded cluster may ask of it. */
+/** The calls that a host page's scripts can make to an embedded cluster. */
 import { simulated } from '../state/cluster';
 import { usePage, type Theme } from '../state/page-store';
 import { linkTo } from '../share/run-link';
@@ -10,7 +10,7 @@ import { stopTime, whileItRuns } from './pace';
 import { beginAgain, goTo, play, startedAt } from './start-state';
 import { forgetPrinted, waitFor } from './wait-for';
 
-/** The same calls, whose answers come when they come. */
+/** The same calls, which may be asynchronous. */
 type Calls = {
   readonly [Name in keyof ClusterCalls]: (
     ...words: Parameters<ClusterCalls[Name]>
@@ -32,12 +32,12 @@ export const CALLS: Calls = {
       return { exitCode, stdout, stderr };
     });
   },
-  // A script that gives no time waits for the reader, who may be elsewhere.
+  // Without a timeout the script is waiting for the reader, so the cluster needn't run while off screen.
   waitFor: (what, seconds) =>
     seconds === undefined ? waitFor(what) : whileItRuns(() => waitFor(what, seconds)),
   screen: screenOf,
   state: async () => {
-    // The last that was heard of it may be a second old.
+    // The last update may be a second old.
     const { now, paused } = await simulated().clock();
     return { ...clusterState(), seconds: now / 1_000_000, isPaused: paused };
   },
@@ -54,7 +54,7 @@ export const CALLS: Calls = {
   theme: (theme) => showTheme(theme === 'light' ? 'light' : 'dark'),
 };
 
-/** Nothing of it is kept. */
+/** Sets the theme without saving it. */
 export function showTheme(theme: Theme): void {
   document.documentElement.dataset['theme'] = theme;
   usePage.setState({ theme });

@@ -1,4 +1,4 @@
-/** The cluster in few words, for scripts of the page around it. */
+/** A summary of the cluster for the host page's scripts. */
 import type { NodeScreen } from '../../api';
 import { clusterRecords, leaderName } from '../state/session';
 import { useCluster } from '../state/cluster-store';

@@ -1,4 +1,4 @@
-/** The page in somebody else's page: one lens, one terminal or both, of a cluster of its own. */
+/** Renders an embed: a view, a terminal or both, with its own cluster. */
 import { createRoot } from 'react-dom/client';
 import { Boundary } from '../faults/Boundary';
 import { watchPage } from '../faults/watch-page';
@@ -19,7 +19,7 @@ export function draw(place: HTMLElement): void {
   const follow = () => showTheme(options.theme ?? (dark.matches ? 'dark' : 'light'));
   follow();
   if (options.theme === undefined) dark.addEventListener('change', follow);
-  if (options.lens) setView(options.lens);
+  if (options.view) setView(options.view);
   showTerminal(options.node);
   watchPage();
   watchSight();

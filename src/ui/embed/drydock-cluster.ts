@@ -1,7 +1,7 @@
 /**
- * `embed.js`: the element `<drydock-cluster>` for other people's pages. It opens Drydock's page in a frame once it
- * comes near the screen, and talks to it over a port that only the two of them have. Built to stand alone, as a
- * plain script (`scripts/build/embed-script.ts`).
+ * `embed.js`: the `<drydock-cluster>` element for other sites. It loads Drydock in an iframe when it nears the
+ * viewport, and talks to it over a private MessagePort. It is built as a standalone script
+ * (`scripts/build/embed-script.ts`).
  */
 import type * as limits from '../share/size-limits';
 import { followTheme, themeAround } from './host-theme';
@@ -14,18 +14,18 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** This script stands alone, so it has its own copy. The type keeps the two equal. */
+/** A copy, because this script can't import values. The type keeps the two equal. */
 const LINK_MAX_LENGTH: typeof limits.LINK_MAX_LENGTH = 2_000_000;
 
-/** What the frame's address says of it; the other attributes are for the element itself. */
+/** Attributes that are passed in the iframe's URL. The element handles the others. */
 const ASKED = ['view', 'node', 'nodes', 'engine', 'seed', 'commands', 'speed', 'turns'];
-/** So many frames are open at a time; the one that was out of sight for longest sleeps, and goes on when seen. */
+/** The limit on open iframes. The one off screen the longest is suspended, and resumes when it is visible. */
 const MOST_OPEN = 4;
-/** Starts a little before it comes into sight. */
+/** Starts loading slightly before it is visible. */
 const MARGIN = '300px';
 const PATIENCE_MS = 20_000;
 
-/** Of this very script: Drydock's page lies beside it. */
+/** This script's URL. Drydock's page is in the same directory. */
 const HERE = document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : '';
 
 const STYLE = `
@@ -151,7 +151,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
 
   disconnectedCallback(): void {
     for (const each of this.leave.splice(0)) each();
-    this.close('the element was taken out of its page');
+    this.close('the element was removed from the page');
     this.kept = undefined;
   }
 
@@ -199,7 +199,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
     });
   }
 
-  /** Opens the frame, if it is not, and answers once it listens. */
+  /** Opens the iframe if necessary, and resolves once it is listening. */
   private wake(): Promise<MessagePort> {
     this.connected ??= this.start().catch((error: Error) => {
       this.note.textContent = error.message;
@@ -210,7 +210,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
 
   private async start(): Promise<MessagePort> {
     const address = await this.address();
-    if (!this.isConnected) throw new Error('the element is in no page');
+    if (!this.isConnected) throw new Error('the element is not in a document');
     const frame = document.createElement('iframe');
     frame.title = this.getAttribute('caption') ?? (this.textContent?.trim() || 'A Docker Swarm');
     frame.allow = 'clipboard-write';
@@ -221,7 +221,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
     void closeOne();
     return new Promise((resolve, reject) => {
       const place = address.origin + address.pathname;
-      const late = new Error(`Nothing has come from ${place}. Its server may refuse frames.`);
+      const late = new Error(`No response from ${place}. Its server may not allow iframes.`);
       const timer = setTimeout(() => reject(late), PATIENCE_MS);
       this.arrive = (port) => {
         clearTimeout(timer);
@@ -234,7 +234,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
 
   private async address(): Promise<URL> {
     const page = this.getAttribute('src') ?? (HERE && new URL('.', HERE).href);
-    if (!page) throw new Error('<drydock-cluster> needs src, the address of Drydock’s page');
+    if (!page) throw new Error('<drydock-cluster> needs a src attribute with Drydock’s URL');
     const address = new URL(page, document.baseURI);
     const query = address.searchParams;
     query.set('embed', '1');
@@ -254,14 +254,14 @@ class Cluster extends HTMLElement implements DrydockCluster {
     return address;
   }
 
-  /** From the frame: it is there and wants a port. Whatever else comes is not for this element. */
+  /** Handles the iframe's request for a port. Other messages are ignored. */
   private hear({ source, origin, data }: MessageEvent<unknown>): void {
     const { frame } = this;
     if (!frame || source !== frame.contentWindow || data !== 'drydock: here') return;
     const { protocol, origin: own } = new URL(frame.src);
     if (origin !== own && protocol !== 'file:') return;
     const { port1, port2 } = new MessageChannel();
-    this.fail('the cluster began anew');
+    this.fail('the cluster restarted');
     this.port = port1;
     port1.onmessage = ({ data: told }) => this.take(told as FrameMessage);
     for (const { call } of this.waiting.values()) port1.postMessage(call);
@@ -280,7 +280,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
     else waiting?.reject(new Error(told.error));
   }
 
-  /** Who waits for the reader goes on waiting, whatever becomes of the frame meanwhile. */
+  /** Rejects pending calls. A `waitFor` without a timeout survives, whatever happens to the iframe. */
   private fail(why: string): void {
     for (const [id, { call, reject }] of this.waiting) {
       if (isPatient(call)) continue;
@@ -297,7 +297,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
     open.delete(this);
   }
 
-  /** Since when nobody has seen it; undefined for a frame that has to stay. */
+  /** When it was last visible, or undefined if the iframe must stay open. */
   get restsSince(): number | undefined {
     const isAsked = [...this.waiting.values()].some(({ call }) => !isPatient(call));
     return this.isNear || !this.port || isAsked ? undefined : this.seenAt;
@@ -306,7 +306,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
   async sleep(): Promise<void> {
     // A run that is too large for a link stays open.
     const kept = await this.ask('keep').catch(() => undefined);
-    // Somebody may have come back meanwhile.
+    // It may have become visible again in the meantime.
     if (!kept || this.restsSince === undefined) return;
     this.kept = kept;
     this.close('');
@@ -322,7 +322,7 @@ async function closeOne(): Promise<void> {
   await oldest?.sleep();
 }
 
-/** The part of a link that holds the run; a file may have such a link in it, or a run as it is. */
+/** The URL fragment for a run. `run` is a link, or the URL of a file with a link or a run's JSON. */
 async function hashOf(run: string): Promise<string> {
   const held = /#run=[\w-]+/.exec(run)?.[0];
   if (held !== undefined) return held;
@@ -332,7 +332,7 @@ async function hashOf(run: string): Promise<string> {
   return /#run=[\w-]+/.exec(text)?.[0] ?? `#saved=${encodeURIComponent(text)}`;
 }
 
-/** As `share/text-file.ts` does it: UTF-16 if a byte order mark says so. */
+/** Like `share/text-file.ts`: decodes UTF-16 if there is a byte order mark. */
 async function textOf(answer: Response): Promise<string> {
   const bytes = new Uint8Array(await answer.arrayBuffer());
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';

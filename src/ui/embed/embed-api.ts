@@ -1,26 +1,26 @@
 /**
- * `embed.d.ts`: the element `<drydock-cluster>` as scripts of a page use it. This file is shipped as it is, so it
- * holds types only and imports nothing.
+ * `embed.d.ts`: the scripting API of `<drydock-cluster>`. This file is shipped as is, so it contains only types and
+ * has no imports.
  */
 
-/** A machine as its swarm sees it. */
+/** A node and its role in the swarm. */
 export interface ClusterNode {
   readonly name: string;
   readonly isOn: boolean;
-  /** `none` is in no swarm. */
+  /** `none` means that the node is not in a swarm. */
   readonly role: 'leader' | 'manager' | 'worker' | 'none';
 }
 
 export interface ClusterService {
   readonly name: string;
   readonly image: string;
-  /** Tasks that run, and how many are wished for. */
+  /** The number of running tasks. `wanted` is the desired number. */
   readonly running: number;
   readonly wanted: number;
 }
 
 export interface ClusterState {
-  /** Of the cluster's time, since it began. */
+  /** Virtual time since the cluster started. */
   readonly seconds: number;
   readonly isPaused: boolean;
   readonly leader: string | undefined;
@@ -29,23 +29,23 @@ export interface ClusterState {
 }
 
 export interface CommandAnswer {
-  /** Null if the command had no end within two minutes of the cluster's time. */
+  /** Null if the command didn't finish within two minutes of virtual time. */
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** What the element tells, with the `detail` of each event. */
+/** The element's events, with the type of each `detail`. */
 export interface ClusterEvents {
-  /** The start state is there. */
+  /** The initial state is ready. */
   readonly ready: ClusterState;
-  /** The reader, or a script, has typed a line. */
+  /** The reader or a script entered a command. */
   readonly command: { readonly node: string; readonly text: string };
-  /** Another manager leads, or none does. */
+  /** The leader changed, or there is none. */
   readonly leader: { readonly node: string | undefined };
-  /** Machines or services are not as they were. */
+  /** A node or a service changed. */
   readonly change: ClusterState;
-  /** With the attribute `turns`: PageDown (1) or PageUp (-1) was pressed within. */
+  /** With the `turns` attribute: PageDown (1) or PageUp (-1) was pressed inside the element. */
   readonly turn: { readonly by: 1 | -1 };
 }
 
@@ -55,29 +55,29 @@ type Listener<Name extends keyof ClusterEvents> = (
 ) => void;
 
 export interface DrydockCluster extends HTMLElement {
-  /** Types into a machine's terminal, as if by hand; `\n` is Return. */
+  /** Types into a node's terminal. `\n` is Return. */
   type(node: string, text: string): Promise<void>;
-  /** Runs a command line on a machine, out of the reader's sight. */
+  /** Runs a command on a node without showing it. */
   run(node: string, command: string): Promise<CommandAnswer>;
   /**
-   * Until a sentence that labs know is true ("service web has 3 running tasks"), or until a terminal has printed a
-   * text since a script last typed there. Rejects after so many `seconds` of the cluster's time, if they are given.
+   * Waits until a lab check passes ("service web has 3 running tasks"), or until a terminal has printed the text
+   * since a script last typed there. Rejects after `seconds` of virtual time, if given.
    */
   waitFor(what: string, seconds?: number): Promise<void>;
-  /** What a machine's terminal shows now. */
+  /** The text currently visible in a node's terminal. */
   screen(node: string): Promise<string>;
   state(): Promise<ClusterState>;
-  /** Time stands, until `resume`. */
+  /** Pauses the cluster until `resume`. */
   pause(): Promise<void>;
-  /** Lets time pass, at another `speed` if one is given: 10 is ten times as fast, Infinity as fast as it goes. */
+  /** Resumes, optionally at a new `speed`: 10 is ten times as fast, and Infinity is as fast as possible. */
   resume(speed?: number): Promise<void>;
-  /** Types lines as the attribute `commands` has them, at the present pace. */
+  /** Types commands at the current speed. The syntax is that of the `commands` attribute. */
   play(commands: string): Promise<void>;
-  /** Goes to that second of the cluster's time, back or forth. */
+  /** Seeks backward or forward to that second of virtual time. */
   seek(seconds: number): Promise<void>;
-  /** Back to the start state. */
+  /** Returns to the initial state. */
   reset(): Promise<void>;
-  /** The run so far as a link: for Drydock's whole page, or for the attribute `run`. */
+  /** The run so far as a link, for the full Drydock page or the `run` attribute. */
   link(): Promise<string>;
 
   addEventListener<Name extends keyof ClusterEvents>(

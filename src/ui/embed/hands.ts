@@ -1,22 +1,22 @@
-/** Types into terminals for scripts and start states, and reads what stands there. */
+/** Terminal input and screen reading for scripts and initial commands. */
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { terminalOf, type TerminalSession } from '../terminal/terminal-session';
 
-/** A line that takes longer of the cluster's time is left to itself. */
+/** How long to wait for a command, in virtual time. */
 const PATIENCE_US = 120_000_000;
-/** What goes on by itself is given so long before the next line. */
+/** How long a background command gets before the next line is typed. */
 const MOMENT_US = 1_000_000;
 
 export function sessionOf(node: string): TerminalSession {
   const { nodes } = useCluster.getState();
-  if (!nodes.some(({ name }) => name === node)) throw new Error(`there is no machine ${node}`);
+  if (!nodes.some(({ name }) => name === node)) throw new Error(`there is no node named ${node}`);
   const session = terminalOf(node, usePage.getState().theme);
   session.start();
   return session;
 }
 
-/** Types a line once the shell waits for one; answers when the next one may come. */
+/** Types a command at the next prompt, and resolves when the next command can follow. */
 export async function typeLine(node: string, text: string, waitsForEnd: boolean): Promise<void> {
   const session = sessionOf(node);
   await settled(session, () => session.atPrompt(), PATIENCE_US);
@@ -28,7 +28,7 @@ export async function typeLine(node: string, text: string, waitsForEnd: boolean)
   feed.dispose();
 }
 
-/** Until that holds after something was drawn, or so much of the cluster's time has passed. */
+/** Resolves when the condition holds, or after `most` microseconds of virtual time. */
 function settled({ terminal }: TerminalSession, holds: () => boolean, most: number): Promise<void> {
   const end = useCluster.getState().clock.now + most;
   return new Promise((resolve) => {
@@ -44,7 +44,7 @@ function settled({ terminal }: TerminalSession, holds: () => boolean, most: numb
   });
 }
 
-/** The rows that a terminal shows, without what is empty at their ends. */
+/** The terminal's visible rows, without trailing whitespace. */
 export function screenOf(node: string): string {
   const { buffer, rows } = sessionOf(node).terminal;
   const { active } = buffer;

@@ -1,4 +1,4 @@
-/** Whether the page around an element is dark: then its text is light, whatever its ground is made of. */
+/** Detects the host page's theme from its text color, which works whatever the background is made of. */
 
 const SETTLED_MS = 400;
 
@@ -6,7 +6,7 @@ export function themeAround(element: Element): 'dark' | 'light' {
   return lightnessOf(getComputedStyle(element).color) > 0.5 ? 'dark' : 'light';
 }
 
-/** Any colour that CSS can write, as its lightness from 0 to 1. */
+/** The lightness of any CSS color, from 0 to 1. */
 function lightnessOf(color: string): number {
   const canvas = document.createElement('canvas');
   canvas.width = canvas.height = 1;
@@ -18,11 +18,11 @@ function lightnessOf(color: string): number {
   return (red * 0.299 + green * 0.587 + blue * 0.114) / 255;
 }
 
-/** Calls `look` whenever the page may have changed its theme; answers how to end that. */
+/** Calls `look` whenever the page's theme may have changed. Returns a function that stops it. */
 export function followTheme(look: () => void): () => void {
   const twice = () => {
     look();
-    // Colours may change slowly.
+    // Colors may be in a transition.
     setTimeout(look, SETTLED_MS);
   };
   const changes = new MutationObserver(twice);

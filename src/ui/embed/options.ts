@@ -1,4 +1,4 @@
-/** What the address of an embedded page asks for: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
+/** An embed's URL options: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
 import { parseRun } from '../../host';
 import { viewNamed, type ViewName } from '../views/names';
 import { readRun } from '../share/read-run';
@@ -7,17 +7,17 @@ import { optionsFromAddress, type SessionOptions } from '../state/cluster';
 
 export interface EmbedOptions {
   readonly session: SessionOptions;
-  readonly lens: ViewName | undefined;
+  readonly view: ViewName | undefined;
   readonly hasTerminal: boolean;
-  /** Whose terminal is in front, and who gets commands that name no machine. */
+  /** The active terminal's node, which also runs commands that don't name one. */
   readonly node: string;
   readonly commands: string;
   readonly speed: number;
   readonly caption: string;
   readonly theme: 'dark' | 'light' | undefined;
-  /** The run to begin with, or what is wrong with it. */
+  /** The initial run, or an error message. */
   readonly run: SharedRun | string | undefined;
-  /** Where the start state of a run that goes on was, in microseconds. */
+  /** For a resumed run: the time of its initial state, in microseconds. */
   readonly begun: number | undefined;
 }
 
@@ -25,7 +25,7 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
   const query = new URLSearchParams(search);
   const run = runIn(hash);
   const saved = typeof run === 'object' ? parseRun(run.run) : undefined;
-  // A strange page may bring nobody to real engines, and learns nothing of the labs that were done here.
+  // A third-party page must not reach real engines, or learn which labs were done here.
   query.set('host', 'pool');
   query.set('lab', query.get('lab') ?? '');
   if (saved) query.set('nodes', String(saved.scenario.nodes));
@@ -36,7 +36,7 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
   const begun = query.get('begun');
   return {
     session: { ...optionsFromAddress(`?${query}`), kind: 'shared' },
-    lens: view,
+    view,
     hasTerminal: view === undefined || words.includes('terminal'),
     node: query.get('node') ?? 'node1',
     commands: query.get('commands') ?? '',

@@ -1,15 +1,12 @@
-/**
- * Whether time passes in an embedded cluster: while somebody can see it or a script waits for it, unless somebody
- * has stopped it.
- */
+/** Runs an embedded cluster only while it is visible or a script is waiting on it, unless it has been paused. */
 import { create } from 'zustand';
 import { host } from '../state/cluster';
 
 interface Pace {
   readonly isSeen: boolean;
-  /** By a person or a script. */
+  /** Paused by the reader or a script. */
   readonly isStopped: boolean;
-  /** How many wait for something to happen. */
+  /** The number of pending waits. */
   readonly waits: number;
 }
 
@@ -17,7 +14,7 @@ export const usePace = create<Pace>(() => ({ isSeen: false, isStopped: false, wa
 
 const runs = ({ isSeen, isStopped, waits }: Pace) => !isStopped && (isSeen || waits > 0);
 
-/** From now on the cluster's clock does as told here. */
+/** Starts controlling the cluster's clock. */
 export function keepPace(): void {
   const settle = () => (runs(usePace.getState()) ? host().resume() : host().pause());
   usePace.subscribe((now, before) => {
@@ -28,7 +25,7 @@ export function keepPace(): void {
 
 export const stopTime = (isStopped: boolean): void => usePace.setState({ isStopped });
 
-/** Time passes while that is under way, in sight or not. */
+/** Keeps the cluster running during `work`, even when off screen. */
 export async function whileItRuns<T>(work: () => Promise<T>): Promise<T> {
   const count = (by: number) => usePace.setState(({ waits }) => ({ waits: waits + by }));
   count(1);
@@ -39,7 +36,7 @@ export async function whileItRuns<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Watches whether this document is on the screen, as the top page's window shows it. */
+/** Tracks whether this document is visible in the top-level window. */
 export function watchSight(): void {
   let isNear = false;
   const tell = () => usePace.setState({ isSeen: isNear && !document.hidden });
@@ -50,7 +47,7 @@ export function watchSight(): void {
   document.addEventListener('visibilitychange', tell);
 }
 
-/** Until somebody sees it, or a script wants something of it. */
+/** Resolves once the embed is visible or a script calls it. */
 export function firstWanted(): Promise<void> {
   return new Promise((resolve) => {
     const isWanted = ({ isSeen, waits }: Pace) => isSeen || waits > 0;

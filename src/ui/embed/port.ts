@@ -1,6 +1,6 @@
 /**
- * The port to the page around an embedded cluster. Any page may have one: the cluster is made for it, and holds
- * nothing that was there before.
+ * The MessagePort between an embedded cluster and its host page. Any page may connect, because the cluster is new and
+ * holds no user data.
  */
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
@@ -11,10 +11,10 @@ import { whileItRuns } from './pace';
 import type { Call, FrameMessage } from './protocol';
 import type { ClusterEvents, ClusterState } from './embed-api';
 
-/** Changes are told at most so often. */
+/** The minimum interval between change events. */
 const CHANGE_MS = 200;
 
-/** Tells the page that it may send a port, and answers what comes over it. `started` is when calls make sense. */
+/** Asks the host page for a port and serves its calls once `started` resolves. */
 export function listenToPage(started: Promise<void>): void {
   if (parent === window) return;
   addEventListener('message', ({ source, data, ports: [port] }) => {
@@ -38,14 +38,14 @@ function serve(port: MessagePort, started: Promise<void>): void {
       tell({ id, error: error instanceof Error ? error.message : String(error) });
     }
   };
-  // Who asks for a port wants the cluster, though it may not be in sight yet.
+  // A host page that sends a port needs the cluster to start, even if it isn't visible yet.
   void whileItRuns(() => started).then(() => {
     event('ready', clusterState());
     follow(event);
   });
 }
 
-/** What counts as a change: the passing of time does not. */
+/** The part of the state that counts as a change. Time doesn't. */
 const gistOf = ({ leader, nodes, services }: ClusterState) =>
   JSON.stringify([leader, nodes, services]);
 

@@ -1,7 +1,7 @@
-/** What goes over the port between an embedded cluster and the page around it. */
+/** The messages between an embedded cluster and its host page. */
 import type { ClusterEvents, ClusterState, CommandAnswer } from './embed-api';
 
-/** Calls that the frame answers. */
+/** The calls that the iframe handles. */
 export interface ClusterCalls {
   type(node: string, text: string): void;
   run(node: string, command: string): CommandAnswer;
@@ -14,24 +14,24 @@ export interface ClusterCalls {
   seek(seconds: number): void;
   reset(): void;
   link(): string;
-  /** To go on later where this frame ends. */
+  /** Saves the run so that a later iframe can resume it. */
   keep(): Kept;
   theme(theme: string): void;
 }
 
-/** A run that sleeps, as a link, and where its start state was, in microseconds. */
+/** A suspended run: its link, and the time of its initial state in microseconds. */
 export interface Kept {
   readonly link: string;
   readonly begun: number;
 }
 
-/** From the page to the frame over their port. */
+/** A message from the host page to the iframe. */
 export interface Call {
   readonly id: number;
   readonly name: keyof ClusterCalls;
   readonly words: readonly unknown[];
 }
-/** And back. */
+/** A message from the iframe to the host page. */
 export type FrameMessage =
   | { readonly id: number; readonly value?: unknown; readonly error?: string }
   | { readonly event: keyof ClusterEvents; readonly detail: unknown };

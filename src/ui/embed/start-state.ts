@@ -1,4 +1,4 @@
-/** The state with which an embedded cluster begins: a saved run, lines that are typed for the reader, or both. */
+/** An embedded cluster's initial state: a saved run, commands typed for the reader, or both. */
 import { knowLines, useCommands } from '../state/command-store';
 import { host, hostStarted } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
@@ -13,7 +13,7 @@ import { pass, waitFor } from './wait-for';
 let begunAt = 0;
 let speed = 1;
 
-/** To be called once the machines start. */
+/** Call this when the cluster starts. */
 export function begin(options: EmbedOptions): Promise<void> {
   return whileItRuns(async () => {
     const { run, commands, node, begun } = options;
@@ -41,17 +41,17 @@ export function begin(options: EmbedOptions): Promise<void> {
   });
 }
 
-/** Back to it. */
+/** Returns to the initial state. */
 export async function beginAgain(): Promise<void> {
   await goTo(begunAt);
   host().setSpeed(speed);
 }
 
-/** Time goes on from there, and what had been done later does not happen again. */
+/** Seeks to `at` and resumes, discarding all later input. */
 export async function goTo(at: number): Promise<void> {
   stopTime(true);
   await repeating(host().seek(at));
-  // Any input takes another way; this one only looks.
+  // Any input starts a new branch. This one changes nothing.
   await host().chaos('list');
   stopTime(false);
 }
@@ -62,7 +62,7 @@ export async function play(commands: string, node: string): Promise<void> {
 
 export const startedAt = (): number => begunAt;
 
-/** `node2$ docker ps`, `node1& top`, `wait service web has 3 running tasks`, or a line for the usual machine. */
+/** `node2$ docker ps`, `node1& top`, `wait service web has 3 running tasks`, or a command for the default node. */
 async function playLine(line: string, node: string): Promise<void> {
   if (line === '' || line.startsWith('#')) return;
   const [, sentence] = /^wait (.+)$/.exec(line) ?? [];
@@ -72,9 +72,9 @@ async function playLine(line: string, node: string): Promise<void> {
   await typeLine(named, await fillTokens(command), sign === '$');
 }
 
-/** Seconds of the cluster's time. */
+/** The timeout for a wait, in seconds of virtual time. */
 const PATIENCE = 300;
-/** Quicker, time would be far ahead of what the page has heard. */
+/** At a higher speed, the cluster would run far ahead of the page's updates. */
 const QUICK = 20;
 
 function firstUpdate(): Promise<void> {

@@ -1,14 +1,14 @@
-/** Waits of scripts: for a sentence that labs know, or for a text in a terminal. */
+/** Waits for scripts: until a lab check passes, or a terminal prints some text. */
 import { stripControls } from '../../labs';
 import { parseSentence, plainSentence } from '../../labs/texts';
 import { useCluster } from '../state/cluster-store';
 import { onPrinted } from '../terminal/terminal-session';
 
-/** Kept of each terminal's output. */
+/** How much of each terminal's output is kept. */
 const PRINTED_MAX = 20_000;
 const US = 1_000_000;
 
-/** What each machine's terminals have printed since a script typed there. */
+/** Each node's terminal output since a script last typed there. */
 let printed: Readonly<Record<string, string>> = {};
 const lookers = new Set<() => void>();
 
@@ -24,7 +24,7 @@ export function forgetPrinted(node: string): void {
   printed = { ...printed, [node]: '' };
 }
 
-/** So many seconds of the cluster's time. */
+/** Waits for `seconds` of virtual time. */
 export async function pass(seconds: number): Promise<void> {
   const end = useCluster.getState().clock.now + seconds * US;
   await new Promise<void>((resolve) => {
@@ -36,7 +36,7 @@ export async function pass(seconds: number): Promise<void> {
   });
 }
 
-/** Rejects once so many seconds of the cluster's time have passed. */
+/** Rejects after `seconds` of virtual time. */
 export function waitFor(what: string, seconds = Infinity): Promise<void> {
   const check = parseSentence(plainSentence(what));
   const { now } = useCluster.getState().clock;
@@ -54,7 +54,7 @@ export function waitFor(what: string, seconds = Infinity): Promise<void> {
     const look = () => {
       if (holds()) return end(resolve);
       if (useCluster.getState().clock.now < now + seconds * US) return;
-      const kind = check ? 'was not so' : 'is no sentence that labs know, and was not printed';
+      const kind = check ? 'did not become true' : 'is not a known check, and was not printed';
       end(() => reject(new Error(`"${what}" ${kind} within ${seconds} s`)));
     };
     const stop = useCluster.subscribe(look);

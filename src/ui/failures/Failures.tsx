@@ -1,4 +1,4 @@
-/** Ready-made failures: the list, and the one that plays with every command as it is typed. */
+/** Failure scenarios: the list, and the running scenario with each command as it is typed. */
 import { OnlySimulated } from '../canvas/OnlySimulated';
 import { currentMode } from '../state/cluster';
 import { useEffect, useRef, useState } from 'react';
@@ -15,8 +15,8 @@ export function Failures() {
   return (
     <div className="guide-body failures" tabIndex={0} role="region" aria-label="Failures">
       <OnlySimulated>
-        These are played in simulated time. Real machines and links break by right click in the
-        picture, or by <code>chaos help</code> in a terminal.
+        Failure scenarios need simulated time. To break a real node or link, right-click it in the
+        Overview, or see <code>chaos help</code> in a terminal.
       </OnlySimulated>
     </div>
   );
@@ -33,10 +33,10 @@ function SimulatedFailures() {
 function List() {
   return (
     <div className="guide-body failures" tabIndex={0} role="region" aria-label="Failures">
-      <h1>See it fail</h1>
+      <h1>Failure scenarios</h1>
       <p>
-        Each one makes the swarm that it needs and breaks it, with commands that you could type. In
-        a terminal: <code>chaos demo</code>.
+        Each scenario sets up a swarm and breaks it, using commands that you could type yourself. To
+        start one from a terminal, run <code>chaos demo</code>.
       </p>
       {DEMO_GROUPS.map(([title, demos]) => (
         <section key={title}>
@@ -62,11 +62,11 @@ interface PlayingProps {
   readonly leave: () => void;
 }
 
-const ENDINGS = { done: 'The end', failed: 'Given up', stopped: 'Stopped' } as const;
+const ENDINGS = { done: 'Finished', failed: 'Failed', stopped: 'Stopped' } as const;
 
 function Playing({ play, demo, leave }: PlayingProps) {
   const body = useRef<HTMLDivElement>(null);
-  // Its first two lines are the title and what to watch, which stand above.
+  // The first two lines are the title and what to watch, which are shown above.
   const lines = linesOf(play).slice(2);
   useEffect(() => {
     body.current?.scrollTo({ top: body.current.scrollHeight });
@@ -96,7 +96,7 @@ function Playing({ play, demo, leave }: PlayingProps) {
             </button>
             <span className="failures-state">{ENDINGS[play.state]}</span>
             <button type="button" title="chaos mend" onClick={() => void chaos('mend')}>
-              Make all whole
+              Clear all faults
             </button>
           </>
         )}
@@ -110,7 +110,7 @@ function Line({ line, now }: { readonly line: DemoLine; readonly now: boolean })
   if (line.until !== '') {
     return (
       <li data-kind="until" data-now={now} title={line.text}>
-        {now ? 'Waits until' : 'Waited until'}, asked on {line.node}, {line.until}
+        {now ? 'Waiting' : 'Waited'} until {line.until} (checked on {line.node})
       </li>
     );
   }

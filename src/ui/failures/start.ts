@@ -1,4 +1,4 @@
-/** Starts a ready-made failure and turns the page to where it is seen best. */
+/** Starts a failure scenario and switches to the view that shows it best. */
 import type { Demonstration } from '../../host';
 import { setGuide, setView, usePage } from '../state/page-store';
 import { chaos } from '../state/session';

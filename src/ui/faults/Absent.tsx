@@ -1,4 +1,4 @@
-/** In the place of a part whose code did not come: says so, and goes on trying. */
+/** Shown instead of a component whose code failed to load. It keeps retrying. */
 import { useCallback, useEffect, useState } from 'react';
 import { reopen } from '../share/way-back';
 import type { NotLoaded } from './lazy-part';
@@ -31,8 +31,8 @@ export function Absent({ name, error, onCome }: Props) {
   return (
     <>
       <p>
-        {name} could not be fetched: the network is gone, or there is a newer Drydock. The cluster
-        itself goes on.
+        {name} could not be loaded. You may be offline, or Drydock may have been updated. The
+        cluster is still running.
       </p>
       <button type="button" aria-disabled={isTrying} onClick={() => void again()}>
         Try again

@@ -1,4 +1,4 @@
-/** A part of the page that fails says so in its own place; the rest of the page goes on. */
+/** An error boundary: a failed component shows a message in its place, and the rest of the page keeps working. */
 import { Component, type ReactNode } from 'react';
 import { Absent } from './Absent';
 import { CopyReport } from './CopyReport';
@@ -7,10 +7,10 @@ import { NotLoaded } from './lazy-part';
 import './faults.css';
 
 interface Props {
-  /** "The guide" */
+  /** The component's name in messages, such as "The guide". */
   readonly name: string;
   readonly children: ReactNode;
-  /** Has no place of its own: the page's line tells of it. */
+  /** The component has no area of its own, so the fault line reports its errors. */
   readonly isHidden?: boolean;
 }
 
@@ -41,9 +41,9 @@ export class Boundary extends Component<Props, State> {
       <div className={isHidden ? 'boundary bar-panel' : 'boundary'} role="alert">
         {problem === 'failed' ? (
           <>
-            <p>{name} cannot be drawn, by a fault of Drydock's own. The cluster itself goes on.</p>
+            <p>{name} can’t be shown because of a bug in Drydock. The cluster is still running.</p>
             <button type="button" onClick={this.again}>
-              Draw it again
+              Show it again
             </button>
             <CopyReport />
           </>

@@ -1,13 +1,13 @@
-/** The button that copies a report of all faults that were seen, and says that it has. */
+/** The button that copies a bug report with all recorded faults. */
 import { useState } from 'react';
 import { copyText } from '../share/clipboard';
 import { useFaults } from './fault-store';
 import { reportOf } from './report';
 
 const WORDS = {
-  ready: 'Copy a report',
+  ready: 'Copy bug report',
   copied: 'Copied',
-  refused: 'The browser does not let the page copy',
+  refused: 'The browser blocked copying',
 } as const;
 
 export function CopyReport() {
@@ -18,7 +18,7 @@ export function CopyReport() {
   return (
     <button
       type="button"
-      title="Version, message, and the run as a link: for whoever mends it"
+      title="Copies the version, the error message and a link to this run"
       onClick={() => void copy()}
     >
       {WORDS[state]}

@@ -1,4 +1,4 @@
-/** A machine that a fault of Drydock's own has ended: what happened, and one click to switch it on again. */
+/** The notice for a node that crashed because of a bug in Drydock, with a button to restart it. */
 import { useCluster, type ClusterState } from '../state/cluster-store';
 import { chaos } from '../state/session';
 import './faults.css';
@@ -7,7 +7,7 @@ export function hasCrashed({ screens }: Pick<ClusterState, 'screens'>, node: str
   return screens[node]?.crashed !== undefined;
 }
 
-/** The same input as after a power cut. */
+/** Sends the same input as powering on after a power cut. */
 export function SwitchOn({ node }: { readonly node: string }) {
   return (
     <button
@@ -19,12 +19,12 @@ export function SwitchOn({ node }: { readonly node: string }) {
         void chaos(`start ${node}`);
       }}
     >
-      Switch on
+      Power on
     </button>
   );
 }
 
-/** Above the machine's terminal. */
+/** Shown above the node's terminal. */
 export function CrashNote({ node }: { readonly node: string }) {
   const isCrashed = useCluster((s) => hasCrashed(s, node));
   if (!isCrashed) return null;
@@ -32,7 +32,8 @@ export function CrashNote({ node }: { readonly node: string }) {
     <div className="crash">
       <i aria-hidden />
       <p>
-        {node} crashed by a fault of Drydock's own. Its disk is whole, and the other machines go on.
+        {node} crashed because of a bug in Drydock. Its disk is intact, and the other nodes are
+        still running.
       </p>
       <SwitchOn node={node} />
     </div>

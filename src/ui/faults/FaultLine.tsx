@@ -1,4 +1,4 @@
-/** One quiet line for all faults of Drydock's own that were contained and are told nowhere else. */
+/** A status line for contained Drydock bugs that aren't reported anywhere else. */
 import { X } from 'lucide-react';
 import { CopyReport } from './CopyReport';
 import { closeFaults, faultText, useFaults } from './fault-store';
@@ -9,18 +9,18 @@ export function FaultLine() {
   const closed = useFaults((s) => s.closed);
   const open = faults.filter((fault) => !closed.has(fault));
   const last = open.at(-1);
-  // Screen readers tell of what comes into a region that was there before.
+  // Always rendered: screen readers only announce changes to a live region that already exists.
   return (
     <div className="fault-line" role="status" data-open={last !== undefined}>
       {last && (
         <>
           <i aria-hidden />
           <p>
-            {open.length > 1 && `${open.length} faults, the last one: `}
-            {faultText(last)}. <span>All else goes on.</span>
+            {open.length > 1 && `${open.length} errors. The latest: `}
+            {faultText(last)}. <span>Everything else is still running.</span>
           </p>
           <CopyReport key={open.length} />
-          <button type="button" aria-label="Close this line" onClick={closeFaults}>
+          <button type="button" aria-label="Dismiss this notice" onClick={closeFaults}>
             <X size={14} aria-hidden />
           </button>
         </>

@@ -17,16 +17,16 @@ const told = () => {
 
 beforeEach(() => useFaults.setState({ faults: [], closed: new Set() }));
 
-test('a fault is told once, however often it strikes', () => {
+test('a repeated fault is reported once', () => {
   noteFaults([fault(5, 'mysql')]);
   noteFaults([fault(8, 'mysql'), fault(9, 'node2')]);
   expect(told()).toEqual([
-    "mysql on node2 ended by a fault of Drydock's own",
-    "node2 crashed by a fault of Drydock's own",
+    'mysql on node2 stopped because of a bug in Drydock',
+    'node2 crashed because of a bug in Drydock',
   ]);
 });
 
-test('what was closed stays closed, and the next fault is told again', () => {
+test('a dismissed fault stays dismissed, and a new one is reported', () => {
   noteFaults([fault(5, 'mysql')]);
   closeFaults();
   noteFaults([fault(6, 'mysql')]);
@@ -35,7 +35,7 @@ test('what was closed stays closed, and the next fault is told again', () => {
   expect(told()).toHaveLength(1);
 });
 
-test('what a view says in its own place is kept for the report only', () => {
+test('a fault that a view reports itself appears only in the bug report', () => {
   const shown = noteViewFault('The Raft view', new Error('no such column'), true);
   expect(told()).toEqual([]);
   expect(useFaults.getState().faults).toEqual([shown]);

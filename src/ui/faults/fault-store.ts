@@ -1,13 +1,13 @@
 /**
- * Faults of Drydock's own that were contained, as the page tells of them: each ended one program, one request,
- * one machine or one view, and the rest went on. Going back in time does not take them back.
+ * Contained bugs in Drydock itself. Each ended one program, request, node or view while the rest kept running.
+ * Rewinding doesn't clear them.
  */
 import { create } from 'zustand';
 import { faultMessage, type FaultRecord } from '../../lib/base';
 import type { XrayEvent } from '../../host';
 
 export interface SeenFault extends Omit<FaultRecord, 'kind'> {
-  /** Virtual time; undefined for what befell the page. */
+  /** Virtual time, or undefined for an error in the page. */
   readonly at: number | undefined;
   /** '' for the page. */
   readonly node: string;
@@ -15,7 +15,7 @@ export interface SeenFault extends Omit<FaultRecord, 'kind'> {
 
 interface FaultState {
   readonly faults: readonly SeenFault[];
-  /** Those that the line on the page does not tell any more, or that are told in their own place. */
+  /** Faults that were dismissed, or that are reported in their own component. */
   readonly closed: ReadonlySet<SeenFault>;
 }
 
@@ -23,7 +23,7 @@ const KEPT = 50;
 
 export const useFaults = create<FaultState>(() => ({ faults: [], closed: new Set() }));
 
-/** Takes what the cluster tells. */
+/** Records the faults among the cluster's events. */
 export function noteFaults(events: readonly XrayEvent[]): void {
   for (const { at, node, record } of events) {
     if (record.kind !== 'fault') continue;
@@ -32,13 +32,13 @@ export function noteFaults(events: readonly XrayEvent[]): void {
   }
 }
 
-/** Takes what a part of the page has thrown. `toldThere`: that part says so in its own place. */
+/** Records an error thrown by a component. `toldThere`: the component reports it itself. */
 export function noteViewFault(where: string, thrown: unknown, toldThere = false): SeenFault {
   const fault = { at: undefined, node: '', scope: 'view', where, message: faultMessage(thrown) };
   return add(fault as SeenFault, toldThere);
 }
 
-/** Does something for the page; a fault in it costs no more than this. */
+/** Runs `work`. If it throws, records the error and returns `otherwise`. */
 export function contained<T>(where: string, otherwise: T, work: () => T): T {
   try {
     return work();
@@ -59,7 +59,7 @@ function add(fault: SeenFault, isClosed = false): SeenFault {
   return fault;
 }
 
-/** One fault of the code, however often it strikes: a service starts its task again and again. */
+/** Deduplicates repeats of one bug, such as when a service keeps restarting its task. */
 function isSame(a: SeenFault, b: SeenFault): boolean {
   return a.scope === b.scope && a.node === b.node && a.message === b.message;
 }
@@ -68,16 +68,16 @@ export function closeFaults(): void {
   useFaults.setState(({ faults }) => ({ closed: new Set(faults) }));
 }
 
-/** "mysql on node2 ended by a fault of Drydock's own" */
+/** "mysql on node2 stopped because of a bug in Drydock" */
 export function faultText({ scope, where, node }: SeenFault): string {
-  const own = "a fault of Drydock's own";
+  const cause = 'because of a bug in Drydock';
   switch (scope) {
     case 'program':
     case 'request':
-      return `${where} on ${node} ended by ${own}`;
+      return `${where} on ${node} stopped ${cause}`;
     case 'machine':
-      return `${where} crashed by ${own}`;
+      return `${where} crashed ${cause}`;
     case 'view':
-      return `${where} failed by ${own}`;
+      return `${where} failed ${cause}`;
   }
 }

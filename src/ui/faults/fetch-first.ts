@@ -1,7 +1,7 @@
 /**
- * How the built page gets a part that comes late: `vite.config.ts` puts this in the place of Vite's own helper,
- * which gives the same arguments. Chromium remembers for good that a script did not come (whatwg/html#6768),
- * so a part is imported only once all its files have come. Then it can be tried again.
+ * The chunk loader for the built page. `vite.config.ts` substitutes it for Vite's preload helper. Chromium caches a
+ * failed module import permanently (whatwg/html#6768), so a chunk is imported only after all its files have
+ * downloaded. That makes retries possible.
  */
 const here = new Map<string, Promise<void>>();
 
@@ -29,7 +29,7 @@ const isLinked = (address: string) =>
 async function fetchScript(address: string): Promise<void> {
   if (isLinked(address)) return;
   const answer = await fetch(address);
-  // Some servers answer with their first page instead of "not found".
+  // Some servers return index.html instead of a 404.
   const isScript = answer.headers.get('content-type')?.includes('javascript');
   if (!answer.ok || !isScript) throw new Error(`${address}: status ${answer.status}`);
   await answer.arrayBuffer();
@@ -44,7 +44,7 @@ async function fetchStyle(address: string): Promise<void> {
   try {
     await new Promise((resolve, reject) => {
       link.addEventListener('load', resolve);
-      link.addEventListener('error', () => reject(new Error(`${address} did not come`)));
+      link.addEventListener('error', () => reject(new Error(`${address} failed to load`)));
       document.head.append(link);
     });
   } catch (error) {

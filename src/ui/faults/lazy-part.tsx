@@ -1,16 +1,16 @@
 /**
- * Parts of the page whose code comes when they are first seen, or before that while the page is idle. What
- * cannot be fetched is told apart from what fails; React's own `lazy` makes both the same.
+ * Lazy components, loaded on first render or earlier while the page is idle. Unlike `React.lazy`, this distinguishes
+ * a failed download from a render error.
  */
 import { useEffect, useState, type ComponentType } from 'react';
 
 type Fetch = () => Promise<NotLoaded | undefined>;
 
-/** The network, or a page older than the server's: no fault of the part. */
+/** A download failed, because the network is down or the page is older than the server's files. */
 export class NotLoaded extends Error {
   constructor(
     message: string,
-    /** Tries it once more. */
+    /** Retries the download. */
     readonly again: Fetch,
   ) {
     super(message);
@@ -18,7 +18,7 @@ export class NotLoaded extends Error {
 }
 
 type LazyPart<P> = ComponentType<P> & {
-  /** Fetches the code ahead of its use, so that the part is there at once. */
+  /** Preloads the code, so that the component renders immediately. */
   readonly fetch: Fetch;
 };
 
@@ -46,7 +46,7 @@ export function lazyPart<P extends object>(load: () => Promise<ComponentType<P>>
   return Object.assign(Lazy, { fetch });
 }
 
-/** Safari does not tell when it is idle. */
+/** Safari has no `requestIdleCallback`. */
 const IDLE_MS = 200;
 const idle = () =>
   new Promise<unknown>((resolve) => {
@@ -54,7 +54,7 @@ const idle = () =>
     else setTimeout(resolve, IDLE_MS);
   });
 
-/** Fetches all parts, those within parts too, one by one: what is opened later needs no network. */
+/** Preloads all lazy components one by one, including nested ones, so that they work offline later. */
 export async function fetchParts(): Promise<void> {
   for (const fetch of parts) {
     await idle();

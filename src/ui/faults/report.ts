@@ -1,13 +1,13 @@
-/** What somebody who mends Drydock needs to see a fault again: version, browser, message, and the run as a link. */
+/** The text of a bug report: version, browser, error messages, and a link to the run. */
 import { currentMode, host } from '../state/cluster';
 import { wholeRun } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
 import { addressOf } from '../share/run-link';
 import { faultText, type SeenFault } from './fault-store';
 
-/** Where reports are written to, longer texts are refused. */
+/** Issue trackers reject longer texts. */
 const LINK_MAX = 50_000;
-/** A cluster that is busy answers late, and browsers let a page copy only shortly after a click. */
+/** A busy cluster responds late, and browsers only allow copying shortly after a click. */
 const PATIENCE_MS = 3000;
 
 export async function reportOf(faults: readonly SeenFault[]): Promise<string> {
@@ -16,20 +16,20 @@ export async function reportOf(faults: readonly SeenFault[]): Promise<string> {
     return `${faultText(fault)}${at}: ${fault.message}`;
   });
   return [
-    `Drydock ${DRYDOCK_VERSION}, ${currentMode()} machines, ${navigator.userAgent}`,
+    `Drydock ${DRYDOCK_VERSION}, ${currentMode()} nodes, ${navigator.userAgent}`,
     ...lines,
     `Run: ${await linkToRun()}`,
   ].join('\n');
 }
 
 async function linkToRun(): Promise<string> {
-  if (!host().can.rewind) return 'real engines, which cannot be repeated';
+  if (!host().can.rewind) return 'real engines, which cannot be replayed';
   const late = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
   try {
     const run = await Promise.race([wholeRun(), late]);
-    if (!run) return 'the cluster did not tell';
+    if (!run) return 'the cluster did not respond';
     const link = addressOf(location.href, run);
-    return link.length > LINK_MAX ? 'too long for a report; Share saves it as a file' : link;
+    return link.length > LINK_MAX ? 'too long for a report; use Share to save it as a file' : link;
   } catch (error) {
     return (error as Error).message;
   }

@@ -1,7 +1,7 @@
-/** Faults outside of what React draws: in what a click or an answer of the cluster sets off. */
+/** Records errors outside React rendering, such as in event handlers and promises. */
 import { noteViewFault } from './fault-store';
 
-/** These are mistakes in a program; what the world does wrong comes as other errors. */
+/** These types indicate bugs. Expected failures, such as network errors, use other types. */
 const isMistake = (error: unknown) =>
   error instanceof TypeError || error instanceof RangeError || error instanceof ReferenceError;
 

@@ -1,4 +1,4 @@
-/** One check: hollow, half or filled disc, the sentence, and how far it is. */
+/** One check: an empty, half or full disc, its sentence, and its progress. */
 import type { CheckResult } from '../../labs';
 
 interface Props {

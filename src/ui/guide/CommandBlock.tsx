@@ -1,4 +1,4 @@
-/** A command of the lab, with the node that it belongs on, and buttons that copy it or type it there. */
+/** A lab command with its target node, and buttons to copy or run it. */
 import { Check, Copy, CornerDownLeft } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { LabCommand } from '../../labs';
@@ -11,14 +11,14 @@ import './command.css';
 import { useLab } from './lab-store';
 import { NO_TOKEN, runCommand } from './run-command';
 
-/** Longer commands get their whole width; later where no machine is named beside them. */
+/** Longer commands get a row of their own. The threshold is higher when no node name is shown. */
 const LONG = 11;
 const LONG_ALONE = 18;
 /** Longer words may be broken anywhere. */
 const LONG_WORD = 30;
 
 export function CommandBlock({ command }: { readonly command: LabCommand }) {
-  // Beginners type the machine's name along; where there is one, it says nothing.
+  // Beginners tend to type the node's name too, so hide it when there is only one node.
   const isOnly = useCluster((s) => s.nodes.length === 1) && !command.slot;
   const isEarly = useLab(({ preparation }) => preparation === 'runs');
   const text = useTokens(command);
@@ -49,11 +49,11 @@ export function CommandBlock({ command }: { readonly command: LabCommand }) {
   );
 }
 
-/** The command with the tokens that its swarm gives out now. */
+/** The command with the swarm's current join tokens filled in. */
 function useTokens({ text, of }: LabCommand): string {
   const [filled, setFilled] = useState(text);
   const leader = useCluster(() => (lacksToken(text) ? (of ?? leaderName()) : undefined));
-  // Tokens can be changed: that is a line of the log like any other.
+  // Rotating a token commits a Raft entry, so reload the tokens on every commit.
   const commit = useCluster((s) => (leader && s.screens[leader]?.raft?.commit) ?? 0);
   useEffect(() => {
     let isOver = false;
@@ -106,7 +106,7 @@ function Words({ text }: { readonly text: string }) {
 const HEAD = 15;
 const TAIL = 5;
 
-/** Its middle is there to be selected and copied, not to be read. */
+/** A join token. Its middle is hidden, but can still be selected and copied. */
 function Token({ text }: { readonly text: string }) {
   return (
     <span className="token">
@@ -120,8 +120,8 @@ function Token({ text }: { readonly text: string }) {
 function NodeLabel() {
   return (
     <>
-      <em className="token-place" title="A swarm gives it out once there is one">
-        its token
+      <em className="token-place" title="Filled in once a swarm exists">
+        join token
       </em>{' '}
     </>
   );

@@ -1,4 +1,4 @@
-/** After a reload: the step is remembered, the cluster is not. What is missing can be done again. */
+/** An offer to replay the earlier steps when the lab's step is remembered but the cluster is new. */
 import { forgetEarlier, moveStep, useLab } from './lab-store';
 import { replayTo, stopReplay, useReplay } from './replay';
 
@@ -8,22 +8,22 @@ export function Earlier() {
   const replay = useReplay();
   if (replay.step > 0) return <Repeating />;
   if (earlier === 0 || !step) return null;
-  const before = earlier === 1 ? 'step 1 is' : `steps 1 to ${earlier} are`;
+  const before = earlier === 1 ? 'step 1' : `steps 1 to ${earlier}`;
   return (
     <div className="guide-earlier">
-      {replay.trouble !== '' && <p role="alert">Repeating ended early: {replay.trouble}.</p>}
+      {replay.trouble !== '' && <p role="alert">The replay failed: {replay.trouble}.</p>}
       <p>
-        Last time you came to step {earlier + 1}, “{step.title}”. These machines are new: what{' '}
-        {before} about is missing here.
+        Last time you reached step {earlier + 1}, “{step.title}”. This is a new cluster, so the
+        results of {before} are missing.
       </p>
       <button type="button" onClick={() => void replayTo(earlier)}>
-        Do {earlier === 1 ? 'it' : 'them'} again for me
+        Replay {before}
       </button>{' '}
       <button type="button" onClick={() => moveStep(earlier)}>
-        Go there without
+        Jump ahead anyway
       </button>{' '}
       <button type="button" onClick={forgetEarlier}>
-        Start here
+        Stay here
       </button>
     </div>
   );
@@ -34,7 +34,7 @@ function Repeating() {
   return (
     <div className="guide-earlier" role="status">
       <p>
-        Doing again what comes before step {step + 1}, in haste: {done + 1} of {total}.
+        Fast-forwarding to step {step + 1}: {done + 1} of {total}.
       </p>
       <code>{doing}</code>
       <p>

@@ -1,4 +1,4 @@
-/** A file of the lab: to be typed in the editor, or written by the guide. */
+/** A lab file, which the learner can type in the editor or have the guide write. */
 import { FilePen } from 'lucide-react';
 import { useState } from 'react';
 import type { LabFile } from '../../labs';

@@ -1,4 +1,4 @@
-/** The end of a lab: what was learnt, and where it goes on. */
+/** The end of a lab: its summary, and what to do next. */
 import { ArrowRight } from 'lucide-react';
 import { isThrough, LAB_CATALOGUE, SEQUELS } from '../../labs';
 import { formatMinutes, nextLab } from '../map/next-lab';
@@ -16,14 +16,14 @@ export function Finished({ ending }: { readonly ending: string }) {
   const goOn = sequel ? goOnWithLab : beginLab;
   return (
     <>
-      <h1>That was the lab</h1>
+      <h1>Lab finished</h1>
       <p>{ending}</p>
       {isSkipped && !records[id]?.isDone && (
-        <p>You skipped most of it, so it stays open on the map.</p>
+        <p>You skipped most of the steps, so the lab isn’t marked as done.</p>
       )}
       {next && (
         <>
-          <h2>Go on, with {sequel ? 'these' : 'new'} machines</h2>
+          <h2>Up next, on {sequel ? 'this' : 'a new'} cluster</h2>
           <button type="button" className="guide-on" onClick={() => goOn(next.id)}>
             <strong>{next.title}</strong> <span>{formatMinutes(next.minutes)}</span>
             <ArrowRight size={16} aria-hidden />
@@ -43,7 +43,7 @@ export function Finished({ ending }: { readonly ending: string }) {
         </li>
         <li>
           <button type="button" onClick={writeLab}>
-            Write a lab of your own
+            Write your own lab
           </button>
         </li>
       </ul>

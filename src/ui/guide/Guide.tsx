@@ -1,6 +1,6 @@
 /**
- * What leads through the page, beside the canvas: ready-made failures, or a lab, one step at a time, with
- * each command one click to run and checks that look at the cluster.
+ * The guide beside the canvas. It shows the failure scenarios, or a lab one step at a time, with runnable commands
+ * and live checks.
  */
 import { ChevronDown, ChevronLeft, ChevronRight, Waypoints } from 'lucide-react';
 import { useEffect, useRef, type RefObject } from 'react';
@@ -22,7 +22,7 @@ const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Prepara
 const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
 const StepText = lazyPart(() => import('./StepText').then((m) => m.StepText));
 const Visit = lazyPart(() => import('./Visit').then((m) => m.Visit));
-// It is needed as soon as the lab's text is there, which is on its way too.
+// Preload it: it is needed as soon as the lab's text arrives.
 void StepText.fetch();
 
 const KINDS = [
@@ -34,12 +34,12 @@ export function Guide() {
   const open = usePage((s) => s.guideOpen);
   const shown = usePage((s) => s.guide);
   const phone = useIsPhone();
-  // On a phone it is a card of its own, with no button to unfold it.
+  // On a phone the guide is a separate tab and can't be collapsed.
   if (!open && !phone) return null;
   if (!host().can.own) return <Visit />;
   return (
     <aside className="guide" aria-label="Guide" data-guide={shown}>
-      <div className="guide-tabs" role="tablist" aria-label="What the guide shows">
+      <div className="guide-tabs" role="tablist" aria-label="Guide sections">
         {KINDS.map(([kind, label]) => (
           <button
             key={kind}
@@ -85,10 +85,12 @@ function LabGuide() {
       </p>
       {isForeign && (
         <p className="guide-foreign">
-          {lab.id === DRAFT ? 'The lab that you write.' : "Somebody else's lab, shown as text."}{' '}
+          {lab.id === DRAFT
+            ? 'Preview of your lab.'
+            : 'External lab, shown without images or links.'}{' '}
           {lab.id !== DRAFT && (
             <button type="button" onClick={() => beginLab(FIRST)}>
-              Leave it
+              Leave this lab
             </button>
           )}
         </p>
@@ -127,12 +129,12 @@ function Moves({ body, hasMore }: MovesProps) {
       </button>
       {hasMore && !isAsked && (
         <button type="button" className="guide-open" onClick={() => readOn(body.current)}>
-          Read on <ChevronDown size={14} aria-hidden />
+          Read more <ChevronDown size={14} aria-hidden />
         </button>
       )}
       {isAsked && (
         <button type="button" className="guide-open" onClick={() => showQuestion(body.current)}>
-          To the question
+          Show the question
         </button>
       )}
       {step && (
@@ -150,21 +152,21 @@ function Moves({ body, hasMore }: MovesProps) {
   );
 }
 
-/** Not a whole page: the last lines stay in sight. */
+/** Scrolls less than a page, so the last lines stay visible. */
 function readOn(body: HTMLElement | null): void {
   body?.scrollBy({ top: 0.75 * body.clientHeight });
-  // The button goes at the end, and would take the focus along.
+  // The button disappears at the end, so move focus to the text.
   body?.focus();
 }
 
-/** It may have been scrolled out of sight, while all else is done. */
+/** Scrolls to the unanswered question, which may be out of view. */
 function showQuestion(body: HTMLElement | null): void {
   const field = body?.querySelector<HTMLElement>('.question input:enabled');
   field?.closest('.question')?.scrollIntoView({ block: 'nearest' });
   field?.focus();
 }
 
-/** One mark a step; each leads to its step. */
+/** The step indicator: one button per step. */
 function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }) {
   const done = useLab((s) => s.done);
   const { length } = lab.steps;
@@ -191,14 +193,14 @@ function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }
   );
 }
 
-/** For the moment until it comes; longer only where something is wrong. */
+/** Shown while the lab's text loads, or if it fails to load. */
 function NoText() {
   const { trouble, isForeign } = useLab();
   if (isForeign) return <Elsewhere />;
   if (trouble === '') return null;
   return (
     <div role="alert">
-      <p>The text of this lab did not come: {trouble}.</p>
+      <p>This lab failed to load: {trouble}.</p>
       <button type="button" className="guide-again" onClick={() => void loadText()}>
         Try again
       </button>

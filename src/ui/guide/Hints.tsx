@@ -1,4 +1,4 @@
-/** Help for those who ask: one hint after the other, and at last what solves the step. */
+/** Hints, revealed one at a time, followed by the step's solution. */
 import { useEffect, useRef, useState } from 'react';
 import { fileOf, type LabStep, type SolutionLine } from '../../labs';
 import { nameOf } from '../state/shells';
@@ -9,7 +9,7 @@ import { Prose } from './Prose';
 export function Hints({ step }: { readonly step: LabStep }) {
   const [shown, setShown] = useState(0);
   const place = useRef<HTMLDivElement>(null);
-  // They stand last, where what is added is out of sight.
+  // Hints are at the bottom, so a new one may be out of view.
   useEffect(() => {
     if (shown > 0) place.current?.scrollIntoView({ block: 'nearest' });
   }, [shown]);
@@ -34,7 +34,7 @@ export function Hints({ step }: { readonly step: LabStep }) {
   );
 }
 
-/** What the step does not show by itself. */
+/** The solution, unless the step's text already shows all of it. */
 function hiddenSolution({ parts, solution }: LabStep): readonly SolutionLine[] {
   const told = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
   const isTold = (line: SolutionLine) =>

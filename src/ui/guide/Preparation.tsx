@@ -1,7 +1,4 @@
-/**
- * What becomes of the machines that a lab prepares. On real ones nothing is run before somebody has read
- * it.
- */
+/** The status of a lab's setup. On real nodes, nothing runs until the user has reviewed it. */
 import { prepareStep, useLab } from './lab-store';
 
 export function Preparation() {
@@ -10,14 +7,14 @@ export function Preparation() {
   if (preparation === 'runs') {
     return (
       <p className="guide-earlier" role="status">
-        The lab prepares its machines.
+        Setting up the lab…
       </p>
     );
   }
   if (preparation instanceof Error) {
     return (
       <p className="guide-earlier" role="alert">
-        The machines could not be prepared as the lab wants them: {preparation.message}
+        The lab’s setup failed: {preparation.message}
       </p>
     );
   }
@@ -27,7 +24,7 @@ export function Preparation() {
   ];
   return (
     <div className="guide-earlier" role="alert">
-      <p>This lab wants to prepare your machines, which are real. It would do this:</p>
+      <p>This lab wants to run the following setup on your real nodes:</p>
       {acts.map((act, i) => (
         <code key={i}>
           {act.kind === 'file' && `${act.file.node}: write ${act.file.path}\n${act.file.text}`}
@@ -36,10 +33,10 @@ export function Preparation() {
         </code>
       ))}
       <button type="button" onClick={() => prepareStep(true)}>
-        Do it
+        Allow setup
       </button>
       <button type="button" onClick={() => useLab.setState({ preparation: undefined })}>
-        Go on without
+        Skip setup
       </button>
     </div>
   );

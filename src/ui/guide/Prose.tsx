@@ -1,7 +1,4 @@
-/**
- * Markdown of a lab as HTML. Raw HTML in it stays text. The name of a view in bold
- * leads there.
- */
+/** Renders a lab's Markdown. Raw HTML is shown as text. A view's name in bold becomes a button that opens the view. */
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
 import { markdownHtml } from '../../labs/markdown';
 import { VIEW_LINKS } from '../views/links';
@@ -39,14 +36,14 @@ export function ProseHtml({ html }: { readonly html: string }) {
   );
 }
 
-/** Escape closes what the glossary says of a word. */
+/** Escape closes a glossary definition. */
 function leaveWord({ key, target }: KeyboardEvent): void {
   if (key === 'Escape' && target instanceof HTMLElement) target.blur();
 }
 
 function open({ target }: MouseEvent): void {
-  const door = target instanceof HTMLButtonElement && VIEW_LINKS.get(target.innerText);
-  if (!door) return;
-  door();
+  const openView = target instanceof HTMLButtonElement && VIEW_LINKS.get(target.innerText);
+  if (!openView) return;
+  openView();
   showCard('canvas');
 }

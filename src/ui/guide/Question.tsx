@@ -1,7 +1,4 @@
-/**
- * A question of a lab. Choices are judged at once; of a prediction the page only says whether it was right
- * once the command below it has been typed.
- */
+/** A lab question. Answers are checked immediately. A prediction is checked only after the command below it has run. */
 import { useState, type FormEvent } from 'react';
 import {
   areRightChoices,
@@ -19,9 +16,9 @@ import './question.css';
 
 interface Props {
   readonly question: LabQuestion;
-  /** Place among the step's parts. */
+  /** The index among the step's parts. */
   readonly part: number;
-  /** Of a prediction: the command that answers it. */
+  /** For a prediction: the command that reveals the answer. */
   readonly before?: LabCommand | undefined;
 }
 
@@ -65,18 +62,18 @@ export function Question({ question, part, before }: Props) {
 }
 
 function wordsOf(verdict: Verdict, isPrediction: boolean): string {
-  if (verdict === 'predicted') return 'Now run the command below, and see.';
-  if (verdict === 'asking') return 'The machine is asked.';
-  if (verdict === 'right') return isPrediction ? 'As you said.' : 'Right.';
+  if (verdict === 'predicted') return 'Now run the command below to find out.';
+  if (verdict === 'asking') return 'Checking…';
+  if (verdict === 'right') return isPrediction ? 'Your prediction was right.' : 'Correct.';
   if (verdict === 'wrong')
-    return isPrediction ? 'It turned out differently.' : 'Not so. Look again.';
+    return isPrediction ? 'Your prediction was wrong.' : 'Not quite. Try again.';
   return '';
 }
 
 interface PartProps {
   readonly question: LabQuestion;
   readonly isOver: boolean;
-  /** Before the page was loaded again. */
+  /** The answer from before a reload. */
   readonly given: GivenAnswer | undefined;
   readonly judge: (isRight: boolean, answer: GivenAnswer) => void;
 }
@@ -108,7 +105,7 @@ function Choices({ question, given, isOver, judge }: PartProps) {
       ))}
       {!isSingle && (
         <button type="button" onClick={() => judge(areRightChoices(question, picked), [...picked])}>
-          These
+          Check answer
         </button>
       )}
     </fieldset>

@@ -1,4 +1,4 @@
-/** On real engines, from a lab's first step on: which of its steps cannot be done there, and why. */
+/** A notice in real mode that names the lab step that can't be done on real engines, and why. */
 import { REAL_LIMITS } from '../../labs/real-limits';
 import { changeMode } from '../state/mode';
 import { useLab } from './lab-store';
@@ -17,7 +17,7 @@ export function RealLimit() {
         it.
       </p>
       <button type="button" onClick={() => changeMode('simulated')}>
-        Do it in the simulator
+        Switch to the simulator
       </button>
     </div>
   );

@@ -1,4 +1,4 @@
-/** On real machines there is no copy for a step's scripts to run in: the guide says so. */
+/** A notice in real mode that a step's check scripts run on the nodes themselves, not on a copy. */
 import type { LabStep } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { allow, mayRun, useAllowed } from './allowed-scripts';
@@ -20,7 +20,8 @@ export function RealScripts({ step }: { readonly step: LabStep }) {
   return (
     <div className="guide-earlier" role="note">
       <p>
-        This step is checked by scripts. They run in your real machines: what they change stays.
+        This step is checked by scripts. They run on your real nodes, so any changes they make are
+        permanent.
       </p>
       {asked.map(({ node, text }, i) => (
         <code key={i}>
@@ -29,7 +30,7 @@ export function RealScripts({ step }: { readonly step: LabStep }) {
       ))}
       {asked.length > 0 && (
         <button type="button" onClick={letRun}>
-          Let them run
+          Allow scripts
         </button>
       )}
     </div>

@@ -1,4 +1,4 @@
-/** The text of a lab's step, with what can be typed, written and answered, and what the cluster must then show. */
+/** A lab step: its text, commands, files, questions and checks. */
 import { useMemo } from 'react';
 import {
   NOT_YET,
@@ -31,7 +31,7 @@ interface Props {
 export function StepText({ lab, progress }: Props) {
   const step = lab.steps[progress.step]!;
   const [intro, ...texts] = useTexts(progress.step === 0 ? lab.intro : '', step);
-  // Its author wants to read all of it.
+  // Authors see the whole text, spoilers included.
   const hidden = lab.id === DRAFT ? [] : spoilers(step, progress);
   return (
     <>
@@ -41,7 +41,7 @@ export function StepText({ lab, progress }: Props) {
       {step.parts.map((part, i) =>
         hidden.includes(i) ? (
           <p key={i} className="guide-held">
-            Answer the question above, and the text goes on here.
+            Answer the question above to read the rest.
           </p>
         ) : part.kind === 'prose' ? (
           <ProseHtml key={i} html={texts[i]!} />
@@ -60,7 +60,7 @@ export function StepText({ lab, progress }: Props) {
           />
         ),
       )}
-      <ul className="guide-checks" aria-label="What the cluster must show">
+      <ul className="guide-checks" aria-label="Checks for this step">
         {step.checks.map((check, i) => (
           <CheckLine
             key={check.sentence}
@@ -78,7 +78,7 @@ export function StepText({ lab, progress }: Props) {
   );
 }
 
-/** The prose of all parts, '' for those that are something else. */
+/** The HTML of each part, or '' for parts that aren't prose. */
 function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   const isForeign = useLab((s) => s.isForeign);
   return useMemo(() => {
@@ -87,7 +87,7 @@ function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   }, [intro, parts, isForeign]);
 }
 
-/** What answers a prediction. */
+/** The command that reveals a prediction's answer. */
 function commandBelow({ parts }: LabStep, at: number): LabCommand | undefined {
   return parts.slice(at).find((part) => part.kind === 'command')?.command;
 }

@@ -1,4 +1,7 @@
-/** In the guide's place while the page shows a swarm that was there before: what to ask it, what is off and why. */
+/**
+ * Replaces the guide when the page is attached to an existing swarm. It suggests commands and lists disabled
+ * features.
+ */
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { changeMode } from '../state/mode';
@@ -6,10 +9,10 @@ import { leaderName } from '../state/session';
 import { CommandBlock } from './CommandBlock';
 
 const QUESTIONS = [
-  ['Who belongs to it, and who leads?', 'docker node ls'],
-  ['What is wished, and how much of it runs?', 'docker service ls'],
-  ['What runs on this machine?', 'docker node ps self'],
-  ['What happens now? (Ctrl-C ends it)', 'docker events'],
+  ['Which nodes are in it, and which is the leader?', 'docker node ls'],
+  ['Which services exist, and how many replicas are running?', 'docker service ls'],
+  ['Which tasks run on this node?', 'docker node ps self'],
+  ['What is happening right now? (Ctrl-C to stop)', 'docker events'],
 ] as const;
 
 export function Visit() {
@@ -19,11 +22,11 @@ export function Visit() {
   return (
     <aside className="guide visit" aria-label="Guide">
       <div className="guide-body" tabIndex={0} role="region" aria-label="This swarm">
-        <h1>A swarm that runs elsewhere</h1>
+        <h1>Attached to an existing swarm</h1>
         <p>
           {change
-            ? 'These are real machines with real work. What you do in a terminal is done.'
-            : 'These are real machines with real work. You look at them; nothing here changes them.'}
+            ? 'These are real nodes with real workloads. Your commands take effect on them.'
+            : 'These are real nodes with real workloads. Your access is read-only.'}
         </p>
         {QUESTIONS.map(([question, text]) => (
           <div key={text}>
@@ -31,28 +34,28 @@ export function Visit() {
             <CommandBlock command={{ node, text }} />
           </div>
         ))}
-        <h2>Off here, and why</h2>
+        <h2>Disabled features</h2>
         <dl className="visit-off">
           {!change && (
             <>
               <dt>Commands that change something</dt>
               <dd>
-                The backend lets only questions through to the engines. It was started without{' '}
-                <code>--attach-write</code>, or you did not come by the teacher's link.
+                The backend only forwards read requests to the engines. It was started without{' '}
+                <code>--attach-write</code>, or you didn’t use the teacher’s link.
               </dd>
             </>
           )}
-          <dt>Cutting links, crashing machines</dt>
-          <dd>Others count on this swarm.</dd>
-          <dt>Pause and the way back</dt>
+          <dt>Cutting links and crashing nodes</dt>
+          <dd>Other people depend on this swarm.</dd>
+          <dt>Pause and rewind</dt>
           <dd>Real engines run in real time.</dd>
-          <dt>Raft's log, gossip, packets</dt>
-          <dd>The Engine API does not tell of them.</dd>
+          <dt>The Raft log, gossip and packets</dt>
+          <dd>The Engine API doesn’t expose them.</dd>
           <dt>Labs</dt>
-          <dd>They begin with machines that are in no swarm.</dd>
+          <dd>They need nodes that aren’t in a swarm yet.</dd>
         </dl>
         <button type="button" className="visit-other" onClick={() => changeMode('simulated')}>
-          All of that works in the simulator
+          Use these in the simulator
         </button>
       </div>
     </aside>

@@ -1,4 +1,4 @@
-/** A stranger's scripts run on real machines only once somebody has read them and said so. */
+/** Approval of an external lab's scripts. They run on real nodes only after the user allows them. */
 import { create } from 'zustand';
 import { scriptKey, type LabScript } from '../../labs';
 import { currentMode } from '../state/cluster';

@@ -1,4 +1,4 @@
-/** Faults of a lab that come by themselves, at their virtual times. */
+/** Faults that a lab schedules for a virtual time. */
 import { chaos } from '../state/session';
 
 export interface DueFault {
@@ -7,7 +7,7 @@ export interface DueFault {
   readonly line: string;
 }
 
-/** Does what is due; answers the rest. */
+/** Injects the faults that are due, and returns the rest. */
 export function breakWhatIsDue(due: readonly DueFault[], now: number): readonly DueFault[] {
   for (const { at, line } of due) if (at <= now) void chaos(line);
   return due.filter(({ at }) => at > now);

@@ -11,7 +11,7 @@ test('a word is explained where a step first uses it', () => {
   ).toEqual(['<p>[Images] become [containers].</p>', '<p>A container, an image, a [task].</p>']);
 });
 
-test('what is typed, what leads somewhere and what the text explains itself stays', () => {
+test('skips code, buttons and terms that the text explains itself', () => {
   expect(
     marked(
       '<p>The image <code>image</code>.</p><pre>task</pre>',
@@ -26,7 +26,7 @@ test('what is typed, what leads somewhere and what the text explains itself stay
   ]);
 });
 
-test('the longest word is meant', () => {
+test('the longest term wins', () => {
   expect(marked('<p>An overlay network and its tasks.</p>')).toEqual([
     '<p>An [overlay network] and its [tasks].</p>',
   ]);

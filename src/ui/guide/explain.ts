@@ -1,18 +1,18 @@
-/** Marks the words of the glossary in HTML that Markdown became, each where it comes first. */
+/** Marks the first use of each glossary term in a step's HTML. */
 import { GLOSSARY } from './glossary';
 
 const ENTRIES = new Map(
   GLOSSARY.flatMap((entry) => entry.words.map((word) => [word.toLowerCase(), entry] as const)),
 );
 const longestFirst = [...ENTRIES.keys()].toSorted((a, b) => b.length - a.length);
-/** In quotes a text speaks of the word, or of another one. */
+/** Skips quoted words, which may not mean the term. */
 const WORDS = new RegExp(`(?<![\\w./-]|&quot;)(${longestFirst.join('|')})(?![\\w/-]|\\.\\w)`, 'gi');
 
-/** Names, buttons and what is typed stay as they are. */
+/** Headings, links, buttons, bold text and code are left alone. */
 const QUIET = /^<(\/?)(code|pre|a|button|strong|h\d)\b/;
 const BOLD = /<strong>([^<]*)<\/strong>/g;
 
-/** The texts of one step, in their order. What one of them has in bold it explains itself. */
+/** Takes a step's texts in order. A term in bold is skipped, because the text explains it. */
 export function explainWords(texts: readonly string[]): readonly string[] {
   const told = new Set(
     texts

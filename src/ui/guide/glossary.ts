@@ -1,6 +1,6 @@
-/** Docker's and Raft's own words, each in a sentence. Lab texts explain them where a step first uses them. */
+/** One-sentence definitions of Docker and Raft terms. The guide shows each where a step first uses the term. */
 interface GlossaryEntry {
-  /** Ways to write it, the first one being its name. Letter case does not matter. */
+  /** Spellings, starting with the term's name. Case-insensitive. */
   readonly words: readonly string[];
   readonly says: string;
 }
@@ -10,77 +10,104 @@ const entry = (words: string, says: string): GlossaryEntry => ({ words: words.sp
 export const GLOSSARY: readonly GlossaryEntry[] = [
   entry(
     'image, images',
-    'A program packed with all that it needs: files, libraries, settings. It never changes.',
+    'A read-only package of a program and everything it needs: files, libraries and settings.',
   ),
   entry(
     'container, containers',
-    'A running program with files, processes and a network of its own. It is made from an image.',
+    'A running instance of an image, with its own files, processes and network.',
   ),
-  entry('registry, registries', 'A server that keeps images.'),
-  entry('Docker Hub, Hub', 'The public registry, where Docker looks for images by itself.'),
+  entry('registry, registries', 'A server that stores and distributes images.'),
+  entry('Docker Hub, Hub', 'The public registry that Docker pulls images from by default.'),
   entry(
     'layer, layers',
-    'The files that one line of a Dockerfile changed. An image is a stack of layers.',
+    'The file changes made by one Dockerfile instruction. An image is a stack of layers.',
   ),
-  entry('digest, digests', 'A fingerprint of some content. If one letter changes, so does it.'),
-  entry('tag, tags', 'The name of one version of an image: 1.25 in nginx:1.25. It can be moved.'),
-  entry('Dockerfile, Dockerfiles', 'A text with the steps by which an image is built.'),
-  entry('whiteout, whiteouts', 'A mark in a layer that hides a file of the layers below it.'),
-  entry('volume, volumes', 'A folder that Docker keeps apart from containers. It outlives them.'),
-  entry('port, ports', 'A numbered door of a computer. Each server waits behind one.'),
-  entry('engine, engines', 'The program that runs the containers of one machine.'),
-  entry('Compose', 'A part of Docker that starts all containers of a project from one file.'),
+  entry(
+    'digest, digests',
+    'A hash that identifies content. If one byte changes, the digest changes.',
+  ),
+  entry(
+    'tag, tags',
+    'A name for a version of an image, such as 1.25 in nginx:1.25. A tag can be moved to another image.',
+  ),
+  entry('Dockerfile, Dockerfiles', 'A text file with the instructions for building an image.'),
+  entry('whiteout, whiteouts', 'A marker in a layer that hides a file in the layers below it.'),
+  entry(
+    'volume, volumes',
+    'A directory that Docker manages outside any container. Its data survives when a container is removed.',
+  ),
+  entry(
+    'port, ports',
+    'A number that identifies a network endpoint on a host. A server listens on a port.',
+  ),
+  entry('engine, engines', 'The Docker daemon, which runs the containers on one host.'),
+  entry('Compose', 'The Docker tool that defines and runs a multi-container app from one file.'),
   entry(
     'reverse proxy, proxy',
-    'A server that takes requests and passes each on to the one it is for.',
+    'A server that accepts requests and forwards each one to the right backend.',
   ),
-  entry('swarm, swarms', 'Machines with Docker that act as one.'),
-  entry('node, nodes', 'A machine of a swarm.'),
-  entry('manager, managers', 'A node that keeps the state of the swarm and has a vote.'),
-  entry('worker, workers', 'A node that runs tasks and has no vote.'),
+  entry('swarm, swarms', 'A cluster of Docker hosts that are managed as one.'),
+  entry('node, nodes', 'A Docker host that is part of a swarm.'),
+  entry(
+    'manager, managers',
+    'A node that stores the state of the swarm and votes in leader elections.',
+  ),
+  entry(
+    'worker, workers',
+    'A node that runs tasks, but does not store the state of the swarm or vote.',
+  ),
   entry(
     'leader',
-    'The one manager that decides now. When it falls silent, the others elect another.',
+    'The manager that currently makes all decisions. If it stops responding, the others elect a new one.',
   ),
   entry(
     'service, services',
-    'A wish that the swarm keeps true: this image, so many copies, this port.',
+    'A desired state that the swarm maintains: an image, a number of replicas and any published ports.',
   ),
-  entry('task, tasks', 'One copy of a service: one container on one node.'),
-  entry('replica, replicas', 'One of several equal copies of a service.'),
-  entry('stack, stacks', 'Services, networks and secrets that one file describes.'),
+  entry('task, tasks', 'The unit that a swarm schedules: one container of a service, on one node.'),
+  entry('replica, replicas', 'One of the identical instances of a service.'),
+  entry(
+    'stack, stacks',
+    'A group of services, networks and secrets that is deployed from one Compose file.',
+  ),
   entry('scheduler', 'The part of the leader that chooses a node for each task.'),
-  entry('constraint, constraints', 'A condition that a node has to meet to get a task.'),
-  entry('join token, token, tokens', 'A secret word that lets a machine into the swarm.'),
+  entry('constraint, constraints', 'A condition that a node must meet to run a task.'),
+  entry('join token, token, tokens', 'A secret that lets a host join the swarm.'),
   entry(
     'health check, health checks',
-    'A command that asks a container, now and then, whether it does its work.',
+    'A command that Docker runs periodically in a container to test whether it works.',
   ),
-  entry('rolling update', 'New copies take the place of the old ones, a few at a time.'),
+  entry('rolling update', 'An update that replaces the tasks of a service a few at a time.'),
   entry(
     'overlay network, overlay networks, overlay',
-    'A network that spans several machines, as if they were one.',
+    'A virtual network that connects containers on different nodes.',
   ),
-  entry('bridge', 'The network inside one machine that its containers are plugged into.'),
+  entry('bridge', 'A virtual network that connects the containers on one host.'),
   entry(
     'routing mesh',
-    'Each node takes requests for a published port, and passes them on to a task.',
+    'The feature that lets every node accept requests on a published port and forward them to a task.',
   ),
   entry(
     'Raft',
-    'How managers agree: the leader writes a log, and a line counts once a majority has it.',
+    'The consensus algorithm of the managers. A log entry is committed once a majority has stored it.',
   ),
-  entry('quorum', 'The majority of managers that has to agree before anything is changed.'),
-  entry('majority', 'More than half: two of three, three of four, three of five.'),
-  entry('term, terms', 'The time of one leader. Each election begins the next one.'),
-  entry('heartbeat, heartbeats', 'A short message every few seconds that says: I am here.'),
-  entry('gossip', 'Machines tell each other in passing what they have heard of the others.'),
+  entry('quorum', 'The majority of managers that must agree to any change to the swarm.'),
+  entry('majority', 'More than half: two out of three, three out of four, three out of five.'),
+  entry(
+    'term, terms',
+    'A numbered period in Raft with at most one leader. Each election starts a new term.',
+  ),
+  entry('heartbeat, heartbeats', 'A short, regular message that shows that its sender is alive.'),
+  entry(
+    'gossip',
+    'A protocol in which nodes spread information by passing it to a few random peers.',
+  ),
   entry(
     'namespace, namespaces',
-    'A wall in the kernel. Who is inside sees only its own processes, files or network.',
+    'A kernel feature that gives processes their own isolated view of PIDs, mounts or the network.',
   ),
   entry(
-    'control group, control groups, cgroup, cgroups',
-    'A limit in the kernel on the memory and processor time of some processes.',
+    'cgroup, cgroups, control group, control groups',
+    'A kernel feature that limits the memory and CPU time of a group of processes.',
   ),
 ];

@@ -1,21 +1,21 @@
 /**
- * Command lines that the guide runs on its own account. Simulated machines run them in a copy of the
- * cluster, which leaves no trace; real ones in a shell of their own that nobody sees.
+ * Commands that the guide runs itself. The simulator runs them on a throwaway copy of the cluster. Real nodes run
+ * them in a hidden shell.
  */
 import type { HostTerminal } from '../../host';
 import { scriptCommand, type LabScript } from '../../labs';
 import { currentMode, host, simulated } from '../state/cluster';
 
 export interface ScriptAnswer {
-  /** Undefined if it has not ended in time. */
+  /** Undefined on timeout. */
   readonly exitCode: number | undefined;
   readonly stdout: string;
 }
 
-/** Longer than a look may take. */
+/** The timeout for a script on a real node. */
 const PATIENCE_MS = 20_000;
 
-/** Runs a check's script; what it changes is gone again, but on real machines. */
+/** Runs a check's script. Its changes are discarded, except on real nodes. */
 export async function tryScript(
   { node, text }: LabScript,
   timeoutUs?: number,
@@ -32,7 +32,7 @@ export async function tryScript(
 interface Shell {
   readonly line: HostTerminal;
   printed: string;
-  /** One command after the other. */
+  /** Serializes the commands. */
   busy: Promise<unknown>;
 }
 const shells = new Map<string, Shell>();
@@ -59,7 +59,7 @@ function openShell(node: string): Shell {
 async function ask(shell: Shell, text: string, patienceMs: number): Promise<ScriptAnswer> {
   const mark = `drydock-${++asked}`;
   shell.printed = '';
-  // In parts, so that a shell that still echoes what is typed does not answer by that.
+  // The markers are split by quotes, so that an echo of the command itself doesn't match.
   shell.line.write(`echo ${mark}'-begins'; (${scriptCommand(text)}); echo ${mark}'-ended' $?\r`);
   const end = performance.now() + patienceMs;
   while (performance.now() < end) {

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { forgetLabs, noteLab, readRecords } from './lab-records';
 
-/** What a browser keeps, with its names as own keys. */
+/** A fake localStorage whose keys are own properties. */
 function storage(kept: Record<string, string>): Record<string, string> {
   const methods = {
     getItem: (name: string) => kept[name] ?? null,
@@ -27,7 +27,7 @@ test('steps of earlier releases are read, and what is done stays done', () => {
   expect(readRecords()['02-images']).toMatchObject({ step: 0, steps: 4, isDone: true });
 });
 
-test('progress of a lab that has a sequel now is found in the two', () => {
+test('old progress is split between a lab and its sequel', () => {
   const records = {
     '01-swarm': { step: 8, steps: 11, title: 'Roll out a new version', run: { id: 'a', nodes: 3 } },
     '04-stack': { step: 1, steps: 6, isDone: true },
@@ -49,7 +49,7 @@ test('progress of a lab that has a sequel now is found in the two', () => {
   expect(readRecords()).toMatchObject(today);
 });
 
-test('it can be forgotten, and nothing else with it', () => {
+test('resetting progress leaves other keys alone', () => {
   const kept = storage({ 'drydock.lab.02-images': '3', 'drydock.theme': 'dark' });
   noteLab('01-swarm', { step: 2 });
   forgetLabs();
@@ -57,7 +57,7 @@ test('it can be forgotten, and nothing else with it', () => {
   expect(Object.keys(kept)).toEqual(['drydock.theme']);
 });
 
-test('what somebody else wrote there, or forbids, is nothing', () => {
+test('corrupt or blocked storage counts as no progress', () => {
   storage({ 'drydock.labs': '[1, {' });
   expect(readRecords()).toEqual({});
   vi.stubGlobal('localStorage', undefined);

@@ -1,32 +1,32 @@
 /**
- * How far somebody has come in each lab that Drydock carries. The browser keeps it by the labs' names, which stay
- * from release to release; their steps may change.
+ * Progress in each built-in lab, in localStorage. It is keyed by lab ID, which is stable across releases. A lab's
+ * steps may change.
  */
 import { SEQUELS } from '../../labs';
 import type { TabRun } from '../runs/tab-run';
 
 export interface LabRecord {
-  /** Where it was left, counted from 0. */
+  /** The last step visited, starting at 0. */
   readonly step: number;
-  /** Heading of that step; '' where it is not known. */
+  /** That step's heading, or '' if unknown. */
   readonly title: string;
-  /** How many steps it had then; 0 where an earlier release did not say. */
+  /** The lab's number of steps at the time, or 0 in records from earlier releases. */
   readonly steps: number;
-  /** Somebody has once come to its end. */
+  /** Whether the lab has ever been completed. */
   readonly isDone: boolean;
-  /** Of a challenge: the fewest commands that it was ever solved with. */
+  /** For a challenge: the fewest commands it has been solved with. */
   readonly fewest?: number;
   /** Unix time in milliseconds. */
   readonly touched: number;
-  /** The machines that it was done with, if the browser keeps them. */
+  /** The lab's saved run, if any. */
   readonly run?: TabRun | undefined;
 }
 export type LabRecords = Readonly<Record<string, LabRecord>>;
 
 const KEY = 'drydock.labs';
-/** Lab of the last visit: the page has to know it before it starts machines. */
+/** The lab from the last visit. The page needs it before it starts the cluster. */
 export const LAST_LAB = 'drydock.lab';
-/** Earlier releases kept a step a lab, and nothing else. */
+/** Earlier releases stored only a step number per lab. */
 const OLDER = `${LAST_LAB}.`;
 const NOTHING: LabRecord = { step: 0, title: '', steps: 0, isDone: false, touched: 0 };
 
@@ -43,12 +43,12 @@ export function readRecords(): LabRecords {
     }
     return withSequels(found);
   } catch {
-    // Forbidden, or written by somebody else.
+    // Storage is blocked, or the value is corrupt.
     return {};
   }
 }
 
-/** A record that counts more steps than its lab has is of the lab and its sequel as one. */
+/** Splits old records of labs that have since been divided into a lab and its sequel. */
 function withSequels(records: Record<string, LabRecord>): LabRecords {
   for (const [id, { id: sequel, after }] of SEQUELS) {
     const both = records[id];
@@ -84,7 +84,7 @@ export function forgetLabs(): void {
     for (const key of Object.keys(localStorage))
       if (key === KEY || key.startsWith(OLDER)) localStorage.removeItem(key);
   } catch {
-    // Nothing was kept.
+    // Nothing was stored.
   }
 }
 

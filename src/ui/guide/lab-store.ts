@@ -1,7 +1,4 @@
-/**
- * The lab in progress. Its settings are there from the start, its text comes by itself. The browser
- * remembers the step; the cluster itself starts anew each time.
- */
+/** The current lab and its progress. Its settings are available at startup, and its text loads lazily. */
 import { create } from 'zustand';
 import {
   answerPart,
@@ -29,36 +26,36 @@ import { openTabRun, tabRun } from '../runs/tab-run';
 import { breakWhatIsDue, type DueFault } from './due-faults';
 import { LAST_LAB, noteLab, readRecords, store, stored } from './lab-records';
 
-/** Who was never here begins with it. */
+/** The default lab for a new user. */
 export const FIRST = '01-swarm';
-/** The one that is being written here. */
+/** The ID of the lab being written in the lab editor. */
 export const DRAFT = 'draft';
 
 interface LabState {
-  /** Without steps until its text has come. */
+  /** Has no steps until its text has loaded. */
   readonly lab: Lab;
-  /** Somebody else wrote it: its text is shown as text, and nothing of it is remembered. */
+  /** An external lab: it is shown without images or links, and its progress isn't stored. */
   readonly isForeign: boolean;
-  /** Why its text did not come; '' if it did, or still may. */
+  /** Why its text failed to load, or ''. */
   readonly trouble: string;
-  /** Steps whose machines have been prepared, -1 for the lab itself, and the faults that are still to come. */
+  /** The steps whose setup has run (-1 for the lab's own setup). `due` lists the pending faults. */
   readonly prepared: readonly number[];
   readonly due: readonly DueFault[];
-  /** What becomes of the preparation: 'asks' on real machines, 'runs', or why it failed. */
+  /** The setup's status: 'asks' for approval on real nodes, 'runs', or the error. */
   readonly preparation: 'asks' | 'runs' | Error | undefined;
   readonly progress: LabProgress;
-  /** Steps that were left with all done, not skipped. */
+  /** The steps that were completed rather than skipped. */
   readonly done: readonly number[];
-  /** Id of the last command that was typed before this step began; 0 if there was none. */
+  /** The ID of the last command typed before this step started, or 0. */
   readonly lastBefore: number;
-  /** Step that an earlier visit had reached; 0 if there was none. */
+  /** The step reached on an earlier visit, or 0. */
   readonly earlier: number;
 }
 
 export const useLab = create<LabState>(() => {
   const foreign = foreignId();
   if (foreign === undefined) return beginning(withoutText(firstLab()), false);
-  const entry = { id: foreign, title: 'A lab from elsewhere', minutes: 0, nodes: 0, seed: 1 };
+  const entry = { id: foreign, title: 'External lab', minutes: 0, nodes: 0, seed: 1 };
   return beginning(withoutText(entry), true);
 });
 
@@ -70,7 +67,7 @@ function beginning(lab: Lab, isForeign: boolean): LabState {
   };
 }
 
-/** `#lab=...` holds a lab's text, `?lab=` may name the place of one. */
+/** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */
 function foreignId(): string | undefined {
   if (location.hash.startsWith('#lab=')) return 'a lab in a link';
   const asked = new URLSearchParams(location.search).get('lab') ?? '';
@@ -81,7 +78,7 @@ function withoutText(entry: LabEntry): Lab {
   return { ...{ ending: '', intro: '', setup: [], steps: [] }, ...entry };
 }
 
-/** Fetches the text of the lab that is chosen; one that fails can be asked for again. */
+/** Loads the current lab's text. Call it again to retry. */
 export async function loadText(): Promise<void> {
   const { isForeign, lab: asked } = useLab.getState();
   const { id } = asked;
@@ -97,14 +94,14 @@ export async function loadText(): Promise<void> {
   }
 }
 
-/** Progress that was kept stays if it fits; a lab that has changed since begins anew. */
+/** Keeps saved progress if it still fits the lab. A lab that has changed starts over. */
 function takeText(lab: Lab): void {
   const { progress, prepared } = useLab.getState();
-  // Machines that come from the lab before are prepared for the lab, and for none of its steps yet.
+  // A cluster inherited from the previous lab needs no lab setup, but still needs each step's.
   const inherited = prepared.length === 1 && prepared[0] === -1 ? { prepared } : {};
   const { step, results, printed: shown } = progress;
   const finished = step === lab.steps.length;
-  // Steps without checks have no results to tell that one has been there.
+  // A step without checks has no results to show that it was visited.
   const isBegun = results.length > 0 || step > 0 || prepared.includes(step);
   const fits = isBegun && lab.steps[step]?.checks.length === results.length;
   const begun = beginning(lab, useLab.getState().isForeign);
@@ -117,7 +114,7 @@ function takeText(lab: Lab): void {
   prepareStep();
 }
 
-/** Files, commands and faults that the step begins with, unless the machines have seen them. */
+/** Runs the step's setup (files, commands and faults) unless it has already run. */
 export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   const { lab, progress, prepared } = useLab.getState();
   const setups = [-1, progress.step].filter((step) => !prepared.includes(step));
@@ -132,7 +129,7 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
     .catch((error: Error) => useLab.setState({ preparation: error }));
 }
 
-/** The lab that the address names (`?lab=02-images`), or the one of the last visit, or the first. */
+/** The lab named in the URL (`?lab=02-images`), or the one from the last visit, or the default. */
 function firstLab(): LabEntry {
   const asked = new URLSearchParams(location.search).get('lab') ?? stored(LAST_LAB);
   return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOGUE[0]!;
@@ -142,7 +139,7 @@ function entryOf(id: unknown): LabEntry | undefined {
   return LAB_CATALOGUE.find((each) => each.id === id);
 }
 
-/** The lab of a run that was kept, at the step where it stood. */
+/** Restores a saved run's lab and step. */
 export function restoreLab(kept: unknown): void {
   const { id, progress, prepared, due, done } = keptLab(kept);
   const { isForeign, lab: present } = useLab.getState();
@@ -151,14 +148,14 @@ export function restoreLab(kept: unknown): void {
   const lab = withoutText(entry);
   useLab.setState({
     ...{ lab, progress: { ...startLab(lab), ...progress }, earlier: 0 },
-    // A release that did not prepare machines kept none of it.
+    // Releases without lab setup didn't store these.
     ...{ prepared: prepared ?? [-1, progress.step ?? 0], due: due ?? [] },
     done: Array.isArray(done) ? done : stepsBefore(progress.step ?? 0),
   });
   if (!isForeign) void loadText();
 }
 
-/** What a run kept of its lab, as the labs are today. */
+/** A saved run's lab state, migrated to the current labs. */
 export function keptLab(kept: unknown): Partial<KeptLab> {
   const old = (kept ?? {}) as Partial<KeptLab>;
   const { id = '', progress } = old;
@@ -177,13 +174,13 @@ interface KeptLab {
 
 export const stepsBefore = (step: number): number[] => Array.from({ length: step }, (_, i) => i);
 
-/** What a run keeps of it. */
+/** The lab state to save with a run. */
 export function labToKeep(): KeptLab {
   const { lab, progress, prepared, due, done } = useLab.getState();
   return { id: lab.id, progress, prepared, due, done };
 }
 
-/** A lab that is being written: the guide shows it as it stands, at the same step unless another is named. */
+/** Previews a draft in the guide, at the current step unless `at` is given. */
 export function showDraft(lab: Lab, at = useLab.getState().progress.step): void {
   const { lab: shown, progress } = useLab.getState();
   const step = shown.id === lab.id ? Math.min(at, lab.steps.length - 1) : 0;
@@ -205,7 +202,7 @@ export function chooseLab(id: string): void {
   void loadText();
 }
 
-/** The machines are as that lab begins, so they are not prepared for it. */
+/** Continues with a sequel on the same cluster, so the lab's own setup is skipped. */
 export function goOnWithLab(id: string): void {
   chooseLab(id);
   useLab.setState({ prepared: [-1], earlier: 0 });
@@ -215,13 +212,13 @@ export function goOnWithLab(id: string): void {
   history.replaceState(history.state, '', address);
 }
 
-/** From its first step. */
+/** Starts a lab from its first step. */
 export function beginLab(id: string): void {
   noteLab(id, { step: 0 });
   restartLab(id);
 }
 
-/** A lab begins with machines that nobody has used: the page opens anew, where they can be had for nothing. */
+/** Reloads the page to give the lab a new cluster. In real mode the cluster stays. */
 export function restartLab(id: string): void {
   if (currentMode() === 'real') return chooseLab(id);
   const address = new URL(location.href);
@@ -233,12 +230,12 @@ export function restartLab(id: string): void {
   if (engine !== undefined && !address.searchParams.has('engine'))
     address.searchParams.set('engine', engine);
   address.hash = '';
-  // The same address again is a reload to the browser, and would go on with the run.
+  // Navigating to the same URL counts as a reload, which would resume the run.
   if (address.href === location.href) openTabRun('fresh');
   else location.assign(address);
 }
 
-/** What terminals printed since the last look, so that a flood of output is read once. */
+/** Terminal output since the last evaluation, batched so that a flood is read once. */
 const printed = new Map<string, string>();
 const LOOK_MS = 150;
 const LATER_MS = 1000;
@@ -249,7 +246,7 @@ onPrinted((node, text) => {
   lookSoon();
 });
 useLab.subscribe(({ lab, progress, isForeign, done }, before) => {
-  // Many close the page then, and never press "Next step".
+  // Record completion now: many users close the page without pressing "Next step".
   const isLast = progress.step === lab.steps.length - 1;
   if (isForeign || !isLast || progress === before.progress) return;
   if (
@@ -266,7 +263,7 @@ useCluster.subscribe((state, before) => {
 });
 void loadText();
 
-/** As if a terminal had printed something: what scripts may do has changed. */
+/** Reevaluates the checks as if there were new output, after script permissions change. */
 export function refresh(): void {
   printed.set('node1', printed.get('node1') ?? '');
   lookSoon();
@@ -281,7 +278,7 @@ function lookSoon(afterMs = LOOK_MS): void {
 
 function look(): void {
   const { progress: before, preparation } = useLab.getState();
-  // What a step asks for may hold until its machines are as the lab wants them.
+  // A check might pass by accident before the setup has finished.
   if (preparation === 'runs') return lookSoon();
   let progress = before;
   const isNews = printed.size > 0;
@@ -295,12 +292,12 @@ function look(): void {
   if (open.length > 0) void askScripts(open, isNews);
 }
 
-/** Checks that are scripts take their time: the step may be another when they have answered. */
+/** Script checks are asynchronous, so the step may have changed by the time they finish. */
 async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
   const { step } = useLab.getState().progress;
   const { runScripts } = await import('./script-checks');
   const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
-  // Something else may have happened meanwhile.
+  // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);
   const { lab, progress } = useLab.getState();
   if (progress.step !== step) return;
@@ -347,7 +344,7 @@ function noteProgress({ step, finished }: LabProgress): void {
   const { lab, done } = useLab.getState();
   const { id, steps } = lab;
   const isDone = finished && isThrough(lab, done) ? { isDone: true } : {};
-  // Who only skipped to the end has no place to come back to.
+  // A user who skipped to the end has no step to return to.
   if (finished && !isDone.isDone)
     return noteLab(id, { step: 0, title: '', steps: steps.length, run: undefined });
   const title = steps[step]?.title ?? '';

@@ -16,7 +16,7 @@ node1$ docker service rm web
 const STEPS = '## One\n## Two\n## Three\n';
 const LAB = parseLab('x', STEPS, new Map([['solution.txt', SOLUTION]]));
 
-test('what comes before a step, without the looks', () => {
+test('selects the lines before a step, without read-only commands', () => {
   const lines = linesBefore(2, solutionOf(LAB));
   expect(lines.map((l) => (l.kind === 'command' ? l.command.text : l.kind))).toEqual([
     'docker swarm init',

@@ -1,11 +1,8 @@
-/** Which lines of a lab's solution bring a new cluster to a step. */
+/** Selects the lines of a lab's solution that bring a new cluster to a given step. */
 import type { SolutionLine } from '../../labs';
 import { changesSomething } from '../state/telling';
 
-/**
- * Lines of the solution before a step that change the cluster, or wait for it; headings of those steps that
- * prepare their machines.
- */
+/** The solution lines before `step` that change the cluster or wait for it, plus the headings of steps with a setup. */
 export function linesBefore(
   step: number,
   lines: readonly SolutionLine[],

@@ -1,4 +1,4 @@
-/** Does a line of a lab's solution in the page, as a person would: in the machines' own terminals. */
+/** Performs a line of a lab's solution in the page's terminals, as a user would. */
 import { SECOND_US } from '../../lib/base';
 import { fileOf, type SolutionLine } from '../../labs';
 import { useCluster } from '../state/cluster-store';
@@ -10,12 +10,12 @@ import { currentLab, moveStep, useLab } from './lab-store';
 import { bringShell, writeLabFile } from './run-command';
 
 /**
- * For lines that nobody watches. At full speed time leaps from event to event: it stands while
- * machines are idle, and a container's `sleep 1000` is over before the next line.
+ * The speed for fast-forwarding. At full speed, time would jump from event to event: it would stop while nodes are
+ * idle, and a container's `sleep 1000` would end before the next line.
  */
 export const HURRY = 100;
 
-/** Waits until something holds. The caller knows how long. */
+/** Waits for a condition. The implementation decides the timeout. */
 export type Until = (holds: () => boolean, what: string) => Promise<void>;
 
 export function wordsOf(line: SolutionLine): string {
@@ -71,7 +71,7 @@ async function typeLine(line: SolutionLine & { kind: 'command' }, until: Until):
   });
   try {
     session.type(`${(await fillTokens(text)).replaceAll('\n', '\r')}\r`);
-    // A program that was started there has a prompt of its own.
+    // An interactive program shows its own prompt.
     const isEnough = () =>
       printed.includes('\n') && (session.atPrompt() || line.typed !== undefined);
     await until(isEnough, wordsOf(line));

@@ -1,13 +1,13 @@
 /**
- * Markdown's HTML of a text by a stranger: letters and their order, nothing that is fetched, followed or
- * styled. What is not in the list stays as the text that it holds.
+ * Sanitizes the HTML of an external lab. Only text and structure remain: no images, links or styles. Any other
+ * element is replaced by its text.
  */
 const KEPT = new Set(
   'P EM STRONG CODE PRE UL OL LI BLOCKQUOTE H1 H2 H3 H4 H5 H6 HR BR BODY'.split(' '),
 );
 
 export function plainHtml(html: string): string {
-  // A document that is not shown loads nothing and runs nothing.
+  // A parsed document that isn't displayed loads and runs nothing.
   const { body } = new DOMParser().parseFromString(html, 'text/html');
   for (const element of [...body.querySelectorAll('*')]) {
     for (const { name } of [...element.attributes]) {
@@ -20,9 +20,9 @@ export function plainHtml(html: string): string {
   return body.innerHTML;
 }
 
-/** A link tells where it would have led, a picture what it would have shown. */
+/** A link becomes its text and URL. An image becomes its alt text. */
 function textOf(element: Element, made: Document): (Node | string)[] {
-  if (element.tagName === 'IMG') return [`[${element.getAttribute('alt') || 'a picture'}]`];
+  if (element.tagName === 'IMG') return [`[${element.getAttribute('alt') || 'image'}]`];
   const address = element.getAttribute('href');
   const inside = [...element.childNodes];
   if (address === null || address === element.textContent) return inside;

@@ -1,7 +1,4 @@
-/**
- * What a lab does to the machines before the learner begins: files, commands at full speed, faults at their
- * times. On real machines it asks first.
- */
+/** Lab setup: writes files, runs commands at full speed and schedules faults. In real mode the guide asks first. */
 import { SECOND_US } from '../../lib/base';
 import { scriptCommand, type LabAct } from '../../labs';
 import { host, hostStarted, simulated } from '../state/cluster';
@@ -12,7 +9,7 @@ import type { DueFault } from './due-faults';
 import { tryScript } from './hidden-shell';
 import { writeLabFile } from './run-command';
 
-/** A start state may wait for elections and pulls, which real machines do in real time. */
+/** The setup timeout. It may wait for elections and pulls, which real nodes do in real time. */
 const SETUP_US = 300_000_000;
 
 async function machinesReady(): Promise<void> {
@@ -20,7 +17,7 @@ async function machinesReady(): Promise<void> {
   while (!useCluster.getState().ready) await new Promise((resolve) => setTimeout(resolve, 50));
 }
 
-/** Begins at the end of a saved run. Rejects with what is wrong with it. */
+/** Replays a saved run. Rejects if it is invalid. */
 async function beginWithRun(text: string): Promise<void> {
   const shared = readRun(text);
   if (typeof shared === 'string') throw new Error(shared);
@@ -28,7 +25,7 @@ async function beginWithRun(text: string): Promise<void> {
   host().resume();
 }
 
-/** Rejects with the first thing that went wrong. Answers the faults that are still to come. */
+/** Resolves to the scheduled faults, or rejects with the first error. */
 export async function prepare(
   acts: readonly LabAct[],
   run: string | undefined,
@@ -38,7 +35,7 @@ export async function prepare(
   const due: DueFault[] = [];
   const { now, paused } = useCluster.getState().clock;
   const isSimulated = host().can.pacing;
-  // While time stands, a command runs at full speed.
+  // While the cluster is paused, a command runs at full speed.
   if (isSimulated) host().pause();
   try {
     for (const act of acts) {
@@ -63,6 +60,6 @@ async function runSetup(
     : await tryScript({ node, text: filled }, SETUP_US);
   if (exitCode !== 0)
     throw new Error(
-      `on ${node} it ended with ${exitCode ?? 'no end'} ${stdout.slice(-200)}`.trim(),
+      `the script on ${node} ${exitCode === undefined ? 'timed out' : `exited with code ${exitCode}`}. ${stdout.slice(-200)}`.trim(),
     );
 }

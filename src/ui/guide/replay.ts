@@ -1,6 +1,6 @@
 /**
- * Does the earlier steps of a lab again in a new cluster: the lines of the lab's own solution, typed into
- * the nodes' terminals while virtual time hurries. Lines that only look are left out.
+ * Replays a lab's earlier steps on a new cluster by typing its solution into the terminals at high speed. Read-only
+ * commands are skipped.
  */
 import { create } from 'zustand';
 import { solutionOf } from '../../labs';
@@ -11,13 +11,13 @@ import { linesBefore } from './lines-before';
 import { HURRY, perform, wordsOf } from './perform';
 
 interface Replay {
-  /** Step that it leads to; 0 while nothing is repeated. */
+  /** The target step, or 0 when no replay is running. */
   readonly step: number;
-  /** What is being done: "node1: docker swarm init ...". */
+  /** The current line, such as "node1: docker swarm init ...". */
   readonly doing: string;
   readonly done: number;
   readonly total: number;
-  /** Why it ended early; '' if it did not. */
+  /** The error that ended it, or ''. */
   readonly trouble: string;
 }
 
@@ -25,14 +25,14 @@ const IDLE: Replay = { step: 0, doing: '', done: 0, total: 0, trouble: '' };
 export const useReplay = create<Replay>(() => IDLE);
 
 const LOOK_MS = 60;
-/** A line that takes longer than this (wall time) is given up. */
+/** The timeout for each line, in wall time. */
 const PATIENCE_MS = 60_000;
 
 export function stopReplay(): void {
   useReplay.setState(IDLE);
 }
 
-/** Repeats what comes before a step, then goes to it. */
+/** Replays the steps before `step`, then goes to it. */
 export async function replayTo(step: number): Promise<void> {
   const { steps } = currentLab();
   const prepares = (at: number) => steps[at]!.setup.length > 0;
@@ -62,7 +62,7 @@ async function until(holds: () => boolean, what: string): Promise<void> {
   const end = performance.now() + PATIENCE_MS;
   while (!holds()) {
     if (useReplay.getState().step === 0) return;
-    if (performance.now() > end) throw new Error(`it stopped at ${what}`);
+    if (performance.now() > end) throw new Error(`it timed out at “${what}”`);
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
   }
 }

@@ -1,4 +1,4 @@
-/** Types a command of the lab into its node's terminal, as if by hand. */
+/** Types a lab command into its node's terminal. */
 import { encodeUtf8 } from '../../lib/base';
 import type { LabCommand, LabFile, LabShell } from '../../labs';
 import { host } from '../state/cluster';
@@ -9,13 +9,12 @@ import { frontShell, openShell } from '../state/shells';
 import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
 import { hasOpenQuote } from '../terminal/typed-line';
 
-/** What runs until it is interrupted: who goes on to the next command has seen enough of it. */
+/** Commands that run until interrupted. Running the next command interrupts them. */
 const ENDLESS = /^(watch|top|tail -f|ping|docker (events|stats|(service |container )?logs .*-f))\b/;
 const LOOK_MS = 50;
 const PATIENCE_MS = 3000;
 
-export const NO_TOKEN =
-  'A token is missing in that line: a swarm gives it out, and there is none yet that could be asked.';
+export const NO_TOKEN = 'This command needs a join token, but there is no swarm yet to issue one.';
 
 export async function runCommand(command: LabCommand): Promise<void> {
   const text = await fillTokens(command.text, command.of);
@@ -28,7 +27,7 @@ export async function runCommand(command: LabCommand): Promise<void> {
   session.terminal.focus();
 }
 
-/** In sight, in front, and running. */
+/** Shows, activates and starts a shell. */
 export function bringShell({ node, slot = 0 }: LabShell): TerminalSession {
   setShells((shells) => openShell(shells, { node, slot }));
   const session = terminalOf(node, usePage.getState().theme, slot);
@@ -39,7 +38,7 @@ export function bringShell({ node, slot = 0 }: LabShell): TerminalSession {
   return session;
 }
 
-/** Ctrl-C, in that shell of the machine at which one is. */
+/** Sends Ctrl-C to the node's active shell. */
 export function interrupt(node: string): void {
   const front = frontShell(usePage.getState().shells);
   showCard('terminal');
@@ -48,7 +47,7 @@ export function interrupt(node: string): void {
   session.terminal.focus();
 }
 
-/** Typed into `watch`, behind half a line or into an open quote, a command would be lost. */
+/** Presses Ctrl-C first if the command would be lost in `watch`, a half-typed line or an open quote. */
 async function clearTheWay(node: string, session: TerminalSession): Promise<void> {
   const { commands } = useCommands.getState();
   const running =
@@ -65,7 +64,7 @@ async function promptOf(session: TerminalSession): Promise<void> {
   }
 }
 
-/** Writes a file of the lab to its machine's disk. */
+/** Writes a lab file to its node's disk. */
 export function writeLabFile({ node, path, text }: LabFile): Promise<void> {
   return host().writeFile(node, path, encodeUtf8(text), 0o644);
 }

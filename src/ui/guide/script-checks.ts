@@ -1,16 +1,10 @@
-/**
- * Checks that are scripts: run whenever something has happened, one after the other and never so often that
- * the page is busy with nothing else. Their answers go into the guide's view of the cluster.
- */
+/** Script checks. They run one at a time after something changes, and are throttled to keep the page responsive. */
 import { scriptKey, type Check } from '../../labs';
 import { fillTokens } from '../state/session';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
 
-/**
- * Between two rounds, and so many times as long as a round took; twice as long each time that nothing is
- * new.
- */
+/** The pause between rounds. It is at least REST times the last round's duration, and doubles while nothing changes. */
 const PAUSE_MS = 1500;
 const REST = 4;
 const PAUSE_MAX_MS = 30_000;
@@ -19,7 +13,7 @@ let running = false;
 let earliest = 0;
 let pauseMs = PAUSE_MS;
 
-/** Answers by `scriptKey`; undefined if it is too early to ask again. */
+/** Returns exit codes by `scriptKey`, or undefined if it is too early to run again. */
 export async function runScripts(
   checks: readonly Check[],
   isNews: boolean,

@@ -1,10 +1,13 @@
-/** Whether a text goes on below its box. Many systems hide scroll bars, and a step may seem to end where it is cut. */
+/**
+ * Detects whether text continues below its scroll box. Many systems hide scroll bars, so a step can seem to end
+ * early.
+ */
 import { useEffect, useRef, useState, type RefObject } from 'react';
 
-/** The margin behind the last line is nothing to read. */
+/** Ignores the margin after the last line. */
 const MARGIN = '0px 0px 24px';
 
-/** The first is for an empty element at the text's end. */
+/** Returns a ref for an empty element at the end of the text, and whether that element is out of view. */
 export function useMoreBelow(box: RefObject<HTMLElement | null>) {
   const end = useRef<HTMLDivElement>(null);
   const [hasMore, setMore] = useState(false);

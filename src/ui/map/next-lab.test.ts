@@ -9,11 +9,11 @@ const record = (touched: number, change: Partial<LabRecord> = {}): LabRecord => 
 });
 const done = (touched: number) => record(touched, { isDone: true, step: 4 });
 
-test('who was never here begins with a container, and goes on along the paths', () => {
+test('a new user starts with containers, then follows the paths', () => {
   expect(leftLab({})).toBeUndefined();
   expect(nextLab({})?.id).toBe('01-first-container');
   expect(nextLab({ '01-first-container': done(1) })?.id).toBe('01-process');
-  // The path of the lab that was done last, whatever else is open.
+  // Follows the path of the last completed lab, whatever else is unstarted.
   expect(nextLab({ '01-first-container': done(1), '01-swarm': done(2) })?.id).toBe(
     '01-swarm-at-work',
   );
@@ -24,13 +24,13 @@ test('who was never here begins with a container, and goes on along the paths', 
   expect(nextLab(all)).toBeUndefined();
 });
 
-test('what was left in its middle is known, also labs that are gone', () => {
+test('finds the lab in progress, and ignores labs that no longer exist', () => {
   const records = { '01-swarm': record(5), '02-images': record(9), 'no-such-lab': record(99) };
   expect(leftLab(records)?.id).toBe('02-images');
-  // Begun again after it was done, it stays done.
+  // A completed lab stays done when it is restarted.
   expect(leftLab({ '01-swarm': record(5, { isDone: true }) })).toBeUndefined();
 });
 
-test('times are told in hours', () => {
+test('formats long durations in hours', () => {
   expect([45, 60, 125].map(formatMinutes)).toEqual(['45 min', '1 h', '2 h 5 min']);
 });

@@ -1,4 +1,4 @@
-/** One quiet line where a newer page has come. */
+/** The notice that a new version is available. */
 import { X } from 'lucide-react';
 import { putOff, takeUpdate, useUpdate } from './updates';
 import './offline.css';
@@ -9,13 +9,13 @@ export function UpdateLine() {
     <div className="update" role="status">
       {isThere && (
         <p className="corner-note">
-          A new version is here.
+          A new version is available.
           <button
             type="button"
-            title="The page is loaded anew, and this run goes along"
+            title="Reloads the page and restores this run"
             onClick={() => void takeUpdate()}
           >
-            Load it
+            Update now
           </button>
           <button type="button" aria-label="Later" title="Later" onClick={putOff}>
             <X size={14} aria-hidden />

@@ -1,30 +1,30 @@
 /**
- * Has the page kept in the browser (workers/offline.ts), and learns of a newer one. It waits until it is wanted:
- * the cluster lives in this page.
+ * Registers the service worker (workers/offline.ts) and detects new versions. An update waits for the user, because
+ * the cluster runs in this page.
  */
 import { create } from 'zustand';
 import { hasBackend } from '../state/mode';
 import { reopen } from '../share/way-back';
 
-/** The newer page, fetched whole. */
+/** The new version's worker, fully downloaded. */
 export const useUpdate = create<{ readonly next: ServiceWorker | undefined }>(() => ({
   next: undefined,
 }));
 
-/** Real engines need the network, and their page knows who asks. */
+/** No offline copy in real mode, which needs the network and serves a page per user. */
 const canKeep = () => import.meta.env.PROD && 'serviceWorker' in navigator && !hasBackend();
 
 export async function keepPage(): Promise<void> {
   if (!canKeep()) return;
   const { serviceWorker } = navigator;
   const options = { updateViaCache: 'none' } as const;
-  // Without it the page works all the same, as long as there is a network.
+  // Without a service worker the page still works online.
   const found = await serviceWorker.register('./sw.js', options).catch(() => undefined);
   if (!found) return;
   const tell = async (next: ServiceWorker | null) => {
-    // The first one has nothing to replace.
+    // The first install is not an update.
     if (next?.state !== 'installed' || !serviceWorker.controller) return;
-    // This page may be the newer one already, with the older worker still about.
+    // This page may already be the new version, while the old worker is still active.
     if (!isShown(await ask(next, 'entry'))) useUpdate.setState({ next });
   };
   const follow = (next: ServiceWorker | null) => {
@@ -34,17 +34,17 @@ export async function keepPage(): Promise<void> {
   follow(found.waiting ?? found.installing);
   found.addEventListener('updatefound', () => follow(found.installing));
   const look = () => void found.update().catch(() => undefined);
-  // Browsers look by themselves once a page was opened, if their worker is quiet for a while.
+  // Check now: browsers only check after a page load, once the worker has been idle for a while.
   look();
   document.addEventListener('visibilitychange', () => {
     if (!document.hidden) look();
   });
 }
 
-/** Loads the newer page, with the run as it stands. */
+/** Reloads into the new version and keeps the current run. */
 export async function takeUpdate(): Promise<void> {
   const next = useUpdate.getState().next!;
-  // Where it is in charge already, it needs no telling.
+  // A worker that is already active needs no message.
   if (next.state === 'installed') await ask(next, 'open next');
   await reopen();
 }

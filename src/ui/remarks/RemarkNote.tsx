@@ -1,6 +1,6 @@
 /**
- * A remark on the last command, gone with the next one: in the guide, so that no view has to give way to it,
- * or below the picture where the guide is not in sight.
+ * A tip about the last command. It is shown in the guide so that it doesn't cover a view, or below the view when the
+ * guide is hidden.
  */
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
@@ -16,7 +16,7 @@ import { GOES_AWAY, type Known, type Remark } from './line';
 import { usePrinted } from './printed';
 import { remarkOn } from './remarks';
 
-/** Id of the command whose remark was closed, wherever it stands: a phone has two places for it. */
+/** The ID of the command whose tip was dismissed. It is shared, because a phone shows the tip in two places. */
 const useClosed = create(() => 0);
 
 export function RemarkNote() {
@@ -36,7 +36,7 @@ export function RemarkNote() {
     if (!last) return undefined;
     const typed = useCommands.getState().commands.map(({ text }) => text);
     const lesson = isGuided ? { ...lessonOf(lab, step, last.node), typed, isDone } : undefined;
-    // A look at something leaves the remark on what was done before it.
+    // After a read-only command, keep the tip about the change before it.
     return (
       find(last, { ...known, printed, lesson, isPast: last.id === lastBefore }) ??
       (change === last ? undefined : find(change, { ...known, isPast: true }))
@@ -45,11 +45,11 @@ export function RemarkNote() {
   if (!found || closed === found.id) return null;
   const { text, command, interrupts } = found.remark;
   return (
-    <aside className="remark" aria-label="Remark" role="note">
+    <aside className="remark" aria-label="Tip" role="note">
       <p>{coded(text)}</p>
       <button
         type="button"
-        aria-label="Close the remark"
+        aria-label="Dismiss the tip"
         onClick={() => useClosed.setState(found.id, true)}
       >
         <X size={13} aria-hidden />
@@ -68,7 +68,7 @@ function find(
   command: CommandRecord | undefined,
   known: Omit<Known, 'before'>,
 ): { readonly id: number; readonly remark: Remark } | undefined {
-  // Ready-made failures tell by themselves what they do.
+  // Failure scenarios have their own narration.
   if (!command || command.did !== 'type' || command.by !== undefined) return undefined;
   const { id, node } = command;
   const { commands: typed } = useCommands.getState();
@@ -77,7 +77,7 @@ function find(
   return remark && { id, remark };
 }
 
-/** What stands between backquotes is typed. */
+/** Renders text in backticks as code. */
 function coded(text: string) {
   return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
 }

@@ -1,4 +1,4 @@
-/** The words of `docker` by their groups, for who mistypes one. A test holds them against the command line itself. */
+/** The `docker` subcommands by group, for typo suggestions. A test compares them with the CLI. */
 export const DOCKER_WORDS: Readonly<Record<string, string>> = {
   '': 'attach bake build builder buildx checkpoint commit completion compose config container context cp create diff events exec export history image images import info inspect kill load login logout logs manifest network node pause plugin port ps pull push rename restart rm rmi run save search secret service stack start stats stop swarm system tag top trust unpause update version volume wait',
   builder: 'build prune',

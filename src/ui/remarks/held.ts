@@ -1,11 +1,11 @@
-/** Remarks on a terminal that belongs to a program which does not end by itself, or to another shell. */
+/** Tips about a terminal that is held by a long-running program or by another shell. */
 import { containerName } from '../state/words';
 import { hasOpenQuote } from '../terminal/typed-line';
 import { isAtPrompt, madeBy, type Rule } from './line';
 
 const ENDLESS =
   /^(watch|top|ping|tail\b.* -[a-zA-Z]*f|docker (events|stats|attach|(service |container |compose )?logs\b.* (-[a-z]*f|--follow)))\b/;
-/** In the background, or with a shell of its own. */
+/** Flags for a detached or interactive container. */
 const APART = /^(-[a-z]*[dit][a-z]*|--detach|--interactive|--tty)$/;
 
 export const onHeldTerminal: Rule = (line, known) => {
@@ -14,7 +14,7 @@ export const onHeldTerminal: Rule = (line, known) => {
   if (unread === node && ENDLESS.test(text)) {
     const program = /^(docker \w+|\w+)/.exec(text)![0];
     return {
-      text: `\`${program}\` goes on until you end it, and does not read what you type. Ctrl-C ends it.`,
+      text: `\`${program}\` runs until you stop it, and ignores what you type. Press Ctrl-C to stop it.`,
       interrupts: node,
     };
   }
@@ -24,11 +24,11 @@ export const onHeldTerminal: Rule = (line, known) => {
   const name = containerName(made.Names[0]);
   if (printed.endsWith('^C'))
     return {
-      text: `The first process of a container need not heed Ctrl-C, and that of ${name} does not. The third Ctrl-C frees this terminal and leaves it running; a second terminal can end it:`,
+      text: `PID 1 in ${name} ignores Ctrl-C. A third Ctrl-C frees this terminal but leaves the container running. You can kill it from a second terminal:`,
       command: { node, slot: 1, text: `docker kill ${name}` },
     };
   return {
-    text: `This terminal belongs to ${name} until Ctrl-C ends it. With -d, a container runs in the background.`,
+    text: `This terminal is attached to ${name}. Press Ctrl-C to stop it. Use -d to run a container in the background.`,
     interrupts: node,
   };
 };
@@ -36,19 +36,19 @@ export const onHeldTerminal: Rule = (line, known) => {
 export const onOpenQuote: Rule = ({ node, text }, { printed = '' }) => {
   if (!hasOpenQuote(text) || !/[\r\n]> [^\n]*$/.test(printed)) return undefined;
   return {
-    text: 'A quote or a bracket is still open, and `>` asks for the rest of the line. Ctrl-C drops it, for a new try.',
+    text: 'A quote or parenthesis is still open, so the `>` prompt is waiting for the rest. Press Ctrl-C and try again.',
     interrupts: node,
   };
 };
 
-/** Docker's own command, and what people try in order to get out: words, or Ctrl-C at an empty prompt. */
+/** Signs that the user wants to leave: `docker`, a word such as `quit`, or Ctrl-C at an empty prompt. */
 const WANTS_OUT = /\b(docker|exit|quit|q|leave|close|end|stop|bye): (command )?not found|[#$] \^C/i;
 
 export const onContainerShell: Rule = ({ node, verb, rest }, { printed = '' }) => {
   const isInside = /^(run|exec)$/.test(verb) && rest.some((word) => /^-(it|ti)$/.test(word));
   if (!isInside || isAtPrompt(printed) || !WANTS_OUT.test(printed)) return undefined;
   return {
-    text: `This is a shell inside the container, and Docker is outside. \`exit\` leads back to ${node}:`,
+    text: `This shell is inside the container, and Docker runs outside it. Type \`exit\` to return to ${node}:`,
     command: { node, text: 'exit' },
   };
 };

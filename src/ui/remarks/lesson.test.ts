@@ -8,7 +8,7 @@ import { remarkOn } from './remarks';
 const SECOND = 1_000_000;
 const node = 'node1';
 
-/** Somebody at a step of a lab; a line gives "remark | the line that it offers". */
+/** A learner at a lab step. Typing a command returns "tip | suggested command". */
 async function learner(id: string, step: number) {
   const lab = (await openLab(id))!;
   const cluster = new InlineCluster({ seed: 1, nodes: 1 });
@@ -31,14 +31,14 @@ const offer = (said: string) => said.split(' | ')[1];
 const WEB = 'docker run -d --name web nginx';
 const SITE = 'docker run -d --name site -p 8080:80 nginx';
 
-test('a line that is not understood is held against that of the step', async () => {
+test('a command that is not understood is compared with the step’s', async () => {
   const type = await learner('01-first-container', 0);
   expect(type('nginx')).toBe('');
   expect(type('docker run -d --name web')).toBe(
-    `The step's line goes on with \`nginx\`, all before one Return: | ${WEB}`,
+    `The step's command continues with \`nginx\` on the same line: | ${WEB}`,
   );
   expect(type('docker run -D --name web nginx')).toBe(
-    `The step's line has \`-d\` where yours has \`-D\`: | ${WEB}`,
+    `The step's command has \`-d\` where yours has \`-D\`: | ${WEB}`,
   );
   const slips = [
     'docker run',
@@ -56,11 +56,11 @@ test('a line that is not understood is held against that of the step', async () 
   expect(type('cat nothing')).toBe('');
 });
 
-test('another container than the step wants is made anew, under the same name', async () => {
+test('offers to recreate a container that differs from the step’s', async () => {
   const type = await learner('01-first-container', 2);
   expect(type('curl localhost:80')).toBe('');
   expect(type('curl localhost:8080')).toBe(
-    `Nobody is behind port 8080 yet. This line of the lab comes first: | ${SITE}`,
+    `Nothing is listening on port 8080 yet. Run this command from the lab first: | ${SITE}`,
   );
   expect(offer(type('docker logs web'))).toBe(WEB);
   expect(type('docker run -d --name Site -p 8080:80 nginx')).toContain(
@@ -68,7 +68,7 @@ test('another container than the step wants is made anew, under the same name', 
   );
   type('docker rm -f Site');
   expect(type('docker run -d --name site nginx')).toBe(
-    `The step's line also has \`-p 8080:80\`. This makes the container anew: | docker rm -f site && ${SITE}`,
+    `The step's command also has \`-p 8080:80\`. To recreate the container: | docker rm -f site && ${SITE}`,
   );
   expect(offer(type(SITE))).toBe(`docker rm -f site && ${SITE}`);
   type('docker rm -f site');
@@ -77,7 +77,7 @@ test('another container than the step wants is made anew, under the same name', 
   expect(offer(type('curl localhost8080'))).toBe('curl localhost:8080');
 });
 
-test('what is missing, and what there is instead', async () => {
+test('suggests what exists instead of something missing', async () => {
   const type = await learner('01-process', 4);
   type('docker run -d --name web nginx:alpine');
   expect(offer(type('docker sp'))).toBe('docker ps');
@@ -87,11 +87,11 @@ test('what is missing, and what there is instead', async () => {
   expect(offer(type('docker exec web bash'))).toBe('docker exec web sh');
   type('docker stop web');
   expect(offer(type('docker exec web ps'))).toBe('docker start web');
-  // The step's riddle stays one.
+  // The tip must not give away the step's solution.
   expect(type('docker run -d --name calm alpine')).toBe('');
 });
 
-test('terminals where no line gets through', async () => {
+test('terminals that accept no commands', async () => {
   const type = await learner('01-process', 4);
   expect(type('echo "web', { printed: '\r\n> ' })).toMatch(/^A quote .* \| \^C$/);
   expect(type('echo "web', { printed: '\r\n> ^C\r\n[node1] ~ # ' })).toBe('');

@@ -1,4 +1,4 @@
-/** Remarks that hold a line against the lab: nearly what the step shows, or ahead of what it needs. */
+/** Tips that compare a command with the lab: it nearly matches the step's command, or it needs an earlier one. */
 import type { ContainerSummary } from '../../api';
 import { distance, nearest, type Lab, type LabStep } from '../../labs';
 import { containerName } from '../state/words';
@@ -14,7 +14,7 @@ import {
   type Line,
 } from './line';
 
-/** Of the lines of a lab those of one machine. */
+/** The lab's commands for one node. */
 export function lessonOf(
   { steps }: Lab,
   at: number,
@@ -31,14 +31,14 @@ export function lessonOf(
   };
 }
 
-/** The line was not understood. What is understood and refused is no slip. */
+/** Output of a command that wasn't understood. A valid command that is refused is not a typo. */
 const NOT_UNDERSTOOD =
   /not found|unknown (command|flag|shorthand)|invalid |requires (at least|exactly|\d)|no such |pull access denied|curl: \([367]\)|template parsing error|usage:/i;
-/** So much of a line may differ. */
+/** The fraction of a command that may differ. */
 const SLIPPED = 0.25;
 
 const wordsOf = (text: string) => plainLine(text).split(' ');
-/** Tokens are filled in, and several lines are typed one by one. */
+/** Excludes commands with tokens, which are filled in, and multiline commands, which are typed line by line. */
 const isLiteral = (text: string) => !/\n|-token\}/.test(text);
 
 export const onStepLine: Rule = (line, known) => {
@@ -64,7 +64,7 @@ function likest(typed: string, shown: readonly string[]): string | undefined {
   return shown.filter(isLike).toSorted((a, b) => far(a) - far(b))[0];
 }
 
-/** It printed its long number like the right one, and is in that one's way or in its place. */
+/** The command succeeded, but created a container that differs from the step's. */
 function onOtherContainer(
   line: Line,
   { Names, State }: ContainerSummary,
@@ -82,31 +82,31 @@ function onOtherContainer(
     return nearest(made.toLowerCase(), [name]) !== undefined;
   });
   if (meant === undefined) return undefined;
-  // A tick stays, though the container that earned it has ended and later steps need it.
+  // A passed check stays passed even if its container has exited, but later steps need the container.
   const isLost = State !== 'running' && wordsOf(meant).includes('-d');
   if (known.lesson?.isDone && !isLost) return undefined;
   const sorted = (each: string) => wordsOf(each).toSorted().join(' ');
   if (sorted(meant) === sorted(line.words.join(' '))) return undefined;
   return {
-    text: `${difference(text, meant)}. This makes the container anew:`,
+    text: `${difference(text, meant)}. To recreate the container:`,
     command: { node, text: `docker rm -f ${made} && ${meant}` },
   };
 }
 
-/** What lies between the words that both begin with and those that both end with. */
+/** Describes the words that differ, ignoring the common prefix and suffix. */
 function difference(typed: string, meant: string): string {
   const [own, other] = [wordsOf(typed), wordsOf(meant)];
   const alike = (at: number) => own.length > 0 && own.at(at) === other.at(at);
   while (alike(0)) for (const words of [own, other]) words.shift();
   if (own.length === 0)
-    return `The step's line goes on with \`${other.join(' ')}\`, all before one Return`;
+    return `The step's command continues with \`${other.join(' ')}\` on the same line`;
   while (alike(-1)) for (const words of [own, other]) words.pop();
-  if (own.length === 0) return `The step's line also has \`${other.join(' ')}\``;
-  if (other.length === 0) return `The step's line has no \`${own.join(' ')}\``;
-  return `The step's line has \`${other.join(' ')}\` where yours has \`${own.join(' ')}\``;
+  if (own.length === 0) return `The step's command also has \`${other.join(' ')}\``;
+  if (other.length === 0) return `The step's command doesn't have \`${own.join(' ')}\``;
+  return `The step's command has \`${other.join(' ')}\` where yours has \`${own.join(' ')}\``;
 }
 
-/** Something is missing that a line further up would have made. */
+/** The command needs something that an earlier, skipped command would have created. */
 export const onLineLeftOut: Rule = (line, known) => {
   const { lesson, printed = '' } = known;
   if (!lesson || /^(rm|stop|kill)$/.test(line.verb)) return undefined;
@@ -117,12 +117,12 @@ export const onLineLeftOut: Rule = (line, known) => {
   const makes = (text: string) =>
     name === undefined ? text.includes(` -p ${port}:`) : nameIn(text) === name;
   const maker = above.findLast(makes);
-  // What was there once, the lab may have taken away on purpose.
+  // If it was created once, the lab may have removed it on purpose.
   if (maker === undefined || lesson.typed.some(makes)) return undefined;
   const missing =
-    name === undefined ? `Nobody is behind port ${port}` : `There is no container ${name}`;
+    name === undefined ? `Nothing is listening on port ${port}` : `There is no container ${name}`;
   return {
-    text: `${missing} yet. This line of the lab comes first:`,
+    text: `${missing} yet. Run this command from the lab first:`,
     command: { node: line.node, text: maker },
   };
 };

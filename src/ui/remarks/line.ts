@@ -1,27 +1,27 @@
-/** A typed line as remarks read it, and what they have to say of it. */
+/** Types and helpers for tips ("remarks"): a parsed command, and what is known about the cluster. */
 import type { NodeScreen } from '../../api';
 import { clusterOf, type LabCommand } from '../../labs';
 import type { CommandRecord } from '../state/command-store';
 
 export interface Remark {
   readonly text: string;
-  /** What could be typed instead, or next. */
+  /** A command to type instead, or next. */
   readonly command?: LabCommand | undefined;
-  /** The machine where Ctrl-C helps. */
+  /** The node on which to offer Ctrl-C. */
   readonly interrupts?: string;
 }
 
-/** The lines that the lab has for one machine. */
+/** The lab's commands for one node. */
 export interface Lesson {
   /** In the steps before this one. */
   readonly earlier: readonly string[];
   /** In this step's text. */
   readonly shown: readonly string[];
-  /** Never told by a remark. */
+  /** Never revealed by a tip. */
   readonly solution: readonly string[];
-  /** By the learner, so far. */
+  /** Typed by the learner so far. */
   readonly typed: readonly string[];
-  /** The step's checks hold. */
+  /** Whether the step's checks pass. */
   readonly isDone: boolean;
 }
 
@@ -29,34 +29,34 @@ export type Screens = Readonly<Record<string, NodeScreen>>;
 
 export interface Known {
   readonly screens: Screens;
-  /** As they were when the line was typed. */
+  /** The screens when the command was typed. */
   readonly before: Screens;
-  /** The lines of that terminal talk to an engine elsewhere since an earlier one. */
+  /** An earlier command pointed this terminal at a remote engine. */
   readonly isAway?: boolean;
-  /** Somebody tries to find out by themselves what to do. */
+  /** In a challenge, tips must not give away the solution. */
   readonly isChallenge?: boolean;
-  /** Machine whose last Return went to a program that does not read. */
+  /** The node whose last Return went to a program that doesn't read input. */
   readonly unread?: string | undefined;
-  /** By the machine's terminals since the last Return. */
+  /** The node's terminal output since the last Return. */
   readonly printed?: string | undefined;
   readonly lesson?: Lesson | undefined;
-  /** Another line or another step has come since. */
+  /** Another command or step has followed. */
   readonly isPast?: boolean;
 }
 
 export interface Line {
   readonly node: string;
-  /** All that was typed. */
+  /** The whole line. */
   readonly text: string;
-  /** Those of this command. */
+  /** The words of this command within the line. */
   readonly words: readonly string[];
-  /** Of its `docker`: "service", "create" and what stands behind; "run" has no second word. */
+  /** For `docker service create`: "service", "create" and the arguments. `docker run` has no group. */
   readonly group: string;
   readonly verb: string;
   readonly rest: readonly string[];
 }
 
-/** Has later lines of a shell ask another machine's engine. */
+/** Matches commands that point later commands at another node's engine. */
 export const GOES_AWAY = /\bDOCKER_(HOST|CONTEXT)=|\bdocker context use\b/;
 
 export type Rule = (line: Line, known: Known) => Remark | undefined;
@@ -68,7 +68,7 @@ const GROUPS = new Set(
   ),
 );
 
-/** The commands of a line: each is judged by itself, and each knows the whole text. */
+/** Splits a line into commands. Each is checked separately and keeps the whole line in `text`. */
 export function readLine({ node, text }: Pick<CommandRecord, 'node' | 'text'>): readonly Line[] {
   return partsOf(text).map((words) => {
     const behind = words.slice(words.indexOf('docker') + 1 || words.length);
@@ -90,7 +90,7 @@ function partsOf(line: string): readonly (readonly string[])[] {
   return parts;
 }
 
-/** The line with another word in the place of one of its own. */
+/** The line with one word replaced. */
 export function withWord({ node, text }: Line, old: string, better: string): LabCommand {
   const parts = text.split(/([\s;|&]+)/);
   return { node, text: parts.map((part) => (part === old ? better : part)).join('') };
@@ -101,14 +101,14 @@ export const plainLine = (text: string): string => text.trim().replace(/\s+/g, '
 export const nameIn = (text: string): string | undefined =>
   /--name[= ]+['"]?([^\s'"]+)/.exec(text)?.[1];
 
-/** The step itself has this line. */
+/** Whether the step shows this command. */
 export const isShown = ({ text }: Line, { lesson }: Known): boolean =>
   lesson?.shown.includes(plainLine(text)) ?? false;
 
-/** The machine's own shell has the terminal again. */
+/** Whether the node's shell prompt is back. */
 export const isAtPrompt = (printed: string): boolean => /\[[^[\]]*\] \S+ [#$] /.test(printed);
 
-/** The container that a `docker run` has left. */
+/** The container that a `docker run` created. */
 export function madeBy({ node, group, verb }: Line, { screens, before }: Known) {
   if (verb !== 'run' || !/^(container)?$/.test(group)) return undefined;
   const old = new Set(before[node]?.containers.map(({ Id }) => Id));
@@ -118,5 +118,5 @@ export function madeBy({ node, group, verb }: Line, { screens, before }: Known) 
 export const isMember = (screen: NodeScreen | undefined): boolean =>
   screen?.info?.Swarm.LocalNodeState === 'active';
 
-/** What the managers keep. */
+/** The swarm's state, as stored by the managers. */
 export const recordsOf = (screens: Screens) => clusterOf({ screens, printed: {} });

@@ -1,10 +1,10 @@
-/** Remarks on names: mistyped ones, those that somebody else has, those that are known on another machine. */
+/** Tips about names: mistyped, missing, or on another node. */
 import type { NodeScreen } from '../../api';
 import { nearest } from '../../labs';
 import { containerName } from '../state/words';
 import { isShown, recordsOf, withWord, type Rule, type Line } from './line';
 
-/** Verbs that ask for something which is there. */
+/** Subcommands that take an existing object. */
 const ASKS = new Set(
   (
     'inspect logs ps rm rollback scale update promote demote stop start restart kill exec attach top stats cp ' +
@@ -20,7 +20,7 @@ const stem = (word: string) => word.replace(/[=:].*$/, '');
 
 export const onName: Rule = (line, { before }) => {
   const { node, text, group, verb, rest } = line;
-  // What a shell puts in the place of `$(...)` nobody knows here.
+  // The result of `$(...)` is unknown here.
   if (!ASKS.has(verb) || text.includes('$')) return undefined;
   const records = recordsOf(before);
   const kind = group === '' ? 'container' : group;
@@ -39,7 +39,7 @@ export const onName: Rule = (line, { before }) => {
     );
     if (elsewhere)
       return {
-        text: `An engine knows the containers of its own machine, and this one is on ${elsewhere.name}:`,
+        text: `Each engine only manages its own containers, and this one is on ${elsewhere.name}:`,
         command: { node: elsewhere.name, text: line.text },
       };
   }
@@ -47,14 +47,14 @@ export const onName: Rule = (line, { before }) => {
     const meant = nearest(word, names);
     if (meant !== undefined)
       return {
-        text: `There is no ${kind} ${word}, but ${meant}:`,
+        text: `There is no ${kind} named ${word}. Did you mean ${meant}?`,
         command: corrected(line, word, meant),
       };
   }
   return undefined;
 };
 
-/** The engine has said what it lacks; this says what there is instead. */
+/** The engine has reported what is missing. This suggests what exists instead. */
 export const onMissing: Rule = (line, known) => {
   const { node, verb, rest } = line;
   const { printed = '', screens } = known;
@@ -66,7 +66,7 @@ export const onMissing: Rule = (line, known) => {
   if (verb === 'exec' && stopped && printed.includes('is not running')) {
     const name = containerName(stopped.Names[0]);
     return {
-      text: `${name} has ended, and \`exec\` needs a container that runs. This starts it again:`,
+      text: `${name} has exited, and \`exec\` needs a running container. To start it again:`,
       command: { node, text: `docker start ${name}` },
     };
   }
@@ -74,7 +74,7 @@ export const onMissing: Rule = (line, known) => {
   if (isShown(line, known)) return undefined;
   if (printed.includes('exec: "bash": executable file not found') && verb === 'exec')
     return {
-      text: 'This image has no bash. Small ones mostly have the shell `sh`:',
+      text: 'This image has no bash. Most small images have `sh` instead:',
       command: withWord(line, 'bash', 'sh'),
     };
   const word = /No such container: (\S+)/.exec(printed)?.[1];
@@ -82,11 +82,11 @@ export const onMissing: Rule = (line, known) => {
   const name = containerName(all.find(({ Image }) => stem(Image) === stem(word))?.Names[0]);
   if (name !== '')
     return {
-      text: `${word} is the image. A container goes by a name of its own, ${name} for example:`,
+      text: `${word} is the image. Use the container's name instead, such as ${name}:`,
       command: withWord(line, word, name),
     };
   return {
-    text: `No container is called ${word}. The names of those that there are stand in the last column of:`,
+    text: `There is no container named ${word}. This lists all containers, with their names in the last column:`,
     command: { node, text: 'docker ps -a' },
   };
 };
@@ -96,13 +96,13 @@ function corrected(line: Line, word: string, meant: string) {
   return withWord(line, whole, whole.replace(word, meant));
 }
 
-/** What lessons begin with; a test holds it against the Hub. */
+/** Images that beginners use. A test checks that they are on the simulated Docker Hub. */
 export const WELL_KNOWN = (
   'nginx ubuntu mysql node postgres redis alpine mongo python centos php mariadb wordpress debian rabbitmq ' +
   'golang httpd registry tomcat traefik busybox docker ruby memcached hello-world haproxy fedora'
 ).split(' ');
 
-/** Flags whose value is a name of the learner's own. */
+/** Flags whose value is a name chosen by the user. */
 const NAMING =
   /^(--name|--net(work)?|--network-alias|--hostname|-h|--label|-l|-e|--env|-w|-u|--user|-t|--tag)$/;
 const GETS = /^(run|create|pull)$/;
@@ -122,14 +122,14 @@ export const onImage: Rule = (line, { screens }) => {
   for (const word of words) {
     const meant = nearest(stem(word), WELL_KNOWN);
     if (meant === undefined) continue;
-    const text = `Neither this machine nor the Hub has an image ${stem(word)}, but ${meant}:`;
+    const text = `There is no image named ${stem(word)} on this node or on Docker Hub. Did you mean ${meant}?`;
     const command = withWord(line, word, word.replace(stem(word), meant));
     return { text, command: group === 'service' ? again(line, command.text) : command };
   }
   return undefined;
 };
 
-/** The service is there, and has nothing to run. */
+/** The service was created despite the missing image, so remove it first. */
 function again({ node, words }: Line, text: string) {
   const name = /--name[= ](\S+)/.exec(words.join(' '))?.[1];
   return { node, text: name === undefined ? text : `docker service rm ${name} && ${text}` };

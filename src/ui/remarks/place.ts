@@ -1,4 +1,4 @@
-/** Where a remark stands; what it takes to make one comes by itself. */
+/** The lazy-loaded tip component. */
 import { lazyPart } from '../faults/lazy-part';
 
 export const RemarkNote = lazyPart(() => import('./RemarkNote').then((m) => m.RemarkNote));

@@ -1,9 +1,9 @@
-/** Remarks on what only one can have at a time: a port of a machine, the name of a container. */
+/** Tips about conflicts: a host port or a container name that is already in use. */
 import { publishedPorts } from '../../api';
 import { containerName } from '../state/words';
 import { isMember, isShown, nameIn, recordsOf, type Rule, type Known, type Line } from './line';
 
-/** The machine's port in `-p 8080:80`, `-p 127.0.0.1:8080:80/tcp` and `--publish published=8080,target=80`. */
+/** The host port in `-p 8080:80`, `-p 127.0.0.1:8080:80/tcp` and `--publish published=8080,target=80`. */
 function portsOf(words: readonly string[]): readonly number[] {
   return words.flatMap((word, i) => {
     const isFlag = /^(-p|--publish|--publish-add)$/.test(words[i - 1] ?? '');
@@ -28,16 +28,16 @@ export const onPort: Rule = (line, known) => {
       .replace(new RegExp(`\\b${port}:(?=\\d)`), `${free}:`)
       .replace(`published=${port}`, `published=${free}`);
     return {
-      text: `Port ${port} belongs to ${holder}, and a port belongs to one at a time. ${free} is free:`,
+      text: `Port ${port} is already published by ${holder}. Port ${free} is free:`,
       command: { node, text: `${leftBehind(line, known)}${text}` },
     };
   }
   return undefined;
 };
 
-/** Who had the port before, and has it still. */
+/** The service or container that published the port before, and still does. */
 function holderOf(port: number, line: Line, { screens, before }: Known): string | undefined {
-  // The routing mesh takes it on machines of the swarm.
+  // The routing mesh holds a service's port on every swarm node.
   const records = isMember(before[line.node]) ? recordsOf(before) : undefined;
   const services = (records?.services ?? []).filter(
     ({ Spec }) => Spec.Name === undefined || !line.words.includes(Spec.Name),
@@ -56,7 +56,7 @@ function holderOf(port: number, line: Line, { screens, before }: Known): string 
   return container && `the container ${containerName(container.Names[0])}`;
 }
 
-/** A container that was made and could not start keeps its name. */
+/** A container that was created but failed to start keeps its name. */
 function leftBehind(line: Line, { screens }: Known): string {
   const name = nameIn(line.words.join(' '));
   const isThere = screens[line.node]?.containers.some(
@@ -72,10 +72,10 @@ export const onNameTaken: Rule = (line, known) => {
   if (!/^(run|create)$/.test(verb) || group === 'service' || name === undefined) return undefined;
   const named = before[node]?.containers.find(({ Names }) => containerName(Names[0]) === name);
   if (!named || !screens[node]?.containers.some(({ Id }) => Id === named.Id)) return undefined;
-  // The lab's checks and later lines know no other name.
+  // The lab's checks and later commands need this exact name.
   if (named.State === 'running' && isShown(line, known))
     return {
-      text: `A container ${name} runs already, from an earlier line. If that was right, go on. If not, this makes it anew:`,
+      text: `An earlier command already started a container named ${name}. If it is correct, continue. Otherwise, recreate it:`,
       command: { node, text: `docker rm -f ${name} && ${text}` },
     };
   if (named.State === 'running') {
@@ -83,12 +83,12 @@ export const onNameTaken: Rule = (line, known) => {
     const names = screens[node].containers.map(({ Names }) => containerName(Names[0]));
     while (names.includes(`${name}${other}`)) other++;
     return {
-      text: `A container ${name} runs already, and a name belongs to one at a time. Another name is free:`,
+      text: `A container named ${name} is already running, and names must be unique. Use another name:`,
       command: { node, text: text.replace(/(--name[= ])\S+/, `$1${name}${other}`) },
     };
   }
   return {
-    text: `A container ${name} is there already, though it does not run. Without it, the name is free:`,
+    text: `A stopped container named ${name} already exists. Remove it to reuse the name:`,
     command: { node, text: `docker rm ${name} && ${text}` },
   };
 };

@@ -1,12 +1,15 @@
-/** What each machine's terminals have printed since the last Return: whether a line failed, and who reads the next. */
+/**
+ * Each node's terminal output since the last Return. It shows whether a command failed and which program reads the
+ * next line.
+ */
 import { create } from 'zustand';
 import { stripControls } from '../../labs';
 import { linesTyped } from '../state/command-store';
 import { onPrinted } from '../terminal/terminal-session';
 
-/** Errors and prompts stand at the end. */
+/** Only the tail is kept, where errors and prompts appear. */
 const KEPT = 2000;
-/** A flood of output is judged now and then, not chunk by chunk. */
+/** Output is evaluated at this interval rather than per chunk. */
 const LOOK_MS = 150;
 
 export const usePrinted = create<Readonly<Record<string, string>>>(() => ({}));

@@ -9,7 +9,7 @@ import { remarkOn } from './remarks';
 
 const SECOND = 1_000_000;
 
-/** A room where lines are typed, and what is remarked on each: "text | node$ command". */
+/** A cluster to type commands in. Each returns its tip as "text | node$ command". */
 function room(nodes = 3) {
   const cluster = new InlineCluster({ seed: 1, nodes });
   cluster.runFor(SECOND);
@@ -29,74 +29,74 @@ function room(nodes = 3) {
   return { cluster, after, token };
 }
 
-test('who is in which swarm', () => {
+test('swarm membership', () => {
   const { after, token } = room(4);
   const init = 'docker swarm init --advertise-addr eth0';
   expect(after('node1', 'docker service ls')).toBe(
-    `node1 is in no swarm, and there is none yet. This makes one: | node1$ ${init}`,
+    `node1 is not in a swarm, and none exists yet. To create one: | node1$ ${init}`,
   );
   expect(after('node2', 'docker swarm join --token <token> <ip>:2377')).toBe(
-    `<token> holds the place of a token, which a swarm gives out. There is none yet: | node1$ ${init}`,
+    `<token> is a placeholder for a join token. Create a swarm first to get one: | node1$ ${init}`,
   );
   expect(after('node1', init)).toBe('');
   expect(after('node1', init)).toMatch(
-    /^node1 is in a swarm already.* \| node1\$ docker swarm join-token worker$/,
+    /^node1 is already in a swarm.* \| node1\$ docker swarm join-token worker$/,
   );
 
   const join = 'docker swarm join --token {worker-token} 192.168.0.11:2377';
   expect(after('node2', 'docker swarm join --token <token> 192.168.0.11:2377')).toBe(
-    `<token> holds the place of the token that node1 gives out. This is the whole line: | node2$ ${join}`,
+    `<token> is a placeholder for the join token that node1 issues. Here is the full command: | node2$ ${join}`,
   );
-  expect(after('node2', join)).toContain(`This is the whole line: | node2$ ${join}`);
+  expect(after('node2', join)).toContain(`Here is the full command: | node2$ ${join}`);
 
   expect(after('node2', 'docker swarm init')).toBe(
-    'node2 and node1 are two swarms now, each with a leader of its own. To bring node2 into that of node1:' +
+    "node2 and node1 are now two separate swarms, each with its own leader. To move node2 into node1's swarm:" +
       ` | node2$ docker swarm leave --force && ${join}`,
   );
   const typed = join.replace('{worker-token}', token('worker'));
   expect(after('node2', typed)).toBe(
-    'node2 has a swarm of its own, and a machine is in one at a time. It has to leave that first:' +
+    'node2 is already in another swarm, and a node can only be in one. It must leave that swarm first:' +
       ` | node2$ docker swarm leave --force && ${join}`,
   );
   expect(after('node2', `docker swarm leave --force && ${typed}`)).toBe('');
   expect(after('node2', typed)).toBe(
-    'node2 is in this swarm already. node3 is not yet. Who belongs to it: | node1$ docker node ls',
+    "node2 is already in this swarm. node3 hasn't joined yet. To list its nodes: | node1$ docker node ls",
   );
   expect(after('node2', 'docker node ls')).toBe(
-    'node2 is a worker: it runs tasks, and does not know the swarm. Ask node1, which leads it:' +
+    'node2 is a worker, and only managers can view or change the swarm. Run this on the leader, node1:' +
       ' | node1$ docker node ls',
   );
   expect(after('node3', 'docker service create nginx')).toBe(
-    'node3 is in no swarm. Ask node1, which leads it: | node1$ docker service create nginx',
+    'node3 is not in a swarm. Run this on the leader, node1: | node1$ docker service create nginx',
   );
   expect(after('node1', 'docker node ls')).toBe('');
-  // Somebody else is asked.
+  // These commands go to a remote engine.
   expect(after('node3', 'DOCKER_HOST=ssh://node1 docker node ls')).toBe('');
   expect(after('node3', 'ssh node1 docker node ls')).toBe('');
 });
 
-test('majorities: promoting to two, and losing one of them', () => {
+test('quorum: promoting to two managers, and losing one', () => {
   const { cluster, after, token } = room(3);
   after('node1', 'docker swarm init --advertise-addr eth0');
   const join = `docker swarm join --token ${token('worker')} 192.168.0.11:2377`;
   expect(after('node2', join)).toBe('');
   expect(after('node3', join)).toBe('');
   expect(after('node1', 'docker node promote node2')).toBe(
-    '2 managers: a majority is 2, so none may be lost, no more than with 1. With 3 it would be 1:' +
+    'With 2 managers the quorum is 2, so the swarm tolerates no failures, the same as with 1. With 3 it would tolerate 1:' +
       ' | node1$ docker node promote node3',
   );
   cluster.chaos('crash node2');
   cluster.runFor(30 * SECOND);
   expect(after('node1', 'docker node ls')).toBe(
-    'Of 2 managers 2 have to agree, and only node1 runs: nobody can change the swarm. ' +
-      'It goes on once node2 is back: | node1$ chaos start node2',
+    "A quorum is 2 of 2 managers, but only node1 is running, so the swarm can't be changed. " +
+      'It recovers when node2 is back: | node1$ chaos start node2',
   );
   cluster.chaos('start node2');
   cluster.runFor(30 * SECOND);
   expect(after('node1', 'docker node promote node3')).toBe('');
   expect(after('node3', 'docker swarm leave --force')).toBe(
-    'node3 has left, but still counts as a manager: of 3 it takes 2, and 2 are left. ' +
-      'Demoted first, it would not count any more: | node1$ docker node demote node3',
+    'node3 has left, but still counts as a manager. A quorum is 2 of 3, and 2 remain. ' +
+      'Demote it so that it no longer counts: | node1$ docker node demote node3',
   );
 });
 
@@ -104,33 +104,33 @@ test('words and names that are mistyped', () => {
   const { after } = room(2);
   const said = (line: string, node = 'node1') => after(node, line).split(' | ');
   expect(after('node1', 'swarm init')).toBe(
-    '`swarm` is no program, but a word of `docker`: | node1$ docker swarm init',
+    '`swarm` is a subcommand of `docker`, not a program: | node1$ docker swarm init',
   );
   expect(said('run -d nginx')[1]).toBe('node1$ docker run -d nginx');
   expect(after('node1', 'docker swarm innit')).toBe(
-    '`docker swarm` has no innit, but init: | node1$ docker swarm init',
+    '`docker swarm` has no command innit. Did you mean init? | node1$ docker swarm init',
   );
   expect(said('docker sevice ls')[1]).toBe('node1$ docker service ls');
   expect(after('node1', 'docker run -d --name web ngnix:alpine')).toBe(
-    'Neither this machine nor the Hub has an image ngnix, but nginx:' +
+    'There is no image named ngnix on this node or on Docker Hub. Did you mean nginx?' +
       ' | node1$ docker run -d --name web nginx:alpine',
   );
   expect(after('node1', 'docker run -d --name web nginx:alpine')).toBe('');
   expect(after('node1', 'docker stop wbe')).toBe(
-    'There is no container wbe, but web: | node1$ docker stop web',
+    'There is no container named wbe. Did you mean web? | node1$ docker stop web',
   );
   expect(after('node2', 'docker logs web')).toBe(
-    'An engine knows the containers of its own machine, and this one is on node1: | node1$ docker logs web',
+    'Each engine only manages its own containers, and this one is on node1: | node1$ docker logs web',
   );
   expect(after('node1', 'docker logs <container>')).toBe(
-    '<container> holds the place of something of yours, web for example: | node1$ docker logs web',
+    '<container> is a placeholder. Replace it with your own value, such as web: | node1$ docker logs web',
   );
   expect(after('node1', "docker ps --format '{{.Names}}'")).toBe('');
 
   after('node1', 'docker swarm init');
   expect(after('node1', 'docker service create -d --name shop redis')).toBe('');
   expect(after('node1', 'docker service ps shpo')).toBe(
-    'There is no service shpo, but shop: | node1$ docker service ps shop',
+    'There is no service named shpo. Did you mean shop? | node1$ docker service ps shop',
   );
   expect(after('node1', 'docker service scale shp=3')).toContain(
     '| node1$ docker service scale shop=3',
@@ -142,7 +142,7 @@ test('words and names that are mistyped', () => {
   );
 });
 
-test('slips of a first `docker run`', () => {
+test('mistakes in a first `docker run`', () => {
   const { after } = room(1);
   const offered = (line: string) => after('node1', line).split(' | node1$ ')[1];
   const meant = 'docker run -d --name web nginx';
@@ -159,16 +159,16 @@ test('slips of a first `docker run`', () => {
   expect(after('node1', 'docker run --name redis -d nginx')).toBe('');
 });
 
-test('what only one can have, and terminals that are held', () => {
+test('port and name conflicts, and busy terminals', () => {
   const { after } = room(1);
   expect(after('node1', 'docker run -d --name web -p 80:80 nginx')).toBe('');
   expect(after('node1', 'docker run -d --name site -p 80:80 nginx')).toBe(
-    'Port 80 belongs to the container web, and a port belongs to one at a time. 8080 is free:' +
+    'Port 80 is already published by the container web. Port 8080 is free:' +
       ' | node1$ docker rm site && docker run -d --name site -p 8080:80 nginx',
   );
   expect(after('node1', 'docker rm site && docker run -d --name site -p 8080:80 nginx')).toBe('');
   expect(after('node1', 'docker run -d --name web redis')).toBe(
-    'A container web runs already, and a name belongs to one at a time. Another name is free:' +
+    'A container named web is already running, and names must be unique. Use another name:' +
       ' | node1$ docker run -d --name web2 redis',
   );
   after('node1', 'docker stop web');
@@ -178,17 +178,17 @@ test('what only one can have, and terminals that are held', () => {
   after('node1', 'docker swarm init');
   expect(after('node1', 'docker service create -d --name a -p 90:80 nginx')).toBe('');
   expect(after('node1', 'docker service create -d --name b -p 90:80 nginx')).toBe(
-    'Port 90 belongs to the service a, and a port belongs to one at a time. 8090 is free:' +
+    'Port 90 is already published by the service a. Port 8090 is free:' +
       ' | node1$ docker service create -d --name b -p 8090:80 nginx',
   );
   expect(after('node1', 'docker swarm init --force-new-cluster')).toBe('');
   expect(after('node1', 'docker run --name front nginx')).toBe(
-    'This terminal belongs to front until Ctrl-C ends it. With -d, a container runs in the background.' +
+    'This terminal is attached to front. Press Ctrl-C to stop it. Use -d to run a container in the background.' +
       ' | node1$ ^C',
   );
   expect(after('node1', 'docker run --rm alpine echo hello')).toBe('');
   expect(after('node1', 'docker events', 'node1')).toBe(
-    '`docker events` goes on until you end it, and does not read what you type. Ctrl-C ends it. | node1$ ^C',
+    '`docker events` runs until you stop it, and ignores what you type. Press Ctrl-C to stop it. | node1$ ^C',
   );
   expect(after('node1', 'docker events')).toBe('');
 });
@@ -198,8 +198,8 @@ test('services that do not do what was meant', () => {
   after('node1', 'docker swarm init');
   const create = 'docker service create -d --name';
   expect(after('node1', `${create} web --constraint 'disk==ssd' nginx:1.12`)).toBe(
-    '"disk" is nothing that a node has, so this holds on 0 of 1 node. A label of a node is asked for by its' +
-      " full name: | node1$ docker service update -d --constraint-rm 'disk==ssd'" +
+    '"disk" is not a node attribute, so the constraint matches 0 of 1 node. Node labels need the prefix' +
+      " `node.labels`: | node1$ docker service update -d --constraint-rm 'disk==ssd'" +
       " --constraint-add 'node.labels.disk==ssd' web",
   );
   expect(after('node1', "docker service update -d --constraint-rm 'disk==ssd' web")).toBe('');
@@ -210,7 +210,7 @@ test('services that do not do what was meant', () => {
   const mesh =
     'docker service update -d --publish-rm published=8080,target=80,mode=host --publish-add published=8080,target=80 api';
   expect(after('node1', `${create} api --replicas 4 ${port} nginx`)).toMatch(
-    new RegExp(`4 replicas on 1 node leave 3 waiting.*${mesh}$`),
+    new RegExp(`4 replicas on 1 node leave 3 pending.*${mesh}$`),
   );
   expect(after('node1', mesh)).toBe('');
   expect(after('node1', 'docker service ps api --format {{.CurrentState}} | grep -c Running')).toBe(
@@ -218,7 +218,7 @@ test('services that do not do what was meant', () => {
   );
 });
 
-test('the words of docker are those of its command line', () => {
+test('DOCKER_WORDS matches the CLI', () => {
   const namesOf = (item: Command | Group) => [
     item.name,
     ...('aliases' in item ? (item.aliases ?? []) : []),
@@ -240,7 +240,7 @@ test('the words of docker are those of its command line', () => {
   expect(DOCKER_WORDS).toEqual(words);
 });
 
-test('what is well known is on the Hub', () => {
+test('the well-known images are on Docker Hub', () => {
   expect(
     WELL_KNOWN.filter((name) => !isHubRepository(hubNamed('real'), `library/${name}`)),
   ).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * Remarks on what is easily got wrong, made when it has just been done and while it is still true: why it does not
- * work, in a sentence, and a line that does.
+ * Tips ("remarks") about common mistakes. Each says in a sentence why a command didn't work and offers one that does.
+ * A tip is shown only while it applies.
  */
 import type { CommandRecord } from '../state/command-store';
 import { onDashes, onFlagBehind, onPortsTurned } from './flags';
@@ -20,7 +20,7 @@ import {
 } from './swarm';
 import { onCapital, onPlaceholder, onPrompt, onUnknownWord, withoutDocker } from './typed';
 
-/** Where no line gets through, that comes before all else. */
+/** A terminal that accepts no commands takes priority over everything else. */
 const TRAPS: readonly Rule[] = [onOpenQuote, onContainerShell];
 const WORDS: readonly Rule[] = [
   ...[onPrompt, onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes],
@@ -28,19 +28,19 @@ const WORDS: readonly Rule[] = [
 const SWARM: readonly Rule[] = [
   ...[onInit, onJoiningTwice, onAskingWorker, onNoMajority, onManagers, onLeaving],
 ];
-/** What slipped from the fingers. */
+/** Typos: the only tips shown in a challenge. */
 const SLIPS: readonly Rule[] = [...TRAPS, ...WORDS, onName, onHeldTerminal];
-/** The first that has something to say is heard. */
+/** The first rule that matches wins. */
 const RULES: readonly Rule[] = [
   ...[...TRAPS, ...WORDS, onFlagBehind, ...SWARM, onName, onImage, onNameTaken, onPort],
   ...[onPortsTurned, onService, onHeldTerminal, onLineLeftOut, onMissing, onStepLine],
 ];
-/** Of how things stand. The others are of one line, and would seem to be of the next. */
+/** Tips about the current state. The others describe one command, and would seem to refer to the next. */
 const LASTING = new Set([...TRAPS, ...SWARM, onPortsTurned, onService, onHeldTerminal]);
-/** What is asked of an engine elsewhere, by this line. */
+/** Matches a command for a remote engine. */
 const ELSEWHERE = /\bssh\b|\bdocker +(-H|--host|-c|--context)\b/;
 
-/** Undefined where nothing is to be said. */
+/** Undefined if no tip applies. */
 export function remarkOn(
   command: Pick<CommandRecord, 'node' | 'text'>,
   known: Known,

@@ -1,4 +1,6 @@
-/** Remarks on services: constraints that hold nowhere, ports that exist once a machine, updates that nobody watches. */
+/**
+ * Tips about services: constraints that no node meets, host-mode port conflicts, and updates without a health check.
+ */
 import type { Service } from '../../api';
 import { plural } from '../state/words';
 import { recordsOf, type Rule, type Line, type Remark } from './line';
@@ -40,8 +42,8 @@ function onConstraint(line: Line, service: Service | undefined, nodes: number): 
     const change = `--constraint-rm '${constraint}' --constraint-add 'node.labels.${label}${rest}'`;
     return {
       text:
-        `"${key}" is nothing that a node has, so this holds on 0 of ${plural(nodes, 'node')}. ` +
-        'A label of a node is asked for by its full name:',
+        `"${key}" is not a node attribute, so the constraint matches 0 of ${plural(nodes, 'node')}. ` +
+        'Node labels need the prefix `node.labels`:',
       command: service && updating(line, service, change),
     };
   }
@@ -58,8 +60,8 @@ function onHostPort(line: Line, service: Service, nodes: number): Remark | undef
   const same = `published=${PublishedPort},target=${TargetPort}`;
   return {
     text:
-      `Port ${PublishedPort} in host mode exists once a node: ${replicas} replicas on ` +
-      `${plural(nodes, 'node')} leave ${replicas - nodes} waiting. The routing mesh has no such limit:`,
+      `Port ${PublishedPort} in host mode can be used only once per node, so ${replicas} replicas on ` +
+      `${plural(nodes, 'node')} leave ${replicas - nodes} pending. The routing mesh has no such limit:`,
     command: updating(line, service, `--publish-rm ${same},mode=host --publish-add ${same}`),
   };
 }
@@ -72,8 +74,8 @@ function onUpdate(line: Line, service: Service): Remark | undefined {
   const monitor = (Spec.UpdateConfig?.Monitor ?? 5e9) / 1e9;
   return {
     text:
-      `${Spec.Name} has no health check: a new task counts as good once it runs. If it runs but does not ` +
-      `answer, all ${replicas} are replaced all the same, as only an exit within ${monitor} s stops it.`,
+      `${Spec.Name} has no health check, so a new task counts as successful once it is running. Even if it doesn't ` +
+      `respond, all ${replicas} tasks are replaced. Only an exit within ${monitor} s stops the update.`,
     command: updating(line, service, '--health-cmd "curl -f localhost || exit 1"'),
   };
 }

@@ -1,4 +1,4 @@
-/** Remarks on who is in which swarm: a second one made by mistake, joining twice, asking somebody who cannot know. */
+/** Tips about swarm membership: an accidental second swarm, joining twice, asking a worker, and lost quorum. */
 import { majorityOf, managersOf } from '../state/sides';
 import { swarmsOf, type Swarm } from '../state/swarms';
 import { joinNames, plural } from '../state/words';
@@ -12,7 +12,7 @@ export const onInit: Rule = ({ node, group, verb, words }, { screens, before }) 
   if (other) return onTwoSwarms(node, other, screens);
   if (!isMember(before[node])) return undefined;
   return {
-    text: `${node} is in a swarm already. What another machine types to join it, a manager tells:`,
+    text: `${node} is already in a swarm. To get the join command for another node, ask a manager:`,
     command: { node: own?.leader ?? node, text: 'docker swarm join-token worker' },
   };
 };
@@ -20,7 +20,7 @@ export const onInit: Rule = ({ node, group, verb, words }, { screens, before }) 
 function onTwoSwarms(node: string, other: Swarm, screens: Screens): Remark {
   const first = other.leader!;
   return {
-    text: `${node} and ${first} are two swarms now, each with a leader of its own. To bring ${node} into that of ${first}:`,
+    text: `${node} and ${first} are now two separate swarms, each with its own leader. To move ${node} into ${first}'s swarm:`,
     command: joining(node, first, screens),
   };
 }
@@ -33,7 +33,7 @@ function joining(node: string, leader: string, screens: Screens) {
 export const onJoiningTwice: Rule = ({ node, text, group, verb, words }, { screens, before }) => {
   if (group !== 'swarm' || verb !== 'join' || !isMember(before[node]) || !isMember(screens[node]))
     return undefined;
-  // "leave && join" does what has to be done.
+  // "leave && join" is already the right fix.
   if (text.includes('swarm leave')) return undefined;
   const swarms = swarmsOf(screens);
   const own = swarms.find(({ names }) => names.includes(node));
@@ -42,19 +42,19 @@ export const onJoiningTwice: Rule = ({ node, text, group, verb, words }, { scree
   );
   if (asked?.leader !== undefined && asked !== own) {
     return {
-      text: `${node} has a swarm of its own, and a machine is in one at a time. It has to leave that first:`,
+      text: `${node} is already in another swarm, and a node can only be in one. It must leave that swarm first:`,
       command: joining(node, asked.leader, screens),
     };
   }
   const out = Object.keys(screens).find((name) => !isMember(screens[name]));
-  const next = out === undefined ? '' : ` ${out} is not yet.`;
+  const next = out === undefined ? '' : ` ${out} hasn't joined yet.`;
   return {
-    text: `${node} is in this swarm already.${next} Who belongs to it:`,
+    text: `${node} is already in this swarm.${next} To list its nodes:`,
     command: { node: own?.leader ?? node, text: 'docker node ls' },
   };
 };
 
-/** What is answered by managers alone. */
+/** Whether only a manager can handle the command. */
 function asksManager({ group, verb, words }: Line): boolean {
   if (group === 'swarm') return /^(join-token|update|ca|unlock-key)$/.test(verb);
   if (group === 'network') return verb === 'create' && words.includes('overlay');
@@ -70,22 +70,22 @@ export const onAskingWorker: Rule = (line, { screens }) => {
   if (own?.leader === undefined) {
     if (own) return undefined;
     return {
-      text: `${node} is in no swarm, and there is none yet. This makes one:`,
+      text: `${node} is not in a swarm, and none exists yet. To create one:`,
       command: { node, text: 'docker swarm init --advertise-addr eth0' },
     };
   }
   const why = isMember(screens[node])
-    ? `${node} is a worker: it runs tasks, and does not know the swarm`
-    : `${node} is in no swarm`;
+    ? `${node} is a worker, and only managers can view or change the swarm`
+    : `${node} is not in a swarm`;
   return {
-    text: `${why}. Ask ${own.leader}, which leads it:`,
+    text: `${why}. Run this on the leader, ${own.leader}:`,
     command: { node: own.leader, text },
   };
 };
 
 const FORCED = 'docker swarm init --force-new-cluster --advertise-addr eth0';
 
-/** A line that waits for managers who are not there. */
+/** A command that needs a quorum while too few managers are up. */
 export const onNoMajority: Rule = (line, { screens }) => {
   const { node } = line;
   if (!asksManager(line)) return undefined;
@@ -98,15 +98,15 @@ export const onNoMajority: Rule = (line, { screens }) => {
   if (members.length < 2 || up.length >= needed) return undefined;
   const off = members.find((name) => screens[name]?.power === 'off');
   const text =
-    `Of ${plural(members.length, 'manager')} ${needed} have to agree, and only ${joinNames(up)} ` +
-    `${up.length === 1 ? 'runs' : 'run'}: nobody can change the swarm.`;
+    `A quorum is ${needed} of ${plural(members.length, 'manager')}, but only ${joinNames(up)} ` +
+    `${up.length === 1 ? 'is' : 'are'} running, so the swarm can't be changed.`;
   if (off !== undefined)
     return {
-      text: `${text} It goes on once ${off} is back:`,
+      text: `${text} It recovers when ${off} is back:`,
       command: { node: asked.screen.name, text: `chaos start ${off}` },
     };
   return {
-    text: `${text} Those who have left do not come back, so ${up[0]} begins anew with what it knows:`,
+    text: `${text} Managers that left won't return, so force a new cluster from ${up[0]}'s state:`,
     command: { node: up[0]!, text: FORCED },
   };
 };
@@ -120,14 +120,14 @@ export const onManagers: Rule = ({ group, verb }, { screens }) => {
   if (!isOne || !leader || count === 0 || count % 2 === 1) return undefined;
   const majority = majorityOf(count);
   const spare = count - majority;
-  const may = spare === 0 ? 'none may be lost' : `${spare} may be lost`;
+  const tolerated = spare === 0 ? 'no failures' : plural(spare, 'failure');
   const worker = leader.screen.cluster?.nodes.find(
     ({ Spec, Status }) => Spec.Role === 'worker' && Status.State === 'ready',
   );
   return {
     text:
-      `${count} managers: a majority is ${majority}, so ${may}, no more than with ${count - 1}. ` +
-      `With ${count + 1} it would be ${spare + 1}${worker ? ':' : '.'}`,
+      `With ${count} managers the quorum is ${majority}, so the swarm tolerates ${tolerated}, the same as with ${count - 1}. ` +
+      `With ${count + 1} it would tolerate ${spare + 1}${worker ? ':' : '.'}`,
     command: worker && {
       node: leader.screen.name,
       text: `docker node promote ${worker.Description.Hostname}`,
@@ -143,15 +143,15 @@ export const onLeaving: Rule = ({ node, group, verb }, { screens }: Known) => {
   const members = counting.raft.members.length;
   const needed = majorityOf(members);
   const left = others.filter(({ screen }) => screen.power === 'on').length;
-  const counts = `${node} has left, but still counts as a manager: of ${members} it takes ${needed}, and `;
+  const counts = `${node} has left, but still counts as a manager. A quorum is ${needed} of ${members}, and `;
   if (left < needed) {
     return {
-      text: `${counts}only ${left} run: nobody can change the swarm. ${counting.screen.name} can begin anew with what it knows:`,
+      text: `${counts}with only ${left} running, the swarm can't be changed. Force a new cluster from ${counting.screen.name}'s state:`,
       command: { node: counting.screen.name, text: FORCED },
     };
   }
   return {
-    text: `${counts}${left} are left. Demoted first, it would not count any more:`,
+    text: `${counts}${left} remain. Demote it so that it no longer counts:`,
     command: { node: counting.screen.name, text: `docker node demote ${node}` },
   };
 };

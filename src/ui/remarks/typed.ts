@@ -1,11 +1,11 @@
-/** Remarks on words that no machine understands: copied with their brackets, left out, or mistyped. */
+/** Tips about commands that aren't understood: copied placeholders, a missing `docker`, and typos. */
 import { nearest } from '../../labs';
 import { containerName } from '../state/words';
 import { swarmsOf } from '../state/swarms';
 import { DOCKER_WORDS } from './docker-words';
 import { withWord, type Rule, type Known, type Line, type Remark } from './line';
 
-/** `<token>`, `{worker-token}`, `[SERVICE]`: not `{{.Name}}`, and not `<file` of a shell. */
+/** Matches `<token>`, `{worker-token}` and `[SERVICE]`, but not `{{.Name}}` or the redirection `<file`. */
 const PLACE = /^(?:.*=)?(<[a-z][\w -]*>|\{[a-z][\w -]*\}|\[[a-z][\w -]*\])(?::\d+)?$/i;
 
 export const onPlaceholder: Rule = (line, known) => {
@@ -15,10 +15,10 @@ export const onPlaceholder: Rule = (line, known) => {
   const place = PLACE.exec(word)![1]!;
   if (line.group === 'swarm' && line.verb === 'join') return onToken(line, place, known);
   const example = exampleOf(place, line, known);
-  const holds = `${place} holds the place of something of yours`;
-  if (example === undefined) return { text: `${holds}: type that instead, without the brackets.` };
+  const intro = `${place} is a placeholder. Replace it with your own value`;
+  if (example === undefined) return { text: `${intro}, without the brackets.` };
   return {
-    text: `${holds}, ${example} for example:`,
+    text: `${intro}, such as ${example}:`,
     command: withWord(line, word, word.replace(place, example)),
   };
 };
@@ -28,14 +28,14 @@ function onToken({ node, words }: Line, place: string, { screens }: Known): Rema
   if (leader === undefined) {
     const other = Object.keys(screens).find((name) => name !== node) ?? node;
     return {
-      text: `${place} holds the place of a token, which a swarm gives out. There is none yet:`,
+      text: `${place} is a placeholder for a join token. Create a swarm first to get one:`,
       command: { node: other, text: 'docker swarm init --advertise-addr eth0' },
     };
   }
   const role = words.some((word) => /manager/i.test(word)) ? 'manager' : 'worker';
   const address = `${screens[leader]!.address}:2377`;
   return {
-    text: `${place} holds the place of the token that ${leader} gives out. This is the whole line:`,
+    text: `${place} is a placeholder for the join token that ${leader} issues. Here is the full command:`,
     command: { node, text: `docker swarm join --token {${role}-token} ${address}`, of: leader },
   };
 }
@@ -49,7 +49,7 @@ function exampleOf(place: string, { node, group }: Line, { before }: Known): str
   return containerName(before[node]?.containers[0]?.Names[0]) || undefined;
 }
 
-/** Of those that are no programs of their own, nor words of a shell. */
+/** Subcommands that are not also programs or shell builtins. */
 const ALONE = new Set(['run', 'pull', 'push', 'images', 'rmi']);
 
 export const withoutDocker: Rule = (line) => {
@@ -58,7 +58,7 @@ export const withoutDocker: Rule = (line) => {
   const isMeant = first === 'images' || (ALONE.has(first) && second !== '');
   if (!verbs?.includes(second) && !isMeant) return undefined;
   return {
-    text: `\`${first}\` is no program, but a word of \`docker\`:`,
+    text: `\`${first}\` is a subcommand of \`docker\`, not a program:`,
     command: withWord(line, first, `docker ${first}`),
   };
 };
@@ -67,19 +67,19 @@ export const onCapital: Rule = (line) => {
   const [first = ''] = line.words;
   if (first === 'docker' || first.toLowerCase() !== 'docker') return undefined;
   return {
-    text: 'Capitals count, and `docker` has none:',
+    text: 'Commands are case-sensitive, and `docker` is all lowercase:',
     command: withWord(line, first, 'docker'),
   };
 };
 
-/** `[node1] ~ # `, and the `$ ` or `# ` of manuals; behind a `#` the shell reads nothing, and says nothing. */
+/** `[node1] ~ # `, or the `$ ` or `# ` in documentation. The shell silently treats a line after `#` as a comment. */
 const PROMPT = /^(?:\[\w+\] *~ *[#$] *|[#$] *(?=docker ))(\S.*)$/;
 
 export const onPrompt: Rule = ({ node, text }) => {
   const command = PROMPT.exec(text)?.[1];
   if (command === undefined) return undefined;
   return {
-    text: 'The sign at the beginning is the prompt: the terminal writes it, and you type what follows:',
+    text: 'The start of that line is the prompt, which the terminal prints. Type only what follows it:',
     command: { node, text: command },
   };
 };
@@ -91,17 +91,17 @@ export const onUnknownWord: Rule = (line, { lesson }) => {
   const [, head = '', flag] = /^(\w+)(--?\w.*)$/.exec(verb) ?? [];
   if (known.includes(head))
     return {
-      text: `A blank is missing between ${head} and ${flag}:`,
+      text: `A space is missing between ${head} and ${flag}:`,
       command: withWord(line, verb, `${head} ${flag}`),
     };
-  // Of two that are as near, the step's own.
+  // On a tie, prefer the word in the step's command.
   const asked = lesson?.shown.flatMap((text) => text.split(' ')) ?? [];
   const likely = [...asked.filter((word) => known.includes(word)), ...known];
   const meant = nearest(verb.toLowerCase(), likely);
   if (meant === undefined) return undefined;
   const whole = `docker${group === '' ? '' : ` ${group}`}`;
   return {
-    text: `\`${whole}\` has no ${verb}, but ${meant}:`,
+    text: `\`${whole}\` has no command ${verb}. Did you mean ${meant}?`,
     command: withWord(line, verb, meant),
   };
 };

@@ -12,13 +12,13 @@ const typed = (text: string): RunPiece['inputs'] =>
     },
   }));
 
-test('the last line goes with all its letters, and those of a line that had begun', () => {
+test('drops the last command and any partly typed line', () => {
   expect(beforeLastLine(typed('ls\rps\r'), true)).toEqual({ stay: 3, at: 40 });
   expect(beforeLastLine(typed('ls\rps\rx'), true)).toEqual({ stay: 3, at: 40 });
   expect(beforeLastLine(typed('ls\r'), true)).toEqual({ stay: 0, at: 10 });
 });
 
-test('a line that was not kept yet takes only its letters along', () => {
+test('drops only the keystrokes of a command whose Return was not saved', () => {
   expect(beforeLastLine(typed('ls\rps'), false)).toEqual({ stay: 3, at: 40 });
   expect(beforeLastLine(typed('ls\r'), false)).toEqual({ stay: 3, at: undefined });
   expect(beforeLastLine([], true)).toEqual({ stay: 0, at: undefined });

@@ -41,7 +41,7 @@ const piece = (from: number, inputs: RunPiece['inputs'], lines: RunPiece['lines'
 const idsOf = async (runStore: RunStore, id: string) =>
   (await runStore.read(id))?.piece.inputs.map((input) => input.id);
 
-test('pieces come back as one run, with the lines that were typed', async () => {
+test('pieces are read back as one run, with its commands', async () => {
   const runStore = await emptyRunStore();
   await runStore.write(run('r'), piece(0, [typed(1), typed(2)]));
   await runStore.write(run('r'), piece(2, [typed(3)], [[2, 'docker ps']]));
@@ -56,7 +56,7 @@ test('pieces come back as one run, with the lines that were typed', async () => 
   expect(whole?.kept.at).toBe(50);
 });
 
-test('another way taken in the past replaces what had followed', async () => {
+test('a new branch replaces the inputs after the fork', async () => {
   const runStore = await emptyRunStore();
   await runStore.write(run('r'), piece(0, [typed(1), typed(2), typed(3)]));
   await runStore.write(run('r'), piece(3, [typed(4)], [[4, 'ls']]));
@@ -69,7 +69,7 @@ test('another way taken in the past replaces what had followed', async () => {
   expect(await idsOf(runStore, 'r')).toEqual([7]);
 });
 
-test('large contents are kept once, and go with the last run that has them', async () => {
+test('large contents are stored once, and deleted with the last run that uses them', async () => {
   const runStore = await emptyRunStore();
   const archive = new Uint8Array(100_000).fill(7);
   const small = new Uint8Array(5).fill(1);
@@ -86,7 +86,7 @@ test('large contents are kept once, and go with the last run that has them', asy
   expect((await runStore.read('c'))?.piece.inputs).toEqual([]);
 });
 
-test('a page that is not the owner any more writes nothing', async () => {
+test('a page that no longer owns the run writes nothing', async () => {
   const runStore = await emptyRunStore();
   await runStore.write(run('r'), piece(0, [typed(1)]));
   await runStore.change('r', { owner: 'tab 2' });
@@ -95,7 +95,7 @@ test('a page that is not the owner any more writes nothing', async () => {
   expect(await idsOf(runStore, 'r')).toEqual([1, 2]);
 });
 
-test('nothing is added to a run that was thrown away', async () => {
+test('nothing is appended to a deleted run', async () => {
   const runStore = await emptyRunStore();
   await expect(runStore.write(run('r'))).rejects.toThrow(ThrownAway);
   await runStore.write(run('r'), piece(0, [typed(1)]));

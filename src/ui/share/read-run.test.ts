@@ -7,14 +7,14 @@ import { addressOf, type SharedRun } from './run-link';
 const saved = new URL('../../../e2e/golden/752ef0b/', import.meta.url);
 const link = readFileSync(new URL('07-back-in-time/link.txt', saved), 'utf8').trim();
 
-test('a run is found in its link, in a message with the link, and as it is', () => {
+test('reads a run from a link, a message with a link, or JSON', () => {
   const shared = readRun(link) as SharedRun;
   expect(parseRun(shared.run)?.inputs.length).toBeGreaterThan(10);
   expect(readRun(`Look at this: ${link}\nWhy?`)).toEqual(shared);
   expect(readRun(`${shared.run}\n`)).toEqual({ run: shared.run, lines: [] });
 });
 
-test('a link that a mail program has broken or wrapped is whole again', () => {
+test('repairs a link that an email client has wrapped', () => {
   const shared = readRun(link);
   for (const end of ['\n', '\r\n', '=\r\n', '\n> ']) {
     const broken = link.replace(/.{76}/g, (line) => line + end);
@@ -29,13 +29,13 @@ test('a file with two drops of 25 MB, as 332bc3f9 wrote it, opens', () => {
   expect((shared as SharedRun).run?.length).toBeGreaterThan(64_000_000);
 }, 60_000);
 
-test('lines of a way that was left are not told of other inputs', () => {
+test('commands from an abandoned branch are not attached to other inputs', () => {
   const { run, lines } = readRun(link) as SharedRun;
   const left = [...lines, [99_999, 'docker ps'] as const];
   expect(readRun(addressOf('http://x/', { run, lines: left }))).toEqual({ run, lines });
 });
 
-test('each thing that can be wrong with it has a sentence of its own', () => {
+test('each kind of damage has its own error message', () => {
   const begin = link.indexOf('#run=') + 5;
   const step = Math.ceil((link.length - begin) / 50);
   for (let end = begin; end < link.length - 4; end += step)
@@ -51,7 +51,7 @@ test('each thing that can be wrong with it has a sentence of its own', () => {
     expect(readRun(text), text).toContain('No run found');
 });
 
-test('names of machines that would lead elsewhere are no names', () => {
+test('rejects simulator build names that are not plain names', () => {
   const { run } = readRun(link) as SharedRun;
   const named = (machines: unknown) => parseRun(JSON.stringify({ ...JSON.parse(run), machines }));
   expect(named('752ef0b')?.machines).toBe('752ef0b');

@@ -13,7 +13,7 @@ const typing = (id: number, data: string): OutsideInput => ({
   },
 });
 
-test('a run comes out of the address as it went in, at a few bytes a key', () => {
+test('a run survives a round trip through a link, at a few bytes per key', () => {
   const line = 'docker service create --name web --replicas 3 nginx\r';
   const inputs = [...line.repeat(20)].map((key, i) => typing(i + 1, key));
   const run = serialiseRun({ version: 1, scenario: DEFAULT_SCENARIO, inputs, until: 10 ** 9 });
@@ -24,7 +24,7 @@ test('a run comes out of the address as it went in, at a few bytes a key', () =>
   expect(back.lines).toEqual([[52, line.trim()]]);
 });
 
-test('no damaged address passes for a run', () => {
+test('rejects damaged links', () => {
   const run = serialiseRun({
     version: 1,
     scenario: DEFAULT_SCENARIO,

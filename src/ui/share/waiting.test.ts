@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { beginWatch, lookAgain, repetitionWords, type Look, type Waiting } from './waiting';
 
-/** What the page says at each of these looks. */
+/** The notice at each of these polls. */
 function told(looks: readonly Partial<Look>[]): Waiting['for'][] {
   let watch = beginWatch(0);
   return looks.map((look, i) => {
@@ -21,30 +21,30 @@ const times = <T>(count: number, look: T): T[] => Array.from({ length: count }, 
 const kinds = (looks: readonly Partial<Look>[]) => [...new Set(told(looks))];
 const silent = (heardMs: number) => ({ heardMs });
 
-test('a start is a start, however long it takes', () => {
+test('a slow start is never reported as a stall', () => {
   const start = { ready: false, heardMs: 0 };
   expect(told([start, start, start])).toEqual(['nothing', 'nothing', 'the start']);
   expect(kinds([...times(60, start), ...times(5, {})])).toEqual(['nothing', 'the start']);
 });
 
-test('a silent cluster is at a long computation', () => {
+test('a silent cluster is reported as a long computation', () => {
   const looks = [{}, ...times(13, silent(900)), {}];
   expect(told(looks).slice(-3)).toEqual(['nothing', 'a computation', 'nothing']);
 });
 
-test('who started slowly is given more time', () => {
+test('a slow start raises the stall threshold', () => {
   const start = times(10, { ready: false, heardMs: 0 });
   expect(kinds([...start, {}, ...times(30, silent(10_900))])).not.toContain('a computation');
   expect(kinds([...start, {}, ...times(40, silent(10_900))])).toContain('a computation');
 });
 
-test('a page that slept or could not look has heard nothing, which means nothing', () => {
+test('time when the page was asleep or blocked does not count', () => {
   const late = times(5, 0).map((_, i) => ({ nowMs: 1000 + (i + 1) * 9000, heardMs: 900 }));
   expect(kinds([{}, ...late])).toEqual(['nothing']);
   expect(kinds([{}, ...times(60, { heardMs: 900, rests: true })])).toEqual(['nothing']);
 });
 
-test('a repetition tells how far it is, and has its patience', () => {
+test('a replay reports its progress and has a higher threshold', () => {
   const repeats = { at: 9_400_000, until: 26_000_000 };
   expect(told(times(3, { repeats }))).toEqual(['nothing', 'nothing', 'a repetition']);
   expect(kinds([{}, ...times(60, { heardMs: 900, repeats })])).not.toContain('a computation');

@@ -7,12 +7,12 @@ import { momentIn } from '../share/moment';
 import { failureMoments } from './failure-moments';
 import { labMoments } from './lab-moments';
 
-test('the moments of a lab do all of its solution, in its order', () => {
+test('the moments of a lab run its whole solution in order', () => {
   for (const lab of allLabs())
     expect(labMoments(lab, 0).flatMap(({ does }) => does)).toEqual(solutionOf(lab));
 });
 
-test('a prediction is put to the room before its command answers it', () => {
+test('a prediction is shown before the command that answers it', () => {
   const lab = allLabs().find(({ id }) => id === '01-first-container')!;
   const [, asked, answered] = labMoments(lab, 2);
   expect(asked).toMatchObject({ does: [], lines: [{}, { choices: ['yes', 'no'], right: [] }] });
@@ -22,7 +22,7 @@ test('a prediction is put to the room before its command answers it', () => {
   ]);
 });
 
-test('a failure begins where its swarm is made, and stops before each deed', () => {
+test('a failure scenario starts after its setup, and pauses before each action', () => {
   const demo = DEMO_GROUPS[0]![1].find(({ name }) => name === 'leader-crash')!;
   const typed = (text: string, until = ''): DemoLine => ({ kind: 'typed', node: '', text, until });
   const parts = [
@@ -40,7 +40,7 @@ test('a failure begins where its swarm is made, and stops before each deed', () 
   expect(moments[1]!.to).toBe(8999);
 });
 
-test('a link with a moment that is none opens its run alone', () => {
+test('a link with an invalid moment opens just the run', () => {
   const moment = { from: 1, to: 2, view: 'raft', terminal: '', caption: 'Look' };
   expect(momentIn(moment)).toEqual(moment);
   for (const wrong of [{ from: -1 }, { to: 0 }, { to: 1e15 }, { caption: {} }, { from: '1' }])

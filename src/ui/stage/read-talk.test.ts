@@ -38,11 +38,11 @@ test('slides, clusters and their moments', () => {
       { caption: 'Somebody else leads', commands: '' },
     ],
   });
-  // Lines of other blocks part no slides.
+  // A --- line inside another block doesn't separate slides.
   expect(rest).toContain('---\na: 1');
 });
 
-test('a text without an end of its block, and an empty one', () => {
+test('an unclosed block, and an empty text', () => {
   expect(readTalk('').slides).toEqual([]);
   expect(readTalk('```cluster\ndocker ps').slides).toEqual([['```cluster\ndocker ps']]);
 });
@@ -70,7 +70,7 @@ test.each([
   expect(readTalk(text)).toEqual(readTalk(TALK));
 });
 
-test('front matter of Marp and Slidev is no slide', () => {
+test('Marp and Slidev front matter is not a slide', () => {
   const top =
     '\n---\n# a comment\nmarp: true\ntitle: "My: talk"\nstyle: |\n  h1 { color: red }\n---\n';
   const text = `${top}# One\n\n---\nlayout: center\n---\n\nTwo\n\n---\nQuestion: why?\n\n---\nEnd`;

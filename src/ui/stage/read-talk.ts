@@ -86,7 +86,7 @@ export function readTalk(source: string): Talk {
 const KEY = /^([a-z_][\w-]*) *:(?:\s([^]*))?$/i;
 
 /**
- * Blanks the front matter (Marp, Slidev) below the line `---` at `mark`, and returns its title. Further down than
+ * Removes the front matter (Marp, Slidev) below the line `---` at `mark`, and returns its title. Further down than
  * the top, a slide such as "Question: why?" is more likely, so there the names are lowercase and follow at once.
  */
 function takeFrontMatter(lines: string[], mark: number, isTop: boolean, problems: Problems) {

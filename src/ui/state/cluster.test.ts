@@ -3,7 +3,7 @@ import { optionsFromAddress } from './cluster';
 
 vi.stubGlobal('document', { documentElement: { dataset: {} } });
 
-test('an address asks for machines, and for their version of Docker', () => {
+test('the URL sets the number of nodes and the Docker version', () => {
   const asked = optionsFromAddress('?nodes=5&seed=7&engine=28&host=inline');
   expect(asked).toEqual({ nodes: 5, seed: 7, engineVersion: '28.5.2', kind: 'inline' });
   expect(optionsFromAddress('?engine=27.3').engineVersion).toBe('27.3');

@@ -1,6 +1,6 @@
 /**
- * The one cluster that this page shows, made before anything is drawn: its workers load while React does.
- * Nothing heavier than the stores may be imported here.
+ * The page's cluster. It is created before the first render, so that its workers load in parallel with React. Import
+ * nothing heavier than the stores here.
  */
 import { LAB_CATALOGUE, type LabEntry } from '../../labs';
 import { versionNamed } from '../../api/versions';
@@ -16,7 +16,7 @@ const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'gossip', 'eve
 let current: ClusterHost | undefined;
 let starting: Promise<void> | undefined;
 
-/** Until a run can be loaded. Rejects if the cluster did not start, which the page tells by itself. */
+/** Resolves when a run can be loaded. Rejects if the cluster fails to start, which the page reports itself. */
 export const hostStarted = () => starting;
 
 /** The cluster, once `startSession` has made it. */
@@ -25,11 +25,11 @@ export function host(): ClusterHost {
   return current;
 }
 
-/** What an address may ask for: `?nodes=5&seed=7&engine=28&host=inline`; real engines only where a backend is. */
+/** URL options: `?nodes=5&seed=7&engine=28&host=inline`. Real engines need a backend. */
 export interface SessionOptions {
   readonly nodes: number;
   readonly seed: number;
-  /** Version of Docker; the usual one if not said. */
+  /** The Docker version, if not the default. */
   readonly engineVersion?: string;
   readonly kind: HostKind | 'real';
 }
@@ -56,7 +56,7 @@ export function optionsFromAddress(search: string): SessionOptions {
   };
 }
 
-/** The lab is the one of the last visit where the address names none. */
+/** Falls back to the lab from the last visit if the URL names none. */
 function labOf(asked: string | null): LabEntry | undefined {
   const entry = (id: string | null) => LAB_CATALOGUE.find((each) => each.id === id);
   try {
@@ -67,7 +67,7 @@ function labOf(asked: string | null): LabEntry | undefined {
   }
 }
 
-/** With no more than these, workers of their own only make machines load one after the other. */
+/** With this few cores, one worker per node only makes the nodes load one after another. */
 const FEW_PROCESSORS = 2;
 
 function processors(): number {
@@ -85,7 +85,7 @@ function makeHost(options: SessionOptions, awaitsRun: boolean): ClusterHost {
   return createRealHost(address, nodes, backendKind() ?? 'rooms');
 }
 
-/** The cluster as one that is simulated can be used; only where `currentMode` says that it is. */
+/** The simulator's extended interface. Use it only when `currentMode` is 'simulated'. */
 export function simulated(): SimulatedHost {
   return host() as SimulatedHost;
 }
@@ -95,14 +95,14 @@ export function currentMode(): Mode {
   return host().can.pacing ? 'simulated' : 'real';
 }
 
-/** `nodes`: the machines of a run that is going to be loaded, which then start with it. */
+/** `nodes`: the node count of a run that is about to be loaded. The nodes wait for that run. */
 export async function startSession(options: SessionOptions, nodes?: number): Promise<void> {
   const made = makeHost(options, nodes !== undefined);
   current = made;
-  // Their terminals open at once; what stands on them comes with the first screens.
+  // Show the nodes' terminals immediately. Their state arrives with the first update.
   if (made.can.own) useCluster.setState({ nodes: firstNodes(nodes ?? options.nodes) });
   made.subscribe((update) => {
-    contained('The picture of the cluster', undefined, () => applyUpdate(update));
+    contained('The cluster view', undefined, () => applyUpdate(update));
   }, PAGE_TOPICS);
   made.onFailure(applyFailure);
   made.onNotice(applyNotice);

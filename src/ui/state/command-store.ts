@@ -1,6 +1,6 @@
 /**
- * What the learner has done, as lines: commands typed in terminals, chaos by mouse, machines added. Each
- * has the id of the input that carried it, so that everything it caused can be told from the rest.
+ * The user's actions: typed commands, faults injected by mouse, and added nodes. Each has the ID of its input, so
+ * that its effects can be traced.
  */
 import { create } from 'zustand';
 import type { NodeScreen } from '../../api';
@@ -8,19 +8,19 @@ import type { LoggedInput } from '../../host';
 import { changesSomething } from './telling';
 
 export interface CommandRecord {
-  /** The input's id; messages, log entries and events that it led to carry it as their cause. */
+  /** The input's ID. The messages, log entries and events that result from it carry it as their cause. */
   readonly id: number;
   /** Virtual time. */
   readonly at: number;
   /** Wall time (performance.now), for the trail that fades. */
   readonly wallAt: number;
-  /** Machine it was typed on; '' for the network and for what the mouse did. */
+  /** The node it was typed on, or '' for network and mouse actions. */
   readonly node: string;
   readonly text: string;
   readonly did: 'type' | 'chaos' | 'room';
-  /** Whether it changed something or sent a request, rather than looked. */
+  /** Whether it changed something or sent a request, as opposed to only reading. */
   readonly changes: boolean;
-  /** Command that asked for the ready-made failure of which this is a step. */
+  /** For a step of a failure scenario: the command that started the scenario. */
   readonly by: number | undefined;
 }
 
@@ -28,7 +28,7 @@ export const COMMANDS_KEPT = 200;
 
 interface CommandState {
   readonly commands: readonly CommandRecord[];
-  /** Machine whose last Return went to a program that is no shell. */
+  /** The node whose last Return went to a program other than a shell. */
   readonly unread: string | undefined;
 }
 
@@ -36,27 +36,27 @@ export const useCommands = create<CommandState>(() => ({ commands: [], unread: u
 
 type Screens = Readonly<Record<string, NodeScreen>>;
 
-/** How the machines stood when the last lines were typed, by the lines' ids. */
+/** The screens at the time of each recent command, by command ID. */
 const before = new Map<number, Screens>();
 const KEEP_BEFORE = 8;
 
 export const screensBefore = (id: number): Screens => before.get(id) ?? {};
 
-/** Lines whose Return key is on its way, by machine. */
+/** Commands whose Return key the cluster hasn't reported yet, by node. */
 const pending = new Map<string, string[]>();
 
-/** What was typed with each input that carried a Return: where the run repeats, so do the lines. */
+/** The command for each input with a Return. A replay reuses them. */
 let lines = new Map<number, string>();
 
 export const typedLines = (): ReadonlyMap<number, string> => lines;
 
-/** The lines of a run that another page has made. */
+/** Sets the commands of a run that was saved by another page. */
 export function knowLines(known: Iterable<readonly [number, string]>): void {
   lines = new Map(known);
   useCommands.setState({ commands: [] });
 }
 
-/** Nothing from that instant on has happened yet; the host tells the inputs of the instant itself again. */
+/** Drops the commands from `at` on. The host reports the inputs at `at` itself again. */
 export function rewindCommands(at: number): void {
   useCommands.setState(({ commands }) => ({ commands: commands.filter((c) => c.at < at) }));
 }
@@ -64,19 +64,19 @@ export function rewindCommands(at: number): void {
 let typed = 0;
 const lineListeners = new Set<() => void>();
 
-/** Tells of each line as soon as it is on its way to its machine. */
+/** Calls the listener as soon as a command is sent to its node. */
 export function followLines(listener: () => void): () => void {
   lineListeners.add(listener);
   return () => lineListeners.delete(listener);
 }
 
-/** Of that machine, in their order: those that the cluster has not told of yet. */
+/** A node's commands that the cluster hasn't reported yet, in order. */
 export const pendingLines = (node: string): readonly string[] => pending.get(node) ?? [];
 
 /** How many lines have been typed on this page. */
 export const linesTyped = () => typed;
 
-/** The learner pressed Return on this line; undefined if it was typed to a program and not to a shell. */
+/** Records a Return. `line` is undefined if it was typed to a program rather than a shell. */
 export function noteLine(node: string, line: string | undefined): void {
   typed++;
   const lines = pending.get(node) ?? [];
@@ -89,10 +89,10 @@ export function noteLine(node: string, line: string | undefined): void {
 
 let newest = 0;
 
-/** Id of the last input that the cluster has told of, a single letter too. */
+/** The ID of the last input that the cluster has reported, even a single keystroke. */
 export const newestInput = () => newest;
 
-/** Reads the log of inputs; those that are whole commands become records. `screens` are those before them. */
+/** Turns complete commands in the input log into records. `screens` is the state before them. */
 export function noteInputs(inputs: readonly LoggedInput[], screens: Screens): void {
   newest = inputs.at(-1)?.id ?? newest;
   const found: CommandRecord[] = [];
@@ -100,7 +100,7 @@ export function noteInputs(inputs: readonly LoggedInput[], screens: Screens): vo
   for (const input of inputs) {
     const { id, at, node, kind, label, by } = input;
     if (known.has(id)) continue;
-    // What a ready-made failure types is whole lines.
+    // A failure scenario types whole lines.
     const text = by === undefined ? (lines.get(id) ?? textOf(input)) : label;
     if (kind === 'keys' || kind === 'return') lines.set(id, text);
     if (text === '') continue;
@@ -118,11 +118,11 @@ export function noteInputs(inputs: readonly LoggedInput[], screens: Screens): vo
 
 function textOf({ node, kind, label }: LoggedInput): string {
   if (kind === 'chaos' || kind === 'room') return label;
-  // A pasted text may hold several Returns, and has one line noted for all of them.
+  // Pasted text may contain several Returns, but is recorded as one line.
   return kind === 'return' ? (pending.get(node)?.shift() ?? '').trim() : '';
 }
 
-/** The last thing the learner did that changed something: what the page explains. */
+/** The user's last action that changed something. The page explains its effects. */
 export function lastChange(
   commands: readonly CommandRecord[] = useCommands.getState().commands,
 ): CommandRecord | undefined {

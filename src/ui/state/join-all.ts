@@ -1,14 +1,14 @@
-/** One swarm of all machines in the room, through the Engine API: three managers, the others workers. */
+/** Joins all nodes into one swarm through the Engine API: three managers, and the rest workers. */
 import { jsonRequest } from '../../api';
 import { host } from './cluster';
 import { useCluster } from './cluster-store';
 import { showError } from './page-store';
 import { leaderName } from './session';
 
-/** Tolerates the loss of one; more only make each write wait for more. */
+/** Three managers tolerate one failure. More would only slow down writes. */
 const MANAGERS = 3;
 const LISTEN = '0.0.0.0:2377';
-/** So many workers join at a time: all at once they would only time out behind each other. */
+/** Workers join in batches, because joining all at once would cause timeouts. */
 const AT_ONCE = 20;
 
 const isOut = (name: string) => {
@@ -16,7 +16,7 @@ const isOut = (name: string) => {
   return screen?.power === 'on' && screen.info?.Swarm.LocalNodeState === 'inactive';
 };
 
-/** Whether there is something to join. */
+/** Whether any node can still join. */
 export function canJoinAll(): boolean {
   const { nodes } = useCluster.getState();
   return nodes.length > 1 && nodes.some(({ name }) => isOut(name));
@@ -62,7 +62,7 @@ async function join(): Promise<void> {
       Availability: 'active',
     });
   const managers = Object.values(screens).filter((s) => s.raft).length || 1;
-  // Each new manager changes what a majority is, so they come one by one.
+  // Each new manager changes the quorum, so they join one at a time.
   for (const node of out.splice(0, Math.max(0, MANAGERS - managers)))
     await enter(node, JoinTokens.Manager);
   while (out.length > 0)

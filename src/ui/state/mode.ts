@@ -1,4 +1,4 @@
-/** Whether the page shows simulated machines or real engines, and the way from one to the other. */
+/** The page's mode (simulated nodes or real engines) and switching between the two. */
 
 import type { RealBackend } from '../../host';
 
@@ -13,18 +13,18 @@ export function hasBackend(): boolean {
   return backendKind() !== undefined;
 }
 
-/** The page is a teacher's, whose class has real clusters. */
+/** Whether this is a teacher's page in real mode. */
 export function hasClass(): boolean {
   return document.documentElement.dataset['class'] === 'yes';
 }
 
-/** An address of the backend, about the cluster that this page shows: a teacher may look into another's. */
+/** A backend URL for this page's cluster, which for a teacher may be a student's. */
 export function aboutCluster(path: string): string {
   const other = new URLSearchParams(location.search).get('of');
   return other === null ? path : `${path}?of=${encodeURIComponent(other)}`;
 }
 
-/** The same page with the other kind of cluster; the lab's step is remembered. */
+/** Reloads the page in the other mode. The lab step is remembered. */
 export function changeMode(mode: Mode): void {
   const address = new URL(location.href);
   if (mode === 'real') address.searchParams.delete('host');

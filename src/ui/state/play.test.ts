@@ -9,7 +9,7 @@ const told = (cause: number, text: string) => ({
   record: { kind: 'demo', name: 'leader-crash', lines: said(text), state: 'running' } as const,
 });
 
-test('a play grows until another one begins', () => {
+test('a scenario collects lines until another one starts', () => {
   const first = playOf(undefined, [told(1, 'One'), told(1, 'Crash')]);
   expect(first?.parts).toHaveLength(2);
   expect(playOf(first, [told(2, 'Again')])?.parts).toEqual([{ at: 0, lines: said('Again') }]);
@@ -29,7 +29,7 @@ test('empty lines are left out, and tokens cut short', () => {
   expect(linesOf({ parts: [{ at: 0, lines }] })).toEqual([{ ...lines[1], text }]);
 });
 
-test('time may go back', () => {
+test('a rewind drops later lines', () => {
   const play = playOf(undefined, [told(1, 'One'), { ...told(1, 'Two'), at: 9 }]);
   expect(playUntil(play, 5)?.parts).toHaveLength(1);
   expect(playUntil(play, 0)).toBeUndefined();

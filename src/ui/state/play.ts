@@ -1,13 +1,13 @@
-/** The ready-made failure that plays, put together from what the cluster tells of it. */
+/** The running failure scenario, assembled from the cluster's events. */
 import type { DemoLine, DemoRecord } from '../../api';
 import type { XrayEvent } from '../../host';
 
 export interface Play {
   readonly name: string;
-  /** What was said, and when. */
+  /** Its output lines, with their times. */
   readonly parts: readonly { readonly at: number; readonly lines: readonly DemoLine[] }[];
   readonly state: DemoRecord['state'];
-  /** Input that asked for it. */
+  /** The input that started it. */
   readonly cause: number;
 }
 
@@ -22,14 +22,14 @@ export function playOf(before: Play | undefined, events: readonly XrayEvent[]): 
   return play;
 }
 
-/** What had played at an instant to which time has gone back. */
+/** The scenario as it was at `at`, after a rewind. */
 export function playUntil(play: Play | undefined, at: number): Play | undefined {
   const parts = play?.parts.filter((part) => part.at < at) ?? [];
   if (!play || parts.length === 0) return undefined;
   return parts.length === play.parts.length ? play : { ...play, parts, state: 'running' };
 }
 
-/** The lines of a play; empty ones are left out, and tokens cut short. */
+/** A scenario's nonempty lines, with join tokens shortened. */
 export function linesOf({ parts }: Pick<Play, 'parts'>): readonly DemoLine[] {
   return parts
     .flatMap(({ lines }) => lines)

@@ -1,7 +1,4 @@
-/**
- * Travels in time, as the page sees them: what is known of later instants, and the ways that were left
- * when somebody did something new in the past.
- */
+/** The page's side of seeking: known future events, and the branches abandoned by new input after a rewind. */
 import { create } from 'zustand';
 import { onTodaysMachines, type XrayEvent } from '../../host';
 import { writeRun } from '../share/write-run';
@@ -10,7 +7,7 @@ import { rewindCluster, useCluster } from './cluster-store';
 import { rewindCommands, typedLines, useCommands, type CommandRecord } from './command-store';
 import type { StoryEvent } from './story';
 
-/** What has been seen of instants that are still to come. */
+/** Events already seen that come after the current time. */
 export interface Later {
   readonly commands: readonly CommandRecord[];
   readonly xray: readonly XrayEvent[];
@@ -18,10 +15,10 @@ export interface Later {
   readonly story: readonly StoryEvent[];
 }
 
-/** A run as it had gone on. */
+/** An abandoned branch of the run. */
 export interface Branch {
   readonly run: string;
-  /** Where it was left, and how far it had come. */
+  /** The time of the fork. `until` is how far the branch had run. */
   readonly leftAt: number;
   readonly until: number;
   readonly later: Later;
@@ -33,15 +30,15 @@ const MAX_BRANCHES = 8;
 interface SeekState {
   readonly later: Later;
   readonly ways: readonly Branch[];
-  /** The run is being repeated up to somewhere; until it is there, nothing is heard of it. */
+  /** A replay is in progress. No updates arrive until it finishes. */
   readonly underway: boolean;
-  /** Where to, if that is not the end of the run. */
+  /** The replay's target, if it isn't the end of the run. */
   readonly target: number | undefined;
-  /** The machines are those of an earlier release, as the run needs them. */
+  /** The run uses the simulator build of an earlier release. */
   readonly isOlder: boolean;
-  /** A run that could not be opened, for want of its machines. */
+  /** A run that could not be opened because its simulator build is missing. */
   readonly homeless: Homeless | undefined;
-  /** Since when the repeated run has shown something else than the saved one. */
+  /** The time from which the replay's output differs from the saved run's. */
   readonly strayedAt: number | undefined;
 }
 
@@ -61,7 +58,7 @@ export const useSeek = create<SeekState>(() => ({
   strayedAt: undefined,
 }));
 
-/** Marks the time that a repetition takes. */
+/** Sets `underway` for the duration of a replay. */
 export async function repeating<T>(repetition: Promise<T>, target?: number): Promise<T> {
   useSeek.setState({ underway: true, target });
   try {
@@ -71,7 +68,7 @@ export async function repeating<T>(repetition: Promise<T>, target?: number): Pro
   }
 }
 
-/** Listens to the cluster; to be called once it is made. */
+/** Subscribes to the cluster's seeks. Call it once the cluster exists. */
 export function followSeeks(): void {
   host().onSeek({
     rewound: (at) => {
@@ -98,7 +95,7 @@ export function followSeeks(): void {
   });
 }
 
-/** All that the page has seen of this run, whichever time it was seen in, before and after an instant. */
+/** Splits all known events of this run into those up to `at` and those after it. */
 function split(at: number): { readonly now: Later; readonly later: Later } {
   const { later } = useSeek.getState();
   const { xray, hops, story } = useCluster.getState();
@@ -125,7 +122,7 @@ function split(at: number): { readonly now: Later; readonly later: Later } {
 let wanted: number | undefined;
 let isSeeking = false;
 
-/** Goes to an instant and stops time there; of several wishes the last one counts. */
+/** Seeks to `at` and pauses. Of several overlapping calls, the last one wins. */
 export async function seekTo(at: number): Promise<void> {
   if (!host().can.rewind) return;
   wanted = at;
@@ -142,14 +139,14 @@ export async function seekTo(at: number): Promise<void> {
   }
 }
 
-/** To the instant before the last command that changed something. */
+/** Seeks to just before the last command that changed something. */
 export function seekBack(): void {
   const { now } = useCluster.getState().clock;
   const last = useCommands.getState().commands.findLast((c) => c.changes && c.at - 1 < now);
   void seekTo(Math.max(0, (last?.at ?? 1) - 1));
 }
 
-/** To where the run had been before the first travel; time goes on there. */
+/** Seeks to the latest time that the run has reached, and resumes. */
 export async function seekToPresent(): Promise<void> {
   const until = useCluster.getState().knownUntil;
   if (until === undefined) return;
@@ -157,7 +154,7 @@ export async function seekToPresent(): Promise<void> {
   host().resume();
 }
 
-/** Goes to the end of a way that was left; the present one is left in its stead. */
+/** Switches to the end of an abandoned branch. The current branch takes its place in the list. */
 export async function returnTo(branch: Branch): Promise<void> {
   const { leftAt } = branch;
   const { clock, knownUntil } = useCluster.getState();
@@ -173,7 +170,7 @@ export async function returnTo(branch: Branch): Promise<void> {
   await repeating(host().loadRun(branch.run, branch.until), branch.until);
 }
 
-/** Has today's machines repeat the run that is on the page, or the one that found no machines. */
+/** Replays the current run, or the one whose build is missing, on the current simulator build. */
 export async function takeTodaysMachines(): Promise<void> {
   const { homeless } = useSeek.getState();
   const run = homeless?.run ?? (await host().saveRun());
@@ -182,7 +179,7 @@ export async function takeTodaysMachines(): Promise<void> {
   host().resume();
 }
 
-/** The run with the lines that were typed, for another page. Rejects if it cannot be saved. */
+/** The run and its typed commands, for another page. Rejects if it cannot be saved. */
 export async function wholeRun(): Promise<{ run: string; lines: [number, string][] }> {
   const { run } = await host().saveRest(0, 0);
   return { run: writeRun(run), lines: [...typedLines()] };

@@ -1,7 +1,4 @@
-/**
- * The one cluster that this page shows: made at start, driven through `ClusterHost` by whoever needs it.
- * Components call these functions; nothing else of the page knows how a cluster is made.
- */
+/** Operations on the page's cluster, for components. They hide how the cluster is hosted. */
 import { jsonRequest, type LookAnswer, type SwarmInfo } from '../../api';
 import type { Flight } from '../../host';
 import { clusterOf, leaderOf, type LabView } from '../../labs';
@@ -9,7 +6,7 @@ import { host } from './cluster';
 import { useCluster } from './cluster-store';
 import { showError, select, showTerminal, usePage } from './page-store';
 
-/** Name of the node that leads, as the managers see it; undefined while there is none. */
+/** The leader's name as the managers see it, or undefined if there is none. */
 export function leaderName(): string | undefined {
   return leaderOf(useCluster.getState().screens)?.name;
 }
@@ -19,7 +16,7 @@ export function clusterRecords(screens: LabView['screens']) {
   return clusterOf({ screens, printed: {} });
 }
 
-/** The swarm may be made already, and the page about to hear of it. */
+/** How long to wait for a swarm that exists but that the page hasn't heard about yet. */
 const SOON_MS = 3000;
 function leaderSoon(): Promise<string | undefined> {
   return new Promise((resolve) => {
@@ -36,10 +33,10 @@ function leaderSoon(): Promise<string | undefined> {
   });
 }
 
-/** Whether `{worker-token}` or `{manager-token}` still stands there. */
+/** Whether the text still contains `{worker-token}` or `{manager-token}`. */
 export const lacksToken = (text: string): boolean => text.includes('-token}');
 
-/** Fills `{worker-token}` and `{manager-token}` in a command from what the leader answers, or `of`. */
+/** Fills in `{worker-token}` and `{manager-token}` by asking the leader, or the node `of`. */
 export async function fillTokens(text: string, of?: string): Promise<string> {
   if (!lacksToken(text)) return text;
   const leader = of ?? leaderName() ?? (await leaderSoon());
@@ -47,7 +44,7 @@ export async function fillTokens(text: string, of?: string): Promise<string> {
   return withTokens(text, await host().requestApi(leader, jsonRequest('GET', '/v1.41/swarm')));
 }
 
-/** The same for what is only shown: it is no input, and waits for nobody. */
+/** Like `fillTokens`, for display only: it adds no input to the run and doesn't wait. */
 export async function showTokens(text: string, of: string): Promise<string> {
   return withTokens(text, await host().look(of, jsonRequest('GET', '/v1.41/swarm')));
 }
@@ -60,7 +57,7 @@ function withTokens(text: string, { status, body }: Pick<LookAnswer, 'status' | 
     .replaceAll('{manager-token}', JoinTokens.Manager);
 }
 
-/** Breaks or mends something, with the words that a terminal would take too. */
+/** Injects or clears a fault. `line` is the arguments of the `chaos` command. */
 export async function chaos(line: string): Promise<void> {
   showError('');
   try {
@@ -71,7 +68,7 @@ export async function chaos(line: string): Promise<void> {
   }
 }
 
-/** Takes a message off the wire, and shows it as lost. */
+/** Drops a message in flight and shows it as lost. */
 export async function dropFlight({ id }: Flight): Promise<void> {
   await chaos(`drop message ${id}`);
   if (usePage.getState().errorMessage !== '') return;

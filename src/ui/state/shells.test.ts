@@ -28,7 +28,7 @@ test('shells are added, split, shown and closed in any order', () => {
   expect(names(shells)).toEqual(['node2.0']);
 });
 
-test('what was stored is looked at first', () => {
+test('a stored layout is validated', () => {
   const shells = addShell(firstShells('node1'), true);
   expect(areShells(JSON.parse(JSON.stringify(shells)))).toBe(true);
   const odd = [
@@ -43,7 +43,7 @@ test('what was stored is looked at first', () => {
     expect(areShells(value)).toBe(false);
 });
 
-test('machines that are gone take their shells along', () => {
+test('removing a node closes its shells', () => {
   const shells = addShell(
     showShell(addShell(firstShells('node1'), true), { node: 'node2', slot: 0 }),
     true,

@@ -1,19 +1,19 @@
 /**
- * Which shells stand in sight side by side, and which one is in front. Each machine has one of its own, which
- * always is there; more of them come and go.
+ * The terminal layout: which shells are visible side by side, and which is active. Each node has one permanent shell
+ * and any number of extra ones.
  */
 export interface Shell {
   readonly node: string;
-  /** 0 is the machine's own. */
+  /** 0 is the node's permanent shell. */
   readonly slot: number;
-  /** Made to fill a new place: it gives way to what is to be seen there, unless it was used. */
+  /** Created to fill a new pane. It closes when it is replaced, unless it was used. */
   readonly isFiller?: boolean;
 }
 
 export interface Shells {
   readonly more: readonly Shell[];
   readonly panes: readonly Shell[];
-  /** Place among the panes. */
+  /** The index of the active pane. */
   readonly front: number;
 }
 
@@ -29,7 +29,7 @@ const isShell = (value: unknown): boolean => {
   return typeof node === 'string' && Number.isInteger(slot) && slot! >= 0;
 };
 
-/** Whether something that was stored can be used. */
+/** Validates a stored layout. */
 export function areShells(value: unknown): value is Shells {
   const { more, panes, front } = (value ?? {}) as Partial<Shells>;
   return (
@@ -40,7 +40,7 @@ export function areShells(value: unknown): value is Shells {
   );
 }
 
-/** Brings a shell to the front: where it is in sight, or in the place of the one that is in front. */
+/** Activates a shell. If it isn't visible, it replaces the active pane's shell. */
 export function showShell(shells: Shells, shell: Shell): Shells {
   const { panes, front } = shells;
   const at = panes.findIndex((pane) => isSame(pane, shell));
@@ -48,7 +48,7 @@ export function showShell(shells: Shells, shell: Shell): Shells {
   return { ...shells, panes: panes.map((pane, i) => (i === front ? shell : pane)) };
 }
 
-/** Another shell of the machine in front, in a place of its own beside it or in its place. */
+/** Adds a shell on the active node, in a new pane or in the active one. */
 export function addShell(shells: Shells, isBeside: boolean): Shells {
   const { more, panes, front } = shells;
   const { node } = frontShell(shells);
@@ -60,14 +60,14 @@ export function addShell(shells: Shells, isBeside: boolean): Shells {
   return { ...added, panes: panes.toSpliced(front + 1, 0, shell), front: front + 1 };
 }
 
-/** Brings a shell that a lab names to the front; it gets its tab if it has none yet. */
+/** Activates a shell named by a lab, and creates its tab if necessary. */
 export function openShell(shells: Shells, shell: Shell): Shells {
   const { more } = shells;
   const isThere = shell.slot === 0 || more.some((own) => isSame(own, shell));
   return showShell(isThere ? shells : { ...shells, more: [...more, shell] }, shell);
 }
 
-/** Takes a shell out of sight; only a machine's own lives on. */
+/** Closes a shell. A node's permanent shell is only hidden. */
 export function closeShell(shells: Shells, closed: Shell): Shells {
   const stays = (shell: Shell) => !isSame(shell, closed);
   const panes = shells.panes.filter(stays);
@@ -80,7 +80,7 @@ export function closeShell(shells: Shells, closed: Shell): Shells {
   };
 }
 
-/** What is left of them on these machines. */
+/** The layout without the shells of removed nodes. */
 export function shellsOn(shells: Shells, nodes: readonly string[]): Shells {
   const gone = [...shells.panes, ...shells.more].filter(({ node }) => !nodes.includes(node));
   if (gone.length === 0 || nodes.length === 0) return shells;

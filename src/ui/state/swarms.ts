@@ -1,10 +1,10 @@
-/** The swarms in the room: usually one, two where somebody has made a second one by mistake. */
+/** The swarms in the cluster. There is usually one, or two if the user ran `swarm init` twice. */
 import type { NodeScreen } from '../../api';
 
 type Screens = Readonly<Record<string, NodeScreen>>;
 
 export interface Swarm {
-  /** Machines that are in it, its managers first. */
+  /** Its nodes, managers first. */
   readonly names: readonly string[];
   readonly leader: string | undefined;
 }
@@ -12,7 +12,7 @@ export interface Swarm {
 let seen: Screens | undefined;
 let swarms: readonly Swarm[] = [];
 
-/** The oldest first, as the order of the machines has it. */
+/** The swarms, in node order. */
 export function swarmsOf(screens: Screens): readonly Swarm[] {
   if (screens !== seen) swarms = findSwarms(screens);
   seen = screens;
@@ -37,7 +37,7 @@ function findSwarms(screens: Screens): readonly Swarm[] {
   return found;
 }
 
-/** Which of several swarms a machine is in, from 1; 0 where there is one, or it is in none. */
+/** The number of a node's swarm, starting at 1. It is 0 if there is only one swarm, or the node is in none. */
 export function swarmNumber(screens: Screens, name: string): number {
   const all = swarmsOf(screens);
   return all.length < 2 ? 0 : all.findIndex(({ names }) => names.includes(name)) + 1;

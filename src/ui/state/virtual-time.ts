@@ -1,7 +1,7 @@
-/** Virtual time as the page shows it, guessed between two updates of the host. */
+/** Virtual time for display, extrapolated between host updates. */
 import type { ClusterState } from './cluster-store';
 
-/** An update is at most this late (ms of wall time, where nothing happens); later, the guess stops. */
+/** The longest gap between updates, in milliseconds of wall time. Extrapolation stops after that. */
 const GUESS_MS = 1100;
 
 /** Virtual microseconds now. */

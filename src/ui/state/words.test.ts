@@ -12,7 +12,7 @@ test('numbered names become ranges', () => {
   expect(rangesOf(['agent.node1'])).toBe('agent.node1');
 });
 
-test('images and containers go by the names that people gave them', () => {
+test('images and containers get short names', () => {
   expect(imageOf(`hub:5000/nginx:1.13@sha256:${'0'.repeat(64)}`)).toBe('hub:5000/nginx:1.13');
   expect(containerName('/web.2.bhfcicka89u4aknl9qi2ygrtp')).toBe('web.2');
   expect(containerName('/my.own.name')).toBe('my.own.name');

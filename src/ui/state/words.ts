@@ -1,4 +1,4 @@
-/** Small pieces of English: lists, counts, ranges of names; images and containers as a person calls them. */
+/** Text formatting: lists, plurals, name ranges, and short names for images and containers. */
 import type { ImageSummary } from '../../api';
 
 /** "1 manager", "3 managers" */
@@ -12,7 +12,7 @@ export function joinNames(names: readonly string[]): string {
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-/** "web.1 to web.5", "web.1, web.2 and web.4": names with numbers at their ends, put together. */
+/** Collapses numbered names: "web.1 to web.5", "web.1, web.2 and web.4". */
 export function rangesOf(names: readonly string[]): string {
   const byStem = new Map<string, number[]>();
   const others: string[] = [];
@@ -42,19 +42,19 @@ export function imageOf(reference = ''): string {
   return reference.replace(/@sha256:.*$/, '');
 }
 
-/** "nginx:1.13"; "nginx@80b753d7" of one that a service has pulled by its digest. */
+/** "nginx:1.13", or "nginx@80b753d7" for an image that a service pulled by digest. */
 export function imageName(image: Pick<ImageSummary, 'Id' | 'RepoTags' | 'RepoDigests'>): string {
   const named = (name: string) => !name.startsWith('<none>');
   const digest = image.RepoDigests?.find(named)?.replace(/@sha256:(.{8}).*$/, '@$1');
   return image.RepoTags?.find(named) ?? digest ?? image.Id.replace('sha256:', '').slice(0, 12);
 }
 
-/** "web.3" of a task's container: in docker's lists the task's id follows. */
+/** A container's name without the task ID that Docker appends: "web.3". */
 export function containerName(name = ''): string {
   return name.replace(/^\//, '').replace(/^(.+\.\w+)\.[a-z0-9]{25}$/, '$1');
 }
 
-/** A typed line as far as it fits into a sentence. */
+/** A command, shortened to fit in a sentence. */
 export function shortLine(line: string): string {
   const text = line
     .replace(/^clear *(;|&&) */, '')

@@ -14,7 +14,7 @@ test('what was typed counts, however late its echo is', () => {
   expect(check(['\x1b[200~ls -l\x1b[201~'], '', '')).toBe('ls -l');
 });
 
-test('a line counts that is typed before the last one has drawn', () => {
+test('a line typed before the previous one is echoed still counts', () => {
   for (const drawn of ['', 'cl', 'clear']) {
     const typed = new TypedLine();
     typed.add('clear', () => '');
@@ -27,7 +27,7 @@ test('a line counts that is typed before the last one has drawn', () => {
   }
 });
 
-test('the screen is asked after history and completion', () => {
+test('the screen is read after history and completion', () => {
   expect(check(['\x1b[A'], '', 'docker node ls')).toBe('docker node ls');
   expect(check(['d', 'o', '\t'], '', 'docker ')).toBe('docker ');
 });
@@ -42,6 +42,6 @@ test('quotes and brackets that are open', () => {
   expect([...open, ...closed].filter(hasOpenQuote)).toEqual(open);
 });
 
-test('what goes to a program is no command', () => {
+test('input to a program is not a command', () => {
   expect(check(['y'], undefined, undefined)).toBeUndefined();
 });

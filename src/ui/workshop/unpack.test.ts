@@ -6,7 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { labFolders, unpackTexts } from './unpack';
 
-/** Long enough for git to store the second version as a difference. */
+/** Long enough for git to store the second version as a delta. */
 const LONG = Array.from({ length: 400 }, (_, i) => `line ${i} of a text that stays\n`).join('');
 
 test('labs in a zip file', () => {
@@ -45,7 +45,7 @@ test('a zip file from Windows PowerShell has backslashes and UTF-16', () => {
   );
 });
 
-test('labs in a git bundle, with differences between versions', () => {
+test('labs in a git bundle with deltas', () => {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-bundle-'));
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@b', ...args], { cwd: folder });
