@@ -4,6 +4,7 @@
  */
 import { expect, test } from '@playwright/test';
 import { dropBigImage } from './big-image';
+import { layoutProblems } from './layout';
 import { openPage, prompt } from './terminal';
 
 test('a large image opens and only the visible rows are rendered', async ({ page }) => {
@@ -14,8 +15,14 @@ test('a large image opens and only the visible rows are rendered', async ({ page
   await dropBigImage(page, 20, 50_000);
   await expect(page.getByText('node1: Loaded image: big:1')).toBeVisible({ timeout: 120_000 });
   await helper;
+  const opened = Number(await page.locator('.union').getAttribute('data-opened-in'));
+  await page.getByLabel('File to read').fill('/usr/lib/part0/group0/file-9-0');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-object="layer:10"]')).toBeVisible();
+  expect(await layoutProblems(page, '.union')).toEqual([]);
+  await page.getByRole('tab', { name: 'Files' }).click();
+  await page.getByRole('button', { name: 'Close file' }).click();
   await expect(page.locator('.stack-layer')).toHaveCount(20);
-  const opened = Number(await page.locator('.layers-stack').getAttribute('data-opened-in'));
   const drawn = await page.locator('.file-row').count();
   console.log(`opened in ${Math.round(opened)} ms, ${drawn} rows drawn`);
   // The time covers requesting docker save from the engine, passing it through two workers, parsing it and

@@ -83,7 +83,7 @@ test('the image lab can be completed', async ({ page }) => {
   await type(page, 'node1', `docker exec ${id} sh -c "${change}"`);
   await type(page, 'node1', `docker diff ${id}`, /D \/etc\/motd/);
   await openView(page, 'Layers');
-  await page.getByRole('button', { name: 'Sharing' }).click();
+  await page.getByRole('tab', { name: 'Sharing' }).click();
   await expect(page.locator('.sharing')).toContainText('Sharing saves');
   await type(page, 'node1', `docker container stop ${id} && docker container rm ${id}`);
   await type(page, 'node1', 'docker system prune -f', 'Total reclaimed space');

@@ -36,17 +36,30 @@ test('layers: copy-up, whiteouts, sharing, a build', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'layers', nodes: '1', speed: '20' });
   await expect(view.getByText('node1 has no image yet')).toBeVisible();
   await cluster.play('docker run -d --name web nginx:1.13');
-  await expect(view.locator('.stack-layer')).toHaveCount(4);
+  await expect(view.locator('[data-object="layer:1"]')).toBeVisible();
+  await cluster.play('docker create --name idle nginx:1.13');
   await cluster.resume(1);
   await cluster.play('docker exec web sh -c "echo x >> /etc/issue; rm /etc/host.conf"');
-  await expect(view.locator('.copy-up')).toContainText('issue');
-  await expect(view.locator('.copy-ups')).toContainText('copied up from layer 1');
+  await expect(view.locator('.union-flight')).toContainText('issue');
+  await expect(view.locator('.union-label[data-kind="changed"]')).toContainText(
+    /B copied up · .* ms/,
+  );
+  await expect(view.locator('[data-object="file:web:/etc/host.conf"]')).toContainText('whiteout');
   await expect(view.locator('.because')).toContainText('/etc/issue copied up');
+  await view.getByRole('button', { name: '/etc/issue in web' }).click();
+  await expect(view.getByText('web: read from its own layer.')).toContainText(
+    'idle: read from layer 1.',
+  );
+  await accessible(page);
+  await view.getByRole('tab', { name: 'Files' }).click();
+  await view.getByRole('button', { name: 'Close file' }).click();
+  await expect(view.locator('.stack-layer')).toHaveCount(4);
+  await expect(view.locator('.copy-ups')).toContainText('copied up from layer 1');
   await expect(view.locator('.file-row[data-mark="changed"]')).toContainText('issue');
   await expect(view.locator('.file-row[data-mark="deleted"]')).toContainText('host.conf');
   // The file is in the container's writable layer and, shadowed, in its original image layer. The view also
   // shows this next to the layer stack.
-  await expect(view.locator('.file-row[data-mark="changed"] .lanes')).toHaveText('up');
+  await expect(view.locator('.file-row[data-mark="changed"] .lanes')).toHaveText('rw');
   await view.locator('.file-row[data-mark="changed"]').click();
   await expect(view.locator('.trace[data-place="hidden"]')).toHaveCount(1);
   await expect(view.locator('.file-pane pre span[data-kind="in"]')).toContainText('x');
@@ -58,10 +71,11 @@ test('layers: copy-up, whiteouts, sharing, a build', async ({ page }) => {
   await cluster.play('docker build -q -t mine b');
   await cluster.play('echo two > b/page; docker build -t mine b');
   await cluster.waitFor('naming to docker.io/library/mine', 60);
-  await view.getByRole('button', { name: 'Sharing' }).click();
+  await view.getByRole('tab', { name: 'Sharing' }).click();
   await expect(view.getByText(/Sharing saves/)).toBeVisible();
-  await view.getByRole('button', { name: 'Build', exact: true }).click();
+  await view.getByRole('tab', { name: 'Build', exact: true }).click();
   await expect(view.locator('.build-step[data-state="miss"]').first()).toContainText('COPY page');
+  await expect(view.locator('.build-cache')).toContainText('First miss: COPY page');
   await expect(view.locator('.build-side')).toContainText('page');
   await accessible(page);
 });
@@ -102,7 +116,8 @@ test('a dropped archive is loaded, and a bad one is rejected', async ({ page }) 
   await expect(page.getByRole('alert')).toContainText('was rejected, and nothing was changed');
   await drop(page, 'dropped.tar.gz', ARCHIVE);
   await expect(page.getByText('node1: Loaded image: dropped:1')).toBeVisible();
-  await expect(page.locator('.stack-layer')).toContainText('COPY greeting /etc/greeting');
+  await expect(page.locator('.union-layer')).toContainText('COPY greeting /etc/greeting');
+  await page.getByRole('tab', { name: 'Files' }).click();
   await page.locator('.file-row', { hasText: 'greeting' }).click();
   await expect(page.locator('.file-pane pre')).toContainText('hello from outside');
 });

@@ -1,4 +1,4 @@
-/** A build as a graph of stages: what came from the cache, what missed it and why, what would save time. */
+/** The Build tab: a graph of stages, with cache hits, the reason for each miss, and reordering hints. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { BuildStage, BuildStepPlan, BuildStepRecord } from '../../../api';
 import { runCommand } from '../../guide/run-command';
@@ -6,7 +6,8 @@ import { boxOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
 import { formatClock } from '../../state/virtual-time';
 import { plural } from '../../state/words';
-import { buildsOf, columnsOf, stagesOf, type BuildView } from './build-graph';
+import { buildsOf, columnsOf, firstMisses, stagesOf, type BuildView } from './build-graph';
+import { truncate } from './lane';
 import { sizeText } from './sizes';
 
 export function Builds({ node }: { readonly node: string }) {
@@ -16,7 +17,7 @@ export function Builds({ node }: { readonly node: string }) {
   const build = builds.find((each) => each.plan.build === chosen) ?? builds[0];
   if (!build) return <NoBuilds node={node} />;
   return (
-    <div className="builds">
+    <div className="builds" data-scrolls>
       {builds.length > 1 && (
         <ol className="build-list" aria-label="Builds, newest first">
           {builds.map((each) => (
@@ -26,7 +27,7 @@ export function Builds({ node }: { readonly node: string }) {
                 aria-current={each === build}
                 onClick={() => setChosen(each.plan.build)}
               >
-                {each.plan.tags[0] ?? 'untitled'}
+                {each.plan.tags[0] ?? 'untagged'}
                 <small>
                   {formatClock(each.at).slice(3, 8)} · {outcomeOf(each)}
                 </small>
@@ -41,7 +42,7 @@ export function Builds({ node }: { readonly node: string }) {
 }
 
 function outcomeOf({ end }: BuildView): string {
-  if (!end) return 'under way';
+  if (!end) return 'running';
   if (!end.ok) return 'failed';
   return `${end.hits} of ${end.hits + end.misses} cached`;
 }
@@ -53,8 +54,8 @@ function NoBuilds({ node }: { readonly node: string }) {
   return (
     <div className="lens-empty">
       <p>
-        Nothing was built on {node} yet. A build runs the Dockerfile line by line and keeps a layer
-        of each; here each line shows whether the cache had it, and if not, why.
+        {node} has no builds yet. A build runs a Dockerfile step by step. This tab shows which steps
+        came from the cache, and why the others didn't.
         <br />
         <button
           type="button"
@@ -71,15 +72,15 @@ function NoBuilds({ node }: { readonly node: string }) {
 
 function BuildGraph({ build }: { readonly build: BuildView }) {
   const { plan, steps, end } = build;
-  const [told, tell] = useState<string>();
+  const [selected, select] = useState<string>();
   const columns = useMemo(() => columnsOf(plan.stages), [plan]);
   const all = plan.stages.flatMap((stage) => stage.steps);
-  const firstMiss =
-    all.find((step) => steps.get(step.id)?.state === 'failed') ??
-    all.find((step) => steps.get(step.id)?.cache?.hit === false);
-  const step = all.find((each) => each.id === told) ?? firstMiss ?? all.at(-1);
+  const misses = firstMisses(build);
+  const failed = all.find((step) => steps.get(step.id)?.state === 'failed');
+  const step = all.find((each) => each.id === selected) ?? failed ?? misses[0] ?? all.at(-1);
   return (
     <div className="build" tabIndex={0} role="region" aria-label="Build">
+      <CacheBar build={build} miss={misses[0]} />
       <div className="build-stages" data-many={plan.stages.length > 1}>
         {columns.map((stages, i) => (
           <div key={i} className="build-column">
@@ -87,10 +88,10 @@ function BuildGraph({ build }: { readonly build: BuildView }) {
               <StageCard
                 key={stage.id}
                 stage={stage}
-                steps={steps}
-                names={plan.stages}
-                told={step?.id}
-                tell={tell}
+                build={build}
+                misses={misses}
+                selected={step?.id}
+                select={select}
               />
             ))}
           </div>
@@ -98,12 +99,12 @@ function BuildGraph({ build }: { readonly build: BuildView }) {
         <Edges stages={plan.stages} />
       </div>
       <aside className="build-side" aria-live="polite">
-        {step && <StepWords step={step} record={steps.get(step.id)} />}
+        {step && <StepDetails step={step} record={steps.get(step.id)} />}
         {end && (
           <section>
             <h3>{end.ok ? 'Built' : 'Failed'}</h3>
             <p>
-              {plural(end.hits, 'step')} from the cache, {end.misses} not, in{' '}
+              {plural(end.hits, 'step')} cached and {end.misses} built in{' '}
               {(end.us / 1_000_000).toFixed(1)} s.
             </p>
             {end.hints.map((hint) => (
@@ -118,27 +119,58 @@ function BuildGraph({ build }: { readonly build: BuildView }) {
   );
 }
 
-interface StageProps {
-  readonly stage: BuildStage;
-  readonly steps: BuildView['steps'];
-  readonly names: readonly BuildStage[];
-  readonly told: string | undefined;
-  readonly tell: (step: string) => void;
+interface BarProps {
+  readonly build: BuildView;
+  readonly miss: BuildStepPlan | undefined;
 }
 
-function StageCard({ stage, steps, names, told, tell }: StageProps) {
-  const base = names.find((each) => each.id === stage.baseStage)?.name ?? stage.baseImage;
+/** One segment per step, so that the cache hits and the first miss are visible however long the Dockerfile is. */
+function CacheBar({ build, miss }: BarProps) {
+  const { plan, end } = build;
+  const all = plan.stages.flatMap((stage) => (stage.used ? stage.steps : []));
+  const states = all.map((step) => stateOf(build, step));
+  const hits = states.filter((state) => state === 'hit').length;
+  return (
+    <header className="build-cache">
+      <div aria-hidden>
+        {all.map(({ id }, i) => (
+          <i key={id} data-state={states[i]} data-first-miss={id === miss?.id} />
+        ))}
+      </div>
+      <p>
+        <b>{plural(hits, 'cache hit')}.</b>{' '}
+        {miss && (
+          <>
+            First miss: <code>{truncate(miss.text, 60)}</code>
+          </>
+        )}
+        {!miss && end?.ok && 'No step missed the cache.'}
+      </p>
+    </header>
+  );
+}
+
+interface StageProps {
+  readonly stage: BuildStage;
+  readonly build: BuildView;
+  readonly misses: readonly BuildStepPlan[];
+  readonly selected: string | undefined;
+  readonly select: (step: string) => void;
+}
+
+function StageCard({ stage, build, misses, selected, select }: StageProps) {
+  const base =
+    build.plan.stages.find((each) => each.id === stage.baseStage)?.name ?? stage.baseImage;
   return (
     <article className="build-stage" data-stage={stage.id} data-used={stage.used}>
       <header>
         <b>{stage.name}</b>
         <span>from {base}</span>
-        {!stage.used && <em>skipped: nothing needs it</em>}
+        {!stage.used && <em>skipped: the target doesn't use it</em>}
       </header>
       <ol>
         {stage.steps.map((step) => {
-          const record = steps.get(step.id);
-          const state = stateOf(record);
+          const state = stage.used ? stateOf(build, step) : 'skipped';
           return (
             <li key={step.id}>
               <button
@@ -146,12 +178,17 @@ function StageCard({ stage, steps, names, told, tell }: StageProps) {
                 className="build-step"
                 data-state={state}
                 data-step={step.id}
-                aria-current={told === step.id}
-                onClick={() => tell(step.id)}
+                data-object={`step:${step.id}`}
+                data-first-miss={misses.includes(step)}
+                title={step.text}
+                aria-current={selected === step.id}
+                onClick={() => select(step.id)}
               >
                 <i aria-hidden />
                 <code>{step.text}</code>
-                <span>{STATE_WORDS[state]}</span>
+                <span>
+                  {state === 'miss' && misses.includes(step) ? 'first miss' : STATE_LABELS[state]}
+                </span>
               </button>
             </li>
           );
@@ -161,9 +198,9 @@ function StageCard({ stage, steps, names, told, tell }: StageProps) {
   );
 }
 
-type State = 'waiting' | 'running' | 'hit' | 'miss' | 'done' | 'failed' | 'canceled';
+type State = 'waiting' | 'running' | 'hit' | 'miss' | 'done' | 'failed' | 'canceled' | 'skipped';
 
-const STATE_WORDS: Readonly<Record<State, string>> = {
+const STATE_LABELS: Readonly<Record<State, string>> = {
   waiting: 'waiting',
   running: 'running',
   hit: 'cached',
@@ -171,21 +208,24 @@ const STATE_WORDS: Readonly<Record<State, string>> = {
   done: '',
   failed: 'failed',
   canceled: 'canceled',
+  skipped: 'not run',
 };
 
-function stateOf(record: BuildStepRecord | undefined): State {
-  if (!record) return 'waiting';
+function stateOf({ steps, end }: BuildView, step: BuildStepPlan): State {
+  const record = steps.get(step.id);
+  // BuildKit doesn't report steps that only change the image config.
+  if (!record) return !end ? 'waiting' : end.ok && !step.makesLayer ? 'done' : 'skipped';
   if (record.state === 'cached') return 'hit';
   if (record.state !== 'done') return record.state;
   return record.cache ? (record.cache.hit ? 'hit' : 'miss') : 'done';
 }
 
-interface WordsProps {
+interface DetailsProps {
   readonly step: BuildStepPlan;
   readonly record: BuildStepRecord | undefined;
 }
 
-function StepWords({ step, record }: WordsProps) {
+function StepDetails({ step, record }: DetailsProps) {
   const cause = record?.cache?.cause;
   return (
     <section>
@@ -194,7 +234,7 @@ function StepWords({ step, record }: WordsProps) {
       </h3>
       {record?.cache && <p>{record.cache.text}</p>}
       {record?.error !== undefined && <p className="build-error">{record.error}</p>}
-      {/* The sentence above has the name of a single one. */}
+      {/* The sentence above already names a single file. */}
       {cause?.kind === 'files' && cause.total > 1 && (
         <ul>
           {cause.files.map((file) => (
@@ -218,7 +258,7 @@ function StepWords({ step, record }: WordsProps) {
         </dl>
       )}
       <p className="build-facts">
-        {step.makesLayer ? 'Makes a layer' : 'Changes settings only'}
+        {step.makesLayer ? 'Creates a layer' : 'Changes only the image config'}
         {record?.bytes !== undefined && step.makesLayer && ` of ${sizeText(record.bytes)}`}
         {record?.endedAt !== undefined &&
           `, took ${((record.endedAt - record.startedAt) / 1_000_000).toFixed(2)} s`}
@@ -234,7 +274,7 @@ interface Line {
   readonly kind: 'base' | 'files';
 }
 
-/** Lines from a stage to the stage that begins with it, or to the step that takes files of it. */
+/** Lines from a stage to each stage that is based on it and each step that copies from it. */
 function Edges({ stages }: { readonly stages: readonly BuildStage[] }) {
   const self = useRef<SVGSVGElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);

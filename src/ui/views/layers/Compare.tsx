@@ -1,4 +1,4 @@
-/** Two images beside each other: the layers that they share, then every file that is not the same. */
+/** The Compare tab: the layers that two images share, and every file that differs. */
 import { useMemo, useState } from 'react';
 import { imageName, plural } from '../../state/words';
 import { compareImages, type Difference } from './comparison';
@@ -6,16 +6,17 @@ import type { Version } from './file-tree';
 import type { ImageModel } from './image-model';
 import { compareWith, useLayers } from './layers-store';
 import { diffLines } from './line-diff';
+import { Loading } from './Loading';
 import type { SharedImage } from './sharing';
 import { sizeText } from './sizes';
 import { useImage, useInventory, useSharedImages } from './use-model';
 
-/** More differences than this are counted only. */
+/** Differences beyond this number are only counted. */
 const SHOWN = 400;
 
 interface Props {
   readonly node: string;
-  /** Image at the left. */
+  /** The first image of the comparison. */
   readonly image: string;
 }
 
@@ -28,23 +29,20 @@ export function Compare({ node, image }: Props) {
     others.find((item) => item.Id === chosen) ??
     others.find((item) => item.Id === nearest) ??
     others[0];
-  const { value: here } = useImage(node, image);
-  const { value: there } = useImage(node, other?.Id);
+  const { value: here, error } = useImage(node, image);
+  const { value: there, error: otherError } = useImage(node, other?.Id);
   if (!other) {
     return (
       <div className="lens-empty">
-        <p>
-          There is one image only. Build or pull a second one, and every file that differs shows
-          here.
-        </p>
+        <p>This node has only one image. Build or pull another one to compare their files.</p>
       </div>
     );
   }
   const name = imageName(images.find((item) => item.Id === image) ?? other);
   return (
-    <div className="compare">
+    <div className="compare" data-scrolls>
       <p>
-        <b>{name}</b> against{' '}
+        <b>{name}</b> compared with{' '}
         <select
           aria-label="Image to compare with"
           value={other.Id}
@@ -57,12 +55,16 @@ export function Compare({ node, image }: Props) {
           ))}
         </select>
       </p>
-      {here && there && <Differences here={here} there={there} names={[name, imageName(other)]} />}
+      {here && there ? (
+        <Differences here={here} there={there} names={[name, imageName(other)]} />
+      ) : (
+        <Loading error={error ?? otherError} />
+      )}
     </div>
   );
 }
 
-/** The image that has most layers in common with this one. */
+/** The image that has the most layers in common with this one. */
 function useNearest(node: string, image: string): string | undefined {
   const shared = useSharedImages(node);
   const chains = new Set(shared.find((item) => item.id === image)?.layers.map((l) => l.chain));
@@ -90,9 +92,9 @@ function Differences({ here, there, names }: DifferencesProps) {
     <>
       <p>
         {common > 0
-          ? `The lowest ${plural(common, 'layer')} (${sizeText(bytes)}) are the same and stored once.`
-          : 'They share no layer.'}{' '}
-        {plural(same, 'file')} alike, {differences.length} not.
+          ? `They share ${plural(common, 'layer')} (${sizeText(bytes)}), stored once.`
+          : 'They share no layers.'}{' '}
+        Identical files: {same}. Different files: {differences.length}.
       </p>
       <ol className="compare-list">
         {differences.slice(0, SHOWN).map((each) => (
@@ -123,7 +125,7 @@ function sizesOf({ here, there }: Difference): string {
 function Texts({ difference }: { readonly difference: Difference }) {
   const { here, there } = difference;
   const [a, b] = [textOf(here), textOf(there)];
-  if (a === undefined || b === undefined) return <p>No text, so it is not shown.</p>;
+  if (a === undefined || b === undefined) return <p>Binary file not shown.</p>;
   return (
     <pre tabIndex={0}>
       {diffLines(b, a)

@@ -1,4 +1,4 @@
-/** Files as the container, or the image at one layer, shows them, with what one may ask of them. */
+/** The file tree of a container, or of an image up to one layer, with its filters. */
 import { useMemo, useState } from 'react';
 import { FileRows } from './FileRows';
 import { findNode, type FileNode } from './file-tree';
@@ -9,12 +9,12 @@ interface Props {
   readonly root: FileNode;
   /** The highest layer. */
   readonly top: number;
-  /** The layer that is looked at. */
+  /** The selected layer. */
   readonly at: number;
-  /** Read-only layers. */
+  /** The number of read-only layers. */
   readonly layers: number;
   readonly container: boolean;
-  /** The instruction that made the layer that is looked at. */
+  /** The instruction that created the selected layer. */
   readonly madeBy: string | undefined;
 }
 
@@ -24,7 +24,7 @@ export function FileList({ root, top, at, layers, container, madeBy }: Props) {
   const path = useLayers((s) => s.path);
   const [filter, setFilter] = useState('');
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set());
-  // Folders that lead to what this layer does are open from the start.
+  // Directories that contain this layer's changes start out expanded.
   const leading = useMemo(() => pathsOf(foldersTo(root, at, 40)), [root, at]);
   const [touched, setTouched] = useState<ReadonlySet<string>>(new Set());
   const rows = useMemo(() => {
@@ -41,7 +41,7 @@ export function FileList({ root, top, at, layers, container, madeBy }: Props) {
     if (leading.has(its)) setTouched(flip(touched, its));
     else setOpen(flip(open, its));
   };
-  const title = at === top ? (container ? 'What the container sees' : 'What the image shows') : '';
+  const title = at === top ? (container ? 'Container filesystem' : 'Image filesystem') : '';
   return (
     <section className="files" aria-label="Files">
       <header>
@@ -52,7 +52,7 @@ export function FileList({ root, top, at, layers, container, madeBy }: Props) {
             checked={onlyChanges}
             onChange={(event) => showOnlyChanges(event.target.checked)}
           />
-          only what {at === layers ? 'the container' : `layer ${at + 1}`} changed
+          Only changes in {at === layers ? 'the container' : `layer ${at + 1}`}
         </label>
         <input
           type="search"
@@ -70,10 +70,10 @@ export function FileList({ root, top, at, layers, container, madeBy }: Props) {
       {rows.length === 0 ? (
         <p className="files-none">
           {filter !== ''
-            ? 'No path with these letters.'
+            ? 'No path matches.'
             : at === layers
-              ? 'Nothing was written yet. What a container writes, changes or deletes shows here.'
-              : 'This layer holds no file that can be shown.'}
+              ? 'No changes yet. Files that the container adds, changes or deletes appear here.'
+              : 'This layer has no files to show.'}
         </p>
       ) : (
         <FileRows {...{ rows, top, at, layers, toggle }} chosen={path} />

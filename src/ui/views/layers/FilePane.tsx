@@ -1,4 +1,4 @@
-/** One file: what it holds now, and what changed since the layer below had it. */
+/** A file's contents, and its changes since the previous layer that had it. */
 import { X } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { diffLines, type DiffLine } from './line-diff';
@@ -17,7 +17,7 @@ interface Props {
   readonly close: () => void;
 }
 
-/** Of a larger file, the beginning. */
+/** Larger files are truncated. */
 const MAX_BYTES = 60_000;
 const MAX_LINES = 800;
 
@@ -33,8 +33,8 @@ export function FilePane(props: Props) {
     <section className="file-pane" aria-label={`File ${path}`}>
       <header>
         <code>{path}</code>
-        <span>{found && now ? wordsOf(found, now, before, layers) : 'is not there any more'}</span>
-        <button type="button" aria-label="Close the file" onClick={close}>
+        <span>{found && now ? describe(found, now, before, layers) : 'no such file'}</span>
+        <button type="button" aria-label="Close file" onClick={close}>
           <X size={14} aria-hidden />
         </button>
       </header>
@@ -69,7 +69,7 @@ function layerName(layer: number, layers: number): string {
   return layer === layers ? 'the writable layer' : `layer ${layer + 1}`;
 }
 
-function wordsOf(
+function describe(
   found: FileNode,
   now: Version,
   before: Version | undefined,
@@ -77,12 +77,12 @@ function wordsOf(
 ): string {
   const here = layerName(now.layer, layers);
   if (now.whiteout) {
-    const below = before ? `; ${layerName(before.layer, layers)} still carries it` : '';
+    const below = before ? `; ${layerName(before.layer, layers)} still stores it` : '';
     return `deleted by a whiteout in ${here}${below}`;
   }
   if (!before || before.whiteout) return `only in ${here}`;
-  const verb = markOf(found, now.layer) === 'same' ? 'written again unchanged in' : 'changed in';
-  return `${verb} ${here}, before in ${layerName(before.layer, layers)}`;
+  const verb = markOf(found, now.layer) === 'same' ? 'rewritten without changes in' : 'changed in';
+  return `${verb} ${here}; the previous version is in ${layerName(before.layer, layers)}`;
 }
 
 interface ContentProps {
@@ -116,13 +116,15 @@ function linesOf(
   if (now.type === 'symlink') return `A symbolic link to ${now.target}`;
   const was = before && !before.whiteout ? textOf(before.data) : '';
   if (now.whiteout) {
-    return was === undefined ? 'It held no text.' : diffLines(was, '').slice(0, MAX_LINES);
+    return was === undefined
+      ? 'The deleted file was binary.'
+      : diffLines(was, '').slice(0, MAX_LINES);
   }
   const text = textOf(data);
-  if (text === undefined) return data ? 'No text, so it is not shown.' : 'Reading it.';
+  if (text === undefined) return data ? 'Binary file not shown.' : 'Loading…';
   const program = /^#!drydock (\S+)\n$/.exec(text)?.[1];
   if (program !== undefined) {
-    return `An executable: Drydock knows the program “${program}” by name and carries no machine code of it.`;
+    return `An executable. Drydock simulates “${program}”, so the file contains no machine code.`;
   }
   if (text === '') return 'An empty file.';
   const isChange = before !== undefined && !before.whiteout && was !== undefined && was !== text;
@@ -132,13 +134,13 @@ function linesOf(
   return all.slice(0, MAX_LINES);
 }
 
-/** Changed lines with three around them. */
+/** The changed lines, with three lines of context. */
 function around(lines: readonly DiffLine[]): DiffLine[] {
   const near = (i: number) => lines.slice(Math.max(0, i - 3), i + 4).some((l) => l.kind !== 'same');
   return lines.filter((_, i) => near(i));
 }
 
-/** Undefined of what is no text. */
+/** Returns undefined for binary data. */
 function textOf(data: Uint8Array | undefined): string | undefined {
   if (!data) return undefined;
   const part = data.subarray(0, MAX_BYTES);

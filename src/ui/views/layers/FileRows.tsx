@@ -1,4 +1,4 @@
-/** The rows of the file list, of which only those in sight are drawn, each with its place in the layers. */
+/** The virtualized rows of the file tree. Each row marks the layers that contain its path. */
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState, type RefObject } from 'react';
 import type { Mark } from './file-tree';
@@ -8,16 +8,16 @@ import { sizeText } from './sizes';
 import { tracesOf, type Trace } from './traces';
 
 const ROW = 24;
-/** Stays above the rows. */
+/** The height of the sticky header. */
 const HEAD = 20;
 const OVERSCAN = 8;
 
-/** Letters as `docker diff` has them. */
+/** The letters of `docker diff`. */
 const MARKS: Readonly<Record<Mark, readonly [string, string]>> = {
-  added: ['A', 'new here'],
-  changed: ['C', 'changed here'],
-  deleted: ['D', 'deleted: a whiteout hides it'],
-  same: ['=', 'written again, nothing changed'],
+  added: ['A', 'added'],
+  changed: ['C', 'changed'],
+  deleted: ['D', 'deleted by a whiteout'],
+  same: ['=', 'rewritten without changes'],
   '': ['', ''],
 };
 
@@ -25,10 +25,10 @@ const PLACES: Readonly<Record<Trace['place'], string>> = {
   seen: 'Comes from',
   hidden: 'Hidden, but still in',
   whiteout: 'Deleted by a whiteout in',
-  part: 'Something in it is from',
+  part: 'Has entries from',
 };
 
-/** Row that a key leads to; undefined of keys that do not move. */
+/** The row that a key moves to, or undefined for other keys. */
 function moveOf(key: string, at: number, count: number): number | undefined {
   const to = {
     ArrowDown: at + 1,
@@ -41,22 +41,22 @@ function moveOf(key: string, at: number, count: number): number | undefined {
   return to;
 }
 
-interface Heights {
-  /** Lanes there are: one for each layer. */
+interface LayerRange {
+  /** The highest layer. Each layer has a column. */
   readonly top: number;
-  /** The layer that is looked at. */
+  /** The selected layer. */
   readonly at: number;
-  /** Read-only layers. */
+  /** The number of read-only layers. */
   readonly layers: number;
 }
 
-interface RowsProps extends Heights {
+interface RowsProps extends LayerRange {
   readonly rows: readonly Row[];
   readonly chosen: string | undefined;
   readonly toggle: (row: Row) => void;
 }
 
-/** What is in sight of an element that scrolls, and what has it looked at again. */
+/** The visible range of a scrolling element, and a function that measures it again. */
 function useView(place: RefObject<HTMLDivElement | null>) {
   const [view, setView] = useState({ top: 0, height: 400 });
   const look = useCallback(() => {
@@ -71,7 +71,7 @@ function useView(place: RefObject<HTMLDivElement | null>) {
   return [view, look] as const;
 }
 
-export function FileRows({ rows, chosen, toggle, ...heights }: RowsProps) {
+export function FileRows({ rows, chosen, toggle, ...range }: RowsProps) {
   const place = useRef<HTMLDivElement>(null);
   const [view, look] = useView(place);
   const [active, setActive] = useState(0);
@@ -106,16 +106,17 @@ export function FileRows({ rows, chosen, toggle, ...heights }: RowsProps) {
       ref={place}
       className="files-rows"
       role="tree"
+      data-scrolls
       tabIndex={0}
       aria-label="Files"
       aria-activedescendant={`file-${at}`}
       onKeyDown={press}
       onBlur={() => pointAt(undefined)}
       onPointerLeave={() => pointAt(undefined)}
-      style={{ '--lanes': heights.top + 1, '--at': heights.at } as object}
+      style={{ '--lanes': range.top + 1, '--at': range.at } as object}
       onScroll={look}
     >
-      <LaneHead {...heights} />
+      <LaneHead {...range} />
       <div style={{ height: rows.length * ROW }} role="none">
         {rows.slice(first, last).map((row, i) => (
           <FileRow
@@ -124,7 +125,7 @@ export function FileRows({ rows, chosen, toggle, ...heights }: RowsProps) {
             index={first + i}
             active={first + i === at}
             chosen={row.node.path === chosen}
-            {...heights}
+            {...range}
             onClick={() => {
               setActive(first + i);
               choose(row);
@@ -136,19 +137,19 @@ export function FileRows({ rows, chosen, toggle, ...heights }: RowsProps) {
   );
 }
 
-/** The layers from left to right, as they lie from bottom to top. */
-function LaneHead({ top, at, layers }: Heights) {
+/** Column headings, with the lowest layer on the left. */
+function LaneHead({ top, at, layers }: LayerRange) {
   return (
     <div className="lane-head" aria-hidden>
       <span className="lane-key">
-        <i data-place="hidden" /> hidden by a layer above
+        <i data-place="hidden" /> hidden by a higher layer
         <i data-place="whiteout" /> deleted by a whiteout
       </span>
       <span>from layer</span>
       <span className="lanes">
         {Array.from({ length: top + 1 }, (_, layer) => (
           <i key={layer} data-current={layer === at} style={placeOf(layer)}>
-            {layer === layers ? 'up' : layer + 1}
+            {layer === layers ? 'rw' : layer + 1}
           </i>
         ))}
       </span>
@@ -158,7 +159,7 @@ function LaneHead({ top, at, layers }: Heights) {
 
 const placeOf = (layer: number) => ({ '--layer': layer }) as object;
 
-interface RowProps extends Heights {
+interface RowProps extends LayerRange {
   readonly row: Row;
   readonly index: number;
   readonly active: boolean;
@@ -213,7 +214,7 @@ function FileRow({ row, index, active, chosen, at, layers, onClick }: RowProps) 
             title={`${PLACES[place]} ${layer === layers ? 'the writable layer' : `layer ${layer + 1}`}`}
             style={placeOf(layer)}
           >
-            {place === 'seen' && (layer === layers ? 'up' : layer + 1)}
+            {place === 'seen' && (layer === layers ? 'rw' : layer + 1)}
           </i>
         ))}
       </span>

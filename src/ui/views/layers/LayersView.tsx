@@ -1,22 +1,29 @@
-/** The Layers lens: what images are made of, what a container adds, what is shared, how it was built. */
+/** The Layers view: the layers of an image, the writable layers of its containers, and how it was built. */
 import type { ContainerSummary, ImageSummary } from '../../../api';
+import { Tabs, type Tab } from '../../controls/Tabs';
 import { runCommand } from '../../guide/run-command';
+import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
+import { containerName, imageName } from '../../state/words';
 import { Builds } from './Builds';
 import { Compare } from './Compare';
+import { Files } from './Files';
+import { History } from './History';
 import { lookAt, lookAtNode, setTab, useLayers, type LayersTab, type Target } from './layers-store';
 import { SharingPicture } from './SharingPicture';
-import { StackView } from './StackView';
+import { Stack } from './Stack';
 import { useInventory } from './use-model';
+import { WastedSpace } from './WastedSpace';
 import './layers.css';
-import { containerName, imageName } from '../../state/words';
 
-const TABS: readonly (readonly [LayersTab, string])[] = [
-  ['stack', 'Stack'],
-  ['sharing', 'Sharing'],
-  ['compare', 'Compare'],
-  ['build', 'Build'],
+const TABS: readonly Tab<LayersTab>[] = [
+  { id: 'stack', label: 'Stack' },
+  { id: 'files', label: 'Files' },
+  { id: 'build', label: 'Build' },
+  { id: 'sharing', label: 'Sharing' },
+  { id: 'compare', label: 'Compare' },
+  { id: 'waste', label: 'Waste' },
 ];
 
 export function LayersView() {
@@ -26,36 +33,22 @@ export function LayersView() {
   const node = nodes.some((n) => n.name === chosen) ? chosen! : front;
   const tab = useLayers((s) => s.tab);
   const { images, containers } = useInventory(node);
-  const target = useTarget(node, images, containers);
+  const isHistory = tab === 'build' && currentMode() === 'real';
+  const target = useTarget(node, images, containers, isHistory);
   return (
     <div className="lens-framed">
-      <header className="lens-bar">
-        <div className="layers-tabs" role="group" aria-label="What of the layers">
-          {TABS.map(([name, text]) => (
-            <button
-              key={name}
-              type="button"
-              aria-pressed={tab === name}
-              onClick={() => setTab(name)}
-            >
-              {text}
-            </button>
-          ))}
-        </div>
-        <select
-          aria-label="Machine"
-          value={node}
-          onChange={(event) => lookAtNode(event.target.value)}
-        >
+      <header className="lens-bar layers-bar">
+        <Tabs label="Parts of the Layers view" tabs={TABS} selected={tab} onSelect={setTab} />
+        <select aria-label="Node" value={node} onChange={(event) => lookAtNode(event.target.value)}>
           {nodes.map(({ name }) => (
             <option key={name}>{name}</option>
           ))}
         </select>
-        {tab !== 'sharing' && tab !== 'build' && target && (
+        {tab !== 'sharing' && (tab !== 'build' || isHistory) && target && (
           <TargetSelect target={target} images={images} containers={containers} />
         )}
       </header>
-      <Body tab={tab} node={node} target={target} containers={containers} />
+      <Body {...{ tab, node, target, images, containers }} />
     </div>
   );
 }
@@ -64,26 +57,35 @@ interface BodyProps {
   readonly tab: LayersTab;
   readonly node: string;
   readonly target: Target | undefined;
+  readonly images: readonly ImageSummary[];
   readonly containers: readonly ContainerSummary[];
 }
 
-function Body({ tab, node, target, containers }: BodyProps) {
-  if (tab === 'build') return <Builds node={node} />;
+function Body({ tab, node, target, images, containers }: BodyProps) {
+  if (tab === 'build' && currentMode() !== 'real') return <Builds node={node} />;
   if (!target) return <NoImages node={node} />;
   if (tab === 'sharing') return <SharingPicture node={node} />;
   const container =
     target.kind === 'container' ? containers.find((c) => c.Id === target.id) : undefined;
   const image = container?.ImageID ?? target.id;
+  const name = imageName(images.find(({ Id }) => Id === image) ?? { Id: image, ...UNTAGGED });
+  const key = `${node} ${image}`;
+  if (tab === 'build') return <History key={key} {...{ node, image, name }} />;
   if (tab === 'compare') return <Compare node={node} image={image} />;
-  const key = `${node} ${target.id}`;
-  return <StackView key={key} node={node} image={image} container={container} />;
+  if (tab === 'waste') return <WastedSpace node={node} image={image} />;
+  if (tab === 'files')
+    return <Files key={`${node} ${target.id}`} {...{ node, image, container }} />;
+  return <Stack key={key} {...{ node, image, name, containers }} focus={container?.Id} />;
 }
 
-/** What was chosen, while it is there; else the container that changed a file last, the newest one, an image. */
+const UNTAGGED = { RepoTags: null, RepoDigests: null };
+
+/** The user's choice while it exists; otherwise the latest container to copy a file up, or the newest one. */
 function useTarget(
   node: string,
   images: readonly ImageSummary[],
   containers: readonly ContainerSummary[],
+  prefersImage: boolean,
 ): Target | undefined {
   const chosen = useLayers((s) => s.target);
   const writer = useCluster((s) => s.copyUps.findLast((event) => event.node === node)?.record);
@@ -93,7 +95,7 @@ function useTarget(
   const known = containers.filter((c) => images.some((image) => image.Id === c.ImageID));
   const container =
     known.find((c) => writer?.kind === 'copy-up' && c.Id === writer.container) ?? known[0];
-  if (container) return { kind: 'container', id: container.Id };
+  if (container && !prefersImage) return { kind: 'container', id: container.Id };
   return images[0] ? { kind: 'image', id: images[0].Id } : undefined;
 }
 
@@ -147,7 +149,7 @@ function NoImages({ node }: { readonly node: string }) {
         >
           <code>docker pull nginx:1.13</code> Run
         </button>{' '}
-        brings one, or drop an archive of <code>docker save</code> onto the page.
+        pulls one. You can also drop a <code>docker save</code> archive onto the page.
       </p>
     </div>
   );

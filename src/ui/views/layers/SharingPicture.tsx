@@ -1,11 +1,9 @@
-/**
- * Images side by side, each a stack; a layer that several have is one block under all of them. What is
- * drawn once is stored once.
- */
+/** The Sharing tab: images side by side. A shared layer is drawn once, as it is stored once. */
 import { useMemo } from 'react';
 import { useCluster } from '../../state/cluster-store';
 import { containerName, plural } from '../../state/words';
 import { lookAt, setTab } from './layers-store';
+import { Loading } from './Loading';
 import { containersOf, sharingOf, type Block, type SharedImage } from './sharing';
 import { briefOf, sizeText } from './sizes';
 import { useSharedImages } from './use-model';
@@ -19,29 +17,30 @@ export function SharingPicture({ node }: { readonly node: string }) {
   const { images, blocks, seen, stored } = sharing;
   const levels = Math.max(1, ...images.map((image) => image.layers.length));
   const saved = seen - stored;
+  if (images.length === 0) return <Loading error={undefined} />;
   return (
-    <div className="sharing" tabIndex={0} role="region" aria-label="Shared layers">
+    <div className="sharing" tabIndex={0} role="region" aria-label="Shared layers" data-scrolls>
       <p>
-        {plural(images.length, 'image')} on {node}: {sizeText(seen)} seen, {sizeText(stored)}{' '}
-        stored.{' '}
+        {plural(images.length, 'image')} on {node}: {sizeText(seen)} in total, {sizeText(stored)} on
+        disk.{' '}
         {saved > 0 ? (
           <>
             Sharing saves <b>{sizeText(saved)}</b>.
           </>
         ) : images.length > 1 ? (
-          'No layer is shared. Images with one base share its layers.'
+          'No layer is shared. Images with the same base image share its layers.'
         ) : (
           'A second image on the same base would share its layers.'
         )}
       </p>
       {saved > 0 && (
-        <div className="sharing-bar" title={`${sizeText(stored)} of ${sizeText(seen)} are stored`}>
+        <div className="sharing-bar" title={`${sizeText(stored)} of ${sizeText(seen)} is on disk`}>
           <i style={{ width: `${(100 * stored) / seen}%` }} />
         </div>
       )}
       <div
         className="sharing-picture"
-        role="img"
+        role="group"
         aria-label={blocks.map((block) => sentenceOf(block, images)).join('. ')}
         style={{
           gridTemplateColumns: `repeat(${images.length}, minmax(116px, 260px))`,
@@ -85,18 +84,19 @@ interface HeadProps {
   readonly containers: readonly string[];
 }
 
-/** Stands on the image's own stack: its name, and on that the containers that were started from it. */
+/** The image's name and its containers, on top of its layers. */
 function ImageHead({ image, column, lastRow, containers }: HeadProps) {
   return (
     <div className="sharing-head" style={{ gridColumn: column + 1, gridRow: `1 / ${lastRow + 1}` }}>
       {containers.slice(0, 3).map((name) => (
-        <span key={name} title={`Container ${name}: one thin writable layer of its own`}>
+        <span key={name} title={`Container ${name} adds its own writable layer`}>
           {name}
         </span>
       ))}
       {containers.length > 3 && <span>and {containers.length - 3} more</span>}
       <button
         type="button"
+        data-object={`image:${image.name}`}
         onClick={() => {
           lookAt({ kind: 'image', id: image.id });
           setTab('stack');

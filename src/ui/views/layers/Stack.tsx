@@ -1,206 +1,131 @@
-/**
- * The stack as it lies on the disk: the container's own layer on top, below the read-only ones of the
- * image. Beside it stands where the file that one points at is in it.
- */
-import { useMemo, useRef } from 'react';
+/** The Stack tab: all containers of an image, each with its writable layer, above the image's shared layers. */
+import { useId, useMemo, useState } from 'react';
 import type { ContainerSummary } from '../../../api';
-import { containerName, imageOf, plural } from '../../state/words';
-import { CopyUpList, Flights } from './CopyUps';
-import { findNode, type FileNode } from './file-tree';
-import type { ImageModel, LayerInfo } from './image-model';
-import { lookAtLayer, useLayers } from './layers-store';
-import { imagesWith, type SharedImage } from './sharing';
-import { briefOf, sizeText } from './sizes';
-import { StackSum } from './StackSum';
-import { tracesOf, type Trace } from './traces';
-import { tallyOf, type Upper } from './upper';
+import { useCluster } from '../../state/cluster-store';
+import { copyUpsOf } from './copy-ups';
+import { findNode } from './file-tree';
+import type { ImageModel } from './image-model';
+import { lookAtPath, setTab, useLayers } from './layers-store';
+import { Loading } from './Loading';
+import { describeRead, largestFiles, overlayOf, resolvePath, type Overlay } from './overlay';
+import { layOutStack } from './stack-layout';
+import { StackPicture } from './StackPicture';
+import { useImage, useUppers } from './use-model';
+import { useSize } from './use-size';
+import './stack.css';
 
 interface Props {
   readonly node: string;
-  readonly model: ImageModel;
-  readonly root: FileNode;
-  readonly container: ContainerSummary | undefined;
-  readonly upper: Upper | undefined;
-  readonly shared: readonly SharedImage[];
-  /** Layer that is looked at. */
-  readonly at: number;
+  readonly image: string;
+  readonly name: string;
+  /** All containers of the node, newest first. */
+  readonly containers: readonly ContainerSummary[];
+  readonly focus: string | undefined;
 }
 
-/** More layers than these get one line each. */
-const ROOMY = 4;
+export function Stack(props: Props) {
+  const { value: model, error } = useImage(props.node, props.image);
+  return model ? <LoadedStack {...props} model={model} /> : <Loading error={error} />;
+}
 
-export function Stack({ node, model, root, container, upper, shared, at }: Props) {
-  const list = useRef<HTMLOListElement>(null);
-  const { layers } = model;
-  const count = layers.length;
-  const all = layers.reduce((sum, { size }) => sum + size, upper?.bytes ?? 0);
-  const traces = useTraces(root, at);
-  const walk = (event: React.KeyboardEvent) => {
-    const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
-    const top = container ? count : count - 1;
-    if (step === undefined) return;
-    event.preventDefault();
-    const next = Math.max(0, Math.min(top, at + step));
-    lookAtLayer(next);
-    list.current?.querySelector<HTMLElement>(`[data-layer="${next}"]`)?.focus();
-  };
+function LoadedStack(props: Props & { readonly model: ImageModel }) {
+  const { node, name, containers, focus, model } = props;
+  const overlays = useOverlays(node, model, containers);
+  const path = useLayers((s) => s.path);
+  const samples = useMemo(() => largestFiles(model), [model]);
+  const [ref, size] = useSize();
+  const layout = useMemo(
+    () => size && layOutStack({ ...size, image: model, name, overlays, focus, samples }, path),
+    [size, model, name, overlays, focus, samples, path],
+  );
   return (
-    <section className="stack" aria-label="Layers, the top one first">
-      <p className="stack-what">
-        {container ? (
-          <>
-            Container <b>{containerName(container.Names[0])}</b> from {imageOf(container.Image)}
-          </>
-        ) : (
-          <>
-            Image <b>{shared.find(({ id }) => id === model.id)?.name}</b>: all layers are read-only
-          </>
-        )}
-      </p>
-      <div className="stack-column" data-dense={count > ROOMY}>
-        <ol ref={list} onKeyDown={walk}>
-          {container && upper && (
-            <>
-              <UpperCard {...{ root, upper, traces, all }} layer={count} current={at === count} />
-              <li className="stack-cut" data-line={lineOf(traces, count - 0.5)}>
-                below: read-only
-              </li>
-            </>
-          )}
-          {layers.map((_, i) => {
-            const layer = count - 1 - i;
-            return (
-              <LayerCard
-                key={layer}
-                {...{ layer, shared, traces, all }}
-                info={layers[layer]!}
-                above={layers[layer + 1]}
-                current={at === layer}
-              />
-            );
-          })}
-        </ol>
-        {container && <Flights {...{ node, root }} container={container.Id} layers={count} />}
+    <div className="union" data-opened-in={model.openedInMs}>
+      <div ref={ref} className="union-picture">
+        {layout && <StackPicture {...{ layout, name, overlays, focus, path }} image={model} />}
       </div>
-      {container && <CopyUpList {...{ node, root }} container={container.Id} layers={count} />}
-      <StackSum model={model} shared={shared} />
-    </section>
+      <footer>
+        <PathField image={model} path={path} />
+        <p aria-live="polite">
+          {path === undefined
+            ? 'Click a file or type a path to see which layer answers a read.'
+            : describeRead(model, overlays, path)}{' '}
+          {path !== undefined && (
+            <button type="button" onClick={() => setTab('files')}>
+              Open file
+            </button>
+          )}
+        </p>
+      </footer>
+    </div>
   );
 }
 
-/** Where the file stands that the pointer is on, or else the one that is open. */
-function useTraces(root: FileNode, at: number): readonly Trace[] {
-  const path = useLayers((s) => s.pointed ?? s.path);
-  return useMemo(() => {
-    const node = path === undefined ? undefined : findNode(root, path);
-    return node ? tracesOf(node, at) : [];
-  }, [root, path, at]);
-}
-
-/** Part of the line that joins all traces: none, its upper or lower end, or the middle. */
-function lineOf(traces: readonly Trace[], layer: number): string | undefined {
-  const [low, high] = [traces[0]?.layer ?? 0, traces.at(-1)?.layer ?? 0];
-  if (low === high || layer < low || layer > high) return undefined;
-  return layer === high ? 'top' : layer === low ? 'bottom' : 'through';
-}
-
-interface CardProps {
-  readonly layer: number;
-  readonly traces: readonly Trace[];
-  readonly current: boolean;
-  /** Bytes of all layers: each card is filled as far as its layer's part of them. */
-  readonly all: number;
-}
-
-interface ItemProps extends CardProps {
-  readonly bytes: number;
-  readonly isUpper?: boolean;
-  readonly isShared?: boolean;
-  readonly title: string;
-  readonly children: React.ReactNode;
-}
-
-function Item(props: ItemProps) {
-  const { layer, traces, current, all, bytes, children, title } = props;
-  const place = traces.find((trace) => trace.layer === layer)?.place;
-  const share = all > 0 ? (100 * bytes) / all : 0;
-  return (
-    <li data-line={lineOf(traces, layer)}>
-      <button
-        type="button"
-        className="stack-layer"
-        data-kind={props.isUpper ? 'upper' : undefined}
-        data-shared={props.isShared}
-        data-layer={layer}
-        aria-current={current}
-        tabIndex={current ? 0 : -1}
-        title={title}
-        style={{ '--share': `${share.toFixed(2)}%` } as object}
-        onClick={() => lookAtLayer(props.isUpper ? undefined : layer)}
-      >
-        {children}
-      </button>
-      {place && (
-        <i className="trace" data-place={place} data-upper={props.isUpper === true} aria-hidden />
-      )}
-    </li>
+/** The image's containers, oldest first, so that each keeps its position when another one is created. */
+function useOverlays(
+  node: string,
+  image: ImageModel,
+  all: readonly ContainerSummary[],
+): readonly Overlay[] {
+  const containers = useMemo(
+    () =>
+      all
+        .filter((container) => container.ImageID === image.id)
+        .sort(
+          (a, b) =>
+            a.Created - b.Created ||
+            a.Names[0]!.localeCompare(b.Names[0]!, 'en', { numeric: true }),
+        ),
+    [all, image],
+  );
+  const uppers = useUppers(node, containers.map(({ Id }) => Id).join(), 'sizes');
+  const events = useCluster((s) => s.copyUps);
+  return useMemo(
+    () =>
+      containers.map((c) => overlayOf(image, c, uppers.get(c.Id), copyUpsOf(events, node, c.Id))),
+    [containers, image, uppers, events, node],
   );
 }
 
-function UpperCard(props: CardProps & { readonly upper: Upper; readonly root: FileNode }) {
-  const { upper, root, layer } = props;
-  const tally = useMemo(() => tallyOf(root, layer, upper), [root, layer, upper]);
-  return (
-    <Item
-      {...props}
-      isUpper
-      bytes={upper.bytes}
-      title="The upper directory: all that this container writes goes here, and with it when it is removed"
-    >
-      <b>Writable layer</b>
-      <span>{sizeText(upper.bytes)}</span>
-      {tally.length === 0 ? (
-        <code>upper directory</code>
-      ) : (
-        <small>
-          {tally.map(([mark, number]) => (
-            <em key={mark} data-mark={mark}>
-              {number} {mark}
-            </em>
-          ))}
-        </small>
-      )}
-      {tally.length === 0 && <small>still empty</small>}
-    </Item>
-  );
+const SUGGESTIONS = 30;
+
+interface FieldProps {
+  readonly image: ImageModel;
+  readonly path: string | undefined;
 }
 
-interface LayerProps extends CardProps {
-  readonly info: LayerInfo;
-  readonly above: LayerInfo | undefined;
-  readonly shared: readonly SharedImage[];
-}
-
-function LayerCard({ info, above, shared, ...card }: LayerProps) {
-  const users = imagesWith(shared, info.chain.slice(1));
-  // Said once for all that lie on each other.
-  const isSaid = above && imagesWith(shared, above.chain.slice(1)).length === users.length;
-  const isShared = users.length > 1;
-  const names = isShared ? `\nIn ${users.map((user) => user.name).join(', ')}` : '';
+function PathField({ image, path }: FieldProps) {
+  const [text, setText] = useState(path ?? '');
+  const [shown, setShown] = useState(path);
+  if (path !== shown) {
+    setShown(path);
+    setText(path ?? '');
+  }
+  const list = useId();
+  const directory = text.slice(0, text.lastIndexOf('/') + 1) || '/';
+  const suggestions = [...(findNode(image.root, resolvePath(image, directory))?.children ?? [])]
+    .map(([name, { children }]) => directory + name + (children.size > 0 ? '/' : ''))
+    .filter((each) => each.startsWith(text))
+    .slice(0, SUGGESTIONS);
   return (
-    <Item
-      {...card}
-      isShared={isShared}
-      bytes={info.size}
-      title={`${info.createdBy}\n${info.diffId}${names}`}
-    >
-      <b>
-        <span>Layer </span>
-        {card.layer + 1}
-      </b>
-      <span>{sizeText(info.size)}</span>
-      <code>{briefOf(info.createdBy) || 'unknown instruction'}</code>
-      {isShared && !isSaid && <small>in {plural(users.length, 'image')}</small>}
-    </Item>
+    <>
+      <input
+        aria-label="File to read"
+        placeholder="/path/to/file"
+        spellCheck={false}
+        autoCapitalize="none"
+        list={list}
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key === 'Enter')
+            lookAtPath(text.trim() === '' ? undefined : resolvePath(image, text.trim()));
+        }}
+      />
+      <datalist id={list}>
+        {suggestions.map((each) => (
+          <option key={each} value={each} />
+        ))}
+      </datalist>
+    </>
   );
 }

@@ -1,4 +1,4 @@
-/** Builds put together from their X-ray records (api/build-xray.ts), the newest first. */
+/** Builds assembled from their records (api/build-xray.ts), newest first. */
 import type {
   BuildEndRecord,
   BuildRecord,
@@ -34,7 +34,7 @@ export function buildsOf(events: readonly XrayEvent[], node: string): readonly B
   return [...builds.values()].reverse().map(({ end, ...rest }) => ({ node, ...rest, end }));
 }
 
-/** Columns of the graph: a stage stands right of all that it begins with or takes files from. */
+/** The columns of the graph. A stage is to the right of its base and of the stages that it copies from. */
 export function columnsOf(stages: readonly BuildStage[]): readonly (readonly BuildStage[])[] {
   const column = new Map<string, number>();
   for (const stage of stages) {
@@ -47,7 +47,15 @@ export function columnsOf(stages: readonly BuildStage[]): readonly (readonly Bui
   return columns;
 }
 
-/** Stages that a step takes files from. */
+/** The stages that a step copies files from. */
 export function stagesOf(step: BuildStepPlan): readonly string[] {
   return step.from.flatMap((edge) => (edge.kind === 'stage' ? [edge.name] : []));
+}
+
+/** The steps that missed the cache for a reason of their own, rather than because an earlier step did. */
+export function firstMisses({ plan, steps }: BuildView): readonly BuildStepPlan[] {
+  return plan.stages.flatMap((stage) => {
+    const miss = stage.steps.find(({ id }) => steps.get(id)?.cache?.hit === false);
+    return miss && steps.get(miss.id)!.cache!.cause?.kind !== 'parent' ? [miss] : [];
+  });
 }

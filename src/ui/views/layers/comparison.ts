@@ -1,4 +1,4 @@
-/** Two images file by file, as they show. */
+/** File-by-file comparison of two images. */
 import { hiddenBy, nodesBelow, versionAt, type FileNode, type Version } from './file-tree';
 import type { ImageModel } from './image-model';
 
@@ -10,7 +10,7 @@ export interface Difference {
 }
 
 export interface Comparison {
-  /** Layers at the bottom that both have. */
+  /** The number of base layers that both images have. */
   readonly common: number;
   readonly differences: readonly Difference[];
   readonly same: number;

@@ -1,4 +1,4 @@
-/** Copy-ups of a container, the newest first, and the layer that each came from. */
+/** A container's copy-ups, newest first, and the layer that each came from. */
 import type { XrayEvent } from '../../../host';
 import { findNode, type FileNode } from './file-tree';
 
@@ -27,4 +27,8 @@ export function copyUpsOf(
 /** The highest read-only layer that has the file. */
 export function sourceOf(root: FileNode, path: string, layers: number): number | undefined {
   return findNode(root, path)?.versions.findLast((v) => v.layer < layers && !v.whiteout)?.layer;
+}
+
+export function durationText(us: number): string {
+  return us < 10_000 ? `${(us / 1000).toFixed(2)} ms` : `${Math.round(us / 1000)} ms`;
 }

@@ -1,4 +1,4 @@
-/** Folders deeper than the host's stack, in the view of files. */
+/** File trees that are deeper than the call stack. */
 import { expect, test } from 'vitest';
 import { FileNode, nodesBelow, type Version } from './file-tree';
 import { rowsOf } from './rows';
@@ -15,7 +15,7 @@ const FOLDER: Version = {
   whiteout: false,
 };
 
-test('shows rows of folders that lie very deep', () => {
+test('lists deeply nested directories', () => {
   const root = new FileNode('', undefined);
   let at = root;
   for (let depth = 0; depth < 5000; depth++) {

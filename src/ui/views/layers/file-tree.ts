@@ -1,13 +1,10 @@
-/**
- * All files of an image in one tree, each name with what every layer says of it. What shows, what is
- * hidden and what is wasted are questions to this tree; a container's own layer is one layer more.
- */
+/** The files of all layers in one tree. Each path has a version for every layer that contains it. */
 import { descend, down, type Descent } from '../../../lib/base';
 import type { TarFile } from './tar';
 
-/** What one layer says of a name. */
+/** A path's entry in one layer. */
 export interface Version {
-  /** Position of the layer, 0 is the lowest. */
+  /** The layer's index; 0 is the lowest. */
   readonly layer: number;
   readonly type: TarFile['type'];
   readonly size: number;
@@ -16,20 +13,20 @@ export interface Version {
   readonly mtime: number;
   readonly target: string;
   readonly data: Uint8Array | undefined;
-  /** The name is deleted from here on up. */
+  /** The entry deletes the path in this layer and those above. */
   readonly whiteout: boolean;
 }
 
 const NO_CHILDREN: ReadonlyMap<string, FileNode> = new Map();
 
 export class FileNode {
-  /** One empty map stands for all files, of which there may be many thousands. */
+  /** Files share one empty map, because there can be many thousands. */
   children: ReadonlyMap<string, FileNode> = NO_CHILDREN;
   /** Lowest layer first. */
   readonly versions: Version[] = [];
-  /** Layers that hide all that lower ones have below this directory. */
+  /** Layers in which this directory is opaque, which hides its contents in lower layers. */
   opaqueIn: number[] | undefined;
-  /** Layers that say anything of this name or of one below, the lowest first. */
+  /** Layers that contain this path or one below it, lowest first. */
   readonly touched: number[] = [];
 
   constructor(
@@ -61,7 +58,7 @@ export function emptyTree(): FileNode {
   return new FileNode('', undefined);
 }
 
-/** Adds what a layer's archive says. Folders are kept at hand, so a path is walked once. */
+/** Adds a layer's entries. Directories are cached, so each path is walked once. */
 export function addLayer(root: FileNode, layer: number, files: readonly TarFile[]): void {
   const folders = new Map<string, FileNode>([['', root]]);
   for (const file of files) {
@@ -82,7 +79,7 @@ export function addLayer(root: FileNode, layer: number, files: readonly TarFile[
   }
 }
 
-/** Without `./` in front and `/` behind. */
+/** Strips a leading `./` and a trailing `/`. */
 function bare(name: string): string {
   const plain = !/^[./]|\/$/.test(name);
   return plain ? name : name.replace(/^(?:\.?\/)+|\/+$/g, '');
@@ -100,7 +97,7 @@ function versionOf(root: FileNode, layer: number, file: TarFile): Version {
     return { layer, type, size, mode, owner, mtime, target, data, whiteout: false };
   }
   const first = nodeAt(root, target).versions.find((version) => version.layer === layer);
-  // A second name of the same file takes no space of its own.
+  // A hard link takes no space of its own.
   return {
     ...{ layer, type, size: 0, mode, owner, mtime, target },
     data: first?.data,
@@ -126,7 +123,7 @@ export function nodeAt(root: FileNode, path: string): FileNode {
   return at;
 }
 
-/** The node of a path, if there ever was a file. */
+/** Finds a path that exists in any layer. */
 export function findNode(root: FileNode, path: string): FileNode | undefined {
   let at: FileNode | undefined = root;
   for (const part of path.split('/')) {
@@ -136,7 +133,7 @@ export function findNode(root: FileNode, path: string): FileNode | undefined {
   return at;
 }
 
-/** Highest layer at or below `top` that speaks of the node itself. */
+/** The node's version in the highest layer at or below `top`. */
 export function versionAt(node: FileNode, top: number): Version | undefined {
   for (let i = node.versions.length - 1; i >= 0; i--) {
     const version = node.versions[i]!;
@@ -145,7 +142,7 @@ export function versionAt(node: FileNode, top: number): Version | undefined {
   return undefined;
 }
 
-/** Layer of the last deletion or opaque mark above the node's own version, by itself or a parent. */
+/** The layer whose whiteout or opaque directory hides the node, directly or through a parent. */
 export function hiddenBy(node: FileNode, top: number): number | undefined {
   const own = versionAt(node, top);
   if (own?.whiteout) return own.layer;
@@ -165,7 +162,7 @@ function isNoDir(version: Version): boolean {
 
 export type Mark = 'added' | 'changed' | 'deleted' | 'same' | '';
 
-/** What a layer does to a name, compared with what showed below it. */
+/** How a layer changes a path, compared with the layers below. */
 export function markOf(node: FileNode, layer: number): Mark {
   const version = node.versions.find((v) => v.layer === layer);
   if (!version) return '';
@@ -185,7 +182,7 @@ function sameFile(a: Version, b: Version): boolean {
   return a.data.every((byte, i) => byte === b.data![i]);
 }
 
-/** Every node below, the node itself not included. */
+/** All descendants of a node. */
 export function nodesBelow(node: FileNode): FileNode[] {
   const found: FileNode[] = [];
   function* visit(at: FileNode): Descent<void> {

@@ -1,4 +1,4 @@
-/** What an image is made of, read out of its `docker save` archive and its history. */
+/** An image's layers and files, parsed from its `docker save` archive and its history. */
 import { decodeUtf8 } from '../../../lib/base';
 import { addLayer, emptyTree, type FileNode } from './file-tree';
 import { readTar } from './tar';
@@ -6,7 +6,7 @@ import { readTar } from './tar';
 export interface LayerInfo {
   readonly diffId: string;
   readonly chain: string;
-  /** The instruction that made it, as `docker history` has it. */
+  /** The instruction that created the layer. */
   readonly createdBy: string;
   /** Bytes as `docker history` shows them. */
   readonly size: number;
@@ -20,13 +20,13 @@ export interface ImageModel {
   readonly settings: readonly { readonly text: string; readonly after: number }[];
   readonly root: FileNode;
   readonly files: number;
-  /** Milliseconds of wall time from the question to the model. */
+  /** The wall time from the request to the finished model. */
   readonly openedInMs: number;
 }
 
 export interface HistoryLine {
   readonly CreatedBy: string;
-  /** Of an imported image, where it came from. */
+  /** The source of an imported image. */
   readonly Comment: string;
   readonly Size: number;
 }
@@ -60,7 +60,7 @@ export function modelOf(
   return { id, layers, settings, root, files: count };
 }
 
-/** A layer that an archive has twice is a link to its first place. */
+/** A layer that occurs twice in an archive is a link to its first occurrence. */
 function layerData(files: ReadonlyMap<string, ReturnType<typeof readTar>[number]>, path: string) {
   const file = files.get(path);
   if (!file) return new Uint8Array(0);
@@ -68,7 +68,7 @@ function layerData(files: ReadonlyMap<string, ReturnType<typeof readTar>[number]
   return files.get(file.target.replace(/^(\.\.\/)+/, ''))?.data ?? file.data;
 }
 
-/** Which instruction made which layer. `lines` is the engine's history, oldest first. */
+/** Matches instructions to layers. `lines` is the engine's history, oldest first. */
 function layersOf(config: ConfigFile, lines: readonly HistoryLine[]) {
   const diffIds = config.rootfs.diff_ids;
   const layers: LayerInfo[] = [];
@@ -89,7 +89,7 @@ function layersOf(config: ConfigFile, lines: readonly HistoryLine[]) {
   return { layers, settings };
 }
 
-/** The instruction as one writes it: without the shell that runs it and the builder's remarks. */
+/** The instruction as written in a Dockerfile, without the shell prefix and the builder's comments. */
 export function instructionOf(createdBy: string): string {
   const text = createdBy.replace(/\s*# buildkit$/, '').trim();
   const nop = /^\/bin\/sh -c #\(nop\)\s+(.*)$/s.exec(text)?.[1];

@@ -1,13 +1,10 @@
-/**
- * Asks an engine for an image: its configuration and history, and its files out of `docker save`. Images
- * never change, so what was read once is kept, for all machines.
- */
+/** Image loading through `docker history` and `docker save`. Images are immutable, so all nodes share a cache. */
 import { jsonRequest } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { host } from '../../state/cluster';
 import { modelOf, type HistoryLine, type ImageModel } from './image-model';
 
-/** How many images are kept; a large one takes its bytes in memory. */
+/** The number of cached images. Each holds its whole archive in memory. */
 const KEEP = 12;
 const known = new Map<string, Promise<ImageModel>>();
 
@@ -16,7 +13,7 @@ export class LookError extends Error {}
 export async function look(node: string, path: string): Promise<Uint8Array> {
   const { status, body } = await host().look(node, jsonRequest('GET', `/v1.41${path}`));
   if (status === 200) return body;
-  throw new LookError(status === 0 ? `${node} does not answer` : decodeUtf8(body).trim());
+  throw new LookError(status === 0 ? `${node} isn't responding` : decodeUtf8(body).trim());
 }
 
 export async function lookJson<T>(node: string, path: string): Promise<T> {

@@ -1,7 +1,7 @@
-/** What the Layers lens looks at: the machine, the image or container, the layer, the file. */
+/** Selection state of the Layers view: node, image or container, layer and file. */
 import { create } from 'zustand';
 
-export type LayersTab = 'stack' | 'sharing' | 'compare' | 'build';
+export type LayersTab = 'stack' | 'files' | 'waste' | 'sharing' | 'compare' | 'build';
 
 export interface Target {
   readonly kind: 'image' | 'container';
@@ -10,18 +10,18 @@ export interface Target {
 
 interface LayersState {
   readonly tab: LayersTab;
-  /** Machine; undefined: the one whose terminal is in front. */
+  /** Defaults to the node of the active terminal. */
   readonly node: string | undefined;
-  /** Undefined: the newest container, or else the newest image. */
+  /** Defaults to the container with the latest copy-up, then the newest container or image. */
   readonly target: Target | undefined;
-  /** Layer that is looked at; undefined: the top one. */
+  /** Defaults to the top layer. */
   readonly layer: number | undefined;
   readonly path: string | undefined;
-  /** Path under the pointer, or that the keys have come to. */
+  /** The path under the pointer or the keyboard cursor. */
   readonly pointed: string | undefined;
-  /** Image on the other side of a comparison. */
+  /** The second image of a comparison. */
   readonly other: string | undefined;
-  /** Undefined: of a container that has written something, yes. */
+  /** Defaults to true for a container that has written something. */
   readonly onlyChanges: boolean | undefined;
 }
 

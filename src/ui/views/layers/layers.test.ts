@@ -30,7 +30,7 @@ function tree() {
 const all = { open: new Set<never>(), onlyChanges: false, filter: '' };
 
 describe('a tree of three layers', () => {
-  test('what each layer does', () => {
+  test('marks the changes of each layer', () => {
     const root = tree();
     const marks = (path: string) => [0, 1, 2].map((i) => markOf(findNode(root, path)!, i));
     expect(marks('/etc/motd')).toEqual(['added', 'changed', 'same']);
@@ -38,7 +38,7 @@ describe('a tree of three layers', () => {
     expect(marks('/big')).toEqual(['added', '', 'deleted']);
   });
 
-  test('what shows', () => {
+  test('lists the visible paths', () => {
     const names = (top: number, layer = top) =>
       rowsOf(tree(), { ...all, top, layer }).map((r) => r.node.name + (r.hidden ? '-' : ''));
     expect(names(0)).toEqual(['big', 'etc']);
@@ -53,7 +53,7 @@ describe('a tree of three layers', () => {
     ]);
   });
 
-  test('where a name stands', () => {
+  test('traces a path through the layers', () => {
     const traces = (path: string, top = 2) =>
       tracesOf(findNode(tree(), path)!, top).map(({ layer, place }) => `${layer} ${place}`);
     expect(traces('/etc')).toEqual(['0 part', '1 part', '2 part']);
@@ -63,15 +63,15 @@ describe('a tree of three layers', () => {
     expect(traces('/big')).toEqual(['0 hidden', '2 whiteout']);
   });
 
-  test('what nobody sees', () => {
+  test('finds wasted space', () => {
     const waste = wasteOf(tree(), 3);
     expect(waste.files.map((f) => [f.node.path, f.bytes, f.deleted])).toEqual([
       ['/etc/motd', 12, false],
       ['/big', 10, true],
       ['/etc/old/a', 4, true],
     ]);
-    expect([waste.carried, waste.wasted, scoreOf(waste)]).toEqual([34, 26, 24]);
-    // Of layers that hold more than their archives show.
+    expect([waste.stored, waste.wasted, scoreOf(waste)]).toEqual([34, 26, 24]);
+    // The engine can report larger layers than it exports.
     expect(scoreOf(waste, 260)).toBe(90);
   });
 });

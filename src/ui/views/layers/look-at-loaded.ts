@@ -1,8 +1,8 @@
-/** Turns the lens to the image that `docker load` has just told of. */
+/** Selection of the image that `docker load` just reported. */
 import { useCluster } from '../../state/cluster-store';
 import { lookAt, lookAtNode, setTab } from './layers-store';
 
-/** The screens follow the engine a moment later. */
+/** The node's state update arrives shortly after the engine's response. */
 const TRIES = 40;
 const EVERY_MS = 50;
 

@@ -1,4 +1,4 @@
-/** The rows of the file list: the tree as far as folders are open, for a list that draws only what is in sight. */
+/** The file tree flattened into rows, for a virtualized list. */
 import { descend, down, type Descent } from '../../../lib/base';
 import { hiddenBy, markOf, versionAt, type FileNode, type Mark, type Version } from './file-tree';
 
@@ -7,23 +7,23 @@ export interface Row {
   readonly depth: number;
   readonly isDir: boolean;
   readonly open: boolean;
-  /** What shows at this level; the last one that showed, of a deleted name. */
+  /** The visible version, or the last one before the path was deleted. */
   readonly version: Version | undefined;
   readonly hidden: boolean;
-  /** What the layer that is looked at does to it. */
+  /** How the selected layer changes the path. */
   readonly mark: Mark;
-  /** That layer does something below this folder. */
+  /** The selected layer changes something in this directory. */
   readonly inside: boolean;
 }
 
 export interface RowOptions {
-  /** Layers above this one are not there yet. */
+  /** Layers above this one are ignored. */
   readonly top: number;
-  /** Layer whose doing is marked. */
+  /** The layer whose changes are marked. */
   readonly layer: number;
   readonly onlyChanges: boolean;
   readonly open: ReadonlySet<FileNode>;
-  /** Part of a path; '' for all. Folders open by themselves where it is found. */
+  /** Part of a path, or '' for all. Directories with a match are expanded. */
   readonly filter: string;
 }
 
@@ -52,7 +52,7 @@ function* addRows(
     if (!version && !reaches(node, top)) continue;
     const hidden = hiddenBy(node, top) !== undefined;
     const mark = markOf(node, layer);
-    // What lower layers lost long ago is no news at this level.
+    // Skip paths that a lower layer already deleted.
     if (hidden && mark !== 'deleted' && hiddenBy(node, top) !== layer) continue;
     const isDir = node.children.size > 0 || version?.type === 'dir';
     const open = isDir && (kept !== undefined || options.open.has(node));
@@ -67,7 +67,7 @@ function reaches(node: FileNode, top: number): boolean {
   return (node.touched[0] ?? Infinity) <= top;
 }
 
-/** Nodes whose path has the text, with all folders on the way. */
+/** The nodes whose path contains the text, and their parents. */
 function matching(root: FileNode, text: string): Set<FileNode> {
   const kept = new Set<FileNode>();
   function* visit(node: FileNode, path: string): Descent<void> {
@@ -84,7 +84,7 @@ function matching(root: FileNode, text: string): Set<FileNode> {
   return kept;
 }
 
-/** Folders that lead to what a layer does, so that a look at it begins with its changes in sight. */
+/** The directories to expand at first, so that a layer's changes are visible. */
 export function foldersTo(root: FileNode, layer: number, limit: number): Set<FileNode> {
   const open = new Set<FileNode>();
   let shown = 0;

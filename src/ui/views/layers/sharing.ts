@@ -1,4 +1,4 @@
-/** Which images hold which layers, and what sharing saves. A layer is the same where all below it is, too. */
+/** Layer sharing between images. Two layers are the same only if all layers below them are too. */
 import type { ContainerSummary, ImageSummary } from '../../../api';
 import { imageName } from '../../state/words';
 import { instructionOf, type HistoryLine } from './image-model';
@@ -6,11 +6,11 @@ import { lookJson } from './images';
 
 export interface SharedImage {
   readonly id: string;
-  /** "nginx:1.13", or a short id of one without a name. */
+  /** "nginx:1.13", or a short ID for an untagged image. */
   readonly name: string;
   /** Lowest first. */
   readonly layers: readonly {
-    /** All diff ids down to the lowest. */
+    /** The diff IDs of this layer and all below it. */
     readonly chain: string;
     readonly size: number;
     readonly createdBy: string;
@@ -47,7 +47,7 @@ async function layersOf(node: string, id: string): Promise<SharedImage['layers']
   }));
 }
 
-/** History does not say which lines made a layer: those with bytes did, of the others what may. */
+/** The history doesn't say which lines created a layer. Lines with a size did, and RUN, COPY, ADD or WORKDIR may have. */
 function linesOfLayers(lines: readonly HistoryLine[], count: number): readonly HistoryLine[] {
   const makes = (line: HistoryLine) =>
     line.Size > 0 || /^(RUN|COPY|ADD|WORKDIR) /.test(instructionOf(line.CreatedBy));
@@ -56,7 +56,7 @@ function linesOfLayers(lines: readonly HistoryLine[], count: number): readonly H
   return may.filter((line) => line.Size > 0 || spare-- <= 0);
 }
 
-/** A block of the picture: a layer under all images that have it. */
+/** A layer, drawn once under all images that have it. */
 export interface Block {
   readonly chain: string;
   readonly level: number;
@@ -68,10 +68,10 @@ export interface Block {
 }
 
 export interface Sharing {
-  /** In the order of the columns: images with common layers stand together. */
+  /** In column order. Images with common layers are adjacent. */
   readonly images: readonly SharedImage[];
   readonly blocks: readonly Block[];
-  /** Bytes that the images seem to take, and those that the disk holds. */
+  /** The sum of the images' sizes, and the space that they take on disk. */
   readonly seen: number;
   readonly stored: number;
 }
@@ -101,7 +101,7 @@ export function sharingOf(given: readonly SharedImage[]): Sharing {
   return { images, blocks, seen, stored: total(blocks) };
 }
 
-/** How many images of the list have this layer. */
+/** The images that contain this layer. */
 export function imagesWith(images: readonly SharedImage[], chain: string): readonly SharedImage[] {
   return images.filter((image) => image.layers.some((layer) => layer.chain === chain));
 }

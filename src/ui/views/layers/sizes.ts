@@ -1,17 +1,17 @@
-/** Bytes as Docker prints them, and other small texts of the lens. */
+/** Text formatting for sizes, file modes and instructions. */
 import { humanSize } from '../../../lib/go-compat';
 
 export function sizeText(bytes: number): string {
   return humanSize(bytes, 3).replace(/([A-Za-z]+)$/, ' $1');
 }
 
-/** "drwxr-xr-x" without the type's letter. */
+/** Formats permissions, such as "rwxr-xr-x". */
 export function modeText(mode: number): string {
   const bits = 'rwxrwxrwx';
   return Array.from(bits, (letter, i) => (mode & (1 << (8 - i)) ? letter : '-')).join('');
 }
 
-/** What official images begin their instructions with says nothing about them. */
+/** Drops the `set -eux` that starts most instructions of official images. */
 export function briefOf(instruction: string): string {
   return instruction.replace(/^RUN set -\w+\s*(?:;|&&)\s*/, 'RUN ');
 }

@@ -1,7 +1,4 @@
-/**
- * The files of an archive as the page shows them. It looks only into archives that an engine has made, so
- * what comes after a flaw is left out rather than complained about.
- */
+/** Tar reading for display. Only archives from an engine are read, so entries after a corrupt one are skipped. */
 import { ArchiveError, TarReader, type ReadEntry } from '../../../lib/go-compat';
 
 export interface TarFile {

@@ -1,19 +1,13 @@
-/**
- * Where a name stands in the layers, as one sees it from the top: what every layer has of it, and which
- * of these is the one that shows.
- */
+/** The layers that contain a path, and which of them is visible from the top. */
 import { hiddenBy, versionAt, type FileNode } from './file-tree';
 
 export interface Trace {
   readonly layer: number;
-  /**
-   * `seen`: what shows. `hidden`: still in its layer, and covered. `whiteout`: deleted from here on up.
-   * `part`: of a folder, which is put together out of all layers that have something in it.
-   */
+  /** `hidden` is covered by a higher layer. `part` contributes to a directory, which merges all layers. */
   readonly place: 'seen' | 'hidden' | 'whiteout' | 'part';
 }
 
-/** Lowest layer first. Layers above `top` are not there yet. */
+/** Lowest layer first. Ignores layers above `top`. */
 export function tracesOf(node: FileNode, top: number): readonly Trace[] {
   const hidden = hiddenBy(node, top);
   const shown = hidden === undefined ? versionAt(node, top) : undefined;
@@ -27,7 +21,7 @@ export function tracesOf(node: FileNode, top: number): readonly Trace[] {
       layer: version.layer,
       place: version.whiteout ? 'whiteout' : version === shown ? 'seen' : 'hidden',
     }));
-  // A folder above was deleted, and this went with it.
+  // A parent directory was deleted.
   if (hidden !== undefined && !traces.some(({ layer }) => layer === hidden))
     traces.push({ layer: hidden, place: 'whiteout' });
   return traces.sort((a, b) => a.layer - b.layer);

@@ -1,7 +1,4 @@
-/**
- * A container's own layer on top of its image's: what `docker diff` names, with sizes out of the archive
- * endpoint. The image's tree is copied, as others look at it too.
- */
+/** A container's writable layer: the paths from `docker diff`, with sizes from the archive endpoint. */
 import { jsonRequest } from '../../../api';
 import { decodeUtf8, descend, down, type Descent } from '../../../lib/base';
 import { host } from '../../state/cluster';
@@ -32,12 +29,12 @@ interface PathStat {
 
 export interface Upper {
   readonly changes: readonly Change[];
-  /** Bytes that it takes (`docker ps -s`). */
+  /** The size that `docker ps -s` shows. */
   readonly bytes: number;
   readonly stats: ReadonlyMap<string, PathStat>;
 }
 
-/** Sizes are asked for so many names only. */
+/** Each size takes a request, so only this many are fetched. */
 const MAX_STATS = 120;
 const GO_DIR = 2 ** 31;
 const GO_SYMLINK = 2 ** 27;
@@ -45,11 +42,13 @@ const GO_SETUID = 2 ** 23;
 const GO_SETGID = 2 ** 22;
 const GO_STICKY = 2 ** 20;
 
-export async function readUpper(node: string, container: string): Promise<Upper> {
+/** Returns `known` if the size and the list of changes still match it. */
+export async function readUpper(node: string, container: string, known?: Upper): Promise<Upper> {
   const [changes, { SizeRw }] = await Promise.all([
     lookJson<readonly Change[] | null>(node, `/containers/${container}/changes`),
     lookJson<{ SizeRw?: number }>(node, `/containers/${container}/json?size=1`),
   ]);
+  if (known?.bytes === (SizeRw ?? 0) && isSameJson(known.changes, changes ?? [])) return known;
   const asked = (changes ?? []).filter((change) => change.Kind !== 2).slice(0, MAX_STATS);
   const found = await Promise.all(asked.map(({ Path }) => statOf(node, container, Path)));
   const stats = new Map<string, PathStat>();
@@ -59,35 +58,47 @@ export async function readUpper(node: string, container: string): Promise<Upper>
   return { changes: changes ?? [], bytes: SizeRw ?? 0, stats };
 }
 
+const isSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
+
+export function isSameUpper(a: Upper, b: Upper): boolean {
+  return (
+    a === b || isSameJson([a.bytes, a.changes, [...a.stats]], [b.bytes, b.changes, [...b.stats]])
+  );
+}
+
+export function typeOf({ mode }: Pick<PathStat, 'mode'>): Version['type'] {
+  return mode >= GO_DIR ? 'dir' : mode >= GO_SYMLINK ? 'symlink' : 'file';
+}
+
 async function statOf(node: string, container: string, path: string) {
   const address = `/v1.41/containers/${container}/archive?path=${encodeURIComponent(path)}`;
   const { headers } = await host().look(node, jsonRequest('HEAD', address));
   const value = headers['X-Docker-Container-Path-Stat'];
   if (value === undefined) return undefined;
-  const bytes = Uint8Array.from(atob(value), (letter) => letter.charCodeAt(0));
+  const bytes = Uint8Array.from(atob(value), (character) => character.charCodeAt(0));
   return JSON.parse(decodeUtf8(bytes)) as PathStat;
 }
 
-/** A file of a container as it is now. */
+/** Reads the current contents of a file in a container. */
 export async function readContainerFile(node: string, container: string, path: string) {
   const at = `/containers/${container}/archive?path=${encodeURIComponent(path)}`;
   return readTar(await look(node, at))[0];
 }
 
-/** The image's tree with one layer more. */
+/** Adds the writable layer to a copy of the image's tree. The original is shared between containers. */
 export function withUpper(root: FileNode, layer: number, upper: Upper): FileNode {
   const copy = descend(copyTree(root, undefined));
   for (const { Path, Kind } of upper.changes) {
     const node = nodeAt(copy, Path);
     const made = Kind === 2 ? whiteout(layer) : versionOf(layer, upper.stats.get(Path));
-    // `docker diff` names every folder on the way; most of them are as they were.
+    // `docker diff` lists every parent directory of a change, although most are unchanged.
     const below = node.versions.at(-1);
     addVersion(node, made.type === 'dir' && below ? { ...made, owner: below.owner } : made);
   }
   return copy;
 }
 
-/** What the container did, counted; folders that only lead there do not count. */
+/** Counts the container's changes, without their parent directories. */
 export function tallyOf(
   root: FileNode,
   layer: number,
@@ -106,7 +117,7 @@ export function tallyOf(
 
 function versionOf(layer: number, stat: PathStat | undefined): Version {
   const mode = stat?.mode ?? 0o644;
-  const type = mode >= GO_DIR ? 'dir' : mode >= GO_SYMLINK ? 'symlink' : 'file';
+  const type = typeOf({ mode });
   return {
     layer,
     type,
@@ -120,7 +131,7 @@ function versionOf(layer: number, stat: PathStat | undefined): Version {
   };
 }
 
-/** Go keeps setuid, setgid and sticky elsewhere than the kernel. */
+/** Go uses different bits for setuid, setgid and sticky than the kernel does. */
 function permissionsOf(mode: number): number {
   const special = [GO_SETUID, GO_SETGID, GO_STICKY];
   const bits = special.map((bit, i) => (mode & bit ? 0o4000 >> i : 0));

@@ -1,11 +1,12 @@
-/** Hooks that bring what the engine answers into components, and keep it fresh while it may change. */
-import { useEffect, useMemo, useState } from 'react';
+/** Hooks that load images and writable layers from a node's engine. */
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { ContainerSummary, ImageSummary } from '../../../api';
 import { useCluster } from '../../state/cluster-store';
 import type { ImageModel } from './image-model';
 import { openImage } from './images';
 import { readShared, type SharedImage } from './sharing';
-import { readUpper, type Upper } from './upper';
+import { isSameUpper, readUpper, type Upper } from './upper';
+import { usePoll } from './use-poll';
 
 export interface Loaded<T> {
   readonly value: T | undefined;
@@ -31,33 +32,36 @@ export function useImage(node: string, id: string | undefined): Loaded<ImageMode
 }
 
 const POLL_MS = 500;
+const NO_UPPERS: ReadonlyMap<string, Upper> = new Map();
 
-/** A container's own layer, read again as long as somebody looks. */
-export function useUpper(node: string, container: string | undefined): Upper | undefined {
-  const [upper, setUpper] = useState<{ id: string; text: string; value: Upper }>();
-  useEffect(() => {
-    if (container === undefined) return undefined;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let wanted = true;
-    const read = async () => {
-      try {
-        const value = await readUpper(node, container);
-        const text = JSON.stringify([value.changes, value.bytes, [...value.stats]]);
-        const id = container;
-        if (wanted)
-          setUpper((had) => (had?.id === id && had.text === text ? had : { id, text, value }));
-      } catch {
-        // It is gone, or its machine is off: the screens say so.
-      }
-      if (wanted) timer = setTimeout(() => void read(), POLL_MS);
-    };
-    void read();
-    return () => {
-      wanted = false;
-      clearTimeout(timer);
-    };
-  }, [node, container]);
-  return upper?.id === container ? upper?.value : undefined;
+/**
+ * Polls the writable layers of the containers in `ids`, a comma-separated list. With `'sizes'`, a layer's
+ * files are only examined again when its list of changes or its size changes.
+ */
+export function useUppers(node: string, ids: string, detail: 'sizes' | 'contents') {
+  const [uppers, setUppers] = useState(NO_UPPERS);
+  const latest = useRef(uppers);
+  const read = useCallback(
+    async (signal: AbortSignal) => {
+      const had = latest.current;
+      const next = new Map<string, Upper>();
+      const readOne = async (id: string) => {
+        const old = had.get(id);
+        // A read fails if the container was just removed or its node is off.
+        const now = await readUpper(node, id, detail === 'sizes' ? old : undefined).catch(
+          () => old,
+        );
+        if (now) next.set(id, old && isSameUpper(old, now) ? old : now);
+      };
+      await Promise.all(ids.split(',').filter(Boolean).map(readOne));
+      if (signal.aborted || [...next].every(([id, upper]) => had.get(id) === upper)) return;
+      latest.current = next;
+      setUppers(next);
+    },
+    [node, ids, detail],
+  );
+  usePoll(read, POLL_MS * Math.ceil(ids.split(',').length / 4));
+  return uppers;
 }
 
 export function useSharedImages(node: string): readonly SharedImage[] {
@@ -76,7 +80,7 @@ export function useSharedImages(node: string): readonly SharedImage[] {
   return shared;
 }
 
-/** Leaves out what a build left between its steps. */
+/** Filters out the intermediate images of classic builds. */
 function isNamedOrTop(images: readonly ImageSummary[]) {
   const parents = new Set(images.map((image) => image.ParentId));
   return (image: ImageSummary) =>
@@ -86,7 +90,7 @@ function isNamedOrTop(images: readonly ImageSummary[]) {
 const NO_IMAGES: readonly ImageSummary[] = [];
 const NO_CONTAINERS: readonly ContainerSummary[] = [];
 
-/** Images and containers of a machine, the newest first. */
+/** A node's images and containers, newest first. */
 export function useInventory(node: string) {
   const images = useCluster((s) => s.screens[node]?.images ?? NO_IMAGES);
   const containers = useCluster((s) => s.screens[node]?.containers ?? NO_CONTAINERS);

@@ -1,20 +1,20 @@
-/** Bytes that layers carry and nobody sees: overwritten, deleted, or written again unchanged. */
+/** Wasted space: files that a higher layer overwrites or deletes. */
 import { hiddenBy, nodesBelow, versionAt, type FileNode } from './file-tree';
 
 export interface WastedFile {
   readonly node: FileNode;
   readonly bytes: number;
-  /** How many layers carry it. */
+  /** The number of layers that store the file. */
   readonly times: number;
-  /** It does not show at all. */
+  /** The file isn't visible in the final image. */
   readonly deleted: boolean;
 }
 
 export interface Waste {
   /** Bytes of files in all layers. */
-  readonly carried: number;
+  readonly stored: number;
   readonly wasted: number;
-  /** The worst first. */
+  /** Largest first. */
   readonly files: readonly WastedFile[];
 }
 
@@ -23,7 +23,7 @@ const SHOWN = 50;
 /** `layers` is the number of read-only layers. */
 export function wasteOf(root: FileNode, layers: number): Waste {
   const top = layers - 1;
-  let carried = 0;
+  let stored = 0;
   let wasted = 0;
   const files: WastedFile[] = [];
   for (const node of nodesBelow(root)) {
@@ -36,7 +36,7 @@ export function wasteOf(root: FileNode, layers: number): Waste {
       if (version.type === 'file') times++;
     }
     if (bytes === 0) continue;
-    carried += bytes;
+    stored += bytes;
     const shown = versionAt(node, top);
     const deleted = hiddenBy(node, top) !== undefined;
     const lost = bytes - (deleted || !shown ? 0 : shown.size);
@@ -45,14 +45,11 @@ export function wasteOf(root: FileNode, layers: number): Waste {
     files.push({ node, bytes: lost, times, deleted });
   }
   files.sort((a, b) => b.bytes - a.bytes);
-  return { carried, wasted, files: files.slice(0, SHOWN) };
+  return { stored, wasted, files: files.slice(0, SHOWN) };
 }
 
-/**
- * 0 to 100: how much of what the layers carry is seen. The engine's own count of their bytes is larger than
- * that of their files where it counts more than it hands out.
- */
-export function scoreOf({ carried, wasted }: Waste, layerBytes = 0): number {
-  const all = Math.max(carried, layerBytes);
+/** The percentage of stored bytes that is visible. The engine's layer sizes can exceed those of the exported files. */
+export function scoreOf({ stored, wasted }: Waste, layerBytes = 0): number {
+  const all = Math.max(stored, layerBytes);
   return all === 0 ? 100 : Math.round((100 * (all - wasted)) / all);
 }

@@ -1,12 +1,13 @@
-/** One image or container: the stack at the left, the files that it shows at the right. */
+/** The Files tab: the layers of one image or container, its file tree, and the selected file. */
 import { useMemo } from 'react';
 import type { ContainerSummary } from '../../../api';
 import { FilePane } from './FilePane';
 import { FileList } from './FileList';
 import { lookAtPath, useLayers } from './layers-store';
-import { Stack } from './Stack';
+import { LayerList } from './LayerList';
+import { Loading } from './Loading';
 import { withUpper } from './upper';
-import { useImage, useSharedImages, useUpper } from './use-model';
+import { useImage, useSharedImages, useUppers } from './use-model';
 
 interface Props {
   readonly node: string;
@@ -14,9 +15,9 @@ interface Props {
   readonly container: ContainerSummary | undefined;
 }
 
-export function StackView({ node, image, container }: Props) {
+export function Files({ node, image, container }: Props) {
   const { value: model, error } = useImage(node, image);
-  const upper = useUpper(node, container?.Id);
+  const upper = useUppers(node, container?.Id ?? '', 'contents').get(container?.Id ?? '');
   const shared = useSharedImages(node);
   const layer = useLayers((s) => s.layer);
   const path = useLayers((s) => s.path);
@@ -25,15 +26,12 @@ export function StackView({ node, image, container }: Props) {
     () => (model && upper ? withUpper(model.root, count, upper) : model?.root),
     [model, upper, count],
   );
-  if (error !== undefined) {
-    return <p className="lens-empty">This image cannot be looked through: {error}</p>;
-  }
-  if (!model || !root || (container && !upper)) return null;
+  if (!model || !root || (container && !upper)) return <Loading error={error} />;
   const top = container ? count : count - 1;
   const at = Math.min(layer ?? top, top);
   return (
-    <div className="layers-stack" data-file={path !== undefined} data-opened-in={model.openedInMs}>
-      <Stack
+    <div className="layers-stack" data-file={path !== undefined}>
+      <LayerList
         node={node}
         model={model}
         root={root}

@@ -1,0 +1,10 @@
+/** Placeholder for an image that is still being read, or that can't be read. */
+export function Loading({ error }: { readonly error: string | undefined }) {
+  return (
+    <p className="layers-loading" role="status">
+      {error === undefined
+        ? 'Loading the layers… A large image can take a few seconds.'
+        : `Can't read this image: ${error}`}
+    </p>
+  );
+}

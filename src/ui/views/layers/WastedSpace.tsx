@@ -1,0 +1,67 @@
+/** The Waste tab: files that an image stores although a higher layer overwrites or deletes them. */
+import { useMemo } from 'react';
+import { plural } from '../../state/words';
+import type { ImageModel } from './image-model';
+import { lookAtPath, setTab } from './layers-store';
+import { Loading } from './Loading';
+import { imagesWith } from './sharing';
+import { sizeText } from './sizes';
+import { useImage, useSharedImages } from './use-model';
+import { scoreOf, wasteOf } from './waste';
+
+interface Props {
+  readonly node: string;
+  readonly image: string;
+}
+
+export function WastedSpace({ node, image }: Props) {
+  const { value: model, error } = useImage(node, image);
+  return model ? <Report node={node} model={model} /> : <Loading error={error} />;
+}
+
+function Report({ node, model }: { readonly node: string; readonly model: ImageModel }) {
+  const { root, layers } = model;
+  const shared = useSharedImages(node);
+  const waste = useMemo(() => wasteOf(root, layers.length), [root, layers]);
+  const all = layers.reduce((sum, layer) => sum + layer.size, 0);
+  const own = layers
+    .filter((layer) => imagesWith(shared, layer.chain.slice(1)).length < 2)
+    .reduce((sum, layer) => sum + layer.size, 0);
+  const score = scoreOf(waste, all);
+  return (
+    <div className="waste" data-scrolls>
+      <p>
+        The image has <b>{sizeText(all)}</b> in {plural(layers.length, 'layer')}.{' '}
+        {own < all && `Other images share all but ${sizeText(own)} of that. `}
+        {waste.wasted > 0 ? (
+          <>
+            Files that a higher layer overwrites or deletes waste <b>{sizeText(waste.wasted)}</b>.
+          </>
+        ) : (
+          'No layer hides a file of another layer.'
+        )}{' '}
+        Efficiency: <b>{score}%</b>.
+      </p>
+      <div className="sharing-bar" aria-hidden>
+        <i style={{ width: `${score}%` }} />
+      </div>
+      <ol className="compare-list" aria-label="Wasted space, largest first">
+        {waste.files.map(({ node: { path }, bytes, times, deleted }) => (
+          <li key={path}>
+            <button
+              type="button"
+              onClick={() => {
+                lookAtPath(path);
+                setTab('stack');
+              }}
+            >
+              <code>{path}</code>
+              <span>{sizeText(bytes)}</span>
+              <span>{deleted ? 'deleted in a higher layer' : `stored ${times} times`}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

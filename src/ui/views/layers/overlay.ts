@@ -1,0 +1,165 @@
+/** The union filesystem of a container: the files in its writable layer, and the layer that answers a read. */
+import type { ContainerSummary } from '../../../api';
+import { containerName, joinNames, plural } from '../../state/words';
+import type { CopyUp } from './copy-ups';
+import { findNode, hiddenBy, nodesBelow, versionAt, type FileNode } from './file-tree';
+import type { ImageModel } from './image-model';
+import { typeOf, type Upper } from './upper';
+
+export type Image = Pick<ImageModel, 'root' | 'layers'>;
+
+/** A file in a writable layer. */
+export interface Written {
+  readonly path: string;
+  readonly kind: 'changed' | 'whiteout' | 'added';
+  readonly isDirectory: boolean;
+  /** Undefined if the size is unknown, and for anything but a regular file. */
+  readonly bytes: number | undefined;
+  /** The image layer that has the original. */
+  readonly source: number | undefined;
+  /** Real engines don't report copy-ups. */
+  readonly copyUp: CopyUp | undefined;
+}
+
+export interface Overlay {
+  readonly id: string;
+  readonly name: string;
+  readonly state: string;
+  /** The size of the writable layer. Undefined until it has been read. */
+  readonly bytes: number | undefined;
+  /** Changed and deleted files come first, because they relate to the image. */
+  readonly files: readonly Written[];
+  /** Paths that a mount covers, so that no layer is read. */
+  readonly mounts: readonly string[];
+}
+
+const DOCKER_MOUNTS = ['/proc', '/sys', '/dev', '/etc/hosts', '/etc/hostname', '/etc/resolv.conf'];
+const ORDER = ['changed', 'whiteout', 'added'];
+
+const parentOf = (path: string) => path.slice(0, path.lastIndexOf('/'));
+const isWithin = (path: string, top: string) => path === top || path.startsWith(`${top}/`);
+
+/** `copyUps` are the container's own, newest first. */
+export function overlayOf(
+  image: Image,
+  container: Pick<ContainerSummary, 'Id' | 'Names' | 'State' | 'Mounts'>,
+  upper: Upper | undefined,
+  copyUps: readonly CopyUp[],
+): Overlay {
+  const changes = upper?.changes ?? [];
+  const parents = new Set(changes.map(({ Path }) => parentOf(Path)));
+  const files = changes.flatMap(({ Path: path, Kind }): Written[] => {
+    const stat = upper!.stats.get(path);
+    const type = stat && typeOf(stat);
+    const original = Kind === 1 ? undefined : visibleVersion(image, path);
+    const isDirectory = (type ?? original?.type) === 'dir';
+    // `docker diff` also lists every directory on the way to a change.
+    if (parents.has(path) || (isDirectory && Kind === 0)) return [];
+    const kind = Kind === 2 ? 'whiteout' : Kind === 0 ? 'changed' : 'added';
+    const copyUp = kind === 'changed' ? copyUps.find((each) => each.path === path) : undefined;
+    const bytes = type === 'file' ? stat!.size : undefined;
+    return [{ path, kind, isDirectory, bytes, source: original?.layer, copyUp }];
+  });
+  files.sort(
+    (a, b) =>
+      ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind) ||
+      (b.copyUp?.at ?? 0) - (a.copyUp?.at ?? 0) ||
+      (b.bytes ?? -1) - (a.bytes ?? -1),
+  );
+  return {
+    ...{ id: container.Id, name: containerName(container.Names[0]), state: container.State },
+    ...{ bytes: upper?.bytes, files },
+    mounts: [...DOCKER_MOUNTS, ...container.Mounts.map((mount) => mount.Destination)],
+  };
+}
+
+/** The version of a path that the image's top layer shows. */
+export function visibleVersion({ root, layers }: Image, path: string) {
+  const node = findNode(root, path);
+  const top = layers.length - 1;
+  return node && hiddenBy(node, top) === undefined ? versionAt(node, top) : undefined;
+}
+
+/** The outcome of a read. `own` and `whiteout` end in the writable layer. */
+export type Answer =
+  | { readonly kind: 'own' | 'whiteout' | 'mount' | 'missing' }
+  | { readonly kind: 'layer'; readonly layer: number };
+
+export function answerOf(image: Image, overlay: Overlay | undefined, path: string): Answer {
+  if (overlay?.mounts.some((mount) => isWithin(path, mount))) return { kind: 'mount' };
+  const written = overlay?.files.find((file) => covers(file, path));
+  if (written) return { kind: written.kind === 'whiteout' ? 'whiteout' : 'own' };
+  const version = visibleVersion(image, path);
+  return version ? { kind: 'layer', layer: version.layer } : { kind: 'missing' };
+}
+
+/** The whiteout of a directory also hides everything in the directory. */
+export function covers(file: Written, path: string): boolean {
+  return file.kind === 'whiteout' ? isWithin(path, file.path) : file.path === path;
+}
+
+/** Describes a read of `path` by every container, or by none if the image has none. */
+export function describeRead(image: Image, overlays: readonly Overlay[], path: string): string {
+  if (visibleVersion(image, path)?.type === 'dir' && !overlays.some(hides(path)))
+    return 'This is a directory. Its entries are merged from all layers.';
+  if (overlays.length === 0) return `Result: ${answerText(answerOf(image, undefined, path))}.`;
+  const names = new Map<string, string[]>();
+  for (const overlay of overlays.filter(({ bytes }) => bytes !== undefined)) {
+    const text = answerText(answerOf(image, overlay, path));
+    names.set(text, [...(names.get(text) ?? []), overlay.name]);
+  }
+  const who = (all: string[]) =>
+    all.length > 2 ? plural(all.length, 'container') : joinNames(all);
+  return [...names].map(([text, all]) => `${who(all)}: ${text}.`).join(' ');
+}
+
+const hides = (path: string) => (overlay: Overlay) => overlay.files.some((f) => covers(f, path));
+
+const ANSWERS = {
+  own: 'read from its own layer',
+  whiteout: 'hidden by a whiteout',
+  mount: 'read from a mount',
+  missing: 'no such file',
+};
+
+export function answerText(answer: Answer): string {
+  return answer.kind === 'layer' ? `read from layer ${answer.layer + 1}` : ANSWERS[answer.kind];
+}
+
+/** The limit of Linux for symbolic links in one path. */
+const MAX_LINKS = 40;
+
+/** Follows the image's symbolic links to directories, such as /bin in Debian. The last name isn't followed. */
+export function resolvePath(image: Image, typed: string): string {
+  const rest = typed.split('/');
+  let path = '';
+  for (let links = 0; rest.length > 0;) {
+    const name = rest.shift()!;
+    if (name === '..') path = parentOf(path);
+    if (name === '' || name === '.' || name === '..') continue;
+    const version = rest.length > 0 ? visibleVersion(image, `${path}/${name}`) : undefined;
+    if (version?.type === 'symlink' && links++ < MAX_LINKS) {
+      if (version.target.startsWith('/')) path = '';
+      rest.unshift(...version.target.split('/'));
+    } else path = `${path}/${name}`;
+  }
+  return path || '/';
+}
+
+const SAMPLES = 3;
+
+/** The paths of the largest files in each layer, as examples of its contents. */
+export function largestFiles({ root, layers }: Image): readonly (readonly string[])[] {
+  const largest = layers.map((): { node: FileNode; size: number }[] => []);
+  for (const node of nodesBelow(root)) {
+    for (const [i, { layer, whiteout }] of node.versions.entries()) {
+      // A whiteout ranks by the file that it hides.
+      const { type, size } = node.versions[whiteout ? Math.max(0, i - 1) : i]!;
+      const files = largest[layer];
+      if (!files || (type !== 'file' && !whiteout) || size <= (files[SAMPLES - 1]?.size ?? -1))
+        continue;
+      largest[layer] = [...files, { node, size }].sort((a, b) => b.size - a.size).slice(0, SAMPLES);
+    }
+  }
+  return largest.map((files) => files.map(({ node }) => node.path));
+}
