@@ -102,7 +102,7 @@ test('a file can be edited next to the terminal', async ({ page }) => {
   await expect(page.locator('.cm-content')).toBeFocused();
   await page.keyboard.type('print("hello World!")');
   await page.keyboard.press('Control+s');
-  await expect(page.getByText('Written to /root/app.py on node1.')).toBeVisible();
+  await expect(page.getByText('Saved /root/app.py on node1.')).toBeVisible();
   await accessible(page);
   await page.locator('.terminal-screen').first().click();
   await enter(page, 'cat app.py');
