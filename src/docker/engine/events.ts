@@ -68,6 +68,15 @@ export class Events {
     for (const stream of [...this.streams]) stream.offer(event);
   }
 
+  /** The stored events since a virtual time, in the format of `GET /events`. */
+  linesSince(virtualUs: number): string {
+    const since = this.clock.now() - (this.runtime.now - virtualUs);
+    return this.past
+      .filter(({ at }) => at >= since)
+      .map(eventLine)
+      .join('');
+  }
+
   /** Handles `GET /events`. */
   open(call: ApiCall): void {
     const since = readTime(call.query.get('since'));

@@ -66,9 +66,17 @@ function answerXray(system: System, call: ApiCall): void {
     else call.fail({ status: 404, message: 'This node is not part of a swarm' });
   } else if (call.path === '/xray/build-limits') answerLimits(system, call);
   else if (call.path === '/xray/projects') call.json(200, projectsXray(system, call.query));
+  else if (call.path === '/xray/events') answerEvents(system, call);
   else if (call.path === '/xray/files') answerFile(system, call);
   else if (call.path === '/xray/tree') answerTree(system.kernel, call);
   else call.fail({ status: 404, message: `not simulated: ${call.path}` });
+}
+
+/** Returns the engine's stored events since the virtual time `since`, in microseconds. */
+function answerEvents({ daemon }: System, call: ApiCall): void {
+  call.begin(200, { 'Content-Type': 'application/json' });
+  call.write(daemon?.engine.core.events.linesSince(Number(call.query.get('since'))) ?? '');
+  call.end();
 }
 
 /**
