@@ -35,13 +35,19 @@ test('a dropped project starts, and can be changed and rebuilt', async ({ page }
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await dropFolder(page, 'shop', FILES);
-  const [story, plan] = [page.locator('.compose-story'), page.locator('.compose-plan')];
-  await expect(story).toHaveText('shop is not started.');
+  const [summary, plan] = [page.locator('.compose-summary'), page.locator('.compose-plan')];
+  await expect(summary).toHaveText("shop hasn't been started.");
+  await expect(page.locator('[data-object="service:web"]')).toContainText('not created');
   await speed(page, '10×');
   await enter(page, 'docker compose --project-directory shop up -d 2> /dev/null &');
-  await expect(story).toHaveText(/^web waits for db to be healthy: \d+ of 9999 checks failed\.$/);
+  await expect(summary).toHaveText(
+    /^web is waiting for db to be healthy: \d+ of 9999 checks failed\.$/,
+  );
+  await expect(page.locator('[data-object="container:shop-web-1"]')).toContainText(
+    'waiting for db',
+  );
   await enter(page, 'docker exec shop-db-1 touch /ready');
-  await expect(story).toHaveText('All of shop runs.');
+  await expect(summary).toHaveText('shop is running.');
   await enter(page, 'echo good morning > shop/web/greeting; sed -i s/low/high/ shop/compose.yaml');
   await expect(plan).toContainText('greeting changed after the image of web was built');
   await expect(plan).toContainText(
@@ -49,7 +55,7 @@ test('a dropped project starts, and can be changed and rebuilt', async ({ page }
   );
   await accessible(page);
   await plan.getByRole('button', { name: 'Run docker compose up -d --build' }).click();
-  await expect(plan.locator('.compose-made')).toContainText('environment.TONE: high');
+  await expect(plan.locator('.compose-recreated')).toContainText('environment.TONE: high');
   await shows(page, PROMPT_THERE);
   await enter(page, 'clear; docker compose exec web cat /greeting');
   await shows(page, 'good morning');

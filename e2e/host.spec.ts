@@ -24,9 +24,10 @@ function layoutFaults(): string[] {
   return [
     ...boxes.flatMap(([name, box], i) => [
       ...boxes.slice(i + 1).flatMap(([other, b]) => (overlap(box, b) ? `${name} on ${other}` : [])),
+      // Ports and the registry may sit on the top wall.
       ...(box.left < 0 ||
       box.right > outer.right ||
-      box.top < outer.top ||
+      box.top < outer.top - (/^(port|registry):/.test(name) ? box.height / 2 + 1 : 0) ||
       box.bottom > outer.bottom
         ? [`${name} is outside`]
         : []),
@@ -52,12 +53,13 @@ test('each command changes the picture of a host', async ({ page }) => {
   await expect(object(page, 'volume:data')).toHaveAccessibleName(/used by 1 container/);
   await expect(object(page, 'port:node1:8080')).toBeVisible();
   await run('curl localhost:80');
-  await expect(host).toContainText('connection refused');
+  await expect(page.locator('.host')).toContainText('connection refused');
   await expect(page.locator('[data-wire="failure"]')).toHaveCount(1);
   await run('curl -s localhost:8080 | head -1');
   await expect(page.locator('[data-wire="request"]')).toHaveCount(1);
   await run('docker exec web wget -q nowhere');
   await expect(host).toContainText('web → nowhere: name not found');
+  await expect(object(page, 'container:web')).toContainText('exec wget');
   await run('docker network create front && docker network connect front web');
   await expect(object(page, 'network:front')).toHaveAccessibleName(
     'network front, 1 container, new',
@@ -69,10 +71,10 @@ test('each command changes the picture of a host', async ({ page }) => {
   await prompt(page);
   await object(page, 'container:web').press('Enter');
   await page.getByRole('button', { name: 'docker stop web' }).click();
-  await expect(object(page, 'container:web')).toContainText('exited (0)');
+  await expect(object(page, 'container:web')).toContainText(/exited \(0\).*stopped/);
   await page.getByRole('button', { name: 'Close the inspector' }).click();
   await run('docker rm web');
-  await expect(host).toContainText('Removed container web');
+  await expect(host.getByRole('img', { name: 'container web, removed' })).toBeVisible();
   await expect(object(page, 'volume:data')).toHaveAccessibleName(/unused/);
 
   await run('for i in $(seq 10 21); do docker run -d --name app-$i -p 90$i:80 nginx:alpine; done');
@@ -85,6 +87,7 @@ test('each command changes the picture of a host', async ({ page }) => {
     await page.setViewportSize({ width, height });
     if (width < 720) await page.getByRole('navigation').getByText('Cluster').click();
     await expect(object(page, 'container:app-21')).toBeInViewport();
+    await expect(page.locator('[data-object^="container:app-"]')).toHaveCount(12);
     await expect.poll(() => page.evaluate(layoutFaults)).toEqual([]);
   }
 });

@@ -4,18 +4,25 @@ import { runCommand } from '../guide/run-command';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setView, type ObjectSelection } from '../state/page-store';
+import { clusterRecords } from '../state/session';
 import { containerName, imageName, imageOf } from '../state/words';
 import { showContainer } from '../views/processes/chosen';
-import { stateOf } from '../views/host/model';
+import { containerCommands } from '../views/host/commands';
+import { SECRETS_DIRECTORY, TASK_LABEL, stateOf } from '../views/host/model';
 import { lookAt, lookAtNode, setTab, type Target } from '../views/layers/layers-store';
 import { sizeText } from '../views/layers/sizes';
+import { PortLink } from '../web/PortLink';
 import { Facts, type Fact } from './Facts';
 
 interface Description {
   readonly title: string;
   readonly facts: readonly Fact[];
   readonly commands: readonly string[];
+  /** Published TCP ports. */
+  readonly ports?: readonly number[];
 }
+
+const PORTS_SHOWN = 4;
 
 const list = (items: readonly string[]) => [...new Set(items)].join(', ') || 'none';
 const nameOf = ({ Names }: ContainerSummary) => containerName(Names[0]);
@@ -24,12 +31,13 @@ function describeContainer(container: ContainerSummary): Description {
   const { Id, Names, State, Ports, Mounts, NetworkSettings } = container;
   const ports = (Ports ?? []).filter(({ PublicPort }) => PublicPort);
   const networks = Object.entries(NetworkSettings.Networks ?? {});
-  const verbs =
-    State === 'running'
-      ? ['stop', 'restart', 'kill', 'pause']
-      : State === 'paused'
-        ? ['unpause']
-        : ['start', 'rm'];
+  const name = Names[0]!.slice(1);
+  const isRunning = State === 'running' || State === 'restarting';
+  const actions = containerCommands(
+    name,
+    State === 'paused' ? State : isRunning ? 'running' : 'stopped',
+  );
+  const verbs = State === 'running' ? ['logs', 'restart', 'pause'] : ['logs'];
   return {
     title: nameOf(container),
     facts: [
@@ -41,11 +49,45 @@ function describeContainer(container: ContainerSummary): Description {
       ['Networks', list(networks.map(([name, { IPAddress }]) => `${name} ${IPAddress}`.trim()))],
       ['Mounts', list((Mounts ?? []).map(({ Destination }) => Destination))],
     ],
-    commands: ['logs', ...verbs].map((verb) => `docker ${verb} ${Names[0]!.slice(1)}`),
+    commands: [
+      ...actions.map(({ text }) => text),
+      ...verbs.map((verb) => `docker ${verb} ${name}`),
+    ],
+    ports: [...new Set(ports.filter(({ Type }) => Type === 'tcp').map((p) => p.PublicPort!))],
   };
 }
 
-function describe({ kind, id }: ObjectSelection, screen: NodeScreen): Description | undefined {
+/** A swarm's secret or config, or a secret of a Compose project. */
+function describeFile(
+  kind: 'secret' | 'config',
+  name: string,
+  screen: NodeScreen,
+  swarm: NodeScreen['cluster'],
+): Description | undefined {
+  const record = swarm?.[`${kind}s`].find(({ Spec }) => Spec.Name === name);
+  const users = screen.containers.filter(({ Labels, Mounts }) => {
+    const spec = swarm?.tasks.find(({ ID }) => ID === Labels[TASK_LABEL])?.Spec.ContainerSpec;
+    if (kind === 'config') return spec?.Configs?.some(({ ConfigName }) => ConfigName === name);
+    const isMounted = Mounts?.some(({ Destination }) => Destination === SECRETS_DIRECTORY + name);
+    return isMounted || spec?.Secrets?.some(({ SecretName }) => SecretName === name);
+  });
+  if (!record && users.length === 0) return undefined;
+  return {
+    title: name,
+    facts: [
+      ['Type', kind],
+      ['Containers', list(users.map(nameOf))],
+    ],
+    commands: record ? ['inspect', 'rm'].map((verb) => `docker ${kind} ${verb} ${name}`) : [],
+  };
+}
+
+function describe(
+  { kind, id }: ObjectSelection,
+  screen: NodeScreen,
+  swarm: NodeScreen['cluster'],
+): Description | undefined {
+  if (kind === 'secret' || kind === 'config') return describeFile(kind, id, screen, swarm);
   const users = (uses: (container: ContainerSummary) => unknown): Fact => [
     'Containers',
     list(screen.containers.filter(uses).map(nameOf)),
@@ -101,7 +143,8 @@ function showLayers(node: string, target: Target): void {
 export function ObjectFacts({ selection }: { readonly selection: ObjectSelection }) {
   const { kind, node, id } = selection;
   const screen = useCluster((s) => s.screens[node]);
-  const found = screen && describe(selection, screen);
+  const swarm = useCluster((s) => screen?.cluster ?? clusterRecords(s.screens));
+  const found = screen && describe(selection, screen, swarm);
   if (!found)
     return (
       <p>
@@ -112,6 +155,13 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
     <>
       <h2>{found.title}</h2>
       <Facts facts={found.facts} />
+      {found.ports?.slice(0, PORTS_SHOWN).map((port) => (
+        <div key={port} className="inspector-actions">
+          <PortLink node={node} port={port}>
+            Open port {port}
+          </PortLink>
+        </div>
+      ))}
       {(kind === 'container' || kind === 'image') && (
         <div className="inspector-actions">
           <button type="button" onClick={() => showLayers(node, { kind, id })}>
@@ -130,7 +180,7 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
             <button
               key={text}
               type="button"
-              title={`Type this on ${node}`}
+              title={`Run on ${node}`}
               onClick={() => void runCommand({ node, text })}
             >
               <code>{text}</code>

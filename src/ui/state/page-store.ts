@@ -6,7 +6,14 @@ import { firstShells, frontShell, showShell, type Shells } from './shells';
 
 export type View = ViewName;
 export type Theme = 'dark' | 'light';
-export type ObjectKind = 'container' | 'image' | 'network' | 'volume' | 'bind';
+export type ObjectKind =
+  | 'container'
+  | 'image'
+  | 'network'
+  | 'volume'
+  | 'bind'
+  | 'secret'
+  | 'config';
 /** An object on one node: a container or an image by its ID, the others by their name or path. */
 export interface ObjectSelection {
   readonly kind: ObjectKind;

@@ -1,51 +1,84 @@
-/** The Compose lens: a project's services on their machine, who waits for whom, and what `up` would change. */
+/** The Compose panel of the Overview: a project's status, its services, and what `up` would change. */
+import { useEffect } from 'react';
 import type { ProjectLocation } from '../../../api';
-import { useCluster } from '../../state/cluster-store';
+import { useCluster, type ClusterState } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
+import { plural } from '../../state/words';
+import { useChosen, useShownProject } from './chosen';
 import './compose.css';
-import { Board } from './Board';
-import { useChosen } from './chosen';
 import { NoProject } from './NoProject';
+import { shortPath } from './paths';
+import { Plan } from './Plan';
+import { PROJECT_LABEL, type ProjectView } from './project-view';
+import { ServiceList } from './ServiceList';
+import { summaryOf } from './summary';
 import { useProject } from './use-project';
 
+/** The active terminal's node, unless only other nodes have Compose containers. */
+function defaultNode({ screens }: ClusterState, active: string): string {
+  const hasProject = (name: string) =>
+    screens[name]?.containers.some(({ Labels }) => PROJECT_LABEL in Labels);
+  return [active, ...Object.keys(screens)].find(hasProject) ?? active;
+}
+
+/** Makes the scene show the project from inside its node, for as long as the panel is open. */
+function useSceneFor(node: string, project: ProjectView | undefined): void {
+  const hasProject = project !== undefined;
+  useEffect(() => {
+    useShownProject.setState({ node, project });
+    return () => useShownProject.setState({ node: undefined, project: undefined });
+  }, [node, project]);
+  useEffect(() => {
+    if (!hasProject) return undefined;
+    const { openNode } = usePage.getState();
+    usePage.setState({ openNode: node });
+    return () => usePage.setState((s) => (s.openNode === node ? { openNode } : s));
+  }, [node, hasProject]);
+}
+
 export function ComposeView() {
-  const front = usePage((s) => s.terminal);
+  const active = usePage((s) => s.terminal);
   const nodes = useCluster((s) => s.nodes);
   const chosen = useChosen();
-  const node = nodes.some((n) => n.name === chosen.node) ? chosen.node! : front;
+  const fallback = useCluster((s) => defaultNode(s, active));
+  const node = nodes.some(({ name }) => name === chosen.node) ? chosen.node! : fallback;
   const reading = useProject(node, chosen.project);
   const project = reading?.project;
+  useSceneFor(node, project);
   return (
-    <div className="lens-framed">
-      <header className="lens-bar">
-        <select
-          aria-label="Machine"
-          value={node}
-          onChange={(event) => useChosen.setState({ node: event.target.value, project: undefined })}
-        >
-          {nodes.map(({ name }) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
+    <div className="compose" data-scrolls tabIndex={0} role="group" aria-label="Compose project">
+      <header className="compose-choice">
+        {nodes.length > 1 && (
+          <select
+            aria-label="Node"
+            value={node}
+            onChange={(event) =>
+              useChosen.setState({ node: event.target.value, project: undefined })
+            }
+          >
+            {nodes.map(({ name }) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        )}
         {project && (
           <select
             aria-label="Project"
-            className="lens-target"
-            value={project.folder}
-            onChange={(event) => {
-              const place = reading.places.find(({ folder }) => folder === event.target.value);
-              useChosen.setState({ node, project: place });
+            value={valueOf(project)}
+            onChange={({ target: { value } }) => {
+              const location = reading.locations.find((each) => valueOf(each) === value);
+              useChosen.setState({ node, project: location });
             }}
           >
-            {reading.places.map((place) => (
-              <option key={`${place.name} ${place.folder}`} value={place.folder}>
-                {titleOf(place)}
+            {reading.locations.map((location) => (
+              <option key={valueOf(location)} value={valueOf(location)}>
+                {titleOf(location)}
               </option>
             ))}
           </select>
         )}
       </header>
-      {project && <Board key={`${node} ${project.name}`} node={node} project={project} />}
+      {project && <Project node={node} project={project} />}
       {reading && !project && (
         <NoProject node={node} lacksCompose={reading.lacksCompose ?? false} />
       )}
@@ -53,5 +86,26 @@ export function ComposeView() {
   );
 }
 
+const valueOf = ({ name, folder }: Pick<ProjectLocation, 'name' | 'folder'>) => `${name} ${folder}`;
+
 const titleOf = ({ name, containers }: ProjectLocation): string =>
-  `${name} (${containers === 0 ? 'not started' : containers})`;
+  `${name} (${containers === 0 ? 'not started' : plural(containers, 'container')})`;
+
+function Project({ node, project }: { readonly node: string; readonly project: ProjectView }) {
+  const { folder, xray, services } = project;
+  const { tone, text } = summaryOf(project);
+  const files = (xray?.files ?? []).map((file) => shortPath(file, folder)).join(', ');
+  return (
+    <>
+      <div>
+        <p className="compose-summary" role="status" data-tone={tone}>
+          {text}
+        </p>
+        <code>{[folder, files].filter(Boolean).join(' · ')}</code>
+      </div>
+      {xray?.error !== undefined && <pre className="compose-error">{xray.error}</pre>}
+      <Plan node={node} project={project} />
+      {services.length > 0 && <ServiceList node={node} services={services} />}
+    </>
+  );
+}

@@ -1,4 +1,4 @@
-/** What to do where there is no Compose project yet. */
+/** The Compose panel of a node that has no project. */
 import { useState } from 'react';
 import { writeLabFile } from '../../guide/run-command';
 import { host } from '../../state/cluster';
@@ -27,37 +27,37 @@ interface Props {
 }
 
 export function NoProject({ node, lacksCompose }: Props) {
-  const [told, tell] = useState('');
+  const [error, setError] = useState('');
   const isOff = useCluster((s) => s.nodes.find(({ name }) => name === node)?.power === 'off');
   if (isOff || lacksCompose)
     return (
-      <div className="lens-empty">
+      <div>
         <p>
           {isOff
-            ? `${node} is off: nobody can tell of its projects.`
-            : `The Docker of ${node} came without Compose, which later versions bring along.`}
+            ? `${node} is powered off, so its projects can't be read.`
+            : `The Docker version on ${node} doesn't include Compose. Later versions do.`}
         </p>
       </div>
     );
   const write = () => {
     const file = { node, path: '/root/shop/compose.yaml', text: EXAMPLE };
-    writeLabFile(file).catch((error: Error) => tell(error.message));
+    writeLabFile(file).catch(({ message }: Error) => setError(message));
   };
   return (
-    <div className="lens-empty">
+    <div>
       <p>
-        {node} has no Compose project yet. A <code>compose.yaml</code> says which containers belong
-        together and which of them wait for others.
+        {node} has no Compose project yet. A <code>compose.yaml</code> file defines an
+        application&apos;s services and their dependencies.
         {host().can.own && (
           <>
             <br />
-            Drop your project&apos;s folder onto the page, or begin with{' '}
-            <button type="button" className="lens-offer" onClick={write}>
+            Drop your project&apos;s folder onto the page, or start with{' '}
+            <button type="button" className="compose-run" onClick={write}>
               a small example
             </button>
           </>
         )}
-        <span role="alert">{told}</span>
+        <span role="alert">{error}</span>
       </p>
     </div>
   );

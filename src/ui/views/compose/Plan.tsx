@@ -1,4 +1,4 @@
-/** What `up` would change now, and what made the present containers be made anew, with the lines of the files. */
+/** A preview of `docker compose up`, and why containers were last recreated, with links to the files. */
 import { CornerDownLeft } from 'lucide-react';
 import type { ContainerPreview, ProjectXray, ServicePreview, SettingChange } from '../../../api';
 import { openFile } from '../../editor/editor-store';
@@ -20,26 +20,25 @@ export function Plan({ node, project }: PlanProps) {
   const { xray } = project;
   if (!xray)
     return (
-      <aside className="compose-plan">
+      <div className="compose-plan">
         {currentMode() === 'real' ? (
           <OnlySimulated>
-            A real engine does not tell which settings its containers were made from, so what{' '}
-            <code>up</code> would change is not shown here.
+            A real engine doesn&apos;t report the settings that its containers were created from, so
+            there is no preview of <code>up</code>.
           </OnlySimulated>
         ) : (
           <p>
-            This run has machines of an earlier release, which do not tell what <code>up</code>{' '}
-            would change.
+            This run was recorded with an earlier release, which has no preview of <code>up</code>.
           </p>
         )}
-      </aside>
+      </div>
     );
   return (
-    <aside className="compose-plan" tabIndex={0} aria-label="What up would change">
+    <div className="compose-plan" role="group" aria-label="Preview of up">
       {xray.error === undefined && <Next node={node} xray={xray} />}
       <Unset names={xray.unset} />
-      <Made node={node} xray={xray} />
-    </aside>
+      <Recreated node={node} xray={xray} />
+    </div>
   );
 }
 
@@ -52,20 +51,20 @@ function Next({ node, xray }: PartProps) {
   const { services, resources, folder } = xray;
   const steps = allSteps(services);
   const newer = services.filter((service) => service.newer.length > 0);
-  const isCalm = steps.length === 0 && resources.length === 0;
-  // What a command that is at work has before it; what has changed since is for the next one.
-  const isComing = xray.isWorking && !isCalm && steps.every(({ rank }) => rank > 0);
+  const isUpToDate = steps.length === 0 && resources.length === 0;
+  // A running command only finishes its own steps. Changes made since it started need another `up`.
+  const isComing = xray.isWorking && !isUpToDate && steps.every(({ rank }) => rank > 0);
   return (
     <section>
       {isComing ? (
-        <h2>Still to come</h2>
+        <h2>Remaining steps</h2>
       ) : (
         <h2>
           <code>docker compose up -d</code> would
-          {!isCalm && <Run node={node} folder={folder} more="up -d" />}
+          {!isUpToDate && <Run node={node} folder={folder} more="up -d" />}
         </h2>
       )}
-      {isCalm && <p>change nothing: what runs is what the files say.</p>}
+      {isUpToDate && <p>change nothing. The containers match the files.</p>}
       <ul className="compose-steps">
         {steps.map(({ names, words: [verb, rest], changes }) => (
           <li key={`${verb} ${names.join(' ')}`}>
@@ -75,7 +74,7 @@ function Next({ node, xray }: PartProps) {
         ))}
         {resources.map(({ kind, name, step }) => (
           <li key={`${kind} ${name}`}>
-            {step === 'create' ? 'create' : 'make anew'} {kind} <b>{name}</b>
+            {step} {kind} <b>{name}</b>
           </li>
         ))}
       </ul>
@@ -84,7 +83,7 @@ function Next({ node, xray }: PartProps) {
       ))}
       {newer.length > 0 && (
         <p className="compose-note">
-          <code>docker compose up -d --build</code> takes that in.
+          <code>docker compose up -d --build</code> picks up the changes.{' '}
           <Run node={node} folder={folder} more="up -d --build" />
         </p>
       )}
@@ -96,8 +95,8 @@ function Unset({ names }: { readonly names: readonly string[] }) {
   if (names.length === 0) return null;
   return (
     <p className="compose-note">
-      <b>{joinNames(names)}</b> {names.length === 1 ? 'has' : 'have'} no value in <code>.env</code>:
-      blank, unless the shell has one.
+      <b>{joinNames(names)}</b> {names.length === 1 ? 'has' : 'have'} no value in <code>.env</code>.
+      Compose uses the shell&apos;s value, or an empty string.
     </p>
   );
 }
@@ -118,7 +117,7 @@ const NEWER_MAX = 3;
 interface RunProps {
   readonly node: string;
   readonly folder: string;
-  /** Behind `docker compose`. */
+  /** The arguments after `docker compose`. */
   readonly more: string;
 }
 
@@ -140,40 +139,40 @@ function Run({ node, folder, more }: RunProps) {
 
 interface Step {
   readonly names: readonly string[];
-  /** Before the names and behind them. */
+  /** The words before and after the names. */
   readonly words: readonly [string, string];
   readonly changes: readonly SettingChange[];
-  /** What replaces something comes first. */
+  /** Steps that recreate a container come first. */
   readonly rank: number;
 }
 
 const WHY: Readonly<Record<NonNullable<ContainerPreview['why']>, string>> = {
-  settings: 'anew',
-  image: 'anew, from the new image',
-  network: 'anew, to join a network',
-  volume: 'anew, to mount a volume',
-  shared: 'anew, as it shares a namespace',
+  settings: '',
+  image: 'from the new image',
+  network: 'to join a network',
+  volume: 'to mount a volume',
+  shared: 'because it shares a namespace',
 };
 const WORDS = {
   start: ['start', ''],
-  restart: ['start', 'again'],
-  remove: ['remove one of', ''],
+  restart: ['restart', ''],
+  remove: ['remove a container of', ''],
 } as const;
-const FETCHES = { pull: 'once pulled', build: 'once built' } as const;
+const FETCHES = { pull: '(pull the image first)', build: '(build the image first)' } as const;
 
 function* stepsOf({ name, containers, missing, fetches }: ServicePreview): Iterable<Step> {
   const names = [name];
   for (const { step, why, changes } of containers) {
-    if (step === 'recreate') yield { names, words: ['make', WHY[why!]], changes, rank: 0 };
+    if (step === 'recreate') yield { names, words: ['recreate', WHY[why!]], changes, rank: 0 };
     else if (step !== 'keep') yield { names, words: WORDS[step], changes, rank: 1 };
   }
   if (missing === 0) return;
   const rest = fetches ? FETCHES[fetches] : '';
-  const verb = containers.length > 0 ? `create ${missing} more of` : 'create';
+  const verb = containers.length > 0 ? `add ${plural(missing, 'container')} to` : 'create';
   yield { names, words: [verb, rest], changes: [], rank: 1 };
 }
 
-/** What happens to several services alike is told once. */
+/** Merges the steps that are the same for several services. */
 function allSteps(services: readonly ServicePreview[]): Step[] {
   const steps = new Map<string, Step>();
   for (const step of services.flatMap((service) => [...stepsOf(service)])) {
@@ -184,8 +183,8 @@ function allSteps(services: readonly ServicePreview[]): Step[] {
   return [...steps.values()].sort((a, b) => a.rank - b.rank);
 }
 
-/** Containers that took the place of others, and why. */
-function Made({ node, xray }: PartProps) {
+/** The containers that were recreated most recently, and why. */
+function Recreated({ node, xray }: PartProps) {
   const made = xray.services.flatMap(({ name, containers }) => {
     const first = containers.find((container) => container.made !== undefined);
     return first?.made ? [{ name, ...first.made }] : [];
@@ -194,8 +193,8 @@ function Made({ node, xray }: PartProps) {
   const cause = Math.max(...made.map((one) => one.cause));
   const latest = made.filter((one) => one.cause === cause);
   return (
-    <section className="compose-made">
-      <h2>Made anew last time</h2>
+    <section className="compose-recreated">
+      <h2>Last recreated</h2>
       <ul className="compose-steps">
         {latest.map(({ name, changes, newImage }) => (
           <li key={name}>
@@ -248,7 +247,7 @@ function Changes({ node, folder, changes }: ChangesProps) {
 
 interface FileLinkProps extends Omit<ChangesProps, 'changes'> {
   readonly place: NonNullable<SettingChange['place']>;
-  /** Of the variable that has its value there. */
+  /** The variable that is defined at that location. */
   readonly name?: string;
 }
 

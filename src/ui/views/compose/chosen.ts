@@ -1,20 +1,28 @@
-/** Which project the Compose lens shows. */
+/** The project that the Compose panel shows. */
 import { create } from 'zustand';
+import type { ProjectView } from './project-view';
 
-export interface Wanted {
+/** Either field may be ''. */
+export interface ProjectChoice {
   readonly name: string;
   readonly folder: string;
 }
 
 interface Chosen {
-  /** Machine; undefined: the one whose terminal is in front. */
+  /** If undefined, the panel picks a node that has a project, preferably that of the active terminal. */
   readonly node: string | undefined;
-  readonly project: Wanted | undefined;
+  readonly project: ProjectChoice | undefined;
 }
 
 export const useChosen = create<Chosen>(() => ({ node: undefined, project: undefined }));
 
-/** Brings a project to the front that has just come. */
+/** Selects the project in a folder. */
 export function showProject(node: string, folder: string): void {
   useChosen.setState({ node, project: { name: '', folder } });
 }
+
+/** Set while the panel is open, so that the scene can draw the services that have no container yet. */
+export const useShownProject = create<{
+  readonly node: string | undefined;
+  readonly project: ProjectView | undefined;
+}>(() => ({ node: undefined, project: undefined }));

@@ -1,6 +1,6 @@
-/** Paths of a project's files as its reader knows them. */
+/** File paths in a Compose project. */
 
-/** "compose.yaml", "db/schema.sql"; what is not in the folder keeps its whole path. */
+/** The path relative to the project's folder, such as "db/schema.sql". Other paths stay absolute. */
 export function shortPath(path: string, folder: string): string {
   return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : path;
 }

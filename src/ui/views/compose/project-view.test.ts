@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import type { ContainerStateRecord, ContainerSummary } from '../../../api';
-import { placesOf, viewOf } from './project-view';
+import { locationsOf, viewOf } from './project-view';
 
 const label = (name: string) => `com.docker.compose.${name}`;
 
 function container(service: string, state: string, needs = ''): ContainerSummary {
   return {
     ...{ Id: service, Names: [`/shop-${service}-1`], Image: `${service}:1`, State: state },
-    Ports: [{ PrivatePort: 80, PublicPort: 8080, Type: 'tcp' }],
+    Status: '',
     Labels: {
       [label('project')]: 'shop',
       [label('project.working_dir')]: '/srv/shop',
@@ -22,7 +22,7 @@ it('reads a project of a real engine from the labels of its containers', () => {
     container('web', 'created', 'db:service_healthy:false'),
     container('db', 'running'),
   ];
-  const [place] = placesOf(containers);
+  const [place] = locationsOf(containers);
   expect(place).toMatchObject({ name: 'shop', folder: '/srv/shop', containers: 2 });
   const db: ContainerStateRecord = {
     Id: 'db',
@@ -30,9 +30,8 @@ it('reads a project of a real engine from the labels of its containers', () => {
     Config: { Healthcheck: {} },
   };
   const { services } = viewOf(place!, containers, [db], undefined);
-  expect(services.map(({ name, standing }) => `${name} ${standing.text}`)).toEqual([
-    'db runs, 2 of 3 checks failed',
-    'web waits for db to be healthy: 2 of 3 checks failed',
+  expect(services.map(({ name, status }) => `${name} ${status.text}`)).toEqual([
+    'db is starting: 2 of 3 checks failed',
+    'web is waiting for db to be healthy: 2 of 3 checks failed',
   ]);
-  expect(services[0]!.members[0]!.ports).toEqual([8080]);
 });

@@ -1,4 +1,4 @@
-/** A Compose project as the page shows it: what its containers tell, and what the files say where they can be read. */
+/** A Compose project's services, from its containers and, where they can be read, its files. */
 import type {
   ContainerStateRecord,
   ContainerSummary,
@@ -15,7 +15,7 @@ import {
   type Member,
   type ServiceFacts,
   type ServiceStatus,
-} from './standing';
+} from './status';
 
 export interface Need extends ServiceNeed {
   readonly gate: Gate;
@@ -24,7 +24,7 @@ export interface Need extends ServiceNeed {
 export interface ServiceView extends ServiceFacts {
   readonly image: string;
   readonly needs: readonly Need[];
-  readonly standing: ServiceStatus;
+  readonly status: ServiceStatus;
   readonly preview: ServicePreview | undefined;
 }
 
@@ -32,23 +32,23 @@ export interface ProjectView {
   readonly name: string;
   readonly folder: string;
   readonly services: readonly ServiceView[];
-  /** A real engine does not tell of files. */
+  /** Whether a Compose command is working on the project. */
+  readonly isWorking: boolean;
+  /** Undefined for real engines and runs of older releases. */
   readonly xray: ProjectXray | undefined;
 }
 
 const label = (name: string) => `com.docker.compose.${name}`;
+export const PROJECT_LABEL = label('project');
 const SERVICE = label('service');
 const DEFAULT_RETRIES = 3;
 const IDLE: Gate = { state: 'idle', text: '' };
 
-export const projectFilter = (name: string): string =>
-  encodeURIComponent(JSON.stringify({ label: [`${label('project')}=${name}`] }));
-
-/** The projects that containers tell of. */
-export function placesOf(containers: readonly ContainerSummary[]): ProjectLocation[] {
+/** The projects that the containers' labels name. */
+export function locationsOf(containers: readonly ContainerSummary[]): ProjectLocation[] {
   const known = new Map<string, ProjectLocation>();
   for (const { Labels } of containers) {
-    const name = Labels[label('project')];
+    const name = Labels[PROJECT_LABEL];
     if (name === undefined) continue;
     const folder = Labels[label('project.working_dir')] ?? '';
     const count = (known.get(name)?.containers ?? 0) + 1;
@@ -66,26 +66,28 @@ function needsIn(text = ''): ServiceNeed[] {
   });
 }
 
+/** Without `record`, the exit code and the health come from the status text, which lacks the failed checks. */
 function memberOf(container: ContainerSummary, record: ContainerStateRecord | undefined): Member {
-  const { Id: id, Names, State, Ports } = container;
+  const { Id: id, Names, State, Status } = container;
   const health = record?.State.Health;
-  const retries = record?.Config.Healthcheck?.Retries;
-  const ports = State === 'running' ? Ports.flatMap(({ PublicPort }) => PublicPort ?? []) : [];
+  const status = health?.Status ?? /(healthy|unhealthy|starting)\)$/.exec(Status)?.[1];
+  const retries = record?.Config.Healthcheck?.Retries || DEFAULT_RETRIES;
   return {
-    ...{ id, name: containerName(Names[0]), ports: [...new Set(ports)] },
+    ...{ id, name: containerName(Names[0]) },
     state: record?.State.Status ?? State,
-    exitCode: record?.State.ExitCode ?? 0,
-    health: health
-      ? { status: health.Status, failed: health.FailingStreak, retries: retries || DEFAULT_RETRIES }
-      : undefined,
+    exitCode: record?.State.ExitCode ?? Number(/\((\d+)\)/.exec(Status)?.[1] ?? 0),
+    health:
+      status === undefined ? undefined : { status, failed: health?.FailingStreak ?? 0, retries },
   };
 }
 
+/** A real engine doesn't say whether a command is running, so `isWorking` assumes that one is. */
 export function viewOf(
-  place: Pick<ProjectLocation, 'name' | 'folder'>,
+  location: Pick<ProjectLocation, 'name' | 'folder'>,
   containers: readonly ContainerSummary[],
   records: readonly ContainerStateRecord[],
   xray: ProjectXray | undefined,
+  isWorking = xray?.isWorking ?? true,
 ): ProjectView {
   const own = containers.filter(({ Labels }) => Labels[label('oneoff')] !== 'True');
   const previews = xray?.services ?? [];
@@ -95,13 +97,16 @@ export function viewOf(
   ]);
   const all = new Map<string, ServiceFacts & Pick<ServiceView, 'image' | 'preview'>>();
   for (const name of names) {
-    const its = own.filter(({ Labels }) => Labels[SERVICE] === name);
+    const ofService = own
+      .filter(({ Labels }) => Labels[SERVICE] === name)
+      .sort((a, b) => a.Created - b.Created);
+    const [first] = ofService;
     const preview = previews.find((service) => service.name === name);
     all.set(name, {
       name,
-      image: its[0]?.Image ?? preview?.image ?? '',
-      needs: preview?.needs ?? needsIn(its[0]?.Labels[label('depends_on')]),
-      members: its.map((c) =>
+      image: first?.Image ?? preview?.image ?? '',
+      needs: preview?.needs ?? needsIn(first?.Labels[label('depends_on')]),
+      members: ofService.map((c) =>
         memberOf(
           c,
           records.find(({ Id }) => Id === c.Id),
@@ -112,19 +117,17 @@ export function viewOf(
       preview,
     });
   }
-  // Whoever looks at a real engine sees no commands, and is not told that nobody starts anything.
-  const isWorking = xray?.isWorking ?? true;
   const services = [...all.values()].map((service) => {
     const isIdle = service.members.length === 0 && !isWorking;
     const needs = service.needs.filter((need) => all.has(need.service));
     return {
       ...service,
-      standing: statusOf(service, all, isWorking),
+      status: statusOf(service, all, isWorking),
       needs: needs.map((need) => ({
         ...need,
         gate: isIdle ? IDLE : gateOf(need, all.get(need.service)),
       })),
     };
   });
-  return { ...place, services, xray };
+  return { name: location.name, folder: location.folder, services, isWorking, xray };
 }

@@ -1,49 +1,85 @@
-/** One Docker host seen from inside: its containers above their images, with ports, networks and volumes. */
+/** One Docker host seen from inside: its containers and images, with ports, networks and volumes. */
 import type { NodeProps } from '@xyflow/react';
-import { useMemo, useRef } from 'react';
+import { useMemo, useState, type CSSProperties, type SyntheticEvent } from 'react';
 import type { NodeScreen } from '../../../api';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, screensBefore, useCommands } from '../../state/command-store';
-import { containerName, joinNames } from '../../state/words';
-import { PortLink } from '../../web/PortLink';
+import { usePage } from '../../state/page-store';
+import { clusterRecords } from '../../state/session';
+import { useShownProject } from '../compose/chosen';
 import { rankOf } from '../overview/facts';
 import { factsOf } from '../overview/machine-facts';
 import type { MachineNode } from '../overview/MachineCard';
-import { changesBetween, NO_CHANGES, type Changes } from './changes';
-import { atLevel, useLevel } from './fit';
+import { useChosenRequest } from '../request/chosen';
+import { withChanges } from './changes';
+import { ContainerCard } from './ContainerCard';
 import './host.css';
-import { modelOf, type HostModel, type HostPort } from './model';
-import { ContainerBox, ImageStack, MountBox, NetworkBar } from './Objects';
-import { requestOf, type HostRequest } from './request';
+import { layOut, type Layout } from './layout';
+import { modelOf } from './model';
+import { GroupFrame, ImageStack, MountBox, NetworkLine, type Context } from './Objects';
+import { lastRequest, requestOf, type HostRequest } from './request';
+import { Client, Header, Port, Registry } from './Surroundings';
+import { NO_DETAILS } from './types';
 import { useDetails } from './use-details';
 import { WireLayer } from './WireLayer';
-
-/** Below this width there is no room for the client and the registry beside the host. */
-const NARROW = 760;
-/** In pixels, as in host.css. The header may take two lines. */
-const HEADER = 56;
-const PORT_HEIGHT = 28;
 
 export function HostScene({ data, width = 0, height = 0 }: NodeProps<MachineNode>) {
   const screen = useCluster((s) => s.screens[data.name]);
   return screen ? <Scene key={data.name} screen={screen} width={width} height={height} /> : null;
 }
 
-/** What the learner's last command changed on the host, and the connection that it opened. */
-function useLastCommand(screen: NodeScreen) {
-  const { name, containers } = screen;
-  const cause = useCommands((s) => lastChange(s.commands)?.id);
+/** Keeps the identity of plain data until it changes, so that the scene isn't laid out on every update. */
+function useStable<T>(value: T): T {
+  const text = JSON.stringify([value]);
+  return useMemo(() => (JSON.parse(text) as [T | null])[0] ?? (undefined as T), [text]);
+}
+
+/** The host's objects, marked with what the last command changed, and the request to draw. */
+function useModel(screen: NodeScreen) {
+  const { name } = screen;
+  const command = useCommands((s) => lastChange(s.commands));
+  const cause = command?.id;
   const hops = useCluster((s) => s.hops);
+  const swarm = useCluster((s) => swarmOf(s.screens, name));
   const isBuild = useCluster((s) => s.builds.some((event) => event.cause === cause));
-  const changes = useMemo(() => {
-    const before = cause === undefined ? undefined : screensBefore(cause)[name];
-    return before?.power === 'on' ? changesBetween(before, screen, isBuild) : NO_CHANGES;
-  }, [cause, name, screen, isBuild]);
-  const request = useMemo(
-    () => (cause === undefined ? undefined : requestOf(hops, cause, name, containers)),
-    [hops, cause, name, containers],
+  const project = useShownProject((s) => (s.node === name ? s.project : undefined));
+  const chosen = useChosenRequest((s) => s.request);
+  const details = useDetails(screen, command);
+  const model = useMemo(() => {
+    const now = modelOf(screen, details, swarm, project);
+    const screens = cause === undefined ? {} : screensBefore(cause);
+    if (screens[name]?.power !== 'on') return now;
+    const known = { ...NO_DETAILS, oomKilled: details.oomKilled };
+    const before = modelOf(screens[name], known, swarmOf(screens, name));
+    return withChanges(before, now, details.cause === cause ? details : NO_DETAILS, isBuild);
+  }, [screen, details, swarm, project, cause, name, isBuild]);
+  const request = useMemo(() => {
+    if (chosen) return requestOf(chosen, screen);
+    return cause === undefined ? undefined : lastRequest(hops, cause, screen);
+  }, [chosen, hops, cause, screen]);
+  return { model: useStable(model), request: useStable(request) };
+}
+
+/** A worker has no copy of the swarm's state, so the leader's is used. */
+function swarmOf(screens: Readonly<Record<string, NodeScreen>>, name: string) {
+  const { cluster, info } = screens[name] ?? {};
+  if (cluster) return cluster;
+  const records = clusterRecords(screens);
+  return records?.nodes.some(({ ID }) => ID === info?.Swarm.NodeID) ? records : undefined;
+}
+
+/** The keys of the object under the pointer or with the keyboard focus, and of the selected one. */
+function useFocus(node: string) {
+  const [pointed, setPointed] = useState<string>();
+  const selected = usePage(({ selection: s }) =>
+    s && 'id' in s && 'node' in s && s.node === node ? `${s.kind}:${s.id}` : undefined,
   );
-  return { ...changes, request };
+  const point = ({ target }: SyntheticEvent) =>
+    setPointed((target as Element).closest<HTMLElement>('[data-key]')?.dataset['key']);
+  const leave = () => setPointed(undefined);
+  const focus = useMemo(() => [pointed ?? [], selected ?? []].flat(), [pointed, selected]);
+  const handlers = { onPointerOver: point, onFocus: point, onPointerLeave: leave, onBlur: leave };
+  return { focus, selected, handlers };
 }
 
 interface SceneProps {
@@ -54,164 +90,82 @@ interface SceneProps {
 
 function Scene({ screen, width, height }: SceneProps) {
   const { name: node } = screen;
-  const scene = useRef<HTMLDivElement>(null);
   const facts = useCluster((s) => factsOf(s, node));
-  const isPaused = useCluster((s) => s.clock.paused);
-  const details = useDetails(screen);
-  const { verbs, removed, transfer, request } = useLastCommand(screen);
-  const whole = useMemo(() => modelOf(screen, details), [screen, details]);
-  const isForHost = [screen.address, '127.0.0.1', '::1'].includes(request?.address ?? '');
-  const closedPort =
-    isForHost && request?.hasFailed && !request.from && !request.to ? request.port : undefined;
-  const notes = [request?.outcome, removed, facts.length];
-  const layoutKey = JSON.stringify([whole, width, height, notes], (key, value: unknown) =>
-    key === 'writableBytes' ? undefined : value,
+  // Motion stops with the clock and slows down with it, but is never too fast to see.
+  const pace = useCluster(({ clock }) => (clock.paused ? 0 : clock.speed < 1 ? 4 : 1));
+  const { model, request } = useModel(screen);
+  const deadEnd = request?.deadEnd;
+  const layout = useMemo(
+    () => layOut(model, { width, height }, deadEnd),
+    [model, width, height, deadEnd],
   );
-  const level = useLevel(scene, layoutKey);
-  const ports = Math.floor((height - HEADER) / PORT_HEIGHT) - Number(closedPort !== undefined);
-  const model = useMemo(() => atLevel(whole, level, ports), [whole, level, ports]);
-  const isNarrow = width < NARROW;
+  const { focus, selected, handlers } = useFocus(node);
+  const context = { node, layout, focus, selected };
+  const { x, y, ...size } = layout.boxes.get('host')!;
   return (
     <div
-      ref={scene}
       className="host"
-      data-compact={model.isCompact}
-      data-narrow={isNarrow}
-      data-paused={isPaused}
+      data-detail={layout.detail}
+      data-stacks={layout.hasStacks}
+      style={{ '--pace': pace } as CSSProperties}
+      {...handlers}
     >
-      <div className="host-side">
-        {request && !request.from && !isNarrow && (
-          <p className="host-outside" data-anchor="client">
-            <strong>You</strong> <code>{request.program}</code>
-          </p>
-        )}
-      </div>
       <section
         className="machine host-box"
         data-object={`node:${node}`}
         data-rank={rankOf(screen)}
         aria-label={`node ${node}`}
+        style={{ left: x, top: y, ...size }}
       >
-        <Header {...{ screen, facts, request, removed }} hidden={model.hidden} />
-        <div className="host-wall">
-          {model.ports.map((port) => (
-            <Port key={port.name} node={node} port={port} />
-          ))}
-          {closedPort !== undefined && (
-            <span className="host-port" data-anchor="closed" data-closed>
-              ✕ {closedPort}
-            </span>
-          )}
+        <div className="host-contents" style={{ left: -x - 1, top: -y - 1 }}>
+          <Header {...{ screen, facts, layout, request }} />
+          <Contents context={context} request={request} />
+          {!layout.hasSides && <Registry {...{ node, layout }} />}
         </div>
-        <Inside {...{ node, model, verbs }} />
+        {isEmpty(layout) && <p className="host-empty">No images or containers yet</p>}
       </section>
-      <div className="host-side" data-end>
-        {transfer && !isNarrow && (
-          <p
-            className="host-outside"
-            data-anchor="registry"
-            data-object={`registry:${transfer.registry}`}
-          >
-            <strong>{transfer.registry}</strong> <span>{transfer.kind}</span>
-          </p>
-        )}
-      </div>
-      <WireLayer {...{ scene, model, transfer, request }} layout={layoutKey} />
+      <Client {...{ layout, request }} />
+      {layout.hasSides && <Registry {...{ node, layout }} />}
+      <WireLayer {...{ layout, request, focus }} />
     </div>
   );
 }
 
-interface HeaderProps {
-  readonly screen: NodeScreen;
-  readonly facts: string;
+const isEmpty = ({ model: { containers, images, networks, mounts }, hidden }: Layout) =>
+  [containers, images, networks, mounts].flat().length + hidden === 0;
+
+interface ContentsProps {
+  readonly context: Context;
   readonly request: HostRequest | undefined;
-  readonly removed: readonly string[];
-  readonly hidden: number;
 }
 
-function Header({ screen, facts, request, removed, hidden }: HeaderProps) {
-  const source = screen.containers.find(({ Id }) => Id === request?.from);
+function Contents({ context, request }: ContentsProps) {
+  const { ports, groups, networks, containers, images, mounts } = context.layout.model;
+  const path = [request?.from, request?.to];
   return (
-    <header>
-      <strong>{screen.name}</strong>
-      <span>{facts}</span>
-      {!request && removed.length === 0 && <code>{screen.address}</code>}
-      {request && <Outcome request={request} source={source && containerName(source.Names[0])} />}
-      {removed.length > 0 && (
-        <p className="host-note">
-          Removed {removed.length > 2 ? `${removed.length} objects` : joinNames(removed)}
-        </p>
-      )}
-      {hidden > 0 && <p className="host-more">{hidden} not shown</p>}
-    </header>
-  );
-}
-
-interface InsideProps {
-  readonly node: string;
-  readonly model: HostModel;
-  readonly verbs: Changes['verbs'];
-}
-
-function Inside({ node, model, verbs }: InsideProps) {
-  const isEmpty = model.images.length + model.networks.length + model.mounts.length === 0;
-  return (
-    <div className="host-inside" data-anchor="inside">
-      <div data-fits>
-        {model.networks.map((network, index) => (
-          <NetworkBar key={network.name} {...{ node, verbs, network, index }} />
-        ))}
-        <div className="host-floor">
-          {model.images.map((image) => (
-            <div key={image.id} className="host-family">
-              <div>
-                {image.containers.map((container) => (
-                  <ContainerBox
-                    key={container.id}
-                    {...{ node, verbs, container }}
-                    networks={model.networks}
-                  />
-                ))}
-              </div>
-              <ImageStack {...{ node, verbs, image }} />
-            </div>
-          ))}
-          {model.mounts.map((mount) => (
-            <MountBox key={mount.name} node={node} mount={mount} />
-          ))}
-        </div>
-        {isEmpty && <p className="host-empty">No images or containers yet.</p>}
-      </div>
-    </div>
-  );
-}
-
-function Port({ node, port }: { readonly node: string; readonly port: HostPort }) {
-  const { name, protocol } = port;
-  return (
-    <span className="host-port" data-anchor={`port:${name}`} data-object={`port:${node}:${name}`}>
-      {protocol === 'tcp' ? (
-        <PortLink node={node} port={port.port}>
-          :{name}
-        </PortLink>
-      ) : (
-        `:${name}`
-      )}
-    </span>
-  );
-}
-
-function Outcome({
-  request,
-  source,
-}: {
-  readonly request: HostRequest;
-  readonly source: string | undefined;
-}) {
-  const { target, outcome, hasFailed } = request;
-  return (
-    <p className="host-note" data-tone={hasFailed ? 'broken' : 'running'}>
-      {hasFailed ? '✕' : '✓'} {source ?? 'You'} → {target}: {outcome}
-    </p>
+    <>
+      {ports.map((port) => (
+        <Port key={port.key} {...{ context, port }} />
+      ))}
+      {groups.map((group) => (
+        <GroupFrame key={group.key} {...{ context, group }} />
+      ))}
+      {networks.map((network) => (
+        <NetworkLine key={network.key} {...{ context, network }} />
+      ))}
+      {containers.map((container) => (
+        <ContainerCard
+          key={container.key}
+          {...{ context, container }}
+          isOnPath={path.includes(container.key)}
+        />
+      ))}
+      {images.map((image) => (
+        <ImageStack key={image.key} {...{ context, image }} />
+      ))}
+      {mounts.map((mount) => (
+        <MountBox key={mount.key} {...{ context, mount }} />
+      ))}
+    </>
   );
 }

@@ -1,158 +1,210 @@
-/** The objects in the host scene. Each is a button that opens it in the inspector. */
-import { Cylinder, Folder } from 'lucide-react';
+/** The images, networks, mounts and groups in the host scene. A click opens an object in the inspector. */
+import { Cylinder, FileCog, Folder, KeyRound, Layers } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
-import { select, usePage, type ObjectKind } from '../../state/page-store';
+import { select, setView, type ObjectKind } from '../../state/page-store';
 import { plural } from '../../state/words';
-import { sizeText } from '../layers/sizes';
-import type { Changes } from './changes';
+import { useChosen } from '../compose/chosen';
+import type { Layout } from './layout';
 import {
-  mountLabel,
-  type Attachment,
-  type HostContainer,
+  GROUP_KINDS,
+  MOUNT_KINDS,
+  imageFacts,
+  imageLabels,
+  itemLabel,
+  shortName,
+  stackHeight,
+  type Box,
+} from './sizes';
+import {
+  isRemoved,
+  type HostGroup,
   type HostImage,
   type HostMount,
-} from './model';
+  type HostNetwork,
+  type Item,
+} from './types';
+
+export interface Context {
+  readonly node: string;
+  readonly layout: Layout;
+  /** The keys of the objects that are pointed at or selected. */
+  readonly focus: readonly string[];
+  readonly selected: string | undefined;
+}
 
 /** More layers than this are drawn as this many. The label has the exact number. */
 const LAYERS_DRAWN = 8;
 
+export const styleOf = ({ x, y, width, height }: Box): CSSProperties => ({
+  left: x,
+  top: y,
+  width,
+  height,
+});
+
+export const hueOf = (index: number) =>
+  ({ '--hue': index === 0 ? 'var(--slate)' : `var(--service-${index % 8})` }) as CSSProperties;
+
+/** A network's symbol. Networks differ in shape as well as in color. */
+export function NetworkMark({ index }: Pick<HostNetwork, 'index'>) {
+  return <i className="host-mark" data-shape={index % 4} style={hueOf(index)} />;
+}
+
 interface ObjectProps {
-  readonly node: string;
+  readonly context: Context;
   readonly kind: ObjectKind;
-  /** The Engine API's ID of the object, or its name. Wires find it by this. */
-  readonly id: string;
-  readonly name: string;
+  readonly item: Item;
   /** Its state, for screen readers. */
   readonly about: string;
-  readonly verb?: string | undefined;
-  readonly tone?: string;
+  readonly look: 'chip' | 'box' | 'stack' | 'line';
   readonly style?: CSSProperties;
   readonly children: ReactNode;
 }
 
-function HostObject({ node, kind, id, name, about, verb, tone, style, children }: ObjectProps) {
-  const isSelected = usePage(({ selection: s }) => s?.kind === kind && 'id' in s && s.id === id);
+function HostObject({ context, kind, item, about, look, style, children }: ObjectProps) {
+  const { node, layout, selected } = context;
+  const { key, id, name, effect } = item;
+  const common = {
+    className: 'host-object nodrag',
+    style: { ...styleOf(layout.boxes.get(key)!), ...style },
+    title: name,
+    'data-look': look,
+    'data-motion': effect?.motion,
+  };
+  const badge = effect && <em className="host-effect">{effect.text}</em>;
+  if (isRemoved(item))
+    return (
+      <div {...common} role="img" aria-label={`${kind} ${name}, removed`}>
+        {children}
+        {badge}
+      </div>
+    );
   return (
     <button
       type="button"
-      className={`host-${kind} nodrag`}
+      {...common}
       data-object={`${kind}:${name}`}
-      data-anchor={`${kind}:${id}`}
-      data-tone={tone}
-      data-focus={isSelected || verb !== undefined}
-      aria-label={[`${kind} ${name}`, about, verb].filter(Boolean).join(', ')}
-      title={name}
-      style={style}
+      data-key={key}
+      data-focus={selected === key || effect !== undefined}
+      aria-label={[`${kind} ${name}`, about, effect?.text].filter(Boolean).join(', ')}
       onClick={(event) => {
         event.stopPropagation();
         select({ kind, node, id });
       }}
     >
       {children}
-      {verb !== undefined && <em className="host-verb">{verb}</em>}
+      {badge}
     </button>
   );
 }
 
-interface Shared {
-  readonly node: string;
-  readonly verbs: Changes['verbs'];
-}
-
-export const hueOf = (index: number) =>
-  ({ '--hue': `var(--service-${(index + 1) % 8})` }) as CSSProperties;
-
-interface ContainerProps extends Shared {
-  readonly container: HostContainer;
-  readonly networks: readonly Attachment[];
-}
-
-export function ContainerBox({ node, verbs, container, networks }: ContainerProps) {
-  const { id, name, tone, state, writableBytes } = container;
-  return (
-    <HostObject {...{ node, id, name, tone }} kind="container" about={state} verb={verbs[id]}>
-      <span className="host-title">
-        <i className="host-dot" />
-        <strong>{name}</strong>
-      </span>
-      <span className="host-state">{state}</span>
-      <span className="host-networks">
-        {networks.map(
-          (network, i) => network.members.includes(id) && <i key={network.name} style={hueOf(i)} />,
-        )}
-      </span>
-      <span className="host-writable" key={writableBytes}>
-        writable layer{writableBytes !== undefined && ` · ${sizeText(writableBytes)}`}
-      </span>
-    </HostObject>
-  );
-}
-
-export function ImageStack({ node, verbs, image }: Shared & { readonly image: HostImage }) {
-  const { id, name, tags, layers } = image;
-  const shared = layers.filter(({ isShared }) => isShared).length;
-  const about = [
-    layers.length > 0 && plural(layers.length, 'layer'),
-    shared > 0 && `${shared} shared`,
-    tags > 1 && plural(tags, 'tag'),
-  ]
-    .filter(Boolean)
-    .join(' · ');
+export function ImageStack({
+  context,
+  image,
+}: {
+  readonly context: Context;
+  readonly image: HostImage;
+}) {
+  const { layers } = image;
+  const { hasStacks, detail } = context.layout;
+  const props = { context, item: image, kind: 'image', about: imageFacts(image) } as const;
+  if (!hasStacks)
+    return (
+      <HostObject {...props} look="chip">
+        <Layers size={14} aria-hidden />
+        <code>{itemLabel(image)}</code>
+      </HostObject>
+    );
   const count = Math.min(layers.length, LAYERS_DRAWN);
   const drawn = Array.from(
     { length: count },
     (_, i) => layers[Math.floor(((i + 1) * layers.length) / count) - 1]!,
   );
   return (
-    <HostObject {...{ node, id, name, about }} kind="image" verb={verbs[id]}>
-      <span className="host-layers">
+    <HostObject {...props} look="stack">
+      <span className="host-layers" style={{ height: stackHeight(image, detail) }}>
         {drawn.map(({ isShared }, i) => (
-          <i key={i} data-shared={isShared} style={{ animationDelay: `${i * 60}ms` }} />
+          <i key={i} data-shared={isShared} style={{ '--layer': i } as CSSProperties} />
         ))}
       </span>
-      <span className="host-caption">
-        <code>{name}</code> <span>{about}</span>
-      </span>
+      {imageLabels(image).map((label, i) => (
+        <code key={i}>{label}</code>
+      ))}
+      <span>{props.about}</span>
     </HostObject>
   );
 }
 
-export function NetworkBar({
-  node,
-  verbs,
+export function NetworkLine({
+  context,
   network,
-  index,
-}: Shared & { readonly network: Attachment; readonly index: number }) {
-  const { name, members } = network;
-  const about = plural(members.length, 'container');
+}: {
+  readonly context: Context;
+  readonly network: HostNetwork;
+}) {
+  const { index, members } = network;
   return (
     <HostObject
-      {...{ node, name, about }}
-      id={name}
+      {...{ context, item: network, about: plural(members.length, 'container') }}
       kind="network"
-      verb={verbs[name]}
+      look={context.layout.arrangement === 'images' ? 'line' : 'chip'}
       style={hueOf(index)}
     >
-      <span>
-        network <code>{name}</code>
-      </span>
+      <NetworkMark index={index} />
+      <span>network</span>
+      <code>{itemLabel(network)}</code>
     </HostObject>
   );
 }
 
-export function MountBox({ node, mount }: { readonly node: string; readonly mount: HostMount }) {
-  const { kind, name, members } = mount;
-  const Icon = kind === 'volume' ? Cylinder : Folder;
+const ICONS = { volume: Cylinder, bind: Folder, secret: KeyRound, config: FileCog };
+
+export function MountBox({
+  context,
+  mount,
+}: {
+  readonly context: Context;
+  readonly mount: HostMount;
+}) {
+  const { kind, members, group } = mount;
+  const Icon = ICONS[kind];
+  const isLarge = context.layout.hasStacks && group === undefined;
   const about = members.length === 0 ? 'unused' : `used by ${plural(members.length, 'container')}`;
   return (
-    <HostObject
-      {...{ node, kind, name, about }}
-      id={name}
-      tone={members.length === 0 ? 'stopped' : 'running'}
-    >
-      <Icon size={22} strokeWidth={1.5} aria-hidden />
-      <code>{mountLabel(mount)}</code>
-      <span>{kind === 'volume' ? 'volume' : 'bind mount'}</span>
+    <HostObject {...{ context, kind, about }} item={mount} look={isLarge ? 'box' : 'chip'}>
+      <Icon size={isLarge ? 22 : 14} strokeWidth={1.5} data-used={members.length > 0} aria-hidden />
+      <span>{MOUNT_KINDS[kind]}</span>
+      <code>{itemLabel(mount)}</code>
     </HostObject>
+  );
+}
+
+/** A Compose project or a stack. Its title opens the panel with its services. */
+export function GroupFrame({
+  context,
+  group,
+}: {
+  readonly context: Context;
+  readonly group: HostGroup;
+}) {
+  const { key, kind, name } = group;
+  const { node, layout } = context;
+  return (
+    <>
+      <div className="host-group" style={styleOf(layout.boxes.get(key)!)} />
+      <button
+        type="button"
+        className="host-group-title nodrag"
+        style={styleOf(layout.boxes.get(`title:${key}`)!)}
+        data-object={key}
+        onClick={(event) => {
+          event.stopPropagation();
+          if (kind === 'project') useChosen.setState({ node, project: { name, folder: '' } });
+          setView(kind === 'project' ? 'compose' : 'services');
+        }}
+      >
+        <strong>{shortName(name)}</strong> {GROUP_KINDS[kind]}
+      </button>
+    </>
   );
 }

@@ -1,65 +1,74 @@
 /** Draws the lines of the host scene behind its objects. */
-import { useLayoutEffect, useState, type RefObject } from 'react';
-import { usePage } from '../../state/page-store';
-import type { Changes } from './changes';
-import type { Fitted } from './fit';
+import { useMemo } from 'react';
+import { useCluster } from '../../state/cluster-store';
+import type { Layout } from './layout';
 import { hueOf } from './Objects';
 import type { HostRequest } from './request';
-import { routeWires, type Box, type Wire } from './wires';
+import type { Point } from './router';
+import { wiresOf, type Wire } from './wires';
 
 interface Props {
-  readonly scene: RefObject<HTMLElement | null>;
-  readonly model: Fitted;
-  /** Changes whenever objects may have moved. */
-  readonly layout: string;
-  readonly transfer: Changes['transfer'];
+  readonly layout: Layout;
   readonly request: HostRequest | undefined;
+  readonly focus: readonly string[];
 }
 
-/** Offsets ignore the canvas's zoom and running animations, which bounding rectangles don't. */
-function boxIn(scene: HTMLElement, element: HTMLElement): Box {
-  let [x, y] = [0, 0];
-  for (
-    let at: Element | null = element;
-    at instanceof HTMLElement && at !== scene;
-    at = at.offsetParent
-  ) {
-    x += at.offsetLeft + (at === element ? 0 : at.clientLeft);
-    y += at.offsetTop + (at === element ? 0 : at.clientTop);
-  }
-  return { x, y, width: element.offsetWidth, height: element.offsetHeight };
+const RADIUS = 7;
+
+/** An SVG path through the points, with rounded corners. */
+function pathOf(points: readonly Point[]): string {
+  const toward = ([x, y]: Point, [toX, toY]: Point) => {
+    const part = Math.min(0.5, RADIUS / (Math.hypot(toX - x, toY - y) || 1));
+    return `${x + (toX - x) * part} ${y + (toY - y) * part}`;
+  };
+  return points
+    .map((point, i) => {
+      const [before, after] = [points[i - 1], points[i + 1]];
+      if (!before || !after) return `${before ? 'L' : 'M'}${point.join(' ')}`;
+      return `L${toward(point, before)}Q${point.join(' ')} ${toward(point, after)}`;
+    })
+    .join('');
 }
 
-export function WireLayer({ scene, model, layout, transfer, request }: Props) {
-  const [wires, setWires] = useState<readonly Wire[]>([]);
-  const selected = usePage(({ selection: s }) => (s?.kind === 'container' ? s.id : undefined));
-  useLayoutEffect(() => {
-    const route = () => {
-      const root = scene.current;
-      if (!root) return;
-      const anchors = [...root.querySelectorAll<HTMLElement>('[data-anchor]')];
-      const boxes = new Map(anchors.map((each) => [each.dataset['anchor']!, boxIn(root, each)]));
-      setWires(routeWires(model, boxes, transfer, request, selected));
-    };
-    route();
-    // The scene's ref is attached after this child's first effect, and a font that loads changes sizes.
-    const frame = requestAnimationFrame(route);
-    document.fonts.addEventListener('loadingdone', route);
-    return () => {
-      cancelAnimationFrame(frame);
-      document.fonts.removeEventListener('loadingdone', route);
-    };
-  }, [scene, model, layout, transfer, request, selected]);
+const ARROW = 'M0 0L-7 -3.5V3.5Z';
+const CROSS = 'M-14 -5L-4 5M-14 5L-4 -5';
+const TIPS: Partial<Record<Wire['kind'], string>> = {
+  ...{ port: ARROW, needs: ARROW, transfer: ARROW, request: ARROW, failure: CROSS },
+};
+
+function Tip({ kind, points }: Pick<Wire, 'kind' | 'points'>) {
+  const [[fromX, fromY], [x, y]] = points.slice(-2) as [Point, Point];
+  const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
+  const shape = TIPS[kind];
+  return (
+    shape && (
+      <path className="host-tip" d={shape} transform={`translate(${x} ${y}) rotate(${angle})`} />
+    )
+  );
+}
+
+export function WireLayer({ layout, request, focus }: Props) {
+  const wires = useMemo(() => wiresOf(layout, request, focus), [layout, request, focus]);
+  const busyPort = useCluster(({ requests, clock }) =>
+    requests && requests.rate > 0 && !clock.paused ? requests.port : undefined,
+  );
   return (
     <svg className="host-wires" aria-hidden>
-      {wires.map(({ key, kind, path, index = 0 }) => (
-        <g key={key} data-wire={kind} style={hueOf(index)}>
-          <path d={path} />
-          {['transfer', 'request', 'failure'].includes(kind) && (
-            <circle r={5} style={{ offsetPath: `path('${path}')` }} />
-          )}
-        </g>
-      ))}
+      {wires.map(({ key, kind, points, tone, port, index = 0 }) => {
+        const path = pathOf(points);
+        return (
+          <g key={key} data-wire={kind} data-tone={tone} style={hueOf(index)}>
+            <path d={path} />
+            <Tip {...{ kind, points }} />
+            {busyPort !== undefined && port === busyPort && (
+              <path className="host-traffic" d={path} />
+            )}
+            {['transfer', 'request', 'failure'].includes(kind) && (
+              <circle r={5} style={{ offsetPath: `path('${path}')` }} />
+            )}
+          </g>
+        );
+      })}
     </svg>
   );
 }

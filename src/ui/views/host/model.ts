@@ -1,67 +1,31 @@
-/** The objects on one Docker host, as the scene draws them. Pure functions of the node's state. */
+/** Builds the model of the host scene from a node's state. */
 import type { ContainerSummary, ImageSummary, NodeScreen } from '../../../api';
-import { containerName, imageName } from '../../state/words';
+import { containerName, imageName, imageOf } from '../../state/words';
+import { PROJECT_LABEL, type ProjectView } from '../compose/project-view';
+import { withProjects } from './projects';
+import type {
+  Details,
+  HostContainer,
+  HostGroup,
+  HostImage,
+  HostModel,
+  HostMount,
+  HostNetwork,
+  HostPort,
+} from './types';
 
-/** State that the node's screen lacks, and that is read through the Engine API. Unknown values are absent. */
-export interface Details {
-  /** Layer digests from the bottom up, by image ID. */
-  readonly layers: Readonly<Record<string, readonly string[]>>;
-  /** Size of the writable layer, by container ID. */
-  readonly writableBytes: Readonly<Record<string, number>>;
-  /** IDs of the containers that the kernel killed for exceeding their memory limit. */
-  readonly oomKilled: readonly string[];
-  readonly volumes: readonly string[];
-}
-
-export const NO_DETAILS: Details = { layers: {}, writableBytes: {}, oomKilled: [], volumes: [] };
-
-export type Tone = 'running' | 'waiting' | 'broken' | 'stopped';
-
-export interface HostContainer {
-  readonly id: string;
-  readonly name: string;
-  readonly tone: Tone;
-  /** "running", "unhealthy", "exited (1)". */
-  readonly state: string;
-  readonly writableBytes: number | undefined;
-}
-
-export interface HostImage {
-  readonly id: string;
-  readonly name: string;
-  readonly tags: number;
-  /** From the bottom up. A layer is shared if another image on the node contains it too. */
-  readonly layers: readonly { readonly isShared: boolean }[];
-  readonly containers: readonly HostContainer[];
-}
-
-/** Something that containers are attached to: a port, a network, a volume or a bind mount. */
-export interface Attachment {
-  readonly name: string;
-  /** Container IDs. */
-  readonly members: readonly string[];
-}
-
-export interface HostPort extends Attachment {
-  readonly port: number;
-  readonly protocol: string;
-}
-
-export interface HostMount extends Attachment {
-  readonly kind: 'volume' | 'bind';
-}
-
-export interface HostModel {
-  readonly images: readonly HostImage[];
-  readonly ports: readonly HostPort[];
-  readonly networks: readonly Attachment[];
-  readonly mounts: readonly HostMount[];
-}
+export type Swarm = NodeScreen['cluster'];
 
 /** The exit codes of SIGINT, SIGKILL and SIGTERM: somebody stopped the container, so it isn't broken. */
 const STOPPED_CODES = [0, 130, 137, 143];
 /** The engine creates these itself, so they are drawn only while a container is on them. */
-const BUILT_IN_NETWORKS = ['bridge', 'host', 'none', 'ingress', 'docker_gwbridge'];
+export const BUILT_IN_NETWORKS = ['bridge', 'host', 'none', 'ingress', 'docker_gwbridge'];
+export const TASK_LABEL = 'com.docker.swarm.task.id';
+const STACK_LABEL = 'com.docker.stack.namespace';
+/** Compose provides a secret as a bind mount in this directory. */
+export const SECRETS_DIRECTORY = '/run/secrets/';
+
+export const containerKey = (id: string) => `container:${id}`;
 
 export function stateOf(
   { State, Status }: ContainerSummary,
@@ -79,34 +43,130 @@ export function stateOf(
   return { tone: STOPPED_CODES.includes(code) ? 'stopped' : 'broken', state: `exited (${code})` };
 }
 
-const tagsOf = ({ RepoTags }: ImageSummary) =>
-  RepoTags?.filter((t) => !t.startsWith('<none>')) ?? [];
+const named = (names: readonly string[] | null) =>
+  names?.filter((name) => !name.startsWith('<none>')) ?? [];
 
 /** Leaves out the classic builder's intermediate images, as `docker images` does. */
 export function listedImages({ images, containers }: NodeScreen): readonly ImageSummary[] {
   const parents = new Set(images.map(({ ParentId }) => ParentId));
   const used = new Set(containers.map(({ ImageID }) => ImageID));
   return images.filter(
-    (image) => tagsOf(image).length > 0 || used.has(image.Id) || !parents.has(image.Id),
+    ({ Id, RepoTags }) => named(RepoTags).length > 0 || used.has(Id) || !parents.has(Id),
   );
 }
 
-export function modelOf(screen: NodeScreen, details: Details): HostModel {
-  // Oldest first, so that a new container doesn't move the others.
-  const containers = screen.containers.toSorted((a, b) => a.Created - b.Created);
+function groupOf(labels: Readonly<Record<string, string>> | null | undefined) {
+  const [stack, project] = [labels?.[STACK_LABEL], labels?.[PROJECT_LABEL]];
+  if (stack !== undefined) return `stack:${stack}`;
+  return project === undefined ? undefined : `project:${project}`;
+}
+
+const groupName = (key: string) => key.slice(key.indexOf(':') + 1);
+
+/** Removes the prefix that Compose or a stack adds: "shop_default" becomes "default". */
+export function nameInGroup(name: string, group: string | undefined): string {
+  const prefix = groupName(group ?? '');
+  const hasPrefix = group && ['_', '-'].some((separator) => name.startsWith(prefix + separator));
+  return hasPrefix ? name.slice(prefix.length + 1) : name;
+}
+
+const tagOf = (image: string) => /:([^:/]+)$/.exec(imageOf(image))?.[1] ?? 'latest';
+const byName = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true });
+
+/** Oldest first, so that a new container doesn't move the others. Tasks are in the order of their slots. */
+function drawnContainers({ containers }: NodeScreen): ContainerSummary[] {
+  const sorted = containers.toSorted(
+    (a, b) => a.Created - b.Created || byName(a.Names[0] ?? '', b.Names[0] ?? ''),
+  );
+  const nameOf = ({ Names }: ContainerSummary) => containerName(Names[0]);
+  const tasks = sorted.filter(({ Labels }) => TASK_LABEL in Labels);
+  // Swarm keeps the containers of a slot's earlier tasks. They are history, and the inspector lists them.
+  const newest = new Map(tasks.map((task) => [nameOf(task), task]));
+  return [
+    ...sorted.filter(({ Labels }) => !(TASK_LABEL in Labels)),
+    ...tasks
+      .filter((task) => task.State === 'running' || newest.get(nameOf(task)) === task)
+      .sort((a, b) => byName(nameOf(a), nameOf(b))),
+  ];
+}
+
+function containerOf(container: ContainerSummary, details: Details): HostContainer {
+  const { Id: id, Labels, Image, Ports } = container;
+  const port = Ports?.find(({ PublicPort }) => PublicPort) ?? Ports?.[0];
+  const [name, group, taskId] = [
+    containerName(container.Names[0]),
+    groupOf(Labels),
+    Labels[TASK_LABEL],
+  ];
   return {
-    images: imagesOf(screen, containers, details),
-    ports: portsOf(containers),
-    networks: networksOf(screen, containers),
-    mounts: mountsOf(containers, details.volumes),
+    ...{ key: containerKey(id), id, name, group, taskId, label: nameInGroup(name, group) },
+    kind: taskId === undefined ? 'container' : 'task',
+    ...stateOf(container, details.oomKilled.includes(id)),
+    imageId: container.ImageID,
+    image: imageOf(Image),
+    // Official images start through a script that runs the actual command.
+    command: container.Command.replace(/^\S*entrypoint\.sh (?=\S)/, ''),
+    exposed: port && `${port.PrivatePort}/${port.Type}`,
+    networks: Object.keys(container.NetworkSettings.Networks ?? {}),
+    needs: [],
+    version: taskId === undefined ? undefined : tagOf(Image),
+    writableBytes: details.writableBytes[id],
   };
 }
 
-function imagesOf(
+/** A swarm of one node has no other picture that could show the tasks that have no container yet. */
+function pendingTasks(swarm: Swarm, containers: readonly HostContainer[]): HostContainer[] {
+  if (swarm?.nodes.length !== 1) return [];
+  return swarm.tasks.flatMap(({ ID: id, ServiceID, Slot, NodeID, DesiredState, Status, Spec }) => {
+    const service = swarm.services.find(({ ID }) => ID === ServiceID);
+    const name = `${service?.Spec.Name}.${Slot ?? NodeID}`;
+    if (!service || DesiredState !== 'running' || containers.some((c) => c.name === name))
+      return [];
+    const [group, image] = [groupOf(service.Spec.Labels), Spec.ContainerSpec?.Image ?? ''];
+    return {
+      ...{ key: `task:${id}`, id, taskId: id, name, group, label: nameInGroup(name, group) },
+      ...({ kind: 'task', tone: 'waiting', state: Status.State ?? 'new' } as const),
+      ...{ imageId: undefined, image: imageOf(image), version: tagOf(image) },
+      ...{ command: '', reason: Status.Err, networks: [], needs: [] },
+    };
+  });
+}
+
+/** `project`: the one that the Compose panel shows. Its services without a container are included. */
+export function modelOf(
   screen: NodeScreen,
-  containers: readonly ContainerSummary[],
   details: Details,
-): HostImage[] {
+  swarm?: Swarm,
+  project?: ProjectView,
+): HostModel {
+  const summaries = drawnContainers(screen);
+  const existing = summaries.map((container) => containerOf(container, details));
+  const containers = [
+    ...withProjects(existing, summaries, details.idleProjects, project),
+    ...pendingTasks(swarm, existing),
+  ];
+  const groups = groupsOf(containers);
+  return {
+    containers,
+    groups,
+    images: imagesOf(screen, details),
+    ports: portsOf(summaries, swarm),
+    networks: networksOf(screen, summaries),
+    mounts: mountsOf(summaries, details.volumes, swarm).map((mount) => {
+      const owner = groups.find(({ name }) => mount.name.startsWith(`${name}_`));
+      return { ...mount, group: owner?.key };
+    }),
+  };
+}
+
+export function groupsOf(containers: readonly HostContainer[]): HostGroup[] {
+  return [...new Set(containers.flatMap(({ group }) => group ?? []))].sort().map((key) => ({
+    ...{ key, id: groupName(key), name: groupName(key) },
+    kind: key.startsWith('stack:') ? 'stack' : 'project',
+  }));
+}
+
+function imagesOf(screen: NodeScreen, details: Details): HostImage[] {
   const listed = listedImages(screen);
   // A layer is stored once only if all layers below it are the same too.
   const chainsOf = (id: string) =>
@@ -114,51 +174,54 @@ function imagesOf(
   const users = new Map<string, number>();
   for (const chain of listed.flatMap(({ Id }) => chainsOf(Id)))
     users.set(chain, (users.get(chain) ?? 0) + 1);
-  const draw = (id: string, name: string, tags: number): HostImage => ({
-    id,
-    name,
-    tags,
-    layers: chainsOf(id).map((chain) => ({ isShared: (users.get(chain) ?? 0) > 1 })),
-    containers: containers
-      .filter(({ ImageID }) => ImageID === id)
-      .map((container) => ({
-        id: container.Id,
-        name: containerName(container.Names[0]),
-        ...stateOf(container, details.oomKilled.includes(container.Id)),
-        writableBytes: details.writableBytes[container.Id],
-      })),
-  });
-  // `docker rmi -f` can remove the image of a stopped container.
-  const removed = new Set(containers.map(({ ImageID }) => ImageID));
-  for (const { Id } of listed) removed.delete(Id);
-  return [
-    ...listed.map((image) => draw(image.Id, imageName(image), tagsOf(image).length)),
-    ...[...removed].map((id) => draw(id, 'removed image', 0)),
-  ];
+  return listed.map((image) => ({
+    ...{ key: `image:${image.Id}`, id: image.Id, name: imageName(image) },
+    ...{ tags: named(image.RepoTags), digests: named(image.RepoDigests) },
+    layers: chainsOf(image.Id).map((chain) => ({ isShared: users.get(chain)! > 1 })),
+  }));
 }
 
-function portsOf(containers: readonly ContainerSummary[]): HostPort[] {
+function portsOf(containers: readonly ContainerSummary[], swarm: Swarm): HostPort[] {
   // Docker lists each port twice, for IPv4 and IPv6.
   const ports = new Map<string, HostPort>();
+  const add = (port = 0, target: number | undefined, protocol: string, ids: readonly string[]) => {
+    const name = protocol === 'tcp' ? `${port}` : `${port}/${protocol}`;
+    const members = ids.map(containerKey);
+    if (port)
+      ports.set(name, { key: `port:${name}`, id: name, name, port, target, protocol, members });
+  };
   for (const { Id, Ports } of containers)
-    for (const { PublicPort: port, Type: protocol } of Ports ?? []) {
-      const name = protocol === 'tcp' ? `${port}` : `${port}/${protocol}`;
-      if (port) ports.set(name, { name, port, protocol, members: [Id] });
-    }
+    for (const { PublicPort, PrivatePort, Type } of Ports ?? [])
+      add(PublicPort, PrivatePort, Type, [Id]);
+  for (const { ID, Endpoint } of swarm?.services ?? []) {
+    const tasks = containers
+      .filter(
+        ({ Labels, State }) => Labels['com.docker.swarm.service.id'] === ID && State === 'running',
+      )
+      .map(({ Id }) => Id);
+    for (const { PublishMode, PublishedPort, TargetPort, Protocol } of Endpoint?.Ports ?? [])
+      if (PublishMode !== 'host') add(PublishedPort, TargetPort, Protocol ?? 'tcp', tasks);
+  }
   return [...ports.values()];
 }
 
 function networksOf(
   { networks }: NodeScreen,
   containers: readonly ContainerSummary[],
-): Attachment[] {
-  return networks
-    .toSorted((a, b) => Date.parse(a.Created) - Date.parse(b.Created))
-    .map(({ Name }) => ({
-      name: Name,
+): HostNetwork[] {
+  const all = networks.toSorted((a, b) => Date.parse(a.Created) - Date.parse(b.Created));
+  const own = all.filter(({ Name }) => !BUILT_IN_NETWORKS.includes(Name));
+  return all
+    .map((network) => ({
+      ...{ key: `network:${network.Name}`, id: network.Name, name: network.Name },
+      group: groupOf(network.Labels),
+      // A network keeps its color while the built-in ones come and go.
+      index: own.includes(network) ? own.indexOf(network) + 1 : network.Name === 'bridge' ? 0 : 7,
       members: containers
-        .filter((c) => c.NetworkSettings.Networks?.[Name]?.EndpointID)
-        .map(({ Id }) => Id),
+        .filter(
+          (c) => c.State !== 'exited' && c.NetworkSettings.Networks?.[network.Name]?.EndpointID,
+        )
+        .map(({ Id }) => containerKey(Id)),
     }))
     .filter(({ name, members }) => members.length > 0 || !BUILT_IN_NETWORKS.includes(name));
 }
@@ -166,19 +229,28 @@ function networksOf(
 function mountsOf(
   containers: readonly ContainerSummary[],
   volumes: readonly string[],
+  swarm: Swarm,
 ): HostMount[] {
-  const mounts = new Map<string, HostMount>(
-    volumes.map((name) => [name, { kind: 'volume', name, members: [] }]),
-  );
-  for (const { Id, Mounts } of containers)
-    for (const { Type: kind, Name, Source } of Mounts ?? []) {
-      if (kind !== 'volume' && kind !== 'bind') continue;
-      const name = (kind === 'volume' && Name) || Source;
-      mounts.set(name, { kind, name, members: [...(mounts.get(name)?.members ?? []), Id] });
+  const mounts = new Map<string, HostMount>();
+  const add = (kind: HostMount['kind'], name = '', ...ids: string[]) => {
+    const key = `${kind}:${name}`;
+    const members = [...(mounts.get(key)?.members ?? []), ...ids.map(containerKey)];
+    mounts.set(key, { key, id: name, kind, name, members });
+  };
+  for (const name of volumes) add('volume', name);
+  for (const { Spec } of swarm?.secrets ?? []) add('secret', Spec.Name);
+  for (const { Spec } of swarm?.configs ?? []) add('config', Spec.Name);
+  for (const { Id, Mounts, Labels } of containers) {
+    for (const { Type, Name, Source, Destination } of Mounts ?? []) {
+      if (Type === 'volume') add('volume', Name || Source, Id);
+      else if (Type !== 'bind') continue;
+      else if (PROJECT_LABEL in Labels && Destination.startsWith(SECRETS_DIRECTORY))
+        add('secret', Destination.slice(SECRETS_DIRECTORY.length), Id);
+      else add('bind', Source, Id);
     }
+    const spec = swarm?.tasks.find(({ ID }) => ID === Labels[TASK_LABEL])?.Spec.ContainerSpec;
+    for (const { SecretName } of spec?.Secrets ?? []) add('secret', SecretName, Id);
+    for (const { ConfigName } of spec?.Configs ?? []) add('config', ConfigName, Id);
+  }
   return [...mounts.values()];
 }
-
-/** An anonymous volume's name has 64 digits. */
-export const mountLabel = ({ name }: Attachment): string =>
-  /^[\da-f]{64}$/.test(name) ? name.slice(0, 12) : name;

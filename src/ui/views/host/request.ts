@@ -1,23 +1,25 @@
-/** The latest connection that a command opened on a host, reduced to what the scene draws. */
-import type { ContainerSummary } from '../../../api';
+/** A connection on a host, reduced to what the scene draws. */
+import type { NodeScreen } from '../../../api';
 import type { XrayEvent } from '../../../host';
 import { containerName } from '../../state/words';
 import { flowsOf, type Flow } from '../request/flows';
+import { containerKey } from './model';
 
 export interface HostRequest {
   readonly flow: string;
-  /** The container that opened the connection; undefined for a program on the host. */
+  /** The key of the container that opened the connection; undefined for any other client. */
   readonly from: string | undefined;
+  /** "You", or the name of the container or node that opened the connection. */
+  readonly source: string;
   /** "curl"; '' if unknown. */
   readonly program: string;
   /** "localhost:8080", or the name that was looked up. */
   readonly target: string;
-  /** The destination; undefined if its name wasn't found. */
-  readonly address: string | undefined;
-  readonly port: number | undefined;
-  readonly isPublished: boolean;
-  /** The container that the connection reached. */
+  readonly publishedPort: number | undefined;
+  /** The key of the container that the connection was for. */
   readonly to: string | undefined;
+  /** "DNS" or a closed port of the host, if the request failed there. */
+  readonly deadEnd: string | undefined;
   readonly hasFailed: boolean;
   readonly outcome: string;
 }
@@ -29,64 +31,65 @@ const OUTCOMES: Readonly<Record<Flow['outcome'], string>> = {
   'under way': 'connecting',
 };
 
-export function requestOf(
+/** The latest connection that a command opened on the host or to it. */
+export function lastRequest(
   hops: readonly XrayEvent[],
   cause: number,
-  node: string,
-  containers: readonly ContainerSummary[],
+  screen: NodeScreen,
 ): HostRequest | undefined {
-  const own = hops.filter((event) => event.cause === cause && event.node === node);
-  const all = flowsOf(own).flatMap((flow) => describe(flow, node, containers) ?? []);
+  const flows = flowsOf(hops.filter((event) => event.cause === cause));
   // A health check connects to its own container, and docker-proxy opens a second connection.
-  const shown = all.filter((r) => r.program !== 'docker-proxy' && !(r.from && r.from === r.to));
-  return shown[0];
+  const all = flows
+    .flatMap((flow) => requestOf(flow, screen) ?? [])
+    .filter(({ program, from, to }) => program !== 'docker-proxy' && !(from && from === to));
+  // A proxy's own requests follow the request that it received, which is the one to show.
+  return all.find(({ from }) => from === undefined) ?? all[0];
 }
 
-function describe(
+export function requestOf(
   { flow, hops, outcome }: Flow,
-  node: string,
-  containers: readonly ContainerSummary[],
+  screen: NodeScreen,
 ): HostRequest | undefined {
-  const find = (name: string | undefined) =>
-    containers.find(({ Id, Names }) => Id === name || containerName(Names[0]) === name)?.Id;
-  const first = hops[0]!;
-  if (first.step !== 'connect' && first.step !== 'dns') return undefined;
-  const from = find(first.in);
-  if (from === undefined && first.in !== node && first.in !== '') return undefined;
+  const { name: node, containers } = screen;
+  const named = (name: string | undefined) =>
+    containers.find(({ Id, Names }) => Id === name || containerName(Names[0]) === name);
+  const [first] = hops;
+  const here = hops.filter((hop) => hop.node === node);
+  if (here.length === 0 || (first?.step !== 'connect' && first?.step !== 'dns')) return undefined;
+  const isLocal = first.node === node;
+  const sender = isLocal ? named(first.in) : undefined;
+  if (isLocal && !sender && first.in !== node && first.in !== '') return undefined;
+  const source = sender ? containerName(sender.Names[0]) : isLocal ? 'You' : first.node;
+  const origin = { flow, source, from: sender && containerKey(sender.Id) };
   const connect = hops.find((hop) => hop.step === 'connect');
   if (!connect) {
     if (first.step !== 'dns' || first.addresses !== undefined) return undefined;
-    const unknown = {
-      address: undefined,
-      port: undefined,
-      isPublished: false,
-      to: undefined,
-      program: '',
-    };
     return {
-      ...unknown,
-      flow,
-      from,
-      target: first.name,
-      hasFailed: true,
-      outcome: 'name not found',
+      ...{ ...origin, program: '', target: first.name, publishedPort: undefined, to: undefined },
+      ...{ deadEnd: 'DNS', hasFailed: true, outcome: 'name not found' },
     };
   }
-  const published = hops.find((hop) => hop.step === 'published-port');
-  const reached = hops.findLast((hop) => 'container' in hop && hop.container !== undefined);
-  const publisher = containers.find(({ Ports }) =>
-    Ports?.some(({ PublicPort }) => PublicPort !== undefined && PublicPort === published?.port),
-  );
+  const publishedPort = here.find((hop) => hop.step === 'published-port')?.port;
+  const isLoopback = ['127.0.0.1', '::1'].includes(connect.to);
+  const receiver =
+    here.flatMap((hop) => ('container' in hop && named(hop.container)) || []).at(-1) ??
+    containers.find(({ Ports, NetworkSettings }) =>
+      publishedPort === undefined
+        ? Object.values(NetworkSettings.Networks ?? {}).some((n) => n.IPAddress === connect.to)
+        : Ports?.some(({ PublicPort }) => PublicPort === publishedPort),
+    ) ??
+    (isLoopback && publishedPort === undefined ? sender : undefined);
+  const peer =
+    sender && receiver && publishedPort === undefined
+      ? containerName(receiver.Names[0])
+      : undefined;
+  const hasFailed = outcome === 'refused' || outcome === 'no answer';
+  const isForHost = (isLoopback || connect.to === screen.address) && publishedPort === undefined;
   return {
-    flow,
-    from,
-    program: connect.program,
-    target: `${first.step === 'dns' ? first.name : connect.to}:${connect.port}`,
-    address: connect.to,
-    port: connect.port,
-    isPublished: published !== undefined,
-    to: (reached && 'container' in reached ? find(reached.container) : undefined) ?? publisher?.Id,
-    hasFailed: outcome === 'refused' || outcome === 'no answer',
+    ...{ ...origin, publishedPort, hasFailed, program: connect.program },
+    target: `${first.step === 'dns' ? first.name : (peer ?? connect.to)}:${connect.port}`,
+    to: receiver && containerKey(receiver.Id),
+    deadEnd: hasFailed && isForHost && !receiver ? `${connect.port}` : undefined,
     outcome: OUTCOMES[outcome],
   };
 }

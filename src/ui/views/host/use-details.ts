@@ -1,60 +1,82 @@
-/** Reads the details of a host through the Engine API, whenever its state changes or its clock advances. */
-import { useEffect, useRef, useState } from 'react';
-import type { ContainerSummary, NodeScreen } from '../../../api';
+/** Reads the details of a host that its screen lacks, through the Engine API. */
+import { useCallback } from 'react';
+import type { ContainerSummary, NodeScreen, ProjectsXray } from '../../../api';
+import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
-import { lookJson } from '../layers/images';
-import { listedImages, NO_DETAILS, type Details } from './model';
+import type { CommandRecord } from '../../state/command-store';
+import { PROJECT_LABEL } from '../compose/project-view';
+import { eventsIn } from './changes';
+import { listedImages } from './model';
+import { NO_DETAILS, type Details } from './types';
+import { readJson, readText, useReading } from './use-reading';
 
-const EVERY_US = 1_000_000;
-/** At full speed, a virtual second passes with every update. */
-const PAUSE_MS = 400;
+/** The engine's events since the cluster's clock showed `since`, as JSON lines. */
+async function readEvents(node: string, since: number): Promise<string | undefined> {
+  if (currentMode() === 'simulated') return readText(node, `/xray/events?since=${since}`);
+  // A real engine keeps the stream open until `until`, so that must be a time on its own clock.
+  const info = await readJson<{ SystemTime?: string }>(node, '/v1.41/info');
+  const until = Date.parse(info?.SystemTime ?? '') / 1000;
+  if (Number.isNaN(until)) return undefined;
+  const { clock, clockAt } = useCluster.getState();
+  const ago = Math.max(0, clock.now - since) / 1e6 + (performance.now() - clockAt) / 1000;
+  return readText(
+    node,
+    `/v1.41/events?since=${(until - ago).toFixed(3)}&until=${until.toFixed(3)}`,
+  );
+}
 
-/** Undefined if the engine doesn't respond, or the object was just removed. */
-const read = <T>(node: string, path: string) => lookJson<T>(node, path).catch(() => undefined);
+async function readIdleProjects({ name: node, containers }: NodeScreen): Promise<string[]> {
+  const unstarted = containers.filter(({ State }) => State === 'created');
+  const idle: string[] = [];
+  for (const project of new Set(unstarted.flatMap(({ Labels }) => Labels[PROJECT_LABEL] ?? []))) {
+    const query = new URLSearchParams({ project });
+    const found = await readJson<ProjectsXray>(node, `/xray/projects?${query}`);
+    if (found?.shown?.isWorking === false) idle.push(project);
+  }
+  return idle;
+}
 
-async function readDetails(screen: NodeScreen, known: Details): Promise<Details> {
+async function readDetails(
+  screen: NodeScreen,
+  command: CommandRecord | undefined,
+  known: Details,
+): Promise<Details> {
   const { name: node } = screen;
-  const layers: Record<string, readonly string[]> = {};
-  for (const { Id } of listedImages(screen)) {
+  const read = <T>(path: string) => readJson<T>(node, `/v1.41${path}`);
+  const layersOf = async (id: string) => {
     type Image = { RootFS: { Layers?: string[] } };
-    const own = known.layers[Id] ?? (await read<Image>(node, `/images/${Id}/json`))?.RootFS.Layers;
-    if (own) layers[Id] = own;
-  }
-  const sized = (await read<ContainerSummary[]>(node, '/containers/json?all=1&size=1')) ?? [];
-  const oomKilled: string[] = [];
-  for (const { Id } of sized.filter(({ Status }) => Status.startsWith('Exited (137)'))) {
-    const record = await read<{ State: { OOMKilled: boolean } }>(node, `/containers/${Id}/json`);
-    if (record?.State.OOMKilled) oomKilled.push(Id);
-  }
-  const list = await read<{ Volumes: { Name: string }[] | null }>(node, '/volumes');
+    const own = known.layers[id] ?? (await read<Image>(`/images/${id}/json`))?.RootFS.Layers;
+    return own ? [[id, own] as const] : [];
+  };
+  const ifOomKilled = async ({ Id, Status }: ContainerSummary) => {
+    type Inspected = { State: { OOMKilled: boolean } };
+    if (!Status.startsWith('Exited (137)')) return [];
+    return (await read<Inspected>(`/containers/${Id}/json`))?.State.OOMKilled ? [Id] : [];
+  };
+  const [layers, oomKilled, sized = [], list, idleProjects, events] = await Promise.all([
+    Promise.all(listedImages(screen).map(({ Id }) => layersOf(Id))),
+    Promise.all(screen.containers.map(ifOomKilled)),
+    read<ContainerSummary[]>('/containers/json?all=1&size=1'),
+    read<{ Volumes: { Name: string }[] | null }>('/volumes'),
+    readIdleProjects(screen),
+    command && readEvents(node, command.at),
+  ]);
   return {
-    layers,
+    layers: Object.fromEntries(layers.flat()),
     writableBytes: Object.fromEntries(sized.map(({ Id, SizeRw = 0 }) => [Id, SizeRw])),
-    oomKilled,
+    oomKilled: oomKilled.flat(),
     volumes: (list?.Volumes ?? []).map(({ Name }) => Name).toSorted(),
+    idleProjects,
+    cause: command?.id,
+    events: eventsIn(events ?? '', command?.text ?? ''),
+    bytesBefore: command?.id === known.cause ? known.bytesBefore : known.writableBytes,
   };
 }
 
-export function useDetails(screen: NodeScreen): Details {
-  const [details, setDetails] = useState(NO_DETAILS);
-  const second = useCluster((s) => Math.floor(s.clock.now / EVERY_US));
-  // One read at a time: a change during a read causes one more read after it.
-  const reader = useRef({ wanted: undefined as NodeScreen | undefined, isBusy: false, details });
-  useEffect(() => {
-    const own = reader.current;
-    own.wanted = screen;
-    const work = async () => {
-      own.isBusy = true;
-      for (let next = own.wanted; next; next = own.wanted) {
-        own.wanted = undefined;
-        const fresh = await readDetails(next, own.details);
-        if (JSON.stringify(fresh) !== JSON.stringify(own.details))
-          setDetails((own.details = fresh));
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-      }
-      own.isBusy = false;
-    };
-    if (!own.isBusy) void work();
-  }, [screen, second]);
-  return details;
+export function useDetails(screen: NodeScreen, command: CommandRecord | undefined): Details {
+  const read = useCallback(
+    (known: Details) => readDetails(screen, command, known),
+    [screen, command],
+  );
+  return useReading(read, NO_DETAILS);
 }

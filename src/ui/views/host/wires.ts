@@ -1,147 +1,255 @@
-/** Routes the lines between the objects of the host scene, from their measured boxes. */
-import type { Transfer } from './changes';
-import type { Fitted } from './fit';
-import type { HostPort } from './model';
+/** The lines between the objects of the host scene. */
+import { networksOf, type Layout } from './layout';
 import type { HostRequest } from './request';
-
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
+import { isInside, route, type Connection, type Point } from './router';
+import { METRICS, chipSize, stackHeight, type Box } from './sizes';
+import { isRemoved, type Attachment } from './types';
 
 export interface Wire {
   readonly key: string;
-  readonly kind: 'image' | 'network' | 'port' | 'mount' | 'transfer' | 'request' | 'failure';
-  /** An SVG path. */
-  readonly path: string;
-  /** The position of its network, port or mount in the model. It selects a network's color. */
+  readonly kind:
+    | 'image'
+    | 'network'
+    | 'port'
+    | 'mount'
+    | 'needs'
+    | 'transfer'
+    | 'request'
+    | 'failure';
+  readonly points: readonly Point[];
+  /** A network's index, which selects its color. */
   readonly index?: number;
+  readonly tone?: string | undefined;
+  /** A published port's number. */
+  readonly port?: number;
 }
 
-type Point = readonly [x: number, y: number];
+/** A wire whose way is not known yet. */
+type Link = Omit<Wire, 'points'> & Connection;
 
-const through = (...points: readonly Point[]) =>
-  `M${points.map(([x, y]) => `${Math.round(x)} ${Math.round(y)}`).join('L')}`;
+/** With more wires of one kind than this, only those of the highlighted objects are drawn. */
+const FEW = 6;
+const MOST = 24;
+
 const right = (box: Box) => box.x + box.width;
 const bottom = (box: Box) => box.y + box.height;
-const middleX = (box: Box) => box.x + box.width / 2;
-const middleY = (box: Box) => box.y + box.height / 2;
+const middleX = (box: Box) => Math.round(box.x + box.width / 2);
+const middleY = (box: Box) => Math.round(box.y + box.height / 2);
 
-/** The point on a container's top edge where the wire of a network arrives. */
-const dropAt = (box: Box, network: number) => right(box) - 16 - 10 * network;
+/** The x at which a network's wire meets the top of a container. */
+function dropOf({ model, boxes }: Layout, container: string, network: string): number {
+  const position = model.networks.findIndex(({ key }) => key === network);
+  return boxes.get(container)!.x + 12 + 8 * (position % 4);
+}
 
-/** Boxes by `KIND:ID`. The host's interior is `inside`. */
-type Boxes = ReadonlyMap<string, Box>;
+/** In one row, containers have straight wires to their images and networks. */
+function straightWires(layout: Layout): Wire[] {
+  const { model, boxes } = layout;
+  return model.containers
+    .filter((container) => !isRemoved(container))
+    .flatMap((container) => {
+      const box = boxes.get(container.key)!;
+      const image = boxes.get(`image:${container.imageId}`);
+      const wires = networksOf(model, container).map(({ key, index }): Wire => {
+        const x = dropOf(layout, container.key, key);
+        const points: Point[] = [
+          [x, box.y],
+          [x, middleY(boxes.get(key)!)],
+        ];
+        return { key: `${container.key} ${key}`, kind: 'network', index, points };
+      });
+      if (!image) return wires;
+      const points: Point[] = [
+        [middleX(box), image.y],
+        [middleX(box), bottom(box)],
+      ];
+      return [...wires, { key: `${container.key} image`, kind: 'image', points }];
+    });
+}
 
-/** From a port on the wall to the top of its container. Neighboring ports take different lanes. */
-function portRoute(boxes: Boxes, { name, members }: HostPort, index: number): Point[] | undefined {
-  const [port, container] = [boxes.get(`port:${name}`), boxes.get(`container:${members[0]}`)];
-  if (!port || !container) return undefined;
-  const lane = index % 3;
-  const [x, y] = [boxes.get('inside')!.x - 4 - 4 * lane, container.y - 7 - 4 * lane];
-  const entry = container.x + 18 + 8 * lane;
+function attachmentLinks(layout: Layout, focus: readonly string[]): Link[] {
+  const { model, boxes, arrangement, attachedPorts } = layout;
+  const links = (
+    kind: Wire['kind'],
+    at: number,
+    few: number,
+    items: readonly (Attachment & Partial<Pick<Wire, 'index' | 'port'>>)[],
+  ) => {
+    const all = items.flatMap((item) =>
+      item.members
+        .filter((member) => boxes.has(member) && !isRemoved(item))
+        .map((member) => ({ item, member })),
+    );
+    return all
+      .filter(
+        ({ item, member }) =>
+          all.length <= few || focus.includes(item.key) || focus.includes(member),
+      )
+      .slice(0, MOST)
+      .map(({ item: { key, index = 0, port = 0 }, member }) => ({
+        ...{ key: `${key} ${member}`, kind, index, port, at, bundle: key },
+        ...{ from: boxes.get(key)!, to: boxes.get(member)! },
+      }));
+  };
+  const onWall = model.ports.filter(({ key }) => !attachedPorts.includes(key));
+  const direct = [...links('port', 0.3, FEW, onWall), ...links('mount', 0.8, FEW, model.mounts)];
+  if (arrangement === 'images') return direct;
+  const images = model.images.map((image) => ({
+    ...image,
+    members: model.containers
+      .filter((c) => c.imageId === image.id && !isRemoved(c))
+      .map(({ key }) => key),
+  }));
+  const few = model.groups.length > 0 ? 0 : FEW;
   return [
-    [right(port), middleY(port)],
-    [x, middleY(port)],
-    [x, y],
-    [entry, y],
-    [entry, container.y],
+    ...direct,
+    ...links('image', 0.5, few, images),
+    ...links('network', 0.15, few, model.networks),
   ];
 }
 
-/** The wires from one container to its image, networks, ports and mounts. */
-function wiresOf(model: Fitted, boxes: Boxes, id: string, imageId: string): Wire[] {
-  const box = boxes.get(`container:${id}`)!;
-  const wires: Wire[] = [];
-  const add = (kind: Wire['kind'], index: number, points: readonly Point[]) =>
-    wires.push({ key: `${id} ${kind} ${index}`, kind, index, path: through(...points) });
-  add('image', 0, [
-    [middleX(box), bottom(box)],
-    [middleX(box), boxes.get(`image:${imageId}`)!.y],
-  ]);
-  for (const [index, { name, members }] of model.networks.entries()) {
-    const [x, bar] = [dropAt(box, index), boxes.get(`network:${name}`)!];
-    if (members.includes(id))
-      add('network', index, [
-        [x, middleY(bar)],
-        [x, box.y],
-      ]);
-  }
-  for (const [index, port] of model.ports.entries())
-    if (port.members.includes(id)) add('port', index, portRoute(boxes, port, index)!);
-  for (const [index, { kind, name, members }] of model.mounts.entries()) {
-    const mount = boxes.get(`${kind}:${name}`)!;
-    const [x, y] = [right(box) - 24 - 8 * (index % 3), bottom(box) + 5 + 3 * (index % 3)];
-    const end: Point = [middleX(mount), y < mount.y ? mount.y : bottom(mount)];
-    if (members.includes(id)) add('mount', index, [[x, bottom(box)], [x, y], [end[0], y], end]);
-  }
-  return wires;
-}
-
-function transferWire(boxes: Boxes, { kind, image: id }: Transfer): Wire[] {
-  const [registry, image] = [boxes.get('registry'), boxes.get(`image:${id}`)];
-  if (!registry || !image) return [];
-  const [x, y] = [right(image) - 12, Math.max(bottom(boxes.get('inside')!), bottom(image)) + 4];
-  const pull: Point[] = [
-    [middleX(registry), bottom(registry)],
-    [middleX(registry), y],
-    [x, y],
-    [x, bottom(image) + 3],
-  ];
-  const path = through(...(kind === 'pull' ? pull : pull.toReversed()));
-  return [{ key: `${kind} ${id}`, kind: 'transfer', path }];
-}
-
-/** Over a network between two containers, or from the client to a port. Empty if an end isn't drawn. */
-function requestRoute(model: Fitted, boxes: Boxes, request: HostRequest): Point[] {
-  const [from, to] = [request.from, request.to].map((id) => boxes.get(`container:${id}`));
-  const network = model.networks.findIndex(({ members }) =>
-    [request.from, request.to].every((id) => members.includes(id ?? '')),
-  );
-  if (from && to && network >= 0 && !request.isPublished) {
-    const y = middleY(boxes.get(`network:${model.networks[network]!.name}`)!);
-    const [x1, x2] = [dropAt(from, network), dropAt(to, network)];
-    return [
-      [x1, from.y],
-      [x1, y],
-      [x2, y],
-      [x2, to.y],
+/** A straight arrow between the facing edges of two boxes; undefined if another box is in the way. */
+function arrow(
+  from: Box,
+  to: Box,
+  obstacles: readonly Box[],
+  isAcross: boolean,
+): Point[] | undefined {
+  // Arrows that end at the same box arrive side by side.
+  const spread = (offset: number, room: number) => Math.max(-room, Math.min(room, offset / 8));
+  const [start, end]: [Point, Point] = isAcross
+    ? [
+        [right(from), middleY(from)],
+        [to.x, middleY(to) + spread(from.y - to.y, to.height / 3)],
+      ]
+    : [
+        [middleX(from), bottom(from)],
+        [middleX(to) + spread(from.x - to.x, to.width / 3), to.y],
+      ];
+  if (isAcross ? start[0] >= end[0] : start[1] >= end[1]) return undefined;
+  const others = obstacles.filter((box) => box !== from && box !== to);
+  for (let part = 0.04; part < 1; part += 0.04) {
+    const point: Point = [
+      start[0] + (end[0] - start[0]) * part,
+      start[1] + (end[1] - start[1]) * part,
     ];
+    if (others.some((box) => isInside(box, point))) return undefined;
   }
-  const lane = model.ports.findIndex(({ port }) => request.isPublished && port === request.port);
-  const target = boxes.get('closed') ?? to;
-  const rest: Point[] | undefined =
-    lane >= 0
-      ? portRoute(boxes, model.ports[lane]!, lane)
-      : target && [[target.x, middleY(target)]];
-  const client = boxes.get('client');
-  if (!client || !rest) return [];
-  const [x, y] = [right(client), middleY(client)];
-  return [[x, y], [x + 8, y], [x + 8, rest[0]![1]], ...rest];
+  return [start, end];
 }
 
-export function routeWires(
-  model: Fitted,
-  boxes: Boxes,
-  transfer: Transfer | undefined,
-  request: HostRequest | undefined,
-  selected: string | undefined,
-): Wire[] {
-  const all = model.images.flatMap(({ id: image, containers }) =>
-    containers.map(({ id }) => ({ id, image })),
+function dependencies(
+  layout: Layout,
+  obstacles: readonly Box[],
+  focus: readonly string[],
+): (Wire | Link)[] {
+  const { model, boxes, arrangement } = layout;
+  return model.containers.flatMap((container) =>
+    container.needs.flatMap(({ on, tone }): (Wire | Link)[] => {
+      const [from, to] = [boxes.get(container.key)!, boxes.get(on)];
+      const isInFocus = tone !== undefined || focus.includes(container.key) || focus.includes(on);
+      if (!to || isRemoved(container) || (arrangement === 'flow' && !isInFocus)) return [];
+      const wire = { key: `${container.key} needs ${on}`, kind: 'needs', tone } as const;
+      const points = arrow(from, to, obstacles, arrangement === 'columns');
+      return [points ? { ...wire, points } : { ...wire, from, to, at: 0.5, bundle: on }];
+    }),
   );
-  // Wires would cross the other rows, so with several rows only the selected container has them.
-  const isOneRow = new Set(all.map(({ id }) => boxes.get(`container:${id}`)!.y)).size <= 1;
-  const wires = all
-    .filter(({ id }) => isOneRow || id === selected)
-    .flatMap(({ id, image }) => wiresOf(model, boxes, id, image));
-  if (transfer) wires.push(...transferWire(boxes, transfer));
-  const route = request ? requestRoute(model, boxes, request) : [];
-  if (request && route.length > 0) {
-    const kind = request.hasFailed ? 'failure' : 'request';
-    wires.push({ key: `request ${request.flow}`, kind, path: through(...route) });
-  }
-  return wires;
+}
+
+function transferLinks({ model: { transfer, images }, boxes, hasStacks, detail }: Layout): Link[] {
+  const [registry, whole] = [boxes.get('registry'), transfer && boxes.get(transfer.image)];
+  if (!transfer || !registry || !whole) return [];
+  const height = stackHeight(
+    images.find(({ key }) => key === transfer.image)!,
+    detail,
+  );
+  const image = hasStacks ? { ...whole, height } : whole;
+  const [from, to] = transfer.kind === 'pull' ? [registry, image] : [image, registry];
+  const key = `${transfer.kind} ${transfer.image}`;
+  return [{ key, kind: 'transfer', from, to, at: 0.9, bundle: key }];
+}
+
+/** The boxes that a request passes, as far as they are drawn. */
+function requestStops(
+  { boxes }: Layout,
+  { from, to, publishedPort, deadEnd }: HostRequest,
+): string[] {
+  const stops = [from ?? 'client', `port:${publishedPort}`, deadEnd === undefined ? to : 'failure'];
+  return stops.filter((key) => key !== undefined && boxes.has(key)) as string[];
+}
+
+/** Along the line of a network that both containers are on. */
+function alongNetwork(layout: Layout, from: string, to: string): Point[] | undefined {
+  const { model, boxes, arrangement } = layout;
+  const network = model.networks.find(
+    ({ members }) => members.includes(from) && members.includes(to),
+  );
+  if (arrangement !== 'images' || !network) return undefined;
+  const y = middleY(boxes.get(network.key)!);
+  const [x1, x2] = [dropOf(layout, from, network.key), dropOf(layout, to, network.key)];
+  return [
+    [x1, boxes.get(from)!.y],
+    [x1, y],
+    [x2, y],
+    [x2, boxes.get(to)!.y],
+  ];
+}
+
+/** The boxes that wires go around. A network's line may be crossed, but its label may not. */
+function obstaclesOf({ model, boxes, arrangement }: Layout): Box[] {
+  const open = ['host', ...model.groups.map(({ key }) => key)];
+  return [...boxes].flatMap(([key, box]) => {
+    const line = arrangement === 'images' && model.networks.find((network) => network.key === key);
+    if (line)
+      return {
+        ...box,
+        x: right(box) - chipSize(line, 'network').width,
+        width: chipSize(line, 'network').width,
+      };
+    return open.includes(key) ? [] : box;
+  });
+}
+
+/** The y of the host's top wall and of each network's line. */
+function linesOf({ model, boxes, arrangement }: Layout): number[] {
+  const networks = arrangement === 'images' ? model.networks : [];
+  return [boxes.get('host')!.y, ...networks.map(({ key }) => middleY(boxes.get(key)!))];
+}
+
+/** `focus`: the keys of the objects whose wires are drawn even in a crowded scene. */
+export function wiresOf(
+  layout: Layout,
+  request: HostRequest | undefined,
+  focus: readonly string[],
+): Wire[] {
+  const { boxes } = layout;
+  const obstacles = obstaclesOf(layout);
+  const stops = request ? requestStops(layout, request) : [];
+  const legs = stops.slice(1).map((to, i): Wire | Link => {
+    const [from, kind] = [stops[i]!, 'request'] as const;
+    const [key, points] = [`${from} ${to}`, alongNetwork(layout, from, to)];
+    if (points) return { key, kind, points };
+    return { key, kind, from: boxes.get(from)!, to: boxes.get(to)!, at: 0.3, bundle: from };
+  });
+  const all = [
+    ...legs,
+    ...(layout.arrangement === 'images' ? straightWires(layout) : []),
+    ...dependencies(layout, obstacles, focus),
+    // The request replaces the wire of the port that it goes through.
+    ...attachmentLinks(layout, focus).filter(({ key }) => !legs.some((leg) => leg.key === key)),
+    ...transferLinks(layout),
+  ];
+  const links = all.filter((each) => 'from' in each);
+  const routes = route(links, obstacles, METRICS[layout.detail].gap / 2, linesOf(layout));
+  const wires = all.map((each): Wire =>
+    'from' in each ? { ...each, points: routes[links.indexOf(each)]! } : each,
+  );
+  const path = wires.splice(0, legs.length).flatMap(({ points }) => points);
+  if (request)
+    wires.push({
+      key: `request ${request.flow}`,
+      kind: request.hasFailed ? 'failure' : 'request',
+      points: path,
+    });
+  return wires.filter(({ points }) => points.length > 1);
 }
