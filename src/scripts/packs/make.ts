@@ -4,22 +4,14 @@
  * as published, with their licenses. Each dependency is packed with the first listed package that needs it,
  * so one install downloads few files.
  */
-import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'fflate';
 import { writeTar, type TarEntry } from '../../lib/go-compat';
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
+import { installPinned, nameAt } from '../../testing/install-pinned';
 import { writeAtomically } from '../generate/write';
 import { LIST, PACKS, PINNED, heldFirst, titleOf } from './paths';
 
@@ -43,7 +35,6 @@ type Lock = Readonly<Record<string, Locked>>;
 
 const sorted = <T>(entries: Iterable<readonly [string, T]>) =>
   [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
-const nameAt = (path: string, { name }: Locked) => name ?? path.replace(/^.*node_modules\//, '');
 
 /** Resolves a package name from a path in the lock file, as Node would. */
 function resolve(lock: Lock, from: string, name: string): string | undefined {
@@ -166,44 +157,11 @@ function writePack(wanted: string, bytes: Uint8Array): string {
   return title;
 }
 
-/** Runs npm through a shell, because npm is a batch file on Windows. */
-function npm(folder: string, args: string): string {
-  return execSync(`npm ${args}`, {
-    cwd: folder,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-}
-
-/**
- * The lock file names no registry. Adding each tarball's URL saves npm from requesting the version list of
- * every package, which takes most of its time.
- */
-function writeAddresses(folder: string): void {
-  const registry = npm(folder, 'config get registry').trim().replace(/\/*$/, '/');
-  const file = join(folder, 'package-lock.json');
-  const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages: Record<string, Locked> };
-  for (const [path, locked] of Object.entries(lock.packages)) {
-    if (path === '') continue;
-    const name = nameAt(path, locked);
-    const archive = `${name.replace(/^@[^/]+\//, '')}-${locked.version}.tgz`;
-    Object.assign(locked, { resolved: `${registry}${name}/-/${archive}` });
-  }
-  writeFileSync(file, JSON.stringify(lock));
-}
-
 /** Installs the pinned packages into a temporary folder. */
 function make(): void {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-packs-'));
   try {
-    for (const file of ['package.json', 'package-lock.json', '.npmrc'])
-      cpSync(join(PINNED, file), join(folder, file));
-    writeAddresses(folder);
-    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down to nested npm commands.
-    npm(
-      folder,
-      'ci --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error',
-    );
+    installPinned(PINNED, folder);
     pack(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -1,8 +1,7 @@
 /** Runs examples on this computer, with the real interpreters and the published npm packages. */
-import { execFileSync, execSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -13,6 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { installPinned } from '../install-pinned';
 import { FOLDER, steady, type Example } from './example';
 
 /** The folder in which the packages of `e2e/packages/package.json` are installed; it is reused across runs. */
@@ -21,13 +21,7 @@ function installed(): string {
   const digest = createHash('sha256').update(readFileSync(lock)).digest('hex').slice(0, 12);
   const folder = join(FOLDER, `../../node_modules/.cache/examples-${digest}`);
   if (existsSync(join(folder, 'node_modules/.package-lock.json'))) return folder;
-  cpSync(lock, join(folder, 'package-lock.json'));
-  cpSync(join(FOLDER, 'package.json'), join(folder, 'package.json'));
-  // Through a shell, because npm is a batch file on Windows.
-  execSync('npm ci --ignore-scripts --no-audit --no-fund --loglevel=error', {
-    cwd: folder,
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
+  installPinned(FOLDER, folder);
   return folder;
 }
 
