@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext } from '@playwright/test';
 import { launchOptions, servePage } from './browser';
+import { frameRows } from './frames';
 import { effort, median, type Measurement, type Row } from './row';
 
 const LOADS = effort(9);
@@ -73,6 +74,7 @@ export const measurePage: Measurement = async () => {
       { what: `${what}, cold`, value: ms(cold), aim: '' },
       { what: 'initial JavaScript of the page, gzip', value: kilobytes(page), aim: 'under 350 kB' },
       { what: "the workers' JavaScript, gzip", value: kilobytes(workers), aim: '' },
+      ...(await frameRows(server.address)),
     ] satisfies Row[];
   } finally {
     await context.close();
