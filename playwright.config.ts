@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
-import { FULL_ONLY, THIRDS } from './e2e/thirds';
+import { FRESH_CLONES, FULL_ONLY, THIRDS } from './e2e/thirds';
 import { isFull, sample } from './src/testing/sample';
 
 const executablePath = process.env['DRYDOCK_BROWSER'];
@@ -13,7 +13,15 @@ const LONG = [
   ['examples', 'memory', 'offline', 'packs', 'saved-by-tests'],
   ['beyond', 'compose', 'lab', 'own-labs', 'real-guide'],
 ];
-const now = sample('thirds of the long browser tests', THIRDS, { oneIn: 3, oneInFull: 3 });
+const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
+const GROUPS = [...THIRDS, ...FRESH_CLONES];
+const now = isSampling
+  ? []
+  : sample('groups of long browser tests', GROUPS, {
+      oneIn: GROUPS.length,
+      oneInFull: GROUPS.length,
+      pathOf: (tag) => (tag === '@git-url' ? 'src/scripts/package' : undefined),
+    });
 const later = LONG.filter((_files, third) => !now.includes(THIRDS[third]!)).flat();
 /** The other files all run in the full suite. One in four, so that each meets every third in turn. */
 const SHORT = readdirSync(new URL('e2e', import.meta.url))
@@ -24,9 +32,8 @@ const played = sample('files of other browser tests', SHORT, {
   pathOf: (name) => `e2e/${name}.spec.ts`,
 });
 later.push(...SHORT.filter((name) => !played.includes(name)));
-const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
 const laterTags = [
-  ...THIRDS.filter((tag) => !now.includes(tag)),
+  ...GROUPS.filter((tag) => !now.includes(tag)),
   ...(isSampling ? [FULL_ONLY.tag] : []),
 ];
 
@@ -51,7 +58,7 @@ export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
   // The tests in `real` need root and a Linux host: npm run real:test.
-  testIgnore: ['**/e2e/real/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
+  testIgnore: ['**/e2e/{real,pictures}/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
   grepInvert: laterTags.map((tag) => new RegExp(tag)),
   timeout: 240_000,
   // Three nodes start in their own workers, which is slow on two busy cores.

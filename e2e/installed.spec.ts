@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
 import { nameOfCommit } from '../src/scripts/machines/name';
-import { isFull, sample } from '../src/testing/sample';
 import { Installed, ROOT } from './installed';
 import type { Program } from './program';
 import { openPage, type } from './terminal';
@@ -59,29 +58,26 @@ test('the installed package runs what 332bc3f9 ran', FULL_ONLY, async () => {
   expect(labs.output).toMatch(/\n2 proved, 0 failed\n$/);
 });
 
-/** Each of these installs all dependencies and builds from nothing, which takes minutes. */
-const FROM_A_FRESH_CLONE = Object.entries<(page: Page) => Promise<void>>({
-  'installed from a git URL, it forms a swarm': async (page) => {
-    installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
-    await works(page);
-  },
-  'npm pack works in a fresh clone': async (page) => {
-    installed.installTarball(installed.pack(installed.clone()));
-    await works(page);
-  },
-  'npm start works in a fresh clone': async (page) => {
-    await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
-  },
-  'the last commit can be archived as a release': async () => {
-    const clone = installed.clone();
-    const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
-    expect(await keep.ended, keep.output).toBe(0);
-    const archive = `src/scripts/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
-    expect(existsSync(join(clone, archive))).toBe(true);
-  },
+// Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
+
+test('installed from a git URL, it forms a swarm', { tag: '@git-url' }, async ({ page }) => {
+  installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
+  await works(page);
 });
-const ONE_OF_FOUR = { oneIn: 4, oneInFull: 4, pathOf: () => 'src/scripts/package' };
-const PLAYED = isFull()
-  ? sample('builds in a fresh clone', FROM_A_FRESH_CLONE, ONE_OF_FOUR)
-  : FROM_A_FRESH_CLONE;
-for (const [title, run] of PLAYED) test(title, FULL_ONLY, ({ page }) => run(page));
+
+test('npm pack works in a fresh clone', { tag: '@npm-pack' }, async ({ page }) => {
+  installed.installTarball(installed.pack(installed.clone()));
+  await works(page);
+});
+
+test('npm start works in a fresh clone', { tag: '@npm-start' }, async ({ page }) => {
+  await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
+});
+
+test('the last commit can be archived as a release', { tag: '@gen-release' }, async () => {
+  const clone = installed.clone();
+  const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
+  expect(await keep.ended, keep.output).toBe(0);
+  const archive = `src/scripts/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
+  expect(existsSync(join(clone, archive))).toBe(true);
+});

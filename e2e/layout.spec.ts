@@ -8,6 +8,7 @@ import { sample } from '../src/testing/sample';
 import { accessible } from './accessible';
 import { SIZES, expectToFit } from './layout';
 import { SCENES } from './scenes';
+import { FULL_ONLY } from './thirds';
 import { VIEWS, openView, showPicture } from './views';
 
 const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
@@ -24,7 +25,7 @@ for (const [scene, prepare] of sample('layout scenes', Object.entries(SCENES), {
   oneIn: 5,
   oneInFull: 5,
 }))
-  test(`every view fits: ${scene}`, async ({ page }) => {
+  test(`every view fits: ${scene}`, FULL_ONLY, async ({ page }) => {
     test.slow();
     await prepare(page);
     for (const size of SIZES) {

@@ -17,7 +17,7 @@ export interface Sampling<T> {
    * Returns the file or folder that holds a test case, relative to the project root. The case is never
    * skipped if that path has changed.
    */
-  readonly pathOf?: (each: T) => string;
+  readonly pathOf?: (each: T) => string | undefined;
 }
 
 /** One line of the test driver's final report: how many of a group's cases were run. */
@@ -48,7 +48,7 @@ export function shard<T>(
       'DRYDOCK_TURN takes a whole number, and DRYDOCK_SHARE a whole number or "all".',
     );
   const hasChanged = (path: string | undefined) =>
-    changed.some((file) => file === path || file.startsWith(`${path}/`));
+    path !== undefined && changed.some((file) => file === path || file.startsWith(`${path}/`));
   return cases.filter((each, i) => i % shards === own || hasChanged(pathOf?.(each)));
 }
 

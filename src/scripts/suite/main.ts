@@ -121,7 +121,7 @@ async function runSuite(): Promise<void> {
 
   const sampled = sampledLines(readFileSync(join(folder, 'samples'), 'utf8'));
   if (!isFull())
-    sampled.push('documented commands, install from git, golden data in the browser: none');
+    sampled.push('documented commands, long browser tests, golden data in the browser: none');
   const more = isFull() ? 'DRYDOCK_SHARE=all runs the rest' : 'npm test -- --full runs many more';
   list(`Sampled with DRYDOCK_TURN=${turn} (${more}):`, sampled);
 }

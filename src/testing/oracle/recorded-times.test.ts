@@ -2,5 +2,5 @@
 import { playRecordings } from './testdata/play-recordings';
 
 // Both are compared as distributions, measured over many seeds.
-playRecordings('timing', { cases: 24, casesInFull: 3 });
-playRecordings('gossip', { cases: 8, casesInFull: 3 });
+playRecordings('timing', { cases: 48, casesInFull: 8 });
+playRecordings('gossip', { cases: 16, casesInFull: 4 });
