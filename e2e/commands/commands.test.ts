@@ -43,6 +43,7 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run test:unit -- src/scripts/suite', /Tests +\d+ passed/],
   ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
+  ['npm run gen:pictures -- --list', /the animation/],
   ['npm run gen:sources', /preload/],
   // These commands test Drydock with real Docker clients, which are rarely installed.
   ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],

@@ -1,0 +1,83 @@
+/** The README's animation and the tour's picture of each view, written to `docs/pictures`. */
+import { writeFileSync } from 'node:fs';
+import { test, type Page } from '@playwright/test';
+import UPNG from 'upng-js';
+import { SCENES, run } from '../scenes';
+import { enter } from '../terminal';
+import { openView, type VIEWS } from '../views';
+
+const FOLDER = new URL('../../docs/pictures/', import.meta.url);
+/** A palette makes the files several times smaller. */
+const COLORS = 128;
+
+/** Writes screenshots as one PNG file, which is animated if there are several. */
+function save(name: string, shots: readonly Buffer[], delaysMs: number[] = []): void {
+  const images = shots.map((shot) => UPNG.decode(new Uint8Array(shot).buffer));
+  const frames = images.map((image) => UPNG.toRGBA8(image)[0]!);
+  const png = UPNG.encode(frames, images[0]!.width, images[0]!.height, COLORS, delaysMs);
+  writeFileSync(new URL(`${name}.png`, FOLDER), new Uint8Array(png));
+}
+
+async function picture(
+  page: Page,
+  view: (typeof VIEWS)[number],
+  name = view.toLowerCase(),
+): Promise<void> {
+  await openView(page, view);
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(2000);
+  save(name, [await page.locator('.canvas').screenshot()]);
+}
+
+test('one host', async ({ page }) => {
+  await SCENES.host(page);
+  await picture(page, 'Overview', 'host');
+  await picture(page, 'Layers');
+  await picture(page, 'Processes');
+  await picture(page, 'Container runtimes', 'runtimes');
+  await picture(page, 'Swarm, Kubernetes and Mesos', 'orchestrators');
+  await picture(page, 'LinuxKit');
+});
+
+test('a Compose project', async ({ page }) => {
+  await SCENES.compose(page);
+  await picture(page, 'Compose');
+});
+
+test('a swarm', async ({ page }) => {
+  await SCENES['swarm-7'](page);
+  await picture(page, 'Overview', 'swarm');
+  await picture(page, 'Services');
+  await picture(page, 'Request');
+  await page.locator('.terminal-screen').first().click();
+  await run(page, 'chaos partition node1,node2 / node3,node4,node5,node6,node7; sleep 15');
+  await picture(page, 'Raft');
+  await picture(page, 'Gossip');
+});
+
+test('the animation', async ({ page }) => {
+  await SCENES['swarm-3'](page);
+  await run(page, 'docker service rm gpu db && chaos traffic 80 10 && sleep 4');
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Hide the guide' }).click();
+  await page.locator('.terminal-screen').first().click();
+  const shots: Buffer[] = [];
+  const delays: number[] = [];
+  /** Records for `seconds`, and plays back `speed` times as fast. */
+  const record = async (line: string, seconds: number, speed: number) => {
+    await enter(page, line);
+    for (const end = Date.now() + seconds * 1000; Date.now() < end;) {
+      const start = Date.now();
+      shots.push(await page.screenshot());
+      await page.waitForTimeout(Math.max(0, 200 * speed - (Date.now() - start)));
+      delays.push(Math.round((Date.now() - start) / speed));
+    }
+  };
+  await record(
+    'clear; docker service update -d --image nginx:1.27 --update-parallelism 2 web',
+    15,
+    3,
+  );
+  await record('chaos crash node3', 28, 4);
+  save('overview', shots, delays);
+});

@@ -1,0 +1,26 @@
+/** Playwright config for `npm run gen:pictures`, which builds the page and takes the pictures in the docs. */
+import { fileURLToPath } from 'node:url';
+import { defineConfig } from '@playwright/test';
+import base from '../../playwright.config';
+
+const { command, url } = base.webServer as { command: string; url: string };
+
+export default defineConfig({
+  ...base,
+  testDir: '.',
+  testIgnore: [],
+  workers: 1,
+  retries: 0,
+  use: {
+    ...base.use,
+    viewport: { width: 1366, height: 657 },
+    colorScheme: 'dark',
+    contextOptions: { reducedMotion: 'no-preference' },
+  },
+  webServer: {
+    command: `node node_modules/vite/bin/vite.js build --logLevel warn && ${command}`,
+    cwd: fileURLToPath(new URL('../..', import.meta.url)),
+    url,
+    timeout: 600_000,
+  },
+});
