@@ -36,8 +36,8 @@ export function ElectionTimes() {
         />
         {fromMs} to {toMs} ms
       </label>
-      {runs ? <Curves runs={runs} chosen={chosen} /> : <p>Running the experiment…</p>}
       {times && <p>{resultOf(times)} Swarm picks a timeout from 10 to 19 s.</p>}
+      {runs ? <Curves runs={runs} chosen={chosen} /> : <p>Running the experiment…</p>}
     </div>
   );
 }

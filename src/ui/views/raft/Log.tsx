@@ -70,7 +70,7 @@ function statusOf(
     return [
       'conflict',
       `not committed, differs from ${leader.name}`,
-      `differs from ${leader.name}`,
+      'not committed, diverged',
       `diverged in term ${entryAt(raft, divergence)!.term}`,
       'diverged',
     ];

@@ -65,7 +65,7 @@ const clamp = (low: number, value: number, high: number) => Math.max(low, Math.m
 export function layOut(counts: readonly number[], size: Size, hasLogs: boolean): Layout {
   const withIndexes = bestGrid(counts, size, INDEXES);
   const hasIndexes =
-    hasLogs && withIndexes.cell.width >= 8 && detailOf(withIndexes.cell, true).level === 'full';
+    hasLogs && withIndexes.cell.width >= 9 && detailOf(withIndexes.cell, true).level === 'full';
   const indexes = hasIndexes ? INDEXES : 0;
   const { isStacked, columns, cell } = hasIndexes ? withIndexes : bestGrid(counts, size, 0);
   const detail = detailOf(cell, hasLogs);
