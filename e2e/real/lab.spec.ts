@@ -2,7 +2,7 @@
  * Integration tests that play all labs on real engines: every check of every step must pass. Also covers
  * other things that a user can do with a real cluster.
  */
-import { expect, test } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { openPage, type } from '../terminal';
 import { joinLink } from './address';
 import { goOn, play } from './play';
@@ -85,4 +85,32 @@ test("engines report which peers they consider alive, and kernels report a reque
   await openView(page, 'Gossip');
   const views = page.getByRole('table', { name: 'Who believes what about whom' });
   await expect(views.getByText('alive')).toHaveCount(2);
+  await openView(page, 'Overview');
+  await sendTraffic(page);
 });
+
+/** Sends traffic to the service `mesh` during a rolling update, and then crashes the node that runs it. */
+async function sendTraffic(page: Page): Promise<void> {
+  const strip = page.getByRole('region', { name: 'Requests to port 80' });
+  await page.getByRole('button', { name: 'Send traffic to port 80', exact: true }).first().click();
+  await expect(strip).toContainText('nginx:1.12');
+  const update = 'docker service update -d --update-order start-first --image nginx:1.13 mesh';
+  await type(page, 'node1', update, /\nmesh\n/);
+  await expect(strip).toContainText('nginx:1.13');
+  await type(
+    page,
+    'node1',
+    'chaos traffic',
+    /answered: \d+\n +nginx:1.12: \d+\n +nginx:1.13: \d+\nfailed/,
+  );
+  await type(
+    page,
+    'node1',
+    'chaos traffic 80 5 on node2; chaos crash node2; chaos traffic reset',
+    /cleared/,
+  );
+  await strip.getByRole('button', { name: /of \d+ failed/ }).click();
+  await expect(strip.getByRole('status')).toContainText('went to node2, which is down');
+  await strip.getByRole('button', { name: 'Stop traffic' }).click();
+  await expect(strip.getByRole('button', { name: 'Clear' })).toBeVisible();
+}

@@ -22,7 +22,7 @@ export interface LabCluster {
   writeFile(node: string, path: string, text: string): Soon<void>;
   chaos(line: string): Soon<{ readonly text: string; readonly exitCode: number }>;
   screen(node: string): NodeScreen;
-  /** Returns the request statistics of `chaos traffic`. Not available for real clusters. */
+  /** Returns the request statistics of `chaos traffic`. */
   requests?(): RequestReport | undefined;
 }
 type Soon<T> = T | Promise<T>;

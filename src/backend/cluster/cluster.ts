@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { jsonRequest, type NodeScreen } from '../../api';
+import { jsonRequest, type NodeScreen, type RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import {
   Chaos,
@@ -22,6 +22,7 @@ import { ask } from '../engine/exchange';
 import { EngineWatch } from '../engine/watch';
 import { logged } from '../faults';
 import { Hub, type HubState } from '../hub/hub';
+import { RealTraffic } from '../traffic/traffic';
 import type { Driver, SiteRecord } from './driver';
 import { allotments } from './disk-share';
 import { BRIDGE_ADDRESS, type Lan } from './lan';
@@ -61,7 +62,6 @@ interface Answer {
 
 /** The simulator's `chaos` subcommands that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
-  traffic: 'its clients are simulated; run curl in a loop instead',
   drop: `individual packets can't be dropped; use "loss" or "cut"`,
   skew: "all nodes share the host's clock",
   oom: 'the kernel decides what to kill; run a container with a low --memory limit instead',
@@ -88,7 +88,7 @@ echo @
 nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/null`;
 
 class ClusterNode implements ChaosNode {
-  readonly config: { readonly name: string };
+  readonly config: { readonly name: string; readonly address: string };
   readonly watch: EngineWatch;
   readonly mesh: Mesh;
   constructor(
@@ -96,7 +96,7 @@ class ClusterNode implements ChaosNode {
     changed: () => void,
     meshKnowledge: () => Omit<MeshKnowledge, 'networks'>,
   ) {
-    this.config = { name: machine.plan.name };
+    this.config = machine.plan;
     this.watch = new EngineWatch(machine, changed);
     this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, ...meshKnowledge() }));
   }
@@ -122,7 +122,13 @@ export class ManagedCluster {
   version = 0;
   private readonly members: ClusterNode[] = [];
   private readonly network = new Network(0);
-  private readonly chaos = new Chaos(this.network, new Deliveries(), this.members);
+  private readonly traffic = new RealTraffic({
+    nodes: this.members,
+    screens: () => this.screens(),
+    connections: () => this.connections(),
+    scriptCommand: (script) => this.lan.scriptCommand(script),
+  });
+  private readonly chaos = new Chaos(this.network, new Deliveries(), this.members, this.traffic);
   private readonly hub: Hub;
   readonly pageProxy = new PageProxy();
   private readonly counter: PacketCounter;
@@ -208,6 +214,7 @@ export class ManagedCluster {
       member.stop();
       member.machine.leave();
     }
+    this.traffic.stop();
     this.hub.close();
     this.pageProxy.close();
     this.names?.close();
@@ -446,6 +453,10 @@ export class ManagedCluster {
       await machine.execute(['sh', '-c', input.command]);
     }
     this.version++;
+  }
+
+  requests(): RequestReport | undefined {
+    return this.traffic.report();
   }
 
   async packets(): Promise<readonly Talk[]> {

@@ -22,6 +22,7 @@ export function reachIn(groups: ControlGroups, group: string): Reach {
   const command = (program: readonly string[]) => groups.within(group, program);
   return {
     command,
+    nodePath: process.execPath,
     listen: (pid, port) => openPort<Server>(command, OPEN_PORT, pid, port),
     receive: (pid, port) => openPort<Socket>(command, OPEN_UDP_PORT, pid, port),
   };

@@ -32,6 +32,8 @@ export interface Cable {
 
 /** Operations that the backend can perform on the host that runs a cluster's LAN. */
 export interface Reach {
+  /** The path of the Node.js executable on the LAN's host. */
+  readonly nodePath: string;
   /** Wraps a program's command line so that it runs on the LAN's host. */
   command(program: readonly string[]): string[];
   /** Listens on a port on all addresses in the network namespace of process `pid`. */
@@ -106,6 +108,12 @@ export class Lan {
     this.dialled++;
     const call = [...enter, 'busybox', 'nc', address, String(port)];
     return bothEnds(this.reach.command(call), () => this.dialled--);
+  }
+
+  /** Returns the command line that runs a script with Node.js inside this network. */
+  scriptCommand(script: string): string[] {
+    const enter = ['nsenter', '-t', String(this.pid), '-n', '--'];
+    return this.reach.command([...enter, this.reach.nodePath, '-e', script]);
   }
 
   /** Listens on a port at the bridge's own address. This process serves the connections. */

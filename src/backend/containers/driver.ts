@@ -59,6 +59,7 @@ export class ContainerDriver implements Driver {
       labels: this.labels(session),
     });
     const reach: Reach = {
+      nodePath: '/boot/node',
       command: (program) => host.inside(container, program),
       listen: (_, port) => offerPort(host, container, port),
     };

@@ -4,7 +4,7 @@
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
-import type { NodeScreen } from '../../api';
+import type { NodeScreen, RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
 import type { PageProxy } from '../cluster/page-proxy';
@@ -59,6 +59,8 @@ export interface RealCluster {
   packets?(): Promise<readonly Talk[]>;
   /** Connection tracking tables, by node name. */
   connections?(): Promise<ReadonlyMap<string, ConnectionTables>>;
+  /** The results of `chaos traffic`. Times are microseconds since the Unix epoch. */
+  requests?(): RequestReport | undefined;
   add(): Promise<string>;
   remove(name: string): Promise<void>;
   /** The `chaos` subcommands that don't work on this cluster, with the reasons. */

@@ -4,6 +4,7 @@
  * minutes, but doesn't record when each hop happened.
  */
 import type { ContainerSummary, HopRecord, HopStep, NodeScreen } from '../../api';
+import { BRIDGE_ADDRESS } from '../cluster/lan';
 import type { ConnectionTables } from './cluster';
 
 /** One TCP connection as a node's kernel saw it. */
@@ -72,7 +73,8 @@ export class RequestFinder {
       const table = tables.get(screen.name);
       if (table === undefined) continue;
       const before = this.known.get(screen.name);
-      const all = readConnections(table.own);
+      // The connections of `chaos traffic` would crowd out the user's own requests.
+      const all = readConnections(table.own).filter(({ from }) => from !== BRIDGE_ADDRESS);
       this.known.set(screen.name, new Set(all.map(flowOf)));
       if (!before) continue;
       const fresh = all.filter((each) => !before.has(flowOf(each)));

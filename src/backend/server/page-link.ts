@@ -4,6 +4,7 @@
  */
 import type { IPty } from '@lydell/node-pty';
 import { toJson } from '../../lib/base';
+import type { RequestReport } from '../../api';
 import {
   ScreenSource,
   FlowControl,
@@ -19,8 +20,10 @@ import type { RealCluster } from '../engine/cluster';
 import { badRequest } from '../engine/exchange';
 import { lookAt, writeFile } from '../engine/look';
 import { RequestFinder } from '../engine/requests';
+import { TaskEvents } from '../engine/task-events';
 import { logFault, logged, messageOf } from '../faults';
 import { endProgram } from '../cluster/command';
+import { relativeTo } from '../traffic/traffic';
 import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
 
@@ -74,6 +77,11 @@ export class PageLink {
   private seen: ReturnType<PacketFlights['since']> | undefined;
   private readonly requests = new RequestFinder();
   private hops: XrayEvent[] = [];
+  private readonly tasks = new TaskEvents();
+  /** The results of `chaos traffic` that the page already has. */
+  private report: RequestReport | undefined;
+  /** The time at which the page's clock showed zero, in microseconds since the Unix epoch. */
+  private origin: number | undefined;
   /** The last press of Enter on each node. HTTP requests from that node are attributed to it. */
   private readonly returns = new Map<string, LoggedInput>();
 
@@ -169,6 +177,7 @@ export class PageLink {
       case 'resend':
         this.source.forget();
         this.version = -1;
+        this.report = undefined;
         return undefined;
       case 'chaos': {
         const [line] = readArguments('chaos', args);
@@ -321,20 +330,30 @@ export class PageLink {
     const { flights = [], traffic = NO_TRAFFIC } = this.seen ?? {};
     const { hops } = this;
     const news = inputs.length + flights.length + hops.length;
-    const same = this.version === cluster.version && news === 0;
+    const same =
+      this.version === cluster.version && this.report === cluster.requests?.() && news === 0;
     if (same && ++this.idle < IDLE_UPDATES) return;
     this.idle = 0;
     this.version = cluster.version;
     this.inputs = [];
     this.seen = undefined;
     this.hops = [];
-    const patches = cluster
-      .screens()
-      .flatMap((screen) => this.source.patch(screen.name, screen) ?? []);
+    const screens = cluster.screens();
+    const patches = screens.flatMap((screen) => this.source.patch(screen.name, screen) ?? []);
     const clock = { now: this.session.ageMs() * 1000, speed: 1, paused: false };
     const { nodes, links } = cluster;
-    const rest = { inputs, flights, traffic, xray: hops, knownUntil: undefined };
+    const xray = [...hops, ...this.tasks.since(screens, clock.now)];
+    const requests = this.takeReport(cluster);
+    const rest = { inputs, flights, traffic, xray, requests, knownUntil: undefined };
     this.post({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
+  }
+
+  private takeReport(cluster: RealCluster): RequestReport | 'unchanged' | undefined {
+    const before = this.report;
+    this.report = cluster.requests?.();
+    if (!this.report) return undefined;
+    this.origin ??= Math.round(Date.now() - this.session.ageMs()) * 1000;
+    return this.report === before ? 'unchanged' : relativeTo(this.report, this.origin);
   }
 
   /** Polls the traffic between nodes for as long as the page is connected and the LAN can be inspected. */

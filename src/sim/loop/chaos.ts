@@ -8,8 +8,7 @@ import type { Control } from './entry';
 import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
 import { CHAOS_VERBS, HEALTHY, type Change, type Condition } from './chaos-verbs';
 import type { Deliveries } from './agenda';
-import type { Clients } from './clients/clients';
-import { TRAFFIC_HELP, TRAFFIC_ROW, trafficCommand } from './clients/command';
+import { TRAFFIC_ROW, trafficCommand, trafficHelp, type TrafficSource } from './clients/command';
 import { Stage } from './demos/stage';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import type { Network } from './network';
@@ -69,8 +68,8 @@ export class Chaos {
     private readonly network: Network,
     private readonly deliveries: Deliveries,
     private readonly nodes: readonly ChaosNode[],
-    /** The clients that send `chaos traffic` requests. Only a simulated cluster has them. */
-    private readonly clients?: Clients,
+    /** The clients that send `chaos traffic` requests. */
+    private readonly clients?: TrafficSource,
   ) {}
 
   /**
@@ -82,7 +81,8 @@ export class Chaos {
       if (verb === 'demo') return { ...this.stage.command(rest, cause), entries: [] };
       if (verb === 'traffic' && this.clients)
         return say(trafficCommand(this.clients, rest, this.names(), cause));
-      if (verb === 'help' || verb === '--help' || verb === '-h') return say(helpText(rest[0]));
+      if (verb === 'help' || verb === '--help' || verb === '-h')
+        return say(helpText(rest[0], this.clients));
       if (verb === 'list' || verb === 'undo' || verb === 'mend') {
         new Words(rest, this.names(), `usage: chaos ${verb}`).end();
         if (verb === 'mend') return this.mend(cause);
@@ -355,8 +355,8 @@ function describeLink(settings: LinkSettings): string {
   return words.join(', ');
 }
 
-function helpText(verb: string | undefined): string {
-  if (verb === 'traffic') return TRAFFIC_HELP;
+function helpText(verb: string | undefined, clients: TrafficSource | undefined): string {
+  if (verb === 'traffic') return trafficHelp(clients?.maxRate);
   const found = verb === undefined ? undefined : CHAOS_VERBS.get(verb);
   if (verb !== undefined && !found) {
     throw new ChaosError(`"${verb}" is not a chaos command; see "chaos help"`);

@@ -1,5 +1,10 @@
 export { Deliveries, describeAction } from './agenda';
 export { Chaos, type ChaosEffect, type ChaosMemory, type ChaosNode, type Fault } from './chaos';
+export { CHECK_EVERY_US, entryNodes, type TrafficPlan } from './clients/balancer';
+export type { TrafficSource } from './clients/command';
+export { TIMEOUT_US } from './clients/request';
+export { Tally } from './clients/tally';
+export { Trail } from './clients/trail';
 export { SimulationLoop, type ChaosAnswer, type NodeEntry, type Plan } from './simulation-loop';
 export { DEMONSTRATIONS, DEMO_GROUPS } from './demos/catalogue';
 export type { Demonstration } from './demos/demonstration';

@@ -62,6 +62,7 @@ export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster 
     writeFile: (node, path, text) =>
       writeFile(cluster.machine(node), path, Buffer.from(text), 0o644),
     chaos: (line) => cluster.break(line),
+    requests: () => cluster.requests(),
     screen: (node) => cluster.screens().find(({ name }) => name === node)!,
   };
 }

@@ -1,7 +1,7 @@
 /** Types a lab command into its node's terminal. */
 import { encodeUtf8 } from '../../lib/base';
 import type { LabCommand, LabFile, LabShell } from '../../labs';
-import { host } from '../state/cluster';
+import { currentMode, host } from '../state/cluster';
 import { useCommands } from '../state/command-store';
 import { fillTokens, lacksToken } from '../state/session';
 import { showError, setShells, showCard, usePage } from '../state/page-store';
@@ -21,7 +21,8 @@ export async function runCommand(command: LabCommand): Promise<void> {
   if (lacksToken(text)) return showError(NO_TOKEN);
   showCard('terminal');
   const session = bringShell(command);
-  const isNew = command.slot !== undefined && !session.isUsed;
+  // A real terminal echoes keys that arrive before its first prompt, so the line would appear twice.
+  const isNew = (command.slot !== undefined || currentMode() === 'real') && !session.isUsed;
   await (isNew ? promptOf(session) : clearTheWay(command.node, session));
   session.type(`${text.replaceAll('\n', '\r')}\r`);
   session.terminal.focus();

@@ -35,15 +35,18 @@ export function PortLink({ node, port, children }: Props) {
   }
   const to = host().can.own ? aboutCluster(`/port/${node}/${port}/`) : `http://${address}:${port}/`;
   return (
-    <a
-      className="nodrag"
-      href={to}
-      target="_blank"
-      rel="noopener noreferrer"
-      title={`${title} in a new tab`}
-    >
-      {children}
-    </a>
+    <>
+      <a
+        className="nodrag"
+        href={to}
+        target="_blank"
+        rel="noopener noreferrer"
+        title={`${title} in a new tab`}
+      >
+        {children}
+      </a>
+      {host().can.own && <TrafficButton port={port} />}
+    </>
   );
 }
 

@@ -11,16 +11,12 @@ import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '.
 import type { Deliveries } from '../agenda';
 import type { NodeOutput } from '../entry';
 import type { NodeEntry } from '../simulation-loop';
+import { CHECK_EVERY_US, entryNodes, type TrafficPlan } from './balancer';
+import { MAX_RATE, type TrafficSource } from './command';
 import { Request, type Wire } from './request';
 import { Tally } from './tally';
 import { Trail } from './trail';
 
-export const CHECK_EVERY_US = 2 * SECOND_US;
-/**
- * How long a node counts as healthy after a successful health check. A node that misses two checks in a row
- * gets no more requests.
- */
-const HEALTHY_FOR_US = 2 * CHECK_EVERY_US + 100 * MILLISECOND_US;
 /**
  * Delay before the first request, so that the results of the load balancer's first health check arrive first.
  */
@@ -38,17 +34,6 @@ const CHECKS = `${FLOWS}check/`;
 /** The sender number of the simulated clients, used to sort messages that arrive at the same time. */
 const SENDER = -1;
 
-export interface TrafficPlan {
-  readonly port: number;
-  readonly rate: number;
-  readonly path: string;
-  /**
-   * The nodes that requests are sent to, round-robin, even if they are down. If the list is empty, the load
-   * balancer chooses the nodes.
-   */
-  readonly nodes: readonly string[];
-}
-
 type ClientEvent =
   | { readonly kind: 'wake'; readonly flow: string }
   | { readonly kind: 'down'; readonly node: number }
@@ -59,7 +44,8 @@ type ClientEvent =
       readonly segment: Segment;
     };
 
-export class Clients implements Wire {
+export class Clients implements Wire, TrafficSource {
+  readonly maxRate = MAX_RATE;
   /** The most recent traffic settings (port, rate, path). The rate is 0 once traffic has been stopped. */
   plan: TrafficPlan | undefined;
   private tally = new Tally();
@@ -74,7 +60,6 @@ export class Clients implements Wire {
   private checkAt = Infinity;
   private lastFlow = 0;
   private lastSeq = 0;
-  private lastReport: RequestReport | undefined;
 
   constructor(
     private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] },
@@ -109,22 +94,10 @@ export class Clients implements Wire {
   /** Clears the counts. Requests in flight don't count anymore. */
   reset(): void {
     this.tally = new Tally();
-    this.lastReport = undefined;
   }
 
-  /**
-   * Returns the traffic statistics, or undefined if there are none. The same object is returned until the
-   * statistics change.
-   */
   report(): RequestReport | undefined {
-    const { plan, tally, lastReport: last } = this;
-    if (!plan || (plan.rate === 0 && tally.seconds.length === 0)) return undefined;
-    const { port, rate } = plan;
-    const { answered, failed } = tally.totals;
-    if (last?.rate === rate && last.answered === answered && last.failed === failed) return last;
-    const seconds = Object.freeze([...tally.seconds]);
-    const recent = Object.freeze([...tally.recent]);
-    return (this.lastReport = Object.freeze({ port, rate, answered, failed, seconds, recent }));
+    return this.plan && this.tally.report(this.plan);
   }
 
   // --- for the simulation loop
@@ -227,7 +200,7 @@ export class Clients implements Wire {
 
   private request(plan: TrafficPlan): void {
     const { port, rate, path } = plan;
-    const entries = this.entries(plan);
+    const entries = entryNodes(plan, this.cluster.nodes, this.passedAt, this.now);
     const node = entries[this.sent++ % entries.length];
     this.requestAt = this.firstAt + Math.floor((this.sent * SECOND_US) / rate);
     if (!node) return this.stop();
@@ -237,19 +210,6 @@ export class Clients implements Wire {
     const text = encodeUtf8([`GET ${path} HTTP/1.1`, ...headers, '', ''].join('\r\n'));
     const request = new Request(this, node.index, packet, text, new Trail(name, port), this.tally);
     this.open.set(packet.flow, request);
-  }
-
-  /**
-   * The nodes that the clients send requests to. If no node is healthy, requests are sent anyway, so that the
-   * traffic statistics show why they fail.
-   */
-  private entries(plan: TrafficPlan): readonly NodeEntry[] {
-    const { nodes } = this.cluster;
-    if (plan.nodes.length > 0)
-      return nodes.filter(({ config }) => plan.nodes.includes(config.name));
-    const known = nodes.filter((node) => this.passedAt.has(node));
-    const healthy = known.filter((node) => this.now - this.passedAt.get(node)! < HEALTHY_FOR_US);
-    return [healthy, known].find((list) => list.length > 0) ?? nodes;
   }
 
   private packet(prefix: string, { config }: NodeEntry, port: number): NetPacket {

@@ -1,13 +1,24 @@
 /** The `chaos traffic` command. Traffic is not a fault, so `chaos undo` and `chaos mend` leave it alone. */
 import { SECOND_US } from '../../../lib/base';
-import { sumOfCounts } from '../../../api';
+import { sumOfCounts, type RequestReport } from '../../../api';
 import { ChaosError, Words } from '../chaos-words';
-import { CHECK_EVERY_US, type Clients, type TrafficPlan } from './clients';
+import { CHECK_EVERY_US, type TrafficPlan } from './balancer';
 import { TIMEOUT_US } from './request';
 
 /** Requests per second. Every request is simulated packet by packet, so more would slow the clock down. */
-const MAX_RATE = 100;
+export const MAX_RATE = 100;
 const MAX_PORT = 65535;
+
+/** The clients that send the requests, whether simulated or real. */
+export interface TrafficSource {
+  /** The highest allowed number of requests per second. */
+  readonly maxRate: number;
+  readonly plan: TrafficPlan | undefined;
+  start(plan: TrafficPlan, cause: number): void;
+  stop(): void;
+  reset(): void;
+  report(): RequestReport | undefined;
+}
 
 const USAGE = `usage: chaos traffic PORT RATE [/PATH] [on NODE...]
        chaos traffic [status|stop|reset]`;
@@ -17,9 +28,9 @@ export const TRAFFIC_ROW = [
   'send HTTP requests to a published port; see "chaos help traffic"',
 ] as const;
 
-export const TRAFFIC_HELP = `${USAGE}
+export const trafficHelp = (maxRate = MAX_RATE): string => `${USAGE}
 
-Sends RATE HTTP requests per second (1 to ${MAX_RATE}) to a published port, from outside
+Sends RATE HTTP requests per second (1 to ${maxRate}) to a published port, from outside
 the cluster. A request fails if it is refused or reset, gets a 5xx status, or
 takes more than ${TIMEOUT_US / SECOND_US} seconds.
 
@@ -34,15 +45,15 @@ the requests go straight to the named nodes, even if they are down.
 
 /** Runs the command and returns its output. Throws `ChaosError`. */
 export function trafficCommand(
-  clients: Clients,
+  clients: TrafficSource,
   rest: readonly string[],
   names: readonly string[],
   cause: number,
 ): string {
   const [first = 'status'] = rest;
-  if (first === '--help' || first === '-h') return TRAFFIC_HELP;
+  if (first === '--help' || first === '-h') return trafficHelp(clients.maxRate);
   if (!['status', 'stop', 'reset'].includes(first)) {
-    const plan = parsePlan(new Words(rest, names, USAGE));
+    const plan = parsePlan(new Words(rest, names, USAGE), clients.maxRate);
     clients.start(plan, cause);
     return `${describePlan(plan)}\n`;
   }
@@ -55,9 +66,9 @@ export function trafficCommand(
   return status(clients);
 }
 
-function parsePlan(words: Words): TrafficPlan {
+function parsePlan(words: Words, maxRate: number): TrafficPlan {
   const port = wholeNumber(words.take('PORT'), 'PORT', MAX_PORT);
-  const rate = wholeNumber(words.take('RATE'), 'RATE (requests per second)', MAX_RATE);
+  const rate = wholeNumber(words.take('RATE'), 'RATE (requests per second)', maxRate);
   const path = words.peek()?.startsWith('/') ? words.take('PATH') : '/';
   const nodes = words.skip('on') ? words.nodes() : [];
   words.end();
@@ -76,7 +87,7 @@ function describePlan({ port, rate, path, nodes }: TrafficPlan): string {
   return `sending ${rate} ${rate === 1 ? 'request' : 'requests'} per second to ${target} ${entry}`;
 }
 
-function status(clients: Clients): string {
+function status(clients: TrafficSource): string {
   const report = clients.report();
   if (!report) return 'no traffic; start it with "chaos traffic PORT RATE"\n';
   const section = (title: string, counts: Readonly<Record<string, number>>) => [

@@ -1,6 +1,12 @@
-/** Request counts: totals, and a bounded history with one entry per second of virtual time. */
+/** Request counts: totals, and a bounded history with one entry per second. */
 import { SECOND_US, deepFreeze } from '../../../lib/base';
-import type { RequestCounts, RequestFailure, RequestPath, RequestSecond } from '../../../api';
+import type {
+  RequestCounts,
+  RequestFailure,
+  RequestPath,
+  RequestReport,
+  RequestSecond,
+} from '../../../api';
 
 const MAX_SECONDS = 300;
 const MAX_PATHS = 24;
@@ -15,11 +21,12 @@ const OTHER_IMAGES = 'other images';
 type Outcome = string | RequestFailure;
 
 export class Tally {
-  totals: RequestCounts = deepFreeze({ answered: {}, failed: {} });
+  private totals: RequestCounts = deepFreeze({ answered: {}, failed: {} });
   /** Request counts for each second. The entries are immutable, so snapshots can share them. */
-  readonly seconds: RequestSecond[] = [];
+  private readonly seconds: RequestSecond[] = [];
+  private lastReport: RequestReport | undefined;
   /** The paths of the most recent requests, which the page draws. */
-  readonly recent: RequestPath[] = [];
+  private readonly recent: RequestPath[] = [];
 
   addPath(path: RequestPath): void {
     if (this.recent.push(Object.freeze(path)) > MAX_PATHS) this.recent.shift();
@@ -39,6 +46,20 @@ export class Tally {
     const before = seconds[index]!;
     seconds[index] = deepFreeze({ ...first, ...before, ...counted(before, outcome) });
     if (seconds.length > MAX_SECONDS) seconds.shift();
+  }
+
+  /**
+   * Returns the traffic statistics, or undefined if there are none. The same object is returned until the
+   * statistics change.
+   */
+  report({ port, rate }: Pick<RequestReport, 'port' | 'rate'>): RequestReport | undefined {
+    if (rate === 0 && this.seconds.length === 0) return undefined;
+    const { answered, failed } = this.totals;
+    const last = this.lastReport;
+    if (last?.rate === rate && last.answered === answered && last.failed === failed) return last;
+    const seconds = Object.freeze([...this.seconds]);
+    const recent = Object.freeze([...this.recent]);
+    return (this.lastReport = Object.freeze({ port, rate, answered, failed, seconds, recent }));
   }
 
   private imageKey(image: string): string {

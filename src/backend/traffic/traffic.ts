@@ -1,0 +1,174 @@
+/**
+ * `chaos traffic` on a real cluster. The command, the load balancer and the counts are the simulator's. Requests
+ * go only to the addresses of the cluster's own nodes, from its LAN, which has no route out.
+ */
+import { SECOND_US } from '../../lib/base';
+import type { NodeScreen, RequestReport } from '../../api';
+import {
+  CHECK_EVERY_US,
+  Tally,
+  entryNodes,
+  type ChaosNode,
+  type TrafficPlan,
+  type TrafficSource,
+} from '../../sim/loop';
+import type { ConnectionTables } from '../engine/cluster';
+import { logFault, logged } from '../faults';
+import { HttpClient, type HttpResult } from './client';
+import { Servers, routesIn, type FinishedRequest } from './servers';
+
+/** Requests per second. All students of a class share one host. */
+const MAX_RATE = 20;
+/** Results are counted in batches, because tracing them runs a program on every node. */
+const COUNT_MS = 1000;
+
+export interface TrafficNode extends ChaosNode {
+  readonly config: { readonly name: string; readonly address: string };
+}
+
+export interface TrafficTarget {
+  readonly nodes: readonly TrafficNode[];
+  screens(): readonly NodeScreen[];
+  connections(): Promise<ReadonlyMap<string, ConnectionTables>>;
+  /** Returns the command line that runs a script with Node.js on the cluster's LAN. */
+  scriptCommand(script: string): readonly string[];
+}
+
+interface Uncounted extends FinishedRequest {
+  readonly sentAt: number;
+  /** The counts that were current when the request was sent. */
+  readonly tally: Tally;
+}
+
+/** Times in the report are microseconds since the Unix epoch. */
+const nowUs = () => Date.now() * 1000;
+
+export class RealTraffic implements TrafficSource {
+  readonly maxRate = MAX_RATE;
+  plan: TrafficPlan | undefined;
+  private tally = new Tally();
+  private servers = new Servers(0);
+  private readonly passedAt = new Map<TrafficNode, number>();
+  private uncounted: Uncounted[] = [];
+  private client: HttpClient | undefined;
+  private timers: NodeJS.Timeout[] = [];
+  private countTimer: NodeJS.Timeout | undefined;
+  private sent = 0;
+
+  constructor(private readonly target: TrafficTarget) {}
+
+  /** Starts traffic with new settings. The request counts are kept if the port is unchanged. */
+  start(plan: TrafficPlan): void {
+    if (plan.port !== this.plan?.port) {
+      this.reset();
+      this.passedAt.clear();
+      this.servers = new Servers(plan.port);
+    }
+    this.plan = plan;
+    this.client ??= this.startClient();
+    this.check();
+    this.timers.forEach(clearInterval);
+    this.timers = [
+      setInterval(() => this.request(plan), 1000 / plan.rate),
+      setInterval(() => this.check(), CHECK_EVERY_US / 1000),
+    ];
+  }
+
+  /** Stops sending requests. Those already in flight still finish and are counted. */
+  stop(): void {
+    this.plan &&= { ...this.plan, rate: 0 };
+    this.timers.forEach(clearInterval);
+    this.client?.close();
+    this.client = undefined;
+  }
+
+  reset(): void {
+    this.tally = new Tally();
+  }
+
+  report(): RequestReport | undefined {
+    return this.plan && this.tally.report(this.plan);
+  }
+
+  private startClient(): HttpClient {
+    const client = new HttpClient(
+      (script) => this.target.scriptCommand(script),
+      () => {
+        if (this.client !== client) return;
+        logFault('chaos traffic', new Error('the HTTP client exited'));
+        this.stop();
+      },
+    );
+    return client;
+  }
+
+  /** A node passes the load balancer's health check if it is running and publishes the port. */
+  private check(): void {
+    const screens = this.target.screens();
+    const now = nowUs();
+    this.servers.update(screens, now);
+    for (const node of this.target.nodes) {
+      const screen = screens.find(({ name }) => name === node.config.name);
+      if (node.power === 'on' && !node.frozen && screen && this.servers.isPublishedOn(screen))
+        this.passedAt.set(node, now);
+    }
+  }
+
+  private request(plan: TrafficPlan): void {
+    const sentAt = nowUs();
+    const entries = entryNodes(plan, this.target.nodes, this.passedAt, sentAt);
+    const node = entries[this.sent++ % entries.length];
+    if (!node) return this.stop();
+    const { tally } = this;
+    this.client?.get(node.config.address, plan.port, plan.path, (result) => {
+      if (tally === this.tally) this.finish(node, sentAt, result);
+    });
+  }
+
+  private finish(node: TrafficNode, sentAt: number, result: HttpResult): void {
+    const finishedAt = nowUs();
+    // A server on the host network doesn't publish its port, so a response counts as a passed check.
+    if (!result.reason) this.passedAt.set(node, finishedAt);
+    const entry = { entry: node.config.name, isEntryDown: node.power === 'off' };
+    this.uncounted.push({ ...result, ...entry, sentAt, finishedAt, tally: this.tally });
+    this.countSoon();
+  }
+
+  private countSoon(): void {
+    this.countTimer ??= setTimeout(() => {
+      void this.count()
+        .catch(logged('chaos traffic'))
+        .finally(() => {
+          this.countTimer = undefined;
+          if (this.uncounted.length > 0) this.countSoon();
+        });
+    }, COUNT_MS);
+  }
+
+  private async count(): Promise<void> {
+    const { servers, target } = this;
+    const batch = this.uncounted;
+    this.uncounted = [];
+    servers.update(target.screens(), nowUs());
+    const tables = servers.isInMesh ? await target.connections().catch(() => undefined) : undefined;
+    const routes = routesIn(tables ?? new Map(), servers.port);
+    // The page draws each request at the time in its path, so it gets the batch as a delayed replay.
+    const delay = nowUs() - batch[0]!.finishedAt;
+    for (const request of batch) {
+      const { path, outcome } = servers.follow(request, routes);
+      request.tally.add(request.sentAt, outcome);
+      request.tally.addPath({ ...path, at: path.at + delay });
+    }
+  }
+}
+
+/** Makes the times in a report relative to `origin`, given in microseconds since the Unix epoch. */
+export function relativeTo(report: RequestReport, origin: number): RequestReport {
+  const seconds = report.seconds.map(({ firstFailure: failure, ...entry }) => ({
+    ...entry,
+    second: entry.second - Math.round(origin / SECOND_US),
+    ...(failure && { firstFailure: { ...failure, at: failure.at - origin } }),
+  }));
+  const recent = (report.recent ?? []).map((path) => ({ ...path, at: path.at - origin }));
+  return { ...report, seconds, recent };
+}
