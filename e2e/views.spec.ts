@@ -84,16 +84,27 @@ test('containers: processes, namespaces, limits, network', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'containers', nodes: '1', speed: '20' });
   await expect(view.getByText('node1 has no container yet')).toBeVisible();
   await cluster.play('docker run -d --name web -p 8080:80 --memory 64m --pids-limit 20 nginx:1.13');
+  await expect(
+    view.getByRole('button', {
+      name: /^nginx: master.*PID (?!1 )\d+ on the host, PID 1 in the container/,
+    }),
+  ).toBeVisible();
+  await expect(view.locator('.isolation-boundary[data-sharing="own"]')).toHaveCount(5);
+  await expect(view.getByRole('meter', { name: 'Memory' })).toContainText('of 64MiB');
+  await accessible(page);
+  await view
+    .getByRole('button', { name: /^nginx: worker process/ })
+    .first()
+    .click();
   await expect(view.locator('.fact-processes')).toContainText('nginx: worker process');
-  await expect(view.locator('.fact-namespaces tr[data-shared="false"]')).toHaveCount(5);
-  await expect(view.locator('.fact-namespaces')).toContainText('nginx as process 1');
-  await expect(view.locator('.fact-meters')).toContainText('of 64MiB');
+  await view.getByRole('tab', { name: 'Network' }).click();
   await expect(view.locator('.fact-network')).toContainText('0.0.0.0:8080 → 80/tcp');
   await expect(view.locator('.fact-network')).toContainText('docker0');
+  await view.getByRole('tab', { name: 'Mounts' }).click();
   await expect(view.locator('.fact-mounts')).toContainText('/etc/resolv.conf');
   await accessible(page);
   await cluster.play('docker stop web');
-  await expect(view.locator('.container-stopped')).toContainText('It ended with exit code');
+  await expect(view.locator('.container-stopped')).toContainText('The container exited with code');
 });
 
 test('a file can be edited next to the terminal', async ({ page }) => {

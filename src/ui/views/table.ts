@@ -59,7 +59,7 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     title: 'Processes',
     formerTitle: 'Containers',
     shows: "a container's processes, namespaces and cgroup limits",
-    load: () => import('./processes/ContainerView').then((m) => m.ContainerView),
+    load: () => import('./processes/ProcessesView').then((m) => m.ProcessesView),
   },
   compose: {
     title: 'Compose',

@@ -65,7 +65,7 @@ export interface StackLayout extends ContainerLayout {
 }
 
 const NARROW = 600;
-const MAX_PITCH = 64;
+const MAX_PITCH = 76;
 const LABEL_HEIGHT = 20;
 const ABOVE_BOUNDARY = 38;
 const BELOW_BOUNDARY = 24;

@@ -1,4 +1,4 @@
-/** What is mounted where: the union filesystem at /, and what covers parts of it. */
+/** A container's mounts: the union filesystem at /, and the mounts that cover parts of it. */
 import type { ContainerXray, XrayMount } from '../../../api';
 import type { ContainerRecord } from './use-container';
 
@@ -11,19 +11,19 @@ export function Mounts({ xray, record }: Props) {
   return (
     <section className="fact-mounts">
       <h2>
-        Mounts <small>{xray.mounts.length}, the first is what its image gives</small>
+        Mounts <small>the image is at /, and other mounts cover parts of it</small>
       </h2>
       <table>
         <tbody>
           {xray.mounts.map((mount, i) => {
-            const [kind, words] = kindOf(mount, record);
+            const [kind, purpose] = kindOf(mount, record);
             return (
               <tr key={`${i} ${mount.path}`} data-kind={kind}>
                 <th scope="row">
                   <code>{mount.path}</code>
                 </th>
                 <td>{mount.type}</td>
-                <td>{words}</td>
+                <td>{purpose}</td>
                 <td>{mount.readOnly ? 'read-only' : ''}</td>
               </tr>
             );
@@ -35,22 +35,22 @@ export function Mounts({ xray, record }: Props) {
 }
 
 function kindOf(mount: XrayMount, record: ContainerRecord): readonly [string, string] {
-  const given = record.Mounts.find((each) => each.Destination === mount.path);
-  if (given?.Type === 'volume') return ['own', `volume ${given.Name ?? ''}`];
-  if (given?.Type === 'bind') return ['own', `bind: ${given.Source} of the machine`];
-  if (mount.path === '/') return ['root', 'layers of the image, the writable one on top'];
+  const requested = record.Mounts.find((each) => each.Destination === mount.path);
+  if (requested?.Type === 'volume') return ['own', `volume ${requested.Name ?? ''}`];
+  if (requested?.Type === 'bind') return ['own', `bind mount of ${requested.Source} on the host`];
+  if (mount.path === '/') return ['root', "the image's layers and the writable layer"];
   if (/^\/etc\/(hosts|hostname|resolv\.conf)$/.test(mount.path)) {
-    return ['given', 'bind: a file that the engine keeps for it'];
+    return ['default', 'bind mount of a file that Docker manages'];
   }
-  return ['given', GIVEN[mount.type] ?? mount.source];
+  return ['default', PURPOSES[mount.type] ?? mount.source];
 }
 
-const GIVEN: Readonly<Record<string, string>> = {
+const PURPOSES: Readonly<Record<string, string>> = {
   proc: 'its own processes only',
-  tmpfs: 'in memory, gone with it',
-  sysfs: 'devices of the machine',
+  tmpfs: 'in memory; lost when the container stops',
+  sysfs: 'host devices',
   devpts: 'its terminals',
   mqueue: 'message queues',
-  cgroup: 'control groups',
-  cgroup2: 'control groups',
+  cgroup: 'cgroups',
+  cgroup2: 'cgroups',
 };

@@ -1,109 +1,58 @@
-/**
- * What the container's processes see, beside what its machine sees: a namespace of one's own is a view of
- * one's own, a shared one is the machine's.
- */
+/** The table of a container's namespaces, next to those of its host. */
 import type { ContainerXray, NamespaceName } from '../../../api';
-import { useCluster } from '../../state/cluster-store';
-import type { ContainerRecord } from './use-container';
+import type { Boundary } from './model';
 
 interface Props {
   readonly node: string;
   readonly xray: ContainerXray;
-  readonly record: ContainerRecord;
+  readonly boundaries: readonly Boundary[];
 }
 
-interface Kind {
-  readonly name: NamespaceName;
-  /** What each one separates. */
-  readonly of: string;
-  readonly there: string;
-  /** Of a namespace of its own. */
-  readonly here: string;
-}
-
-export function Namespaces({ node, xray, record }: Props) {
-  const address = useCluster((s) => s.nodes.find(({ name }) => name === node)?.address);
-  const first = xray.processes[0];
-  if (!first) return null;
-  // 0 is what an engine that is only asked does not tell.
-  const kinds = kindsOf(node, address ?? '', xray, record).filter(
-    ({ name }) => first.namespaces[name] !== 0,
-  );
-  const own = kinds.filter(({ name }) => first.namespaces[name] !== xray.host[name]).length;
+export function Namespaces({ node, xray, boundaries }: Props) {
+  if (boundaries.length === 0) return <p>This engine doesn&apos;t report namespaces.</p>;
+  const own = boundaries.filter(({ sharing }) => sharing === 'own').length;
   return (
     <section className="fact-namespaces">
       <h2>
         Namespaces{' '}
         <small>
-          {own} of {kinds.length} are its own
+          {own} of {boundaries.length} are private
         </small>
       </h2>
       <table>
         <thead>
           <tr>
-            <th scope="col">{node} sees</th>
-            <th scope="col">
-              <span className="visually-hidden">kind</span>
-            </th>
-            <th scope="col">the container sees</th>
+            <th scope="col">Type</th>
+            <th scope="col">Isolates</th>
+            <th scope="col">On {node}</th>
+            <th scope="col">In the container</th>
           </tr>
         </thead>
         <tbody>
-          {kinds.map(({ name, of, there, here }) => {
-            const shared = xray.host[name] === first.namespaces[name];
-            return (
-              <tr key={name} data-shared={shared}>
-                <td title={linkOf(name, xray.host[name])}>{there}</td>
-                <th scope="row" title={of}>
-                  <span>{name}</span>
-                </th>
-                <td title={linkOf(name, first.namespaces[name])}>{shared ? 'the same' : here}</td>
-              </tr>
-            );
-          })}
+          {boundaries.map(({ name, isolates, sharing, sharedWith, outside, inside }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{isolates}</td>
+              <td>
+                {outside} <code>{linkOf(name, xray.host[name])}</code>
+              </td>
+              <td>
+                {inside}
+                {sharing !== 'own' && `, shared with ${sharedWith}`}{' '}
+                <code>{linkOf(name, xray.processes[0]!.namespaces[name])}</code>
+              </td>
+            </tr>
+          ))}
         </tbody>
       </table>
+      <p>
+        cgroup: <code>{xray.cgroup?.path}</code>
+      </p>
     </section>
   );
 }
 
-/** In the order of `lsns`. */
-function kindsOf(
-  node: string,
-  address: string,
-  { processes, interfaces }: ContainerXray,
-  { Config }: ContainerRecord,
-): readonly Kind[] {
-  const first = processes[0]!;
-  const program = /[^\s/:]+(?=[\s:]|$)/.exec(first.command)?.[0] ?? 'it';
-  const own = interfaces.flatMap(({ kind, addresses }) => (kind === 'loopback' ? [] : addresses));
-  return [
-    {
-      name: 'pid',
-      of: 'Process numbers',
-      there: `${program} as process ${first.pid}`,
-      here: `${program} as process ${first.innerPid || 1}`,
-    },
-    {
-      name: 'mnt',
-      of: 'What is mounted, from / on',
-      there: 'its own disk',
-      here: 'files of its image',
-    },
-    {
-      name: 'net',
-      of: 'Interfaces, addresses, ports',
-      there: address,
-      here: own[0]?.split('/')[0] ?? 'no network',
-    },
-    { name: 'uts', of: 'The host name', there: node, here: Config.Hostname },
-    { name: 'ipc', of: 'Shared memory and queues', there: 'its shared memory', here: 'none of it' },
-    { name: 'cgroup', of: 'Control groups', there: 'all control groups', here: 'from its own on' },
-    { name: 'user', of: 'User numbers', there: 'its users', here: 'users of its own' },
-  ];
-}
-
-/** As `readlink /proc/PID/ns/net` prints it. */
+/** The output of `readlink /proc/PID/ns/NAME`. */
 function linkOf(name: NamespaceName, inode: number): string {
   return inode === 0 ? '' : `${name}:[${inode}]`;
 }

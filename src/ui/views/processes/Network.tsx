@@ -1,4 +1,4 @@
-/** How a container is attached: its interface, the veth pair, the bridge, the machine, published ports. */
+/** A container's path to the network: its interface, the veth pair, the bridge and the host. */
 import type { ContainerXray, PortSummary, XrayInterface } from '../../../api';
 import { portTexts, type ContainerRecord } from './use-container';
 
@@ -17,12 +17,15 @@ export function Network({ node, xray, record, ports }: Props) {
   return (
     <section className="fact-network">
       <h2>
-        Network <small>{texts.length > 0 ? texts.join(', ') : 'no port published'}</small>
+        Network <small>{texts.length > 0 ? texts.join(', ') : 'no published ports'}</small>
       </h2>
       {shared ? (
-        <p>It shares the network of {node}: no interface, address or port of its own.</p>
+        <p>
+          The container uses the network of {node}. It has no interfaces, addresses or ports of its
+          own.
+        </p>
       ) : devices.length === 0 ? (
-        <p>Only lo: it reaches nobody, and nobody reaches it.</p>
+        <p>The container has only a loopback interface, so no traffic gets in or out.</p>
       ) : (
         <ol>
           {devices.map((device) => (
@@ -48,43 +51,43 @@ function Attachment({ node, device, record }: AttachmentProps) {
   const bridge = device.bridge !== '' ? device.bridge : undefined;
   return (
     <li>
-      <Station name={device.name} text={device.addresses.join(', ') || 'no address'} own>
+      <Hop name={device.name} text={device.addresses.join(', ') || 'no address'} own>
         {device.mac}
-      </Station>
+      </Hop>
       {device.hostEnd === '' ? (
-        <Station name={network ?? 'network'} text={device.kind}>
+        <Hop name={network ?? 'network'} text={device.kind}>
           its other end is in the network&apos;s own namespace
-        </Station>
+        </Hop>
       ) : (
-        <Station name={device.hostEnd} text="veth">
-          the other end of the pair, a port of {bridge ?? 'a bridge'}
-        </Station>
+        <Hop name={device.hostEnd} text="veth">
+          the other end of the pair, attached to {bridge ?? 'a bridge'}
+        </Hop>
       )}
       {device.hostEnd !== '' && bridge !== undefined && (
         <>
-          <Station name={bridge} text={device.bridgeAddress}>
+          <Hop name={bridge} text={device.bridgeAddress}>
             {network && `network ${network}`}
-          </Station>
-          <Station name={`eth0 of ${node}`} text="NAT">
+          </Hop>
+          <Hop name={`eth0 on ${node}`} text="NAT">
             to the LAN
-          </Station>
+          </Hop>
         </>
       )}
     </li>
   );
 }
 
-interface StationProps {
+interface HopProps {
   readonly name: string;
   readonly text: string;
   readonly own?: boolean;
   readonly children?: React.ReactNode;
 }
 
-/** A stop on the way from the container (first) to the LAN (last). */
-function Station({ name, text, own = false, children }: StationProps) {
+/** One hop on the path from the container to the LAN. */
+function Hop({ name, text, own = false, children }: HopProps) {
   return (
-    <div className="station" data-own={own}>
+    <div className="network-hop" data-own={own}>
       <b>{name}</b>
       <code>{text}</code>
       {children && <small>{children}</small>}

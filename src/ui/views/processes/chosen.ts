@@ -1,16 +1,25 @@
-/** Which container the Container lens shows; other lenses lead there. */
+/** Selection state of the Processes view. Other views use it to open a container. */
 import { create } from 'zustand';
 import { setView } from '../../state/page-store';
 
+export type ProcessesTab = 'diagram' | 'tree' | 'namespaces' | 'network' | 'mounts';
+
 interface Chosen {
-  /** Machine; undefined: the one whose terminal is in front. */
+  readonly tab: ProcessesTab;
+  /** Defaults to the node of the active terminal. */
   readonly node: string | undefined;
   readonly container: string | undefined;
 }
 
-export const useChosen = create<Chosen>(() => ({ node: undefined, container: undefined }));
+export const useChosen = create<Chosen>(() => ({
+  tab: 'diagram',
+  node: undefined,
+  container: undefined,
+}));
+
+export const showTab = (tab: ProcessesTab): void => useChosen.setState({ tab });
 
 export function showContainer(node: string, container: string): void {
-  useChosen.setState({ node, container });
+  useChosen.setState({ tab: 'diagram', node, container });
   setView('containers');
 }

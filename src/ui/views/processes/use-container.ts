@@ -1,5 +1,5 @@
-/** Reads one container again and again while somebody looks: the engine's record and the kernel's facts. */
-import { useEffect, useState } from 'react';
+/** Polling of one container's inspect data and kernel state. */
+import { useCallback, useState } from 'react';
 import {
   jsonRequest,
   type ContainerSummary,
@@ -9,8 +9,10 @@ import {
 } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { host } from '../../state/cluster';
+import { usePoll } from '../layers/use-poll';
+import { withSample, type Sample } from './model';
 
-/** What the lens takes of `GET /containers/X/json`. */
+/** The fields used from `GET /containers/X/json`. */
 export interface ContainerRecord {
   readonly Id: string;
   readonly Name: string;
@@ -19,9 +21,13 @@ export interface ContainerRecord {
     readonly Status: string;
     readonly ExitCode: number;
     readonly OOMKilled: boolean;
-    readonly Health?: { readonly Status: string };
   };
-  readonly RestartCount: number;
+  readonly HostConfig: {
+    readonly Memory?: number;
+    readonly NetworkMode?: string;
+    readonly PidMode?: string;
+    readonly IpcMode?: string;
+  };
   readonly Mounts: readonly MountPoint[];
   readonly NetworkSettings: {
     readonly Networks: Readonly<
@@ -30,17 +36,8 @@ export interface ContainerRecord {
   };
 }
 
-/** A reading for the meters' lines. */
-export interface Sample {
-  /** Virtual time. */
-  readonly at: number;
-  /** Processors in use since the reading before. */
-  readonly cpus: number;
-  readonly memoryBytes: number;
-}
-
 export interface Reading {
-  /** "Up 5 minutes", as the list has it. */
+  /** The status that `docker ps` shows, such as "Up 5 minutes". */
   readonly status: string;
   readonly record: ContainerRecord;
   readonly xray: ContainerXray;
@@ -49,36 +46,29 @@ export interface Reading {
 }
 
 const POLL_MS = 500;
-const SAMPLES = 80;
 
 export function useContainer(node: string, id: string): Reading | undefined {
-  const [reading, setReading] = useState<Reading & { id: string }>();
-  useEffect(() => {
-    let wanted = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const read = async () => {
+  const [reading, setReading] = useState<Reading>();
+  const read = useCallback(
+    async (signal: AbortSignal) => {
       const [[summary], record, xray] = await Promise.all([
         list(node, id),
         get<ContainerRecord>(node, `/v1.41/containers/${id}/json`),
         get<ContainerXray>(node, `/xray/containers/${id}`),
       ]);
-      if (!wanted) return;
-      if (record && xray) {
-        const status = summary?.Status ?? '';
-        setReading((had) => ({ ...next(had?.id === id ? had : undefined, record, xray), status }));
-      }
-      timer = setTimeout(() => void read(), POLL_MS);
-    };
-    void read();
-    return () => {
-      wanted = false;
-      clearTimeout(timer);
-    };
-  }, [node, id]);
-  return reading?.id === id ? reading : undefined;
+      if (signal.aborted || !record || !xray) return;
+      setReading((had) => {
+        const samples = withSample(had?.record.Id === id ? had.samples : [], xray);
+        return { status: summary?.Status ?? '', record, xray, samples };
+      });
+    },
+    [node, id],
+  );
+  usePoll(read, POLL_MS);
+  return reading?.record.Id === id ? reading : undefined;
 }
 
-/** The engine's own words for how long it has been up; a screen holds those of its last change. */
+/** Fetches the current uptime text. The node's state only has the text from its last change. */
 async function list(node: string, id: string): Promise<readonly ContainerSummary[]> {
   const filters = encodeURIComponent(JSON.stringify({ id: [id] }));
   return (await get(node, `/v1.41/containers/json?all=1&filters=${filters}`)) ?? [];
@@ -89,19 +79,7 @@ async function get<T>(node: string, path: string): Promise<T | undefined> {
   return status === 200 ? (JSON.parse(decodeUtf8(body)) as T) : undefined;
 }
 
-function next(had: Reading | undefined, record: ContainerRecord, xray: ContainerXray) {
-  const samples = had?.samples ?? [];
-  const last = samples.at(-1);
-  const { cgroup, at } = xray;
-  const id = record.Id;
-  if (!cgroup || last?.at === at) return { id, record, xray, samples };
-  const usedUs = cgroup.cpuUs - (had?.xray.cgroup?.cpuUs ?? cgroup.cpuUs);
-  const cpus = last && at > last.at ? Math.max(0, usedUs / (at - last.at)) : 0;
-  const sample = { at, cpus, memoryBytes: cgroup.memoryBytes };
-  return { id, record, xray, samples: [...samples, sample].slice(-SAMPLES) };
-}
-
-/** "0.0.0.0:8080 → 80/tcp" of each published port, one address each. */
+/** Formats each published port as "0.0.0.0:8080 → 80/tcp". */
 export function portTexts(ports: readonly PortSummary[]): string[] {
   const published = ports.filter((port) => port.PublicPort !== undefined && port.IP !== '::');
   return published.map((p) => `${p.IP}:${p.PublicPort} → ${p.PrivatePort}/${p.Type}`);

@@ -1,0 +1,170 @@
+/**
+ * A container's processes as the host sees them and as they see themselves. Namespaces form the wall between
+ * the two sides, and a namespace that is shared with the host is a gap in that wall.
+ */
+import type { NamespaceName, XrayProcess } from '../../../api';
+import { CODE_PX, TEXT_PX, shortName, truncate } from '../layers/lane';
+import { useSize } from '../layers/use-size';
+import { showTab, type ProcessesTab } from './chosen';
+import { inTreeOrder, type Boundary } from './model';
+
+interface Props {
+  readonly node: string;
+  readonly name: string;
+  readonly state: string;
+  readonly status: string;
+  readonly processes: readonly XrayProcess[];
+  readonly boundaries: readonly Boundary[];
+}
+
+/** Heights and widths from processes.css. */
+const HEADER = 44;
+const BOUNDARY_ROW = 22;
+const PROCESS_ROW = 34;
+const WALL = 80;
+
+const MAX_PROCESSES = 8;
+/** Left out of a very low picture, unless they are shared with another container. */
+const MINOR: ReadonlySet<NamespaceName> = new Set(['ipc', 'cgroup']);
+
+export function Diagram({ node, name, state, status, processes, boundaries }: Props) {
+  const [ref, { width, height } = { width: 0, height: 0 }] = useSize();
+  const roomBeside = ({ length }: readonly Boundary[]) =>
+    Math.floor((height - HEADER - length * BOUNDARY_ROW) / PROCESS_ROW);
+  const shown =
+    roomBeside(boundaries) >= Math.min(2, processes.length)
+      ? boundaries
+      : boundaries.filter((each) => !MINOR.has(each.name) || each.sharing === 'container');
+  const tree = inTreeOrder(processes).slice(
+    0,
+    Math.max(1, Math.min(MAX_PROCESSES, roomBeside(shown))),
+  );
+  const side = (width - WALL) / 2;
+  const pid = shown.find((each) => each.name === 'pid');
+  const more = processes.length - tree.length;
+  const boundaryRow = (boundary: Boundary) => (
+    <BoundaryRow key={boundary.name} {...{ boundary, side }} more={boundary === pid ? more : 0} />
+  );
+  return (
+    <div ref={ref} className="isolation" data-state={state}>
+      {width > 0 && (
+        <>
+          <header>
+            <p>
+              <small>{side > 200 ? 'Seen from the host' : 'On'}</small> <b>{shortName(node, 12)}</b>
+            </p>
+            <p title={`${name}: ${status}`}>
+              <small>{side > 200 ? 'Seen from inside' : 'In'}</small>{' '}
+              <b>{shortName(name, side > 200 ? Math.floor((side - 90) / 9) : 14)}</b>{' '}
+              {side > 100 + name.length * 9 + status.length * TEXT_PX && <em>{status}</em>}
+            </p>
+          </header>
+          {pid && boundaryRow(pid)}
+          {tree.map(({ process, depth }) => (
+            <ProcessRow
+              key={process.pid}
+              {...{ process, depth, side }}
+              isOpen={pid?.sharing === 'host'}
+            />
+          ))}
+          {shown.filter((each) => each !== pid).map(boundaryRow)}
+          <footer />
+        </>
+      )}
+    </div>
+  );
+}
+
+interface ProcessProps {
+  readonly process: XrayProcess;
+  readonly depth: number;
+  /** The width of each side. */
+  readonly side: number;
+  /** The PID namespace is the host's. */
+  readonly isOpen: boolean;
+}
+
+function ProcessRow({
+  process: { pid, innerPid, command, state },
+  depth,
+  side,
+  isOpen,
+}: ProcessProps) {
+  const line =
+    (depth > 0 ? '└ ' : '') + command.replace(/\s+/g, ' ') + (state === 'Z' ? ' <defunct>' : '');
+  const pidWidth = 44 + String(pid).length * (side > 200 ? 13 : 10);
+  const length = Math.floor((side - pidWidth) / CODE_PX);
+  const text = truncate(
+    length < 16 ? (/[^\s/:]+(?=[\s:]|$)/.exec(command)?.[0] ?? '') : line,
+    length,
+  );
+  // An attached engine reports only the first process's PID inside the container.
+  const inside = innerPid || (isOpen ? pid : undefined);
+  return (
+    <button
+      type="button"
+      className="isolation-process"
+      data-object={`process:${pid}`}
+      data-sharing={isOpen ? 'host' : 'own'}
+      aria-label={`${command}: PID ${pid} on the host${inside ? `, PID ${inside} in the container` : ''}`}
+      title={command}
+      onClick={() => showTab('tree')}
+    >
+      <span>
+        <code>{text}</code>
+        <b>
+          <small>PID</small> {pid}
+        </b>
+      </span>
+      <i />
+      <span>
+        {inside !== undefined && (
+          <b>
+            <small>PID</small> {inside}
+          </b>
+        )}
+        <code>{text}</code>
+      </span>
+    </button>
+  );
+}
+
+const DETAILS: Partial<Record<NamespaceName, ProcessesTab>> = {
+  pid: 'tree',
+  net: 'network',
+  mnt: 'mounts',
+};
+
+interface BoundaryProps {
+  readonly boundary: Boundary;
+  readonly side: number;
+  /** The number of processes that didn't fit. */
+  readonly more: number;
+}
+
+function BoundaryRow({ boundary, side, more }: BoundaryProps) {
+  const { name, isolates, sharing, sharedWith, outside, inside } = boundary;
+  const length = Math.floor((side - 8) / TEXT_PX);
+  const shared = `shared with ${sharedWith}`;
+  const texts = {
+    own: [more > 0 ? `${inside} (${more} more)` : inside, more > 0 ? `${more} more` : inside],
+    host: more > 0 ? [`${shared} (${more} more)`, `shared, ${more} more`] : [shared, 'shared'],
+    container: [`${inside}, ${shared}`, shared, `with ${sharedWith}`],
+  }[sharing];
+  const text = texts.find((each) => each.length <= length) ?? truncate(texts.at(-1)!, length);
+  return (
+    <button
+      type="button"
+      className="isolation-boundary"
+      data-object={`namespace:${name}`}
+      data-sharing={sharing}
+      aria-label={`${name} namespace, ${sharing === 'own' ? 'private' : shared}: ${inside}`}
+      title={`The ${name} namespace: ${isolates}`}
+      onClick={() => showTab(DETAILS[name] ?? 'namespaces')}
+    >
+      <span>{truncate(outside, length)}</span>
+      <b>{name}</b>
+      <span>{text}</span>
+    </button>
+  );
+}

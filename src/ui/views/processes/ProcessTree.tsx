@@ -1,0 +1,54 @@
+/** A container's process tree, with each process's PID inside and outside. */
+import type { ContainerXray } from '../../../api';
+import { bytesSize } from '../../../lib/go-compat';
+import { inTreeOrder } from './model';
+
+interface Props {
+  readonly node: string;
+  readonly xray: ContainerXray;
+}
+
+export function ProcessTree({ node, xray }: Props) {
+  return (
+    <section className="fact-processes">
+      <h2>
+        Processes <small>each has one PID in the container and another on the host</small>
+      </h2>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">PID inside</th>
+            <th scope="col">PID on {node}</th>
+            <th scope="col">Command</th>
+            <th scope="col">State</th>
+            <th scope="col">Memory</th>
+          </tr>
+        </thead>
+        <tbody>
+          {inTreeOrder(xray.processes).map(({ process, depth }) => (
+            <tr key={process.pid} data-state={process.state}>
+              <td>{process.innerPid || ''}</td>
+              <td>{process.pid}</td>
+              <td>
+                <code style={{ paddingLeft: depth * 16 }}>
+                  {depth > 0 && <i aria-hidden>└ </i>}
+                  {process.command}
+                </code>
+              </td>
+              <td>{STATES[process.state] ?? process.state}</td>
+              <td>{bytesSize(process.memoryBytes)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+const STATES: Readonly<Record<string, string>> = {
+  R: 'running',
+  S: 'sleeping',
+  D: 'disk sleep',
+  T: 'stopped',
+  Z: 'zombie',
+};

@@ -1,0 +1,201 @@
+/** The Processes view: a container is a group of processes with its own namespaces and cgroup limits. */
+import type { ContainerSummary } from '../../../api';
+import { bytesSize } from '../../../lib/go-compat';
+import { Tabs, type Tab } from '../../controls/Tabs';
+import { runCommand } from '../../guide/run-command';
+import { Cause } from '../../inspector/Facts';
+import { useCluster } from '../../state/cluster-store';
+import { lastChange, useCommands } from '../../state/command-store';
+import { usePage } from '../../state/page-store';
+import { containerName, imageOf } from '../../state/words';
+import { showTab, useChosen, type ProcessesTab } from './chosen';
+import { Diagram } from './Diagram';
+import { Gauges } from './Gauges';
+import { boundariesOf, gaugesOf } from './model';
+import { Mounts } from './Mounts';
+import { Namespaces } from './Namespaces';
+import { Network } from './Network';
+import { ProcessTree } from './ProcessTree';
+import { useContainer, type ContainerRecord, type Reading } from './use-container';
+import './processes.css';
+
+const TABS: readonly Tab<ProcessesTab>[] = [
+  { id: 'diagram', label: 'Diagram' },
+  { id: 'tree', label: 'Tree' },
+  { id: 'namespaces', label: 'Namespaces' },
+  { id: 'network', label: 'Network' },
+  { id: 'mounts', label: 'Mounts' },
+];
+
+const NONE: readonly ContainerSummary[] = [];
+
+export function ProcessesView() {
+  const front = usePage((s) => s.terminal);
+  const nodes = useCluster((s) => s.nodes);
+  const chosen = useChosen();
+  const node = nodes.some((n) => n.name === chosen.node) ? chosen.node! : front;
+  const containers = useCluster((s) => s.screens[node]?.containers ?? NONE);
+  const container =
+    containers.find((c) => c.Id === chosen.container) ??
+    containers.find((c) => c.State === 'running') ??
+    containers[0];
+  return (
+    <div className="lens-framed">
+      <header className="lens-bar processes-bar">
+        <Tabs
+          label="Parts of the Processes view"
+          tabs={TABS}
+          selected={chosen.tab}
+          onSelect={showTab}
+        />
+        <select
+          aria-label="Node"
+          value={node}
+          onChange={(event) =>
+            useChosen.setState({ node: event.target.value, container: undefined })
+          }
+        >
+          {nodes.map(({ name }) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        {container && (
+          <select
+            aria-label="Container"
+            className="lens-target"
+            value={container.Id}
+            onChange={(event) => useChosen.setState({ node, container: event.target.value })}
+          >
+            {containers.map((c) => (
+              <option key={c.Id} value={c.Id}>
+                {containerName(c.Names[0])} ({c.State})
+              </option>
+            ))}
+          </select>
+        )}
+      </header>
+      {container ? (
+        <Body key={container.Id} {...{ node, container, containers }} />
+      ) : (
+        <NoContainers node={node} />
+      )}
+    </div>
+  );
+}
+
+function NoContainers({ node }: { readonly node: string }) {
+  const text = 'docker run -d --name web -p 8080:80 --memory 64m nginx:1.13';
+  return (
+    <div className="lens-empty">
+      <p>
+        {node} has no container yet. A container is a process with its own namespaces and resource
+        limits.
+        <br />
+        <button
+          type="button"
+          className="lens-offer"
+          onClick={() => void runCommand({ node, text })}
+        >
+          <code>{text}</code> Run
+        </button>{' '}
+        starts one.
+      </p>
+    </div>
+  );
+}
+
+interface BodyProps {
+  readonly node: string;
+  readonly container: ContainerSummary;
+  readonly containers: readonly ContainerSummary[];
+}
+
+function Body({ node, container, containers }: BodyProps) {
+  const reading = useContainer(node, container.Id);
+  const tab = useChosen((s) => s.tab);
+  const address = useCluster((s) => s.nodes.find(({ name }) => name === node)?.address ?? '');
+  if (!reading) {
+    return (
+      <p className="processes-loading" role="status">
+        Loading…
+      </p>
+    );
+  }
+  const { status, record, xray, samples } = reading;
+  const name = containerName(record.Name);
+  const boundaries = boundariesOf(xray, record, { node, address, containers });
+  if (xray.cgroup && tab === 'diagram') {
+    return (
+      <div className="processes-picture">
+        <Diagram
+          {...{ node, name, status, boundaries }}
+          state={record.State.Status}
+          processes={xray.processes}
+        />
+        <Gauges gauges={gaugesOf(xray, samples)} />
+      </div>
+    );
+  }
+  return (
+    <div
+      className="container-facts"
+      tabIndex={0}
+      role="region"
+      aria-label={`Container ${name}`}
+      data-scrolls
+    >
+      <Heading reading={reading} />
+      {!xray.cgroup ? (
+        <Stopped node={node} record={record} />
+      ) : (
+        <>
+          {tab === 'tree' && <ProcessTree node={node} xray={xray} />}
+          {tab === 'namespaces' && <Namespaces {...{ node, xray, boundaries }} />}
+          {tab === 'network' && <Network {...{ node, xray, record }} ports={container.Ports} />}
+          {tab === 'mounts' && <Mounts xray={xray} record={record} />}
+        </>
+      )}
+    </div>
+  );
+}
+
+function Heading({ reading: { record, status, xray } }: { readonly reading: Reading }) {
+  const last = useCommands((s) => lastChange(s.commands)?.id);
+  return (
+    <header className="container-what">
+      <p>
+        <b title={record.Name.slice(1)}>{containerName(record.Name)}</b>{' '}
+        <code>{record.Id.slice(0, 12)}</code> from {imageOf(record.Config.Image)}{' '}
+        <em data-state={record.State.Status}>{status}</em>
+      </p>
+      {/* The caption below the view already names the last command. */}
+      {xray.cause !== last && <Cause id={xray.cause} />}
+    </header>
+  );
+}
+
+function Stopped({ node, record }: { readonly node: string; readonly record: ContainerRecord }) {
+  const { Status, ExitCode, OOMKilled } = record.State;
+  const limit = record.HostConfig.Memory;
+  const text = `docker start ${record.Name.slice(1)}`;
+  return (
+    <div className="container-stopped" data-killed={OOMKilled}>
+      {OOMKilled && (
+        <b>
+          ✕ Out of memory: the kernel killed a process
+          {limit ? ` at the limit of ${bytesSize(limit)}` : ''}.
+        </b>
+      )}
+      <p>
+        {Status === 'created'
+          ? 'The container was never started.'
+          : `The container exited with code ${ExitCode}.`}{' '}
+        Without a process, it has no namespaces and no cgroup. Its writable layer and its
+        configuration are still on disk.
+      </p>
+      <button type="button" className="lens-offer" onClick={() => void runCommand({ node, text })}>
+        <code>{text}</code> Run
+      </button>
+    </div>
+  );
+}
