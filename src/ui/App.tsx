@@ -6,6 +6,7 @@ import { TopBar } from './bar/TopBar';
 import { Boundary } from './faults/Boundary';
 import { FaultLine } from './faults/FaultLine';
 import { fetchParts, lazyPart } from './faults/lazy-part';
+import { holdInputDuringSetup } from './guide/hold-input';
 import { Palette, PaletteList } from './palette/Palette';
 import { UpdateLine } from './offline/UpdateLine';
 import { keepPage } from './offline/updates';
@@ -63,6 +64,7 @@ export function App() {
   const ready = useCluster((s) => s.ready);
   const phone = useIsPhone();
   usePageKeys();
+  useEffect(holdInputDuringSetup, []);
   useEffect(() => {
     const timer = setTimeout(() => void PaletteList.fetch(), PREFETCH_AFTER_MS);
     return () => clearTimeout(timer);

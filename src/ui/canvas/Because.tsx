@@ -1,76 +1,69 @@
-/**
- * The sentence under the picture: what the learner did last and all that it has led to. `first` stands there
- * before anything was done.
- */
-import { useMemo, type ReactNode } from 'react';
-import { effectsOf } from '../state/effects';
+/** The caption below the picture: the user's last action and its effects, or an error message. */
+import type { ReactNode } from 'react';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands, type CommandRecord } from '../state/command-store';
 import { select, usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
-import { formatAgo } from '../state/virtual-time';
+import { useEffects } from '../state/use-effects';
 import { shortLine } from '../state/words';
+import { fitCaption } from './fit-caption';
 
-/** Older than this, an action explains nothing on the screen any more. */
-const EXPLAIN_US = 120_000_000;
+/** An older action no longer explains what is on the screen. */
+const MAX_AGE_US = 120_000_000;
 
-export function Because({ first }: { readonly first: ReactNode }) {
+interface Props {
+  /** Shown before the first action. */
+  readonly first: ReactNode;
+  /** The length of line that is available, in pixels. */
+  readonly width?: number;
+}
+
+export function Because({ first, width = Infinity }: Props) {
   const last = useCommands((s) => lastChange(s.commands));
-  const problem = usePage((s) => s.errorMessage);
-  const underway = useSeek((s) => s.underway);
-  const now = useCluster((s) => Math.floor(s.clock.now / 100_000) * 100_000);
-  if (problem !== '') {
+  const error = usePage((s) => s.errorMessage);
+  const isSeeking = useSeek((s) => s.underway);
+  const isOld = useCluster((s) => s.clock.now - (last?.at ?? 0) > MAX_AGE_US);
+  if (error !== '') {
     return (
-      <p className="because" role="alert" data-kind="complaint">
-        {problem}
+      <p className="because" role="alert">
+        {error}
       </p>
     );
   }
-  // What a run that is being repeated did is not known yet.
-  if (!last) return underway ? null : first;
-  if (now - last.at > EXPLAIN_US) return null;
-  return <Sentence last={last} now={now} />;
+  // During a replay, the run's commands aren't known yet.
+  if (!last) return isSeeking ? null : first;
+  return isOld ? null : <Action action={last} width={width} />;
 }
 
-function Sentence({ last, now }: { readonly last: CommandRecord; readonly now: number }) {
-  const effects = useEffects(last);
+function Action({ action, width }: { readonly action: CommandRecord; readonly width: number }) {
+  const effects = useEffects(action);
+  const { command, where, sentences } = fitCaption(
+    {
+      command: shortLine(action.text),
+      where: action.did === 'type' && action.node !== '' ? ` on ${action.node}` : '',
+      sentences: effects,
+    },
+    width,
+  );
   return (
-    <p className="because">
-      {effects === '' ? 'You' : 'Because you'} {VERBS[last.did]}{' '}
-      {/* A button would not break into lines with the sentence. */}
+    <p className="because" title={effects.join(' ')}>
+      {action.by !== undefined
+        ? 'The demo ran'
+        : action.did === 'room'
+          ? 'You chose to'
+          : 'You ran'}{' '}
+      {/* Unlike a button, a link wraps with the sentence. */}
       <a
         href="#cause"
-        title={`${last.text}: all that it led to`}
+        title={`Show all effects of ${action.text}`}
         onClick={(event) => {
           event.preventDefault();
-          select({ kind: 'cause', id: last.id });
+          select({ kind: 'cause', id: action.id });
         }}
       >
-        <code>{shortLine(last.text)}</code>
+        <code>{command}</code>
       </a>
-      <span className="because-when">
-        {last.node !== '' && last.did === 'type' && ` on ${last.node}`}{' '}
-        {/* No line begins with the unit. */}
-        {formatAgo(now - last.at).replace(' ', '\u00a0')} ago
-      </span>
-      {effects === '' ? '.' : `: ${effects}.`}
+      {where}. {sentences.join(' ')}
     </p>
   );
 }
-
-function useEffects(last: CommandRecord): string {
-  const screens = useCluster((s) => s.screens);
-  const xray = useCluster((s) => s.xray);
-  const hops = useCluster((s) => s.hops);
-  const story = useCluster((s) => s.story);
-  const copyUps = useCluster((s) => s.copyUps);
-  const builds = useCluster((s) => s.builds);
-  const nodes = useCluster((s) => s.nodes);
-  const links = useCluster((s) => s.links);
-  return useMemo(
-    () => effectsOf({ screens, xray, hops, story, copyUps, builds, nodes, links }, last),
-    [screens, xray, hops, story, copyUps, builds, nodes, links, last],
-  );
-}
-
-const VERBS = { type: 'typed', chaos: 'did', room: 'chose to' } as const;

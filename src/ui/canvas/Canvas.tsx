@@ -1,5 +1,5 @@
 /** The picture area: the view bar, the current view, the request strip and the caption. */
-import { useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useIsPhone } from '../phone/use-is-phone';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
@@ -29,8 +29,6 @@ export function Canvas({ first, isFixed = false }: Props) {
   const view = usePage((s) => s.view);
   const web = usePage((s) => s.web);
   const workshop = usePage((s) => s.workshopOpen);
-  const guideOpen = usePage((s) => s.guideOpen);
-  const phone = useIsPhone();
   const label = useViewTitle();
   const [key, , View] = LAZY_VIEWS.find(([, load]) => load === VIEWS[view].load)!;
   return (
@@ -52,13 +50,31 @@ export function Canvas({ first, isFixed = false }: Props) {
         </Boundary>
       )}
       <Requests />
-      <footer className="canvas-foot">
-        <Boundary name="The caption" isHidden>
-          {(phone || !guideOpen) && <RemarkNote />}
-          <Because first={first} />
-        </Boundary>
-      </footer>
+      <Footer first={first} />
     </section>
+  );
+}
+
+/** In a narrower picture the caption takes two lines, which wrapping fills to about 90%. */
+const ONE_LINE_PX = 520;
+
+function Footer({ first }: Pick<Props, 'first'>) {
+  const guideOpen = usePage((s) => s.guideOpen);
+  const phone = useIsPhone();
+  const element = useRef<HTMLElement>(null);
+  const [width, setWidth] = useState(Infinity);
+  useEffect(() => {
+    const observer = new ResizeObserver(([entry]) => setWidth(entry!.contentRect.width));
+    observer.observe(element.current!);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <footer className="canvas-foot" ref={element}>
+      <Boundary name="The caption" isHidden>
+        {(phone || !guideOpen) && <RemarkNote />}
+        <Because first={first} width={width < ONE_LINE_PX ? 1.8 * width : width} />
+      </Boundary>
+    </footer>
   );
 }
 

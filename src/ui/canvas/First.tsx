@@ -1,43 +1,43 @@
-/** What to type first: the sentence under the picture before anything was done. */
+/** The caption before the user's first action. */
+import { stepDone } from '../../labs';
 import { useLab } from '../guide/lab-store';
+import { useIsPhone } from '../phone/use-is-phone';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
+import { usePage } from '../state/page-store';
 import { lacksToken } from '../state/session';
+import { firstHint } from './first-hint';
 
 export function First() {
-  const count = useCluster((s) => s.nodes.length);
+  const hasNodes = useCluster((s) => s.nodes.length > 0);
   const typed = useCommands((s) => s.commands);
-  const first = useLab((s) => s.lab.steps[s.progress.step])?.parts.find((part) =>
+  const phone = useIsPhone();
+  const guide = usePage((s) => (s.guideOpen || phone ? s.guide : undefined));
+  const { lab, progress, preparation } = useLab();
+  if (!hasNodes) return null;
+  const step = lab.steps[progress.step];
+  const part = step?.parts.find((part) =>
     part.kind === 'command'
       ? !typed.some(({ text }) => text === part.command.text)
       : part.kind !== 'prose',
   );
-  if (count === 0) return null;
-  if (!host().can.own) {
-    return (
-      <p className="because" data-kind="first">
-        {count === 1 ? 'One machine' : `${COUNTS[count] ?? count} machines`} of a swarm that runs
-        elsewhere. Type <code>docker node ls</code> in a terminal.
-      </p>
-    );
-  }
+  const hint = firstHint({
+    isVisit: !host().can.own,
+    isPreparing: preparation === 'runs',
+    guide,
+    isStepDone: step !== undefined && step.checks.length > 0 && stepDone(step, progress),
+    next: part?.kind === 'command' && !lacksToken(part.command.text) ? part.command : undefined,
+  });
   return (
-    <p className="because" data-kind="first">
-      {count === 1
-        ? 'One machine with a terminal'
-        : `${COUNTS[count] ?? count} machines, one terminal each`}
-      .{' '}
-      {first?.kind === 'command' && !lacksToken(first.command.text) ? (
-        <>
-          Type <code>{first.command.text}</code> in the terminal of {first.command.node}, or press{' '}
-          <b>Run</b> in the guide.
-        </>
+    <p className="because">
+      {typeof hint === 'string' ? (
+        hint
       ) : (
-        'The guide has the first step.'
+        <>
+          Type <code>{hint.text}</code> on {hint.node}, or press <b>Run</b> in the guide.
+        </>
       )}
     </p>
   );
 }
-
-const COUNTS: Readonly<Record<number, string>> = { 2: 'Two', 3: 'Three', 5: 'Five', 7: 'Seven' };

@@ -1,4 +1,4 @@
-/** Why a real engine cannot show something, and the way to where it can be seen. */
+/** A note that real engines don't expose some data, with a button that switches to the simulator. */
 import type { ReactNode } from 'react';
 import { changeMode } from '../state/mode';
 

@@ -1,11 +1,12 @@
-/** One command and everything that it led to: log entries, tasks by their states, requests, files. */
+/** The inspector for a command and its effects: Raft log entries, task states and requests. */
 import { useMemo } from 'react';
 import type { XrayEvent } from '../../host';
 import { consequencesOf } from '../state/causes';
 import { useCluster } from '../state/cluster-store';
-import { commandById, useCommands, type CommandRecord } from '../state/command-store';
+import { commandById, lastChange, useCommands, type CommandRecord } from '../state/command-store';
 import { select, setView } from '../state/page-store';
 import { clusterRecords } from '../state/session';
+import { useEffects } from '../state/use-effects';
 import { formatAgo, formatClock } from '../state/virtual-time';
 import { plural } from '../state/words';
 import { entryNames } from '../views/raft/entry-names';
@@ -14,14 +15,14 @@ import { targetOf, flowsOf } from '../views/request/flows';
 export function CauseFacts({ id }: { readonly id: number }) {
   const command = useCommands((s) => commandById(s.commands, id));
   const parent = useCommands((s) => commandById(s.commands, command?.by ?? 0));
-  if (!command) return <p>This was too long ago: the page keeps the last commands only.</p>;
+  if (!command) return <p>This command is no longer in the history.</p>;
   return (
     <>
       <h2>
         <code>{command.text}</code>
       </h2>
       <p>
-        {command.node === '' ? 'Done to the room' : `Typed on ${command.node}`} at{' '}
+        {command.node === '' ? 'Applied to the cluster' : `Run on ${command.node}`} at{' '}
         {formatClock(command.at)}
         {parent && (
           <>
@@ -33,6 +34,7 @@ export function CauseFacts({ id }: { readonly id: number }) {
         )}
         .
       </p>
+      <Summary command={command} />
       <Entries command={command} />
       <Tasks command={command} />
       <Requests command={command} />
@@ -44,6 +46,13 @@ interface Props {
   readonly command: CommandRecord;
 }
 
+function Summary({ command }: Props) {
+  const effects = useEffects(command);
+  // After a later command, the current state may no longer be this command's doing.
+  const isLatest = useCommands((s) => lastChange(s.commands) === command);
+  return isLatest && effects.length > 0 && <p>{effects.join(' ')}</p>;
+}
+
 function Entries({ command }: Props) {
   const screens = useCluster((s) => s.screens);
   const { entries, held, managers } = useMemo(
@@ -53,10 +62,10 @@ function Entries({ command }: Props) {
   if (entries.length === 0) return null;
   return (
     <section>
-      <h3>In the log</h3>
+      <h3>Raft log</h3>
       <p>
-        {entries.length === 1 ? 'One entry' : `${entries.length} entries`}, the newest on {held} of{' '}
-        {plural(managers, 'manager')}.
+        {entries.length === 1 ? 'One entry' : `${entries.length} entries`}, of which the newest is
+        on {held} of {plural(managers, 'manager')}.
       </p>
       <ol className="inspector-list">
         {entries.slice(-12).map((entry) => (
@@ -79,7 +88,7 @@ function Tasks({ command }: Props) {
   if (tasks.length === 0) return null;
   return (
     <section>
-      <h3>Tasks and their containers</h3>
+      <h3>Tasks</h3>
       {tasks.map(([task, events]) => {
         const known = records?.tasks.find((t) => t.ID === task);
         const [first] = events;

@@ -1,8 +1,8 @@
-/** What one action of the learner has led to so far: plain functions over what the page knows. */
+/** The Raft log entries that one action has caused so far. */
 import type { RaftLogEntry } from '../../api';
 import type { ClusterState } from './cluster-store';
 
-/** How long the accent stays on what an action touched, in wall milliseconds. */
+/** How long objects stay highlighted after an action, in milliseconds of wall time. */
 export const TRAIL_MS = 2000;
 
 export interface Consequences {
@@ -16,7 +16,7 @@ export interface Consequences {
 export function consequencesOf(state: Pick<ClusterState, 'screens'>, cause: number): Consequences {
   const rafts = Object.values(state.screens).flatMap((s) => s.raft ?? []);
   const logs = rafts.map((raft) => raft.log.filter((entry) => entry.cause === cause));
-  // A leader that is cut off holds entries that nobody else has: the longest list tells most.
+  // A leader that is cut off holds entries that no other manager has, so use the longest list.
   const entries = logs.reduce((a, b) => (b.length > a.length ? b : a), []);
   const last = entries.at(-1);
   return {

@@ -1,194 +1,165 @@
-/** What one action has led to, in words: log entries, tasks, requests, and what managers did since. */
+/**
+ * The effects of one action, as sentences. Tasks, log entries, builds, requests and copy-ups count only if they
+ * carry the action's ID as their cause. Elections and lost heartbeats carry no cause, so they are reported only
+ * after a fault, as later events or as the current state.
+ */
 import type { BuildStepState, Task } from '../../api';
-import { currentMode } from './cluster';
+import { clusterOf } from '../../labs';
 import type { ClusterState } from './cluster-store';
 import type { CommandRecord } from './command-store';
 import { consequencesOf } from './causes';
 import { hopText } from './hop-words';
-import { clusterRecords } from './session';
 import { hasNoMajority, outlookOf, type ClusterView } from './outlook';
+import { changesAvailability } from './telling';
 import { joinNames, plural, rangesOf } from './words';
 
-type Known = Pick<ClusterState, 'screens' | 'xray' | 'hops' | 'story' | 'copyUps' | 'builds'> &
-  ClusterView;
-
-/** Lines that must leave a trace in the swarm's log if they do anything. */
-const SWARM_LINE = /\bdocker (service|node|stack|secret|config) /;
-/** Lines that break something: what follows from that has no cause of its own. */
-const BREAKS_LINE = /(^|[;&] *)(chaos |docker swarm leave|poweroff|reboot|halt)/;
-
-const JOINS_LINE = /\bdocker swarm (init|join)(?![-\w])/;
-
-/** "web.1 to web.3 replaced; now at web.4 (starting), log entries 40 to 53"; '' for none. */
-export function effectsOf(known: Known, action: CommandRecord): string {
-  const parts: string[] = [tasksText(known, action.id), entriesText(known, action.id)];
-  // What a task's own start script changes is nothing that was asked for.
-  if (parts.join('') === '') parts.push(copyUpsText(known, action.id));
-  if (JOINS_LINE.test(action.text)) parts.unshift(rankText(known, action.node));
-  parts.push(buildText(known, action.id));
-  parts.push(requestsText(known, action.id));
-  if (BREAKS_LINE.test(action.text)) {
-    parts.push(storyText(known.story, action.at) || outlookOf(known));
-  }
-  if (parts.join('') === '') parts.push(notesText(known, action.id));
-  const told = parts.filter((part) => part !== '').join(', ');
-  // Events of real engines carry no cause: what came of it cannot be told, nor that nothing did.
-  if (currentMode() === 'real') return told;
-  return told === '' && SWARM_LINE.test(action.text) ? 'nothing in the swarm so far' : told;
+export interface RunRecord
+  extends Pick<ClusterState, 'xray' | 'hops' | 'story' | 'copyUps' | 'builds'>, ClusterView {
+  /** The nodes as they were before the action. */
+  readonly before: ClusterView['screens'];
+  /** False for real engines, whose events carry no cause. */
+  readonly hasCauses: boolean;
 }
 
-function rankText({ screens }: Known, node: string): string {
+/** Commands that leave an entry in the Raft log if they change anything. */
+const SWARM_COMMAND = /\bdocker (service|node|stack|secret|config) /;
+const JOIN_COMMAND = /\bdocker swarm (init|join)(?![-\w])/;
+const START_COMMAND = /\bdocker(-compose| container| compose)? (run|start|restart|up)\b/;
+
+/** The most important sentence comes first. */
+export function effectsOf(run: RunRecord, action: CommandRecord): string[] {
+  const swarm = [tasksText(run, action.id), entriesText(run, action.id)].filter(Boolean);
+  const effects = [
+    JOIN_COMMAND.test(action.text) ? roleText(run, action.node) : '',
+    ...(changesAvailability(action.text) ? afterFault(run, action.at) : []),
+    // A write that can't commit matters more than its tasks.
+    ...(hasNoMajority(run) ? swarm.toReversed() : swarm),
+    buildText(run, action.id),
+    requestsText(run, action.id),
+    swarm.length === 0 ? copyUpsText(run, action) : '',
+  ].filter(Boolean);
+  if (effects.length === 0) effects.push(noteText(run, action.id));
+  if (effects[0] === '' && run.hasCauses && SWARM_COMMAND.test(action.text))
+    return ['No change in the swarm so far.'];
+  return effects.filter(Boolean).map((text) => `${text}.`);
+}
+
+function roleText({ screens, before }: RunRecord, node: string): string {
   const swarm = screens[node]?.info?.Swarm;
-  if (swarm?.LocalNodeState !== 'active') return '';
-  return `${node} is a ${swarm.ControlAvailable ? 'manager' : 'worker'} now`;
+  const wasInSwarm = before[node]?.info?.Swarm.LocalNodeState === 'active';
+  if (wasInSwarm || swarm?.LocalNodeState !== 'active') return '';
+  return `${node} is now a ${swarm.ControlAvailable ? 'manager' : 'worker'}`;
 }
 
-function entriesText(known: Known, cause: number): string {
-  const { entries, held, managers } = consequencesOf(known, cause);
+function entriesText(run: RunRecord, cause: number): string {
+  const { entries, held, managers } = consequencesOf(run, cause);
   if (entries.length === 0) return '';
-  const first = entries[0]!.index;
-  const last = entries.at(-1)!.index;
-  const gaps = last - first + 1 > entries.length;
-  const which =
-    entries.length === 1
-      ? `log entry ${first}`
-      : `${gaps ? `${entries.length} log entries between` : 'log entries'} ${first} ${
-          gaps ? 'and' : 'to'
-        } ${last}`;
-  // Each entry is with one manager alone for a moment: only where that lasts is it worth a word.
-  const isStuck = held * 2 <= managers && hasNoMajority(known);
-  return isStuck ? `${which} on ${held} of ${managers} managers, too few to commit` : which;
+  // Every entry is briefly on one manager only. That is worth reporting only if it will stay that way.
+  if (held * 2 <= managers && hasNoMajority(run))
+    return `The change reached ${held} of ${managers} managers, too few to commit it`;
+  return `It added ${entries.length === 1 ? '1 entry' : `${entries.length} entries`} to the Raft log`;
 }
 
-/** What became of a slot since: its old task is gone and its new one runs, and so on. */
-type Fate = 'replaced' | 'running' | 'stopped' | 'failed' | 'now';
-
-function tasksText(known: Known, cause: number): string {
-  const records = clusterRecords(known.screens);
+function tasksText({ screens, xray }: RunRecord, cause: number): string {
+  const records = clusterOf({ screens, printed: {} });
   if (!records) return '';
-  const touched = new Set(
-    known.xray.flatMap(({ cause: by, record }) =>
+  const affected = new Set(
+    xray.flatMap(({ cause: by, record }) =>
       by === cause && record.kind === 'task' ? [record.task] : [],
     ),
   );
-  const fates = new Map<Fate, string[]>();
   const bySlot = new Map<string, Task[]>();
   for (const task of records.tasks) {
-    if (!touched.has(task.ID)) continue;
+    if (!affected.has(task.ID)) continue;
     const service = records.services.find((s) => s.ID === task.ServiceID)?.Spec.Name ?? 'task';
     const node = records.nodes.find((n) => n.ID === task.NodeID)?.Description.Hostname;
     const name = `${service}.${task.Slot ?? node ?? '?'}`;
     bySlot.set(name, [...(bySlot.get(name) ?? []), task]);
   }
+  const byOutcome = new Map<string, string[]>();
   for (const [name, tasks] of bySlot) {
-    const fate = fateOf(tasks);
-    const wanted = tasks.find((t) => wantedNow(t));
-    const text = fate === 'now' && wanted ? `${name} (${wanted.Status.State})` : name;
-    fates.set(fate, [...(fates.get(fate) ?? []), text]);
+    const outcome = outcomeOf(tasks);
+    byOutcome.set(outcome, [...(byOutcome.get(outcome) ?? []), name]);
   }
-  return sentenceOf(fates);
+  return [...byOutcome].map(([outcome, names]) => `${rangesOf(names)} ${outcome}`).join('; ');
 }
 
-function sentenceOf(fates: ReadonlyMap<Fate, readonly string[]>): string {
-  const parts: string[] = [];
-  for (const fate of ['replaced', 'running', 'stopped', 'failed'] as const) {
-    const names = fates.get(fate);
-    if (names) parts.push(`${rangesOf(names)} ${fate}`);
-  }
-  const now = fates.get('now') ?? [];
-  const text = parts.length === 0 ? '' : `${parts.join(', ')}`;
-  if (now.length === 0) return text;
-  const where = now.length > 3 ? `${now.length} tasks on their way` : `now at ${joinNames(now)}`;
-  return text === '' ? where : `${text}; ${where}`;
+/** What became of a slot: "replaced", "stopped", "failed", or the state of its current task. */
+function outcomeOf(tasks: readonly Task[]): string {
+  const current = tasks.find((t) => t.DesiredState === 'running' || t.DesiredState === 'ready');
+  if (current)
+    return current.Status.State === 'running' && tasks.length > 1
+      ? 'replaced'
+      : current.Status.State;
+  const states = tasks.map((task) => task.Status.State);
+  if (states.includes('failed') || states.includes('rejected')) return 'failed';
+  return states.includes('running') ? 'stopping' : 'stopped';
 }
 
-function fateOf(tasks: readonly Task[]): Fate {
-  const wanted = tasks.filter(wantedNow);
-  const old = tasks.filter((t) => !wantedNow(t));
-  const failed = old.some((t) => t.Status.State === 'failed' || t.Status.State === 'rejected');
-  if (wanted.length === 0) return failed ? 'failed' : 'stopped';
-  if (wanted.some((t) => t.Status.State !== 'running')) return 'now';
-  return old.length > 0 ? 'replaced' : 'running';
-}
-
-function wantedNow(task: Task): boolean {
-  return task.DesiredState === 'running' || task.DesiredState === 'ready';
-}
-
-function notesText(known: Known, cause: number): string {
-  const note = known.xray.findLast((e) => e.cause === cause && e.record.kind === 'note');
+function noteText({ xray }: RunRecord, cause: number): string {
+  const note = xray.findLast((e) => e.cause === cause && e.record.kind === 'note');
   return note && 'text' in note.record ? `${note.node}: ${note.record.text}` : '';
 }
 
-function copyUpsText({ copyUps }: Known, cause: number): string {
-  const files = copyUps.flatMap(({ cause: by, record }) =>
-    by === cause && record.kind === 'copy-up' && record.type === 'file' ? [record] : [],
+function copyUpsText({ copyUps }: RunRecord, { id, text }: CommandRecord): string {
+  const paths = copyUps.flatMap(({ cause, record }) =>
+    cause === id && record.kind === 'copy-up' && record.type === 'file' ? [record.path] : [],
   );
-  if (files.length === 0) return '';
-  const names = [...new Set(files.map((file) => file.path))];
-  const which = names.length > 3 ? plural(names.length, 'file') : joinNames(names);
-  return `${which} copied up into the container's own layer`;
+  // An image's entrypoint often edits its own files. The user didn't ask for that.
+  const asked = START_COMMAND.test(text) ? paths.filter((path) => text.includes(path)) : paths;
+  const names = [...new Set(asked)];
+  if (names.length === 0) return '';
+  const which = names.length > 2 ? plural(names.length, 'file') : joinNames(names);
+  return `${which} copied up to the container's writable layer`;
 }
 
-/** "3 of 4 steps from the cache" */
-function buildText({ builds }: Known, cause: number): string {
+function buildText({ builds }: RunRecord, cause: number): string {
   const steps = new Map<string, BuildStepState>();
   for (const { cause: by, record } of builds) {
-    // Of a base image nobody asks the cache.
+    // FROM steps don't use the build cache.
     if (by !== cause || record.kind !== 'build-step' || !record.cache) continue;
     steps.set(record.step, record.state);
   }
   if (steps.size === 0) return '';
   const states = [...steps.values()];
   const cached = states.filter((state) => state === 'cached').length;
-  const failed = states.includes('failed') ? ', one failed' : '';
-  return `${cached === 0 ? 'none' : cached} of ${plural(steps.size, 'step')} from the cache${failed}`;
+  const failed = states.includes('failed') ? ', and a step failed' : '';
+  return `${cached} of ${plural(steps.size, 'build step')} came from the cache${failed}`;
 }
 
-function requestsText(known: Known, cause: number): string {
-  const mine = known.hops.filter((e) => e.cause === cause);
-  const step = (name: string) =>
-    mine.flatMap(({ node, record }) =>
-      record.kind === 'hop' && record.step === name ? [{ node, record }] : [],
+function requestsText({ hops }: RunRecord, cause: number): string {
+  const own = hops.filter((hop) => hop.cause === cause);
+  const at = (step: string) =>
+    own.flatMap(({ node, record }) =>
+      record.kind === 'hop' && record.step === step ? [{ node, record }] : [],
     );
-  const sent = step('connect').length;
+  const sent = at('connect').length;
   if (sent === 0) return '';
-  const answers = new Map<string, number>();
-  for (const { node } of step('accept')) answers.set(node, (answers.get(node) ?? 0) + 1);
-  const failed = [...step('refused'), ...step('timeout')];
-  const parts: string[] = [];
-  const told = [...answers].map(([node, times]) =>
-    answers.size === 1 ? node : `${node} ${times === 1 ? 'once' : `${times} times`}`,
-  );
-  if (told.length > 0) parts.push(`answered on ${joinNames(told)}`);
+  const failed = [...at('refused'), ...at('timeout')];
+  const requests = plural(sent, 'request');
   if (failed.length > 0) {
-    const which = failed.length === sent ? 'refused' : `but ${failed.length} refused`;
-    parts.push(`${which}: ${hopText(failed.at(-1)!.record)}`);
+    const which = failed.length >= sent ? requests : `${failed.length} of ${requests}`;
+    return `${which} failed: ${hopText(failed.at(-1)!.record)}`;
   }
-  return `${plural(sent, 'request')}${parts.length > 0 ? ` ${parts.join(', ')}` : ' under way'}`;
+  const counts = new Map<string, number>();
+  for (const { node } of at('accept')) counts.set(node, (counts.get(node) ?? 0) + 1);
+  if (counts.size === 0) return `${requests} sent`;
+  const nodes = [...counts].map(([node, n]) => (counts.size === 1 ? node : `${node} (${n})`));
+  return `${plural(at('accept').length, 'request')} reached ${joinNames(nodes)}`;
 }
 
-/** What managers did after something was broken: nothing of it carries its cause. */
-function storyText(story: ClusterState['story'], since: number): string {
-  const events = story.filter((e) => e.at >= since && e.kind !== 'commits');
-  const told: { readonly at: number; readonly text: string }[] = [];
-  const wins = events.findLast((e) => e.kind === 'wins');
-  const stands = events.findLast((e) => e.kind === 'stands' && (!wins || e.node === wins.node));
-  if (stands && !wins) told.push({ at: stands.at, text: `${stands.node}: ${stands.text}` });
-  if (wins) {
-    const voters = events.filter((e) => e.kind === 'votes' && e.candidate === wins.node);
-    const names = [...new Set(voters.map((e) => e.node))];
-    const by = names.length > 0 ? ` with the vote of ${joinNames(names)}` : '';
-    const why = stands?.why === undefined ? '' : `${stands.why}, so `;
-    told.push({ at: wins.at, text: `${why}${wins.node} ${wins.text}${by}` });
-  }
-  const down = events.findLast((e) => e.kind === 'steps-down');
-  const verdicts = events.filter((e) => e.kind === 'down' || e.kind === 'back').slice(-2);
-  for (const { at, node, text } of down ? [down, ...verdicts] : verdicts) {
-    told.push({ at, text: `${node} ${text}` });
-  }
-  return told
-    .toSorted((a, b) => a.at - b.at)
-    .map(({ at, text }) => `${((at - since) / 1_000_000).toFixed(1)} s later ${text}`)
-    .join('; ');
+/** What the managers have done since a fault or, if nothing yet, what they are about to do. */
+function afterFault(run: RunRecord, since: number): string[] {
+  const events = run.story.filter((event) => event.at >= since);
+  const latest = (kind: string) => events.findLast((event) => event.kind === kind);
+  const reported = [
+    latest('wins') ?? latest('stands'),
+    latest('steps-down'),
+    ...events.filter(({ kind }) => kind === 'down' || kind === 'back').slice(-2),
+  ].filter((event) => event !== undefined);
+  if (reported.length === 0) return [outlookOf(run)];
+  return reported.map(({ at, node, kind, text }) => {
+    const what = kind === 'stands' ? 'starts an election' : text;
+    return `${((at - since) / 1_000_000).toFixed(1)} s later, ${node} ${what}`;
+  });
 }

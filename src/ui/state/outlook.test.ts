@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { outlookOf } from './outlook';
 
-test('what comes next is told before it happens', () => {
+test('the next reaction is described before it happens', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 3 });
   cluster.exec('node1', 'docker swarm init');
   const token = (role: string) =>
@@ -23,16 +23,14 @@ test('what comes next is told before it happens', () => {
       }),
     });
   expect(without()).toBe('');
-  expect(without('node2')).toBe(
-    'node1 hears no heartbeat from node2, and calls it Down after 15 s',
-  );
-  expect(without('node3')).toBe(
-    '1 of 2 managers can do nothing without the others, for a majority is 2',
-  );
+  expect(without('node2')).toBe('node1 gets no heartbeats from node2 and will mark it Down');
+  expect(without('node3')).toBe('No quorum: 2 of 2 managers must be in contact, but 1 is');
 
   join('node2', 'worker');
   cluster.exec('node1', 'docker node promote node2');
   cluster.runFor(5_000_000);
   for (const name of cluster.nodes) screens[name] = cluster.screen(name);
-  expect(without('node1')).toBe('node2 and node3 hear no leader, and elect one after 10 to 19 s');
+  expect(without('node1')).toBe(
+    'node2 and node3 will elect a leader when an election timeout expires',
+  );
 });

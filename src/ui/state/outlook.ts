@@ -1,6 +1,6 @@
 /**
- * What the swarm is about to do while something is broken: whom it misses, who will elect a leader, and after
- * how long. Between a failure and its consequence seconds pass in which nothing else is to be seen.
+ * What the swarm is about to do while something is broken. Seconds pass between a failure and the swarm's
+ * reaction, and nothing else is visible during that time.
  */
 import type { NodeScreen } from '../../api';
 import type { LinkState, NodeState } from '../../host';
@@ -13,14 +13,14 @@ export interface ClusterView {
   readonly links: readonly LinkState[];
 }
 
-/** Whether some manager leads others than a majority. */
+/** Whether a leader is cut off from the majority of managers. */
 export function hasNoMajority({ screens, nodes, links }: ClusterView): boolean {
   return sidesOf(managersOf(screens), nodes, links).some((side) =>
     side.managers.some((manager) => stepsDownIn(manager, side) !== undefined),
   );
 }
 
-/** '' where nothing is to come. */
+/** Returns '' if nothing is about to happen. */
 export function outlookOf({ screens, nodes, links }: ClusterView): string {
   const managers = managersOf(screens);
   if (managers.length === 0) return '';
@@ -30,11 +30,11 @@ export function outlookOf({ screens, nodes, links }: ClusterView): string {
   const side = sides.find((one) => one.managers.length >= needed);
   if (!side) {
     const most = Math.max(0, ...sides.map((one) => one.managers.length));
-    return `${most} of ${plural(members, 'manager')} can do nothing without the others, for a majority is ${needed}`;
+    return `No quorum: ${needed} of ${plural(members, 'manager')} must be in contact, but ${most} ${most === 1 ? 'is' : 'are'}`;
   }
   const leader = side.managers.find(({ raft }) => raft.role === 'leader')?.screen;
   if (!leader) {
-    return `${joinNames(side.names)} hear no leader, and elect one after 10 to 19 s`;
+    return `${joinNames(side.names)} will elect a leader when an election timeout expires`;
   }
   const isSilent = (name: string) =>
     nodes.some((n) => n.name === name && (n.power === 'off' || n.frozen)) ||
@@ -44,5 +44,5 @@ export function outlookOf({ screens, nodes, links }: ClusterView): string {
     .map((node) => node.Description.Hostname)
     .filter(isSilent);
   if (missed.length === 0) return '';
-  return `${leader.name} hears no heartbeat from ${joinNames(missed)}, and calls it Down after 15 s`;
+  return `${leader.name} gets no heartbeats from ${joinNames(missed)} and will mark ${missed.length === 1 ? 'it' : 'them'} Down`;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { changesSomething } from './telling';
 
-test('what changes something or asks a service is explained', () => {
+test('lines that change something or send a request are explained', () => {
   for (const line of [
     'docker service update -d --image nginx:1.13 web',
     'docker swarm init --advertise-addr eth0',
@@ -18,7 +18,7 @@ test('what changes something or asks a service is explained', () => {
   }
 });
 
-test('a look is not', () => {
+test('read-only lines are not', () => {
   for (const line of [
     'docker service ps web',
     'docker service ls | grep create',

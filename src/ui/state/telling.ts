@@ -1,9 +1,9 @@
 /**
- * Which typed lines the page explains: those that change something or send a request. A look at the
- * cluster (`docker ps`, `watch`, `clear`) leaves the explanation of what went before it in its place.
+ * Classification of command lines. The caption explains a line that changes something or sends a request. A
+ * read-only line (`docker ps`, `watch`, `clear`) leaves the previous caption in place.
  */
 
-/** Verbs of `docker` itself and of its groups that change something. */
+/** The `docker` subcommands that change something. */
 const DOCKER_VERBS = new Set(
   (
     'create update scale rm remove rollback promote demote init join leave ca unlock start stop kill ' +
@@ -19,24 +19,45 @@ const DOCKER_GROUPS = new Set(
 );
 const REQUESTS = new Set(['curl', 'wget', 'ping', 'nslookup', 'dig', 'nc', 'telnet', 'ab']);
 const MACHINE = new Set(['reboot', 'poweroff', 'halt', 'shutdown', 'kill', 'killall', 'pkill']);
-/** `chaos` with one of these only tells how things are. */
-const CHAOS_LOOKS = new Set(['', 'help', '--help', '-h', 'ls', 'list', 'status', 'show', 'links']);
-/** Words that stand before a command. */
+/** Read-only `chaos` subcommands. */
+const CHAOS_READS = new Set(['', 'help', '--help', '-h', 'ls', 'list', 'status', 'show', 'links']);
+/** Words that can precede a command. */
 const BEFORE = new Set(['do', 'then', 'else', 'if', 'while', 'until', '!', 'sudo', 'time', 'exec']);
 
-export function changesSomething(line: string): boolean {
-  return line.split(/&&|\|\||[;|&(){}]|\$\(/).some((part) => partChanges(part));
+/** The `chaos` subcommands that can make a node reachable or unreachable, or start an election. */
+const CHAOS_AVAILABILITY = new Set(
+  (
+    'crash restart stop start freeze thaw cut heal partition delay loss bandwidth drop campaign ' +
+    'power-cut undo mend'
+  ).split(' '),
+);
+
+/** Splits a line into its commands, and each command into words. */
+function commandsOf(line: string): string[][] {
+  return line.split(/&&|\|\||[;|&(){}]|\$\(/).map((part) => {
+    const words = part.trim().split(/\s+/);
+    while (words.length > 0 && (BEFORE.has(words[0]!) || /^\w+=/.test(words[0]!))) words.shift();
+    return words;
+  });
 }
 
-function partChanges(part: string): boolean {
-  const words = part.trim().split(/\s+/);
-  while (words.length > 0 && (BEFORE.has(words[0]!) || /^\w+=/.test(words[0]!))) words.shift();
-  const [program = '', ...rest] = words;
+export const changesSomething = (line: string): boolean => commandsOf(line).some(isChange);
+
+/** Whether a line can take nodes or links down, or bring them back. */
+export function changesAvailability(line: string): boolean {
+  return commandsOf(line).some(([program = '', first = '', second]) => {
+    if (program === 'chaos') return CHAOS_AVAILABILITY.has(first);
+    if (program === 'docker') return first === 'swarm' && second === 'leave';
+    return ['poweroff', 'reboot', 'halt', 'shutdown'].includes(program);
+  });
+}
+
+function isChange([program = '', ...rest]: readonly string[]): boolean {
   if (program === 'watch') return REQUESTS.has(rest.find((word) => !/^[-\d]/.test(word)) ?? '');
-  if (program === 'chaos') return !CHAOS_LOOKS.has(rest[0] ?? '');
+  if (program === 'chaos') return !CHAOS_READS.has(rest[0] ?? '');
   const isCompose =
     program === 'docker-compose' || (program === 'docker' && rest.includes('compose'));
-  // Its own flags, which may have values, stand before the verb.
+  // Compose's global flags, which may have values, come before the subcommand.
   if (isCompose && !rest.includes('--help')) return rest.some((word) => DOCKER_VERBS.has(word));
   if (program !== 'docker') return REQUESTS.has(program) || MACHINE.has(program);
   if (rest.includes('--help')) return false;

@@ -15,6 +15,7 @@ import { copyText, readClipboard } from '../share/clipboard';
 import { isMac } from '../state/page-keys';
 import { openLink } from '../web/open-link';
 import { loadExtras } from './extras';
+import { whenInputIsOpen } from './input-gate';
 import { TERMINAL_THEMES } from './themes';
 import { scrollByTouch } from './touch-scroll';
 import { TypedLine } from './typed-line';
@@ -64,7 +65,8 @@ export class TerminalSession {
       fontFamily: "'JetBrains Mono Variable', ui-monospace, monospace",
       fontSize: fontSize(),
       lineHeight: 1.25,
-      cursorBlink: true,
+      // A blinking cursor would keep a paused page repainting.
+      cursorBlink: false,
       scrollback: 5000,
       allowProposedApi: true,
       minimumContrastRatio: 4.5,
@@ -76,7 +78,7 @@ export class TerminalSession {
         currentMode() === 'simulated' ? { activate: (_event, address) => follow(address) } : null,
     });
     this.terminal.loadAddon(this.fit);
-    this.terminal.onData((data) => this.send(data));
+    this.terminal.onData((data) => whenInputIsOpen(() => this.send(data)));
     this.terminal.onResize(({ cols, rows }) => {
       if (this.opened && !this.isDrawingAgain) this.line?.resize(cols, rows);
     });
@@ -256,7 +258,7 @@ export class TerminalSession {
   /** Types a whole command, as if by hand. */
   type(text: string): void {
     this.start();
-    this.send(text);
+    whenInputIsOpen(() => this.send(text));
   }
 
   private send(data: string): void {

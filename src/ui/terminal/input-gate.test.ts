@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { holdInput, whenInputIsOpen } from './input-gate';
+
+test('held input arrives once, in order, when the gate opens', () => {
+  let sent = '';
+  const type = (key: string) => whenInputIsOpen(() => (sent += key));
+  type('a');
+  for (const key of 'bc') {
+    holdInput(true);
+    type(key);
+  }
+  expect(sent).toBe('a');
+  holdInput(false);
+  holdInput(false);
+  type('d');
+  expect(sent).toBe('abcd');
+});
