@@ -3,10 +3,10 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 
 /**
- * Asserts that axe finds no serious or critical violations. The terminal screen is excluded because xterm
- * renders it.
+ * Asserts that axe finds no serious or critical violations or, with `'all'`, none at all. The terminal screen is
+ * excluded because xterm renders it.
  */
-export async function accessible(page: Page): Promise<void> {
+export async function accessible(page: Page, level: 'serious' | 'all' = 'serious'): Promise<void> {
   await settled(page);
   // Skipping the extra page for cross-origin frames (there are none) halves the run time.
   const { violations } = await new AxeBuilder({ page })
@@ -14,11 +14,13 @@ export async function accessible(page: Page): Promise<void> {
     .setLegacyMode()
     .options({ resultTypes: ['violations'] })
     .analyze();
-  const grave = violations.filter((v) => v.impact === 'serious' || v.impact === 'critical');
-  const told = grave.flatMap((v) =>
+  const counted = violations.filter(
+    ({ impact }) => level === 'all' || impact === 'serious' || impact === 'critical',
+  );
+  const found = counted.flatMap((v) =>
     v.nodes.map((n) => `${v.id}: ${n.target.join(' ')}: ${n.html}`),
   );
-  expect(told).toEqual([]);
+  expect(found).toEqual([]);
 }
 
 /** Waits for all one-time animations to finish: an element that is fading in has no contrast yet. */

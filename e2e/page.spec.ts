@@ -28,7 +28,7 @@ test('first visit at every size, both themes', inThird(2), async ({ page }) => {
     for (const theme of THEMES) {
       await chooseFromMenu(page, `Switch to ${theme} theme`);
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-      await accessible(page);
+      await accessible(page, 'all');
       await page.screenshot({ path: `test-results/first-${size}-${theme}.png` });
     }
   }

@@ -1,5 +1,5 @@
 /** Time controls in the top bar: pause, step, rewind, the clock and the speed. */
-import { ChevronDown, ChevronUp, Pause, Play, StepBack, StepForward } from 'lucide-react';
+import { ChartNoAxesGantt, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ButtonHTMLAttributes } from 'react';
 import { MenuButton } from '../controls/Menu';
 import { currentMode, host } from '../state/cluster';
@@ -14,7 +14,6 @@ import { SPEEDS, runAt } from './speeds';
 
 export function TimeControls({ phone }: { readonly phone: boolean }) {
   const isOpen = usePage((s) => s.timelineOpen);
-  const Chevron = isOpen ? ChevronUp : ChevronDown;
   return (
     <div
       className="bar-time"
@@ -25,7 +24,7 @@ export function TimeControls({ phone }: { readonly phone: boolean }) {
     >
       {currentMode() === 'real' ? <RealTime /> : <SimulatedTime phone={phone} />}
       <IconButton label="Timeline" aria-expanded={isOpen} onClick={toggleTimeline}>
-        <Chevron size={16} aria-hidden />
+        <ChartNoAxesGantt size={16} aria-hidden />
       </IconButton>
     </div>
   );

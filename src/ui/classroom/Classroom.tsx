@@ -1,7 +1,7 @@
 /** The teacher's panel in real mode: view or end each student's cluster, and send announcements. */
-import { X } from 'lucide-react';
-import { useCallback, useEffect, useRef, useState, type FormEvent } from 'react';
+import { useCallback, useEffect, useState, type FormEvent } from 'react';
 import type { ClassCluster, ClassList } from '../../host';
+import { Dialog } from '../controls/Dialog';
 import { setClass } from '../state/page-store';
 import { Sure } from './Buttons';
 import './classroom.css';
@@ -12,29 +12,14 @@ const LOOK_MS = 3000;
 
 export function Classroom() {
   const [list, setList] = useState<ClassList>();
-  const panel = useRef<HTMLElement>(null);
   const look = useCallback(() => fetchList().then((found) => found && setList(found)), []);
   useEffect(() => {
-    panel.current?.focus();
     look().catch(() => undefined);
     const timer = setInterval(() => void look(), LOOK_MS);
     return () => clearInterval(timer);
   }, [look]);
   return (
-    <section
-      className="bar-panel classroom"
-      role="dialog"
-      aria-label="Your class"
-      tabIndex={-1}
-      ref={panel}
-      onKeyDown={(event) => event.key === 'Escape' && setClass(false)}
-    >
-      <header>
-        <h2>Your class</h2>
-        <button type="button" aria-label="Close" onClick={() => setClass(false)}>
-          <X size={16} aria-hidden />
-        </button>
-      </header>
+    <Dialog title="Your class" className="bar-panel classroom" onClose={() => setClass(false)}>
       {list && (
         <>
           <p>{summaryOf(list)}</p>
@@ -47,7 +32,7 @@ export function Classroom() {
           <Students />
         </>
       )}
-    </section>
+    </Dialog>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The file editor beside the terminals. Ctrl-S writes the file to its node's disk. */
 import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { Tabs, type Tab } from '../controls/Tabs';
 import { BuildLimits } from './BuildLimits';
 import { makeEditor, type CodeEditor } from './code-mirror';
 import {
@@ -16,6 +17,21 @@ import {
 import { FilePicker } from './FilePicker';
 import { readFile, writeFile } from './machine-files';
 import './editor.css';
+
+const idOf = ({ node, path }: OpenFile) => `${node} ${path}`;
+
+function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {
+  return {
+    id: idOf(file),
+    attributes: { title: `${file.path} on ${file.node}` },
+    label: (
+      <>
+        {file.path.split('/').at(-1)} <small>{file.node}</small>
+        {isUnsaved && <i role="img" aria-label="not saved" />}
+      </>
+    ),
+  };
+}
 
 export function EditorPane() {
   const { files, active, node } = useEditor();
@@ -42,21 +58,13 @@ export function EditorPane() {
         >
           <FolderOpen size={14} aria-hidden />
         </button>
-        <div className="editor-tabs" role="tablist" aria-label="Open files">
-          {files.map((file) => (
-            <button
-              key={`${file.node} ${file.path}`}
-              type="button"
-              role="tab"
-              aria-selected={file === active}
-              title={`${file.path} on ${file.node}`}
-              onClick={() => bringForward(file)}
-            >
-              {file.path.split('/').at(-1)} <small>{file.node}</small>
-              {unsaved.has(file) && <i role="img" aria-label="not saved" />}
-            </button>
-          ))}
-        </div>
+        <Tabs
+          className="editor-tabs"
+          label="Open files"
+          tabs={files.map((file) => tabOf(file, unsaved.has(file)))}
+          selected={active && idOf(active)}
+          onSelect={(id) => bringForward(files.find((file) => idOf(file) === id)!)}
+        />
         <button
           type="button"
           className="terminal-tool"
@@ -69,7 +77,7 @@ export function EditorPane() {
       {active === undefined && <FilePicker node={node} key={node} />}
       {files.map((file) => (
         <FileEditor
-          key={`${file.node} ${file.path}`}
+          key={idOf(file)}
           file={file}
           front={file === active}
           unsaved={unsaved.has(file)}

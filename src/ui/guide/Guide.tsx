@@ -5,6 +5,7 @@
 import { ChevronDown, ChevronLeft, ChevronRight, Waypoints } from 'lucide-react';
 import { useEffect, useRef, type RefObject } from 'react';
 import { RemarkNote } from '../remarks/place';
+import { Tabs } from '../controls/Tabs';
 import { lazyPart } from '../faults/lazy-part';
 import { useIsPhone } from '../phone/use-is-phone';
 import { currentMode, host } from '../state/cluster';
@@ -26,8 +27,8 @@ const Visit = lazyPart(() => import('./Visit').then((m) => m.Visit));
 void StepText.fetch();
 
 const KINDS = [
-  ['lab', 'Lab'],
-  ['failures', 'Failures'],
+  { id: 'lab', label: 'Lab' },
+  { id: 'failures', label: 'Failures' },
 ] as const;
 
 export function Guide() {
@@ -39,19 +40,13 @@ export function Guide() {
   if (!host().can.own) return <Visit />;
   return (
     <aside className="guide" aria-label="Guide" data-guide={shown}>
-      <div className="guide-tabs" role="tablist" aria-label="Guide sections">
-        {KINDS.map(([kind, label]) => (
-          <button
-            key={kind}
-            type="button"
-            role="tab"
-            aria-selected={kind === shown}
-            onClick={() => setGuide(kind)}
-          >
-            {label}
-          </button>
-        ))}
-      </div>
+      <Tabs
+        className="guide-tabs"
+        label="Guide sections"
+        tabs={KINDS}
+        selected={shown}
+        onSelect={setGuide}
+      />
       {shown === 'lab' ? <LabGuide /> : <Failures />}
       {!phone && <RemarkNote />}
     </aside>

@@ -1,7 +1,8 @@
 /** The lab map: every lab by path, with progress and a suggestion for what to do next. */
 import { ArrowRight, X } from 'lucide-react';
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
+import { Dialog } from '../controls/Dialog';
 import { forgetLabs, readRecords, type LabRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
 import { EvictionWarning } from '../runs/EvictionWarning';
@@ -14,17 +15,10 @@ import { Station } from './Station';
 
 export function LabMap() {
   const [records, setRecords] = useState(readRecords);
-  const panel = useRef<HTMLDialogElement>(null);
   const here = useLab(({ lab, isForeign }) => (isForeign ? undefined : lab.id));
-  // A modal dialog makes the page inert and restores focus when it closes.
-  useLayoutEffect(() => {
-    const dialog = panel.current!;
-    dialog.showModal();
-    return () => dialog.close();
-  }, []);
   const next = nextLab(records);
   return (
-    <dialog className="map" aria-label="Map of the labs" ref={panel} onClose={() => setMap(false)}>
+    <Dialog title="Map of the labs" className="map" isModal isBare onClose={() => setMap(false)}>
       <header>
         <div>
           <h1>Labs</h1>
@@ -67,7 +61,7 @@ export function LabMap() {
         ))}
       </div>
       <Forget records={records} done={() => setRecords(readRecords())} />
-    </dialog>
+    </Dialog>
   );
 }
 

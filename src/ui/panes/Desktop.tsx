@@ -6,6 +6,7 @@ import { First } from '../canvas/First';
 import { Boundary } from '../faults/Boundary';
 import { Guide } from '../guide/Guide';
 import { LazyInspector } from '../inspector/LazyInspector';
+import { usePage } from '../state/page-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';
 import { PaneSeparator } from './PaneSeparator';
 import { terminalShare } from './split';
@@ -17,6 +18,7 @@ function defaultLayout() {
 
 export function Desktop() {
   const group = useRef<GroupImperativeHandle>(null);
+  const guideOpen = usePage((s) => s.guideOpen);
   const [initial] = useState(defaultLayout);
   // The split follows the window's height until the user moves the divider.
   useEffect(() => {
@@ -32,6 +34,8 @@ export function Desktop() {
   }, [initial]);
   return (
     <main className="app-middle">
+      {/* Otherwise the guide has the main heading. */}
+      {!guideOpen && <h1 className="visually-hidden">Drydock</h1>}
       <Boundary name="The guide">
         <Guide />
       </Boundary>

@@ -2,7 +2,7 @@
 
 const TOP_BAR_PX = 44;
 /** The tab row and padding around the terminal's rows. */
-const FRAME_PX = 49;
+const FRAME_PX = 42;
 const ROW_PX = 21;
 const [MIN_ROWS, MAX_ROWS] = [7, 15];
 /** The terminal grows beyond its minimum only once the picture is this tall. */

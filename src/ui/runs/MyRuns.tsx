@@ -1,6 +1,7 @@
 /** The list of runs saved in this browser: open, rename, export, import and delete. */
-import { Download, Pencil, Plus, Trash2, Upload, X } from 'lucide-react';
+import { Download, Pencil, Plus, Trash2, Upload } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
+import { Dialog } from '../controls/Dialog';
 import { setRuns } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
 import { EvictionWarning } from './EvictionWarning';
@@ -13,7 +14,6 @@ import { openTabRun } from './tab-run';
 
 export function MyRuns() {
   const [runs, setList] = useState<readonly KeptRun[]>();
-  const panel = useRef<HTMLElement>(null);
   const [problem, setProblem] = useState('');
   const perform = useCallback((work?: Promise<void>) => {
     Promise.resolve(work)
@@ -27,25 +27,11 @@ export function MyRuns() {
       );
   }, []);
   useEffect(() => {
-    panel.current?.focus();
     perform();
   }, [perform]);
   const bytes = runs?.reduce((sum, { size }) => sum + size, 0) ?? 0;
   return (
-    <section
-      className="bar-panel runs"
-      role="dialog"
-      aria-label="My runs"
-      tabIndex={-1}
-      ref={panel}
-      onKeyDown={(event) => event.key === 'Escape' && setRuns(false)}
-    >
-      <header>
-        <h2>My runs</h2>
-        <button type="button" aria-label="Close" onClick={() => setRuns(false)}>
-          <X size={16} aria-hidden />
-        </button>
-      </header>
+    <Dialog title="My runs" className="bar-panel runs" onClose={() => setRuns(false)}>
       <p>
         {runs === undefined && problem === '' && 'Loading…'}
         {runs?.length === 0 && 'No saved runs yet. Type a command to start one.'}
@@ -78,7 +64,7 @@ export function MyRuns() {
           <Row key={run.id} run={run} isOpen={run.id === currentRun()} perform={perform} />
         ))}
       </ul>
-    </section>
+    </Dialog>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The Share panel: exports the run as a link, a file or a video. */
-import { Clapperboard, Copy, Download, X } from 'lucide-react';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { Clapperboard, Copy, Download } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { Dialog } from '../controls/Dialog';
 import { saveVideo } from '../stage/record-video';
 import { presentMoment } from '../stage/present-moment';
 import { useCluster } from '../state/cluster-store';
@@ -27,9 +28,7 @@ export function Share() {
   const [refusal, setRefusal] = useState('');
   const [told, setTold] = useState('');
   const [at] = useState(() => formatClock(useCluster.getState().clock.now).slice(0, 8));
-  const panel = useRef<HTMLElement>(null);
   useEffect(() => {
-    panel.current?.focus();
     wholeRun().then(setRun, (error: Error) => setRefusal(error.message));
   }, []);
   const copy = async () => {
@@ -44,20 +43,7 @@ export function Share() {
     }
   };
   return (
-    <section
-      className="bar-panel share"
-      role="dialog"
-      aria-label="Share this run"
-      tabIndex={-1}
-      ref={panel}
-      onKeyDown={(event) => event.key === 'Escape' && setShare(false)}
-    >
-      <header>
-        <h2>Share this run</h2>
-        <button type="button" aria-label="Close" onClick={() => setShare(false)}>
-          <X size={16} aria-hidden />
-        </button>
-      </header>
+    <Dialog title="Share this run" className="bar-panel share" onClose={() => setShare(false)}>
       <p>
         The link contains the whole run: its seed and everything you typed, up to {at}. Anyone who
         opens it gets the same cluster, and can rewind it or continue from here.
@@ -82,7 +68,7 @@ export function Share() {
         <span role="status">{told}</span>
       </div>
       <Moment moment={moment} change={setMoment} />
-    </section>
+    </Dialog>
   );
 }
 

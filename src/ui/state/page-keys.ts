@@ -54,10 +54,7 @@ const FRONT_TERMINAL =
  */
 function startsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   if (!/^[a-z./]$/i.test(key) || ctrlKey || metaKey || altKey) return false;
-  if (
-    !(target instanceof Element) ||
-    document.querySelector('dialog[open], [role="dialog"], [role="menu"]')
-  )
+  if (!(target instanceof Element) || document.querySelector('dialog[open], [role="menu"]'))
     return false;
   const takesText =
     'input:not([type="radio"], [type="checkbox"]), textarea, select, [contenteditable]';

@@ -1,6 +1,8 @@
 /** Terminal tabs: one per node, colored by its state, followed by one for each extra shell on that node. */
 import { X } from 'lucide-react';
-import type { KeyboardEvent, MouseEvent } from 'react';
+import type { MouseEvent } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { Tabs, type Tab } from '../controls/Tabs';
 import { hasCrashed } from '../faults/Crash';
 import { useCluster } from '../state/cluster-store';
 import { setShells, usePage } from '../state/page-store';
@@ -14,23 +16,19 @@ export function TerminalTabs({ front }: { readonly front: Shell }) {
     { node, slot: 0 },
     ...more.filter((shell) => shell.node === node),
   ]);
-  const walk = (step: number) => {
-    const at = shells.findIndex((shell) => isSame(shell, front));
-    bring(shells[(at + step + shells.length) % shells.length]!);
-  };
+  const states = useCluster(useShallow((s) => shells.map(({ node }) => tabState(s, node))));
   return (
-    <div className="terminal-tabs" role="tablist" aria-label="Terminals of the nodes">
-      {shells.map((shell) => (
-        <Tab
-          key={`${shell.node}/${shell.slot}`}
-          shell={shell}
-          selected={isSame(shell, front)}
-          walk={walk}
-        />
-      ))}
-    </div>
+    <Tabs
+      className="terminal-tabs"
+      label="Terminals"
+      tabs={shells.map((shell, index) => tabOf(shell, states[index]!))}
+      selected={idOf(front)}
+      onSelect={(id) => bring(shells.find((shell) => idOf(shell) === id)!)}
+    />
   );
 }
+
+const idOf = ({ node, slot }: Shell) => `${node}/${slot}`;
 
 export const close = (shell: Shell): void => setShells((shells) => closeShell(shells, shell));
 
@@ -44,51 +42,36 @@ function bring(shell: Shell): void {
   if (before.isFiller === true && !isSeen && !isUsed) close(before);
 }
 
-interface TabProps {
-  readonly shell: Shell;
-  readonly selected: boolean;
-  readonly walk: (step: number) => void;
-}
-
-function Tab({ shell, selected, walk }: TabProps) {
+function tabOf(shell: Shell, state: TabState): Tab<string> {
   const { node, slot } = shell;
-  const state = useCluster((s) => tabState(s, node));
-  const press = ({ key }: KeyboardEvent) => {
-    if (key === 'ArrowRight') walk(1);
-    if (key === 'ArrowLeft') walk(-1);
-    if (key === 'Delete' && slot > 0) close(shell);
-  };
   const end = (event: MouseEvent) => {
     event.stopPropagation();
     close(shell);
   };
-  return (
-    <button
-      type="button"
-      role="tab"
-      aria-selected={selected}
-      aria-keyshortcuts={slot > 0 ? 'Delete' : undefined}
-      tabIndex={selected ? 0 : -1}
-      className="terminal-tab"
-      data-state={state}
+  return {
+    id: idOf(shell),
+    attributes: {
+      className: 'terminal-tab',
+      'data-state': state,
+      'aria-keyshortcuts': slot > 0 ? 'Delete' : undefined,
       // A click focuses the terminal. Arrow keys keep focus on the tabs.
-      onMouseDown={(event) => event.preventDefault()}
-      onClick={() => {
-        bring(shell);
-        terminalOf(node, usePage.getState().theme, slot).terminal.focus();
-      }}
-      onKeyDown={press}
-    >
-      <span className="terminal-disc" aria-hidden />
-      {nameOf(shell)}
-      <span className="visually-hidden">, {STATE_WORDS[state]}</span>
-      {slot > 0 && (
-        <span className="terminal-end" title="Close this terminal" aria-hidden onClick={end}>
-          <X size={12} />
-        </span>
-      )}
-    </button>
-  );
+      onMouseDown: (event) => event.preventDefault(),
+      onClick: () => terminalOf(node, usePage.getState().theme, slot).terminal.focus(),
+      onKeyDown: ({ key }) => key === 'Delete' && slot > 0 && close(shell),
+    },
+    label: (
+      <>
+        <span className="terminal-disc" aria-hidden />
+        {nameOf(shell)}
+        <span className="visually-hidden">, {STATE_WORDS[state]}</span>
+        {slot > 0 && (
+          <span className="terminal-end" title="Close this terminal" aria-hidden onClick={end}>
+            <X size={12} />
+          </span>
+        )}
+      </>
+    ),
+  };
 }
 
 type TabState = 'crashed' | 'off' | 'frozen' | 'leader' | 'manager' | 'worker' | 'alone';
