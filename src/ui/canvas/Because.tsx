@@ -1,12 +1,12 @@
 /** The caption below the picture: the user's last action and its effects, or an error message. */
 import type { ReactNode } from 'react';
+import { lazyPart } from '../faults/lazy-part';
 import { useCluster } from '../state/cluster-store';
-import { lastChange, useCommands, type CommandRecord } from '../state/command-store';
-import { select, usePage } from '../state/page-store';
+import { lastChange, useCommands } from '../state/command-store';
+import { usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
-import { useEffects } from '../state/use-effects';
-import { shortLine } from '../state/words';
-import { fitCaption } from './fit-caption';
+
+const ActionCaption = lazyPart(() => import('./ActionCaption').then((m) => m.ActionCaption));
 
 /** An older action no longer explains what is on the screen. */
 const MAX_AGE_US = 120_000_000;
@@ -32,38 +32,5 @@ export function Because({ first, width = Infinity }: Props) {
   }
   // During a replay, the run's commands aren't known yet.
   if (!last) return isSeeking ? null : first;
-  return isOld ? null : <Action action={last} width={width} />;
-}
-
-function Action({ action, width }: { readonly action: CommandRecord; readonly width: number }) {
-  const effects = useEffects(action);
-  const { command, where, sentences } = fitCaption(
-    {
-      command: shortLine(action.text),
-      where: action.did === 'type' && action.node !== '' ? ` on ${action.node}` : '',
-      sentences: effects,
-    },
-    width,
-  );
-  return (
-    <p className="because" title={effects.join(' ')}>
-      {action.by !== undefined
-        ? 'The demo ran'
-        : action.did === 'room'
-          ? 'You chose to'
-          : 'You ran'}{' '}
-      {/* Unlike a button, a link wraps with the sentence. */}
-      <a
-        href="#cause"
-        title={`Show all effects of ${action.text}`}
-        onClick={(event) => {
-          event.preventDefault();
-          select({ kind: 'cause', id: action.id });
-        }}
-      >
-        <code>{command}</code>
-      </a>
-      {where}. {sentences.join(' ')}
-    </p>
-  );
+  return isOld ? null : <ActionCaption action={last} width={width} />;
 }

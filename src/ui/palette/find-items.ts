@@ -1,4 +1,4 @@
-/** What fits some letters, the best first. The list's own search leaves the groups where they are. */
+/** Search ranking, best match first. The built-in filter of cmdk doesn't reorder groups. */
 import { defaultFilter } from 'cmdk';
 import type { PaletteItem } from './commands';
 

@@ -1,4 +1,4 @@
-/** Whether the visitor has asked the system for less motion. */
+/** The user's reduced-motion preference. */
 import { useSyncExternalStore } from 'react';
 
 const query = matchMedia('(prefers-reduced-motion: reduce)');

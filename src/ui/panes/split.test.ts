@@ -1,0 +1,9 @@
+import { expect, test } from 'vitest';
+import { terminalShare } from './split';
+
+test('the terminal has 7 rows on a laptop and 15 in a tall window, and never more than half the height', () => {
+  const rows = (height: number) =>
+    Math.round(((terminalShare(height) / 100) * (height - 44) - 42) / 21);
+  expect([657, 768, 900, 1080].map(rows)).toEqual([7, 9, 15, 15]);
+  expect(terminalShare(300)).toBe(50);
+});
