@@ -3,7 +3,7 @@ import { Command } from 'cmdk';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useCluster } from '../state/cluster-store';
-import { setPalette } from '../state/page-store';
+import { setMap, setPalette } from '../state/page-store';
 import { paletteItems } from './commands';
 import { findItems } from './find-items';
 
@@ -19,8 +19,11 @@ export function PaletteList({ typed, isEntered }: Props) {
   const [text, setText] = useState(typed);
   const found = useMemo(() => findItems(items, text), [items, text]);
   const choose = (item: (typeof items)[number]) => {
-    // The page is inert until the dialog is gone, and the action may want to move the focus.
-    flushSync(() => setPalette(false));
+    // The page is inert until the modal dialogs are gone, and the action may want to move the focus.
+    flushSync(() => {
+      setPalette(false);
+      setMap(false);
+    });
     item.run();
   };
   const first = useRef(isEntered ? found[0] : undefined);

@@ -3,19 +3,19 @@ import { findItems } from './find-items';
 
 const items = [
   {
-    group: 'Break and mend',
+    group: 'Faults',
     label: 'Isolate from all others: node1',
     hint: 'chaos partition node1',
   },
-  { group: 'Break and mend', label: 'Crash: node2', hint: 'chaos crash node2' },
-  { group: 'Page', label: 'Start afresh' },
+  { group: 'Faults', label: 'Crash: node2', hint: 'chaos crash node2' },
+  { group: 'Page', label: 'Start a new run' },
 ];
 const find = (text: string) => findItems(items, text).map(({ label }) => label);
 
-test('what holds the letters as they are comes before what has them somewhere', () => {
-  expect(find('afresh')[0]).toBe('Start afresh');
+test('an exact match ranks above a fuzzy one', () => {
+  expect(find('new run')[0]).toBe('Start a new run');
   expect(find('crash node2')).toEqual(['Crash: node2']);
-  expect(find('page')).toContain('Start afresh');
+  expect(find('page')).toContain('Start a new run');
   expect(find(' ')).toHaveLength(3);
   expect(find('zebra')).toEqual([]);
 });

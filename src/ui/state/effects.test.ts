@@ -75,4 +75,6 @@ test('a join is credited with a role only if the node was not in a swarm before'
 test('"no change" is claimed only where causes are recorded', () => {
   expect(effects('docker service rm x')).toEqual(['No change in the swarm so far.']);
   expect(effects('docker service rm x', { hasCauses: false })).toEqual([]);
+  expect(effects('docker service rm x; chaos crash node1')).toEqual([]);
+  expect(effects('docker node ls; docker run -d nginx')).toEqual([]);
 });

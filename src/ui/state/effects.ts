@@ -22,16 +22,18 @@ export interface RunRecord
 }
 
 /** Commands that leave an entry in the Raft log if they change anything. */
-const SWARM_COMMAND = /\bdocker (service|node|stack|secret|config) /;
+const SWARM_COMMAND =
+  /\bdocker (service|node|stack|secret|config) (create|update|scale|rollback|rm|remove|deploy|promote|demote)\b/;
 const JOIN_COMMAND = /\bdocker swarm (init|join)(?![-\w])/;
 const START_COMMAND = /\bdocker(-compose| container| compose)? (run|start|restart|up)\b/;
 
 /** The most important sentence comes first. */
 export function effectsOf(run: RunRecord, action: CommandRecord): string[] {
   const swarm = [tasksText(run, action.id), entriesText(run, action.id)].filter(Boolean);
+  const isFault = changesAvailability(action.text);
   const effects = [
     JOIN_COMMAND.test(action.text) ? roleText(run, action.node) : '',
-    ...(changesAvailability(action.text) ? afterFault(run, action.at) : []),
+    ...(isFault ? afterFault(run, action.at) : []),
     // A write that can't commit matters more than its tasks.
     ...(hasNoMajority(run) ? swarm.toReversed() : swarm),
     buildText(run, action.id),
@@ -39,7 +41,7 @@ export function effectsOf(run: RunRecord, action: CommandRecord): string[] {
     swarm.length === 0 ? copyUpsText(run, action) : '',
   ].filter(Boolean);
   if (effects.length === 0) effects.push(noteText(run, action.id));
-  if (effects[0] === '' && run.hasCauses && SWARM_COMMAND.test(action.text))
+  if (effects[0] === '' && run.hasCauses && !isFault && SWARM_COMMAND.test(action.text))
     return ['No change in the swarm so far.'];
   return effects.filter(Boolean).map((text) => `${text}.`);
 }

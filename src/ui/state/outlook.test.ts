@@ -24,7 +24,7 @@ test('the next reaction is described before it happens', () => {
     });
   expect(without()).toBe('');
   expect(without('node2')).toBe('node1 gets no heartbeats from node2 and will mark it Down');
-  expect(without('node3')).toBe('No quorum: 2 of 2 managers must be in contact, but 1 is');
+  expect(without('node3')).toBe('The swarm has no quorum, which takes 2 of 2 managers');
 
   join('node2', 'worker');
   cluster.exec('node1', 'docker node promote node2');

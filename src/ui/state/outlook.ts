@@ -28,10 +28,8 @@ export function outlookOf({ screens, nodes, links }: ClusterView): string {
   const needed = majorityOf(members);
   const sides = sidesOf(managers, nodes, links);
   const side = sides.find((one) => one.managers.length >= needed);
-  if (!side) {
-    const most = Math.max(0, ...sides.map((one) => one.managers.length));
-    return `No quorum: ${needed} of ${plural(members, 'manager')} must be in contact, but ${most} ${most === 1 ? 'is' : 'are'}`;
-  }
+  if (!side)
+    return `The swarm has no quorum, which takes ${needed} of ${plural(members, 'manager')}`;
   const leader = side.managers.find(({ raft }) => raft.role === 'leader')?.screen;
   if (!leader) {
     return `${joinNames(side.names)} will elect a leader when an election timeout expires`;
