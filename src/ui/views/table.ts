@@ -1,6 +1,7 @@
 /** The table of views. To add one, create a folder next to this file, a key in names.ts and an entry here. */
 import type { ComponentType } from 'react';
 import { setPart, type BeyondPart } from './beyond/beyond-store';
+import { watchOutages } from './gossip/outages';
 import { setTab } from './layers/layers-store';
 import { VIEW_KEYS, type ViewName } from './names';
 
@@ -23,6 +24,9 @@ export const MORE_VIEWS: readonly (readonly [part: BeyondPart, title: string])[]
   ['loops', 'Swarm, Kubernetes and Mesos'],
   ['linuxkit', 'LinuxKit'],
 ];
+
+// The Gossip view reports failures that happened before it was opened.
+watchOutages();
 
 const overview = () => import('./overview/Overview').then((m) => m.Overview);
 

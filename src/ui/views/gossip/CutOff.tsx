@@ -1,56 +1,45 @@
-/** Takes a machine off the network, and lets it back. */
+/** The button that disconnects a node from the network, or brings a lost node back. */
 import { useState } from 'react';
-import type { NodeState } from '../../../host';
 import { chaos } from '../../state/session';
+import type { Model } from './model';
+import { isRunning } from './outages';
 
-interface CutOffProps {
-  /** Machines that gossip. */
-  readonly there: readonly NodeState[];
-  readonly lost: readonly NodeState[];
+export function CutOff({ model }: { readonly model: Model }) {
+  const [chosen, choose] = useState('');
+  const { nodes } = model;
+  const repair = repairOf(model);
+  const target = (nodes.find(({ name }) => name === chosen) ?? nodes.at(-1)!).name;
+  if (!repair && nodes.length < 2) return null;
+  const [label, line] = repair ?? [`Disconnect ${target}`, `partition ${target}`];
+  return (
+    <div className="gossip-action">
+      {!repair && nodes.length > 2 && (
+        <select
+          aria-label="Node to disconnect"
+          value={target}
+          onChange={(event) => choose(event.target.value)}
+        >
+          {nodes.map(({ name }) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+      )}
+      <button
+        type="button"
+        aria-label={label}
+        title={`chaos ${line}`}
+        onClick={() => void chaos(line)}
+      >
+        {!repair && nodes.length > 2 ? 'Disconnect' : label}
+      </button>
+    </div>
+  );
 }
 
-export function CutOff({ there, lost }: CutOffProps) {
-  const [chosen, choose] = useState('');
-  const victim = there.find(({ name }) => name === chosen) ?? there.at(-1);
-  if (lost.length > 0) {
-    const [node] = lost;
-    const line =
-      node!.power === 'off' ? `start ${node!.name}` : node!.frozen ? `thaw ${node!.name}` : 'heal';
-    return (
-      <section className="cut-off">
-        <button type="button" onClick={() => void chaos(line)}>
-          Bring {node!.name} back
-        </button>
-        <p>It will deny its own death with a higher incarnation, and all believe it.</p>
-      </section>
-    );
-  }
-  if (!victim || there.length < 2) {
-    return (
-      <section className="cut-off">
-        <p>One engine has nobody to talk to. Let another machine join the swarm.</p>
-      </section>
-    );
-  }
-  return (
-    <section className="cut-off">
-      <p>
-        <button type="button" onClick={() => void chaos(`partition ${victim.name}`)}>
-          Cut {victim.name} off
-        </button>
-        {there.length > 2 && (
-          <select
-            aria-label="Machine to cut off"
-            value={victim.name}
-            onChange={(event) => choose(event.target.value)}
-          >
-            {there.map(({ name }) => (
-              <option key={name}>{name}</option>
-            ))}
-          </select>
-        )}
-      </p>
-      <p>Who does not answer is suspected, and dead if nobody hears a denial in time.</p>
-    </section>
-  );
+/** The label and the chaos command that undo the current failure. */
+function repairOf({ nodes, cuts }: Model): readonly [string, string] | undefined {
+  const stopped = nodes.find((node) => !isRunning(node));
+  if (!stopped) return cuts.length > 0 ? ['Reconnect', 'heal'] : undefined;
+  const { name, power } = stopped;
+  return power === 'off' ? [`Power on ${name}`, `start ${name}`] : [`Thaw ${name}`, `thaw ${name}`];
 }

@@ -1,18 +1,13 @@
-/** Three clocks that start when a machine is lost: gossip, the dispatcher, Raft. */
+/** Timelines of the three failure detectors that react to a lost node: gossip, the dispatcher and Raft. */
 import { SECOND_US } from '../../../lib/base';
-import type { Loss } from './loss';
+import { describeLoss, type Loss } from './loss';
 
-interface Mark {
-  readonly at: number;
-  readonly text: string;
-}
 interface Lane {
-  readonly kind: 'gossip' | 'dispatcher' | 'raft';
   readonly title: string;
-  /** Seconds in which it usually decides; undefined when it never will. */
-  readonly usual: readonly [number, number] | undefined;
-  readonly marks: readonly Mark[];
-  readonly told: string;
+  /** The typical detection time, in seconds; undefined if this detector doesn't react. */
+  readonly typical: readonly [number, number] | undefined;
+  readonly events: readonly (readonly [text: string, at: number | undefined])[];
+  readonly note: string;
 }
 
 export function Detectors({
@@ -22,136 +17,94 @@ export function Detectors({
   readonly loss: Loss | undefined;
   readonly now: number;
 }) {
-  const lanes = lanesOf(loss);
-  const span = loss?.rank === 'leader' ? 60 : 20;
-  const end = loss?.backAt ?? now;
-  const passed = loss ? (end - loss.at) / SECOND_US : undefined;
-  const step = span / 4;
+  const span = loss?.role === 'leader' ? 60 : 20;
+  const origin = loss?.at ?? loss?.suspectedAt;
+  const secondsTo = (at: number) => Math.max(0, at - (origin ?? at)) / SECOND_US;
+  const percent = (seconds: number) => `${Math.min(100, (100 * seconds) / span)}%`;
+  const hasTypical = !loss || loss.at !== undefined;
   return (
-    <section className="detectors" aria-label="Three detectors">
-      <h2>
-        Three detectors, three delays{' '}
-        <small>{loss ? wordsOf(loss, passed!) : 'none of them asks the others'}</small>
-      </h2>
+    <section className="gossip-detectors" aria-label="Failure detectors">
+      <p>
+        <strong>{loss ? describeLoss(loss, now) : 'Three independent failure detectors'}</strong>
+      </p>
       <ol>
-        {lanes.map(({ kind, title, usual, marks, told }) => (
-          <li key={kind} data-kind={kind}>
-            <strong>{title}</strong>
-            <div className="lane-track" aria-hidden>
-              {usual && (
-                <span
-                  className="lane-usual"
-                  style={{
-                    left: `${(100 * usual[0]) / span}%`,
-                    width: `${(100 * (usual[1] - usual[0])) / span}%`,
-                  }}
-                />
-              )}
-              {passed !== undefined && (
-                <span className="lane-passed" style={{ width: `${percent(passed, span)}%` }} />
-              )}
-              {marks.map(({ at, text }, i) => (
-                <span
-                  key={text}
-                  className="lane-mark"
-                  data-late={at > span * 0.8}
-                  style={{ left: `${percent(at, span)}%` }}
-                >
-                  <em data-row={i}>
-                    {text} {at.toFixed(1)} s
-                  </em>
-                </span>
-              ))}
-            </div>
-            <p className="lane-told">
-              {marks.length > 0 && (
-                <span className="visually-hidden">
-                  {marks.map(({ at, text }) => `${text} after ${at.toFixed(1)} s`).join(', ')}:{' '}
-                </span>
-              )}
-              {told}
-            </p>
-          </li>
-        ))}
+        {[gossipLane(loss), dispatcherLane(loss), raftLane(loss)].map(
+          ({ title, typical, events, note }) => {
+            const past = events.flatMap(([text, at]) =>
+              at === undefined || origin === undefined ? [] : [[text, secondsTo(at)] as const],
+            );
+            return (
+              <li key={title}>
+                <strong>{title}</strong>{' '}
+                {past.map(([text, seconds]) => `${text} after ${seconds.toFixed(1)} s`).join(', ')}
+                <div className="gossip-track" aria-hidden>
+                  {typical && hasTypical && (
+                    <span
+                      style={{ left: percent(typical[0]), width: percent(typical[1] - typical[0]) }}
+                    />
+                  )}
+                  <b style={{ width: percent(secondsTo(loss?.backAt ?? now)) }} />
+                  {past.map(([text, seconds]) => (
+                    <i key={text} data-event={text} style={{ left: percent(seconds) }} />
+                  ))}
+                </div>
+                <p>{note}</p>
+              </li>
+            );
+          },
+        )}
       </ol>
-      <p className="lane-axis" aria-hidden>
-        {[0, 1, 2, 3, 4].map((i) => (
-          <span key={i} style={{ left: `${25 * i}%` }}>
-            {i * step} s
-          </span>
-        ))}
+      <p>
+        Each bar spans {span} s.{hasTypical && ' Shading marks the typical detection time.'}
       </p>
     </section>
   );
 }
 
-function wordsOf({ node, backAt }: Loss, seconds: number): string {
-  const time = `${seconds.toFixed(1)} s`;
-  return backAt === undefined ? `${node} was lost ${time} ago` : `${node} was away for ${time}`;
-}
-
-function percent(seconds: number, span: number): number {
-  return Math.min(100, Math.max(0, (100 * seconds) / span));
-}
-
-function lanesOf(loss: Loss | undefined): readonly Lane[] {
-  const marks = (...found: readonly (readonly [number | undefined, string])[]): Mark[] =>
-    found.flatMap(([at, text]) =>
-      at === undefined || !loss ? [] : [{ at: (at - loss.at) / SECOND_US, text }],
-    );
-  return [
-    gossipLane(loss, marks([loss?.suspectedAt, 'suspected'], [loss?.deadAt, 'dead'])),
-    dispatcherLane(loss, marks([loss?.downAt, 'Down'])),
-    raftLane(loss, marks([loss?.electedAt, 'new leader'])),
-  ];
-}
-
-/** A probe a second, half a second to two until it has failed, and the wait for a denial. */
-function gossipLane(loss: Loss | undefined, marks: readonly Mark[]): Lane {
-  const wait = 4 * Math.max(1, Math.log10(loss?.members ?? 1));
+function gossipLane(loss: Loss | undefined): Lane {
+  const suspicionTimeout = 4 * Math.max(1, Math.log10(loss?.members ?? 1));
   return {
-    kind: 'gossip',
     title: 'Gossip',
-    usual: [wait + 1, wait + 4],
-    marks,
-    told:
-      loss?.deadAt === undefined
-        ? 'every engine pings another each second; decides where requests may go'
-        : 'its containers get no more requests: names and the mesh skip them',
+    // It takes one to four seconds until a probe of the lost node has failed.
+    typical: [suspicionTimeout + 1, suspicionTimeout + 4],
+    events: [
+      ['suspect', loss?.suspectedAt],
+      ['dead', loss?.deadAt],
+    ],
+    note: 'Probes every second. DNS and the routing mesh skip the tasks of a dead node.',
   };
 }
 
-function dispatcherLane(loss: Loss | undefined, marks: readonly Mark[]): Lane {
-  const led = loss?.rank === 'leader';
-  const waiting = led
-    ? 'a new leader gives everybody twice the time'
-    : 'nodes report to the leader every 5 s; decides where tasks run';
+function dispatcherLane(loss: Loss | undefined): Lane {
+  const wasLeader = loss?.role === 'leader';
   return {
-    kind: 'dispatcher',
     title: 'Dispatcher',
-    usual: led ? [36, 54] : [10, 16.5],
-    marks,
-    told:
-      loss?.downAt === undefined ? waiting : 'docker node ls says Down; its tasks start elsewhere',
+    typical: wasLeader ? [36, 54] : [10, 16.5],
+    events: [['Down', loss?.downAt]],
+    note: wasLeader
+      ? 'A new leader waits twice as long for heartbeats. Tasks on a Down node are rescheduled.'
+      : 'Expects a heartbeat every 5 s. Tasks on a Down node are rescheduled.',
   };
 }
 
-function raftLane(loss: Loss | undefined, marks: readonly Mark[]): Lane {
-  const lane = { kind: 'raft', title: 'Raft' } as const;
-  const idle = 'managers hear their leader each second; decides who leads';
-  if (!loss) return { ...lane, usual: [10, 20], marks, told: idle };
-  const [there, all] = loss.managers;
-  if (loss.rank === 'worker')
-    return { ...lane, usual: undefined, marks, told: 'does not notice: a worker has no vote' };
-  if (loss.rank === 'manager') {
-    const told = `no election: the leader is there, with ${there} of ${all} votes`;
-    return { ...lane, usual: undefined, marks, told };
-  }
-  const told =
-    there * 2 <= all
-      ? `no majority: ${there} of ${all} cannot elect a leader`
-      : loss.newLeader === undefined
-        ? 'waits 10 to 19 s in silence, then elects'
-        : `${loss.newLeader} leads; in between nothing could be changed`;
-  return { ...lane, usual: [10, 20], marks, told };
+function raftLane(loss: Loss | undefined): Lane {
+  const isElecting = !loss || loss.role === 'leader';
+  return {
+    title: 'Raft',
+    typical: isElecting ? [10, 20] : undefined,
+    events: [['new leader', loss?.electedAt]],
+    note: raftNote(loss),
+  };
+}
+
+function raftNote(loss: Loss | undefined): string {
+  const timeout = 'Managers start an election after 10 to 19 s without a leader.';
+  if (!loss) return timeout;
+  const [remaining, all] = loss.managers;
+  if (loss.role === 'worker') return 'Not affected: a worker has no vote.';
+  if (loss.newLeader !== undefined) return `${loss.newLeader} was elected leader.`;
+  if (remaining * 2 <= all) return `No quorum: ${remaining} of ${all} managers remain.`;
+  return loss.role === 'leader'
+    ? timeout
+    : `No election: ${remaining} of ${all} managers remain, including the leader.`;
 }

@@ -1,38 +1,31 @@
-/** A standing as a sign: disc, ring that runs out, cross, hollow ring, dash. */
-import type { Opinion } from './belief';
+/** The symbol for a member's state: a dot, a ring that runs out, a cross, a hollow dot or a dash. */
+import type { MemberState } from './members';
 
-const RADIUS = 6;
-const ROUND = 2 * Math.PI * RADIUS;
+interface Props {
+  readonly state: MemberState;
+  /** The fraction of the suspicion timeout that is left. */
+  readonly left?: number | undefined;
+}
 
-export function Glyph({ opinion, now }: { readonly opinion: Opinion; readonly now: number }) {
-  const { standing, belief } = opinion;
+export function Glyph({ state, left }: Props) {
   return (
-    <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden className="belief-glyph">
-      {standing === 'alive' && <circle r="5" className="glyph-fill" />}
-      {standing === 'self' && <circle r="2" className="glyph-fill" />}
-      {standing === 'left' && <circle r="4.5" className="glyph-line" />}
-      {standing === 'unknown' && <path d="M-4 0H4" className="glyph-line" />}
-      {standing === 'dead' && <path d="M-4-4L4 4M4-4L-4 4" className="glyph-line" />}
-      {standing === 'suspect' && (
+    <svg viewBox="-8 -8 16 16" aria-hidden className="gossip-glyph" data-state={state}>
+      {state === 'alive' && <circle r="4.5" data-filled />}
+      {state === 'left' && <circle r="4.5" />}
+      {state === 'unknown' && <path d="M-4 0H4" />}
+      {state === 'dead' && <path d="M-4-4L4 4M4-4L-4 4" />}
+      {state === 'suspect' && (
         <>
-          <circle r={RADIUS} className="glyph-ground" />
+          <circle r="6" opacity="0.3" />
           <circle
-            r={RADIUS}
-            className="glyph-line"
-            strokeDasharray={`${ROUND * leftOf(belief, now)} ${ROUND}`}
+            r="6"
+            pathLength={1}
+            strokeDasharray={left === undefined ? '0.15 0.1' : `${left} 1`}
             transform="rotate(-90)"
           />
-          <circle r="1.6" className="glyph-fill" />
+          <circle r="1.6" data-filled />
         </>
       )}
     </svg>
   );
-}
-
-/** Share of the wait that is still to come. */
-function leftOf(belief: Opinion['belief'], now: number): number {
-  if (!belief?.suspicion) return 0;
-  const { endsAt } = belief.suspicion;
-  const whole = Math.max(1, endsAt - belief.changedAt);
-  return Math.min(1, Math.max(0, (endsAt - now) / whole));
 }

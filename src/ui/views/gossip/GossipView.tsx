@@ -1,104 +1,108 @@
-/** The Gossip view: who believes what about whom, how a loss is noticed, how news gets round. */
-import { useEffect } from 'react';
-import { create } from 'zustand';
-import type { NodeState } from '../../../host';
-import { currentMode } from '../../state/cluster';
+/** The Gossip view: probes, suspicion and the latest rumor, with details beside the picture. */
+import { useEffect, useMemo, useReducer, useState } from 'react';
 import { useCluster } from '../../state/cluster-store';
-import { useCommands } from '../../state/command-store';
 import { virtualNow } from '../../state/virtual-time';
+import { useIsStill } from '../../theme/use-is-still';
 import { CutOff } from './CutOff';
-import { Detectors } from './Detectors';
-import { Grid, LETTERS_MAX } from './Grid';
-import { LatestNews } from './LatestNews';
-import { Lifeguard } from './Lifeguard';
-import { Messages } from './Messages';
-import { RealGossip } from './RealGossip';
-import { Rumor } from './Rumor';
-import { followLoss, lostNodes, type Loss } from './loss';
-import { useBeliefs } from './use-beliefs';
+import { Details } from './Details';
+import { countdownOf } from './members';
+import { modelOf, type Model } from './model';
+import { hearersShown, isFresh, rumorText, type Hearer } from './rumor';
+import { Scene } from './Scene';
+import { useViewers } from './use-viewers';
 import './gossip.css';
 
-/** More than this are a sample, and the view says so. */
-const SHOWN_MAX = 24;
-
-/** Outlives the view, so that one can look elsewhere meanwhile. */
-const useLoss = create<{ readonly loss: Loss | undefined }>(() => ({ loss: undefined }));
-
 export function GossipView() {
-  return currentMode() === 'real' ? <RealGossip /> : <SimulatedGossip />;
-}
-
-function SimulatedGossip() {
   const nodes = useCluster((s) => s.nodes);
   const links = useCluster((s) => s.links);
-  const { loss } = useLoss();
-  const lost = lostNodes({ nodes, links });
-  const shown = sampleOf(nodes, lost);
-  const beliefs = useBeliefs(shown.map(({ name }) => name));
-  useEffect(() => {
-    if (!beliefs) return;
-    const state = useCluster.getState();
-    const { commands } = useCommands.getState();
-    const room = { ...state, now: state.clock.now, beliefs, commands };
-    useLoss.setState((before) => ({ loss: followLoss(before.loss, room) }));
-  }, [beliefs]);
-  const now = virtualNow(useCluster.getState());
-  const nameAt = (address: string) => nodes.find((n) => n.address === address)?.name ?? address;
-  const views = Object.values(beliefs ?? {});
-  // Below a long grid nobody would see them.
-  const many = shown.length > LETTERS_MAX;
-  const detectors = <Detectors loss={loss} now={now} />;
+  const viewers = useViewers();
+  const [selected, select] = useState<string>();
+  const seenBy = viewers?.find(({ name }) => name === selected)?.name;
+  const model = useMemo(
+    () => modelOf(nodes, links, viewers ?? [], seenBy),
+    [nodes, links, viewers, seenBy],
+  );
+  const now = useNow(model);
+  const isStill = useIsStill();
+  const { rumor } = model;
+  // Good news fades, so that a healthy cluster looks quiet.
+  const isShown = rumor && (isFresh(rumor, now) || ['suspect', 'dead'].includes(rumor.about.state));
+  const hearers = !isShown ? [] : isStill ? rumor.hearers : hearersShown(rumor, now);
   return (
-    <div className="gossip" tabIndex={0} role="region" aria-label="Gossip">
-      {beliefs && views.length === 0 && <NoGossip />}
-      {beliefs && views.length > 0 && (
-        <>
-          <div className="gossip-main">
-            {many && detectors}
-            <h2>
-              Who believes what{' '}
-              <small>
-                a row is one engine&apos;s own view
-                {shown.length < nodes.length &&
-                  `; ${shown.length} of ${nodes.length} machines shown`}
-              </small>
-            </h2>
-            <Grid nodes={shown} beliefs={beliefs} now={now} nameAt={nameAt} />
-            {!many && detectors}
-          </div>
-          <aside className="gossip-side" aria-label="What gossip says">
-            <CutOff there={shown.filter(({ name }) => name in beliefs)} lost={lost} />
-            <LatestNews
-              views={views.filter(({ address }) => lost.every((node) => node.address !== address))}
-              nameAt={nameAt}
-            />
-            <Messages />
-          </aside>
-        </>
-      )}
-      <div className="gossip-crowd">
-        <Rumor />
-        <Lifeguard />
+    <div className="gossip" role="region" aria-label="Gossip">
+      <div className="gossip-main">
+        {model.nodes.length > 0 && (
+          <>
+            <header>
+              <Caption {...{ model, now, hearers, seenBy }} />
+              <CutOff model={model} />
+            </header>
+            <Scene {...{ model, now, hearers, seenBy }} setSeenBy={select} />
+          </>
+        )}
+        {viewers && model.nodes.length === 0 && (
+          <p className="gossip-empty">
+            Nodes gossip once they are in a swarm. Run{' '}
+            <code>docker swarm init --advertise-addr eth0</code> on node1, then join the other
+            nodes.
+          </p>
+        )}
       </div>
+      <Details model={model} now={now} />
     </div>
   );
 }
 
-/** The first machines, and any that is lost. */
-function sampleOf(nodes: readonly NodeState[], lost: readonly NodeState[]): readonly NodeState[] {
-  if (nodes.length <= SHOWN_MAX) return nodes;
-  const missing = lost.filter((node) => nodes.indexOf(node) >= SHOWN_MAX).slice(0, 4);
-  return [...nodes.slice(0, SHOWN_MAX - missing.length), ...missing];
+const TICK_MS = 80;
+
+/** The virtual time. It ticks between updates only while a timeout runs down or a rumor spreads. */
+function useNow({ nodes, rumor }: Model): number {
+  const [, tick] = useReducer((count: number) => count + 1, 0);
+  const { paused } = useCluster((s) => s.clock);
+  const now = virtualNow(useCluster.getState());
+  const isSpreading = rumor !== undefined && hearersShown(rumor, now).length < rumor.hearers.length;
+  const isTicking = !paused && (isSpreading || nodes.some(({ entry }) => entry?.suspicion));
+  useEffect(() => {
+    if (!isTicking) return undefined;
+    const timer = setInterval(tick, TICK_MS);
+    return () => clearInterval(timer);
+  }, [isTicking]);
+  return now;
 }
 
-function NoGossip() {
+interface CaptionProps {
+  readonly model: Model;
+  readonly now: number;
+  readonly hearers: readonly Hearer[];
+  readonly seenBy: string | undefined;
+}
+
+function Caption({ model, now, hearers, seenBy }: CaptionProps) {
+  const { nodes, rumor, partitions, nameAt } = model;
+  const isSlowed = rumor && hearers.length > 0 && hearers.length < rumor.hearers.length;
+  const suspect = nodes.find(({ entry }) => entry?.suspicion);
+  const notes = [
+    seenBy && `States as ${seenBy} lists them.`,
+    isSlowed && 'The rumor is shown in slow motion.',
+    suspect && `${suspect.name} has ${countdownOf(suspect.entry, now)} to refute the suspicion.`,
+    partitions.length > 1 && 'States as the largest partition lists them.',
+    nodes.length > 1
+      ? 'Select a node to see the states that it lists.'
+      : 'Join another node to the swarm.',
+  ];
   return (
-    <div className="gossip-none">
-      <p>
-        Engines gossip once they are in a swarm. Type{' '}
-        <code>docker swarm init --advertise-addr eth0</code> on node1 and let the others join: this
-        view then shows what each believes of the others. Below is the same gossip in a crowd.
-      </p>
+    <div className="gossip-caption">
+      {rumor && hearers.length > 0 ? (
+        <h2>
+          “{rumorText(rumor, nameAt(rumor.about.address))}”{' '}
+          <b>
+            {hearers.length} of {rumor.audience} know
+          </b>
+        </h2>
+      ) : (
+        <h2>{nodes.length > 1 ? 'Each node probes one peer a second' : 'No peers to probe'}</h2>
+      )}
+      <p>{notes.find(Boolean)}</p>
     </div>
   );
 }

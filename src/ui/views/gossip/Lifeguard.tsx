@@ -1,34 +1,32 @@
-/** What busy members do to the others, without Lifeguard and with it: the same run, both ways. */
+/** An experiment that counts the false positives caused by overloaded members, with and without Lifeguard. */
 import { useState } from 'react';
 import type { BusyRun } from '../../../sim/experiments';
 import { useExperiment } from '../../experiments/use-experiment';
 
 export function Lifeguard() {
   const [seed, setSeed] = useState(1);
-  const without = useExperiment('watchBusyMembers', false, seed);
-  const with_ = useExperiment('watchBusyMembers', true, seed);
+  const off = useExperiment('watchBusyMembers', false, seed);
+  const on = useExperiment('watchBusyMembers', true, seed);
   return (
-    <section className="lifeguard">
-      <h2>
-        Lifeguard, off and on <small>who may be slow itself accuses others less quickly</small>
-      </h2>
-      <p className="experiment-tools">
+    <section>
+      <h3>Lifeguard</h3>
+      <p>With Lifeguard, a node that may be slow itself waits longer before it suspects others.</p>
+      <p className="gossip-controls">
         <button type="button" onClick={() => setSeed(seed + 1)}>
           Run again
         </button>
       </p>
-      {without && with_ ? (
+      {off && on ? (
         <>
-          <Strip name="Off" run={without} />
-          <Strip name="On" run={with_} />
-          <p className="experiment-told">
-            {without.members} members for {without.seconds / 60} minutes, {without.busy} of them too
-            busy to read their messages for 8 s at a time. Each mark: somebody healthy was called
-            dead.
+          <Strip name="Off" run={off} />
+          <Strip name="On" run={on} />
+          <p>
+            {off.members} members for {off.seconds / 60} minutes, {off.busy} of which stop reading
+            messages for 8 s at a time. Each mark is a healthy member that was declared dead.
           </p>
         </>
       ) : (
-        <p className="experiment-told">Running</p>
+        <p>Running…</p>
       )}
     </section>
   );
@@ -37,15 +35,15 @@ export function Lifeguard() {
 function Strip({ name, run }: { readonly name: string; readonly run: BusyRun }) {
   const { falseDeaths, seconds } = run;
   return (
-    <div className="strip">
+    <div className="gossip-strip">
       <strong>{name}</strong>
-      <span className="strip-track" aria-hidden>
+      <span aria-hidden>
         {falseDeaths.map(({ at, member }) => (
           <i key={`${at} ${member}`} style={{ left: `${(100 * at) / seconds}%` }} />
         ))}
       </span>
-      <span className="strip-count">
-        {falseDeaths.length} false {falseDeaths.length === 1 ? 'death' : 'deaths'}
+      <span className="gossip-count">
+        {falseDeaths.length} false {falseDeaths.length === 1 ? 'positive' : 'positives'}
       </span>
     </div>
   );

@@ -1,49 +1,29 @@
-/**
- * The last gossip messages on the LAN: pings, acks, and pings that others make on request. Of real engines
- * only packets are seen, a second's worth at a time.
- */
-import type { Flight } from '../../../host';
+/** The latest gossip messages. For real engines, only the number of packets per second is known. */
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { formatClock } from '../../state/virtual-time';
+import { labelOf } from './trips';
 
-const SHOWN = 8;
-const WORDS: Readonly<Record<string, string>> = {
-  'ping for': 'asks for a ping',
-  'ack for': 'passes the ack on',
-  nack: 'got no ack either',
-  'push/pull': 'swaps whole lists',
-  suspect: 'tells of a suspicion',
-  dead: 'tells of a death',
-  alive: 'tells who is alive',
-};
+const SHOWN = 12;
 
 export function Messages() {
   const flights = useCluster((s) => s.flights);
-  const gossip = flights.filter(({ channel }) => channel === 'gossip').slice(-SHOWN);
+  const latest = flights.filter(({ channel }) => channel === 'gossip').slice(-SHOWN);
   return (
-    <section>
-      <h2>
-        Messages{' '}
-        <small>
-          {currentMode() === 'real'
-            ? 'packets on the LAN, encrypted'
-            : 'one ping a second from each'}
-        </small>
-      </h2>
+    <>
+      <p>
+        {currentMode() === 'real'
+          ? 'Real gossip is encrypted, so only packets are counted.'
+          : 'The latest gossip messages, newest first.'}
+      </p>
       <ol className="gossip-messages">
-        {gossip.toReversed().map((flight) => (
-          <li key={flight.id} data-lost={flight.arrivesAt === undefined}>
+        {latest.toReversed().map((flight) => (
+          <li key={flight.id}>
             <time>{formatClock(flight.sentAt).slice(6)}</time> {flight.from} → {flight.to}{' '}
-            <em>{wordsOf(flight)}</em>
+            <strong>{labelOf(flight)}</strong> {flight.arrivesAt === undefined && <b>lost</b>}
           </li>
         ))}
       </ol>
-    </section>
+    </>
   );
-}
-
-function wordsOf({ label, arrivesAt }: Flight): string {
-  const words = WORDS[label] ?? label;
-  return arrivesAt === undefined ? `${words}, lost` : words;
 }

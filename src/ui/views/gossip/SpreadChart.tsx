@@ -1,51 +1,49 @@
-/** How many know after each beat of gossip, beside what theory expects. */
+/** A chart of the nodes that know a rumor after each gossip round, compared with theory. */
 interface Props {
-  /** Share of the members after each beat, the start first. */
+  /** The fraction of nodes that know, starting with round 0. */
   readonly shares: readonly number[];
   readonly predicted: readonly number[];
 }
 
-const [WIDTH, HEIGHT, LEFT, TOP, BOTTOM] = [248, 132, 48, 8, 22];
+const [WIDTH, HEIGHT, LEFT, TOP, BOTTOM] = [260, 132, 42, 10, 24];
 
 export function SpreadChart({ shares, predicted }: Props) {
-  const beats = Math.max(1, predicted.length - 1);
-  const x = (beat: number) => LEFT + ((WIDTH - LEFT - 8) * beat) / beats;
+  const rounds = Math.max(1, predicted.length - 1);
+  const x = (round: number) => LEFT + ((WIDTH - LEFT - 8) * round) / rounds;
   const y = (share: number) => TOP + (HEIGHT - TOP - BOTTOM) * (1 - share);
   const path = (values: readonly number[]) =>
-    values.map((share, beat) => `${beat === 0 ? 'M' : 'L'}${x(beat)} ${y(share)}`).join('');
-  const known = shares.map((share) => `${Math.round(100 * share)} %`).join(', ');
-  const step = Math.ceil(beats / 6);
+    `M${values.map((share, round) => `${x(round)} ${y(share)}`).join('L')}`;
+  const known = shares.map((share) => `${Math.round(100 * share)}%`).join(', ');
+  const step = Math.ceil(rounds / 6);
   return (
-    <figure className="spread">
+    <figure className="gossip-chart">
       <svg
         width={WIDTH}
         height={HEIGHT}
-        viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
         role="img"
-        aria-label={`Who knows, beat by beat: ${known}`}
+        aria-label={`Nodes that know after each round: ${known}`}
       >
         {[0, 0.5, 1].map((share) => (
           <g key={share}>
-            <path d={`M${LEFT} ${y(share)}H${WIDTH - 8}`} className="spread-line" />
-            <text x={LEFT - 6} y={y(share) + 4} textAnchor="end">
-              {100 * share} %
-            </text>
+            <path d={`M${LEFT} ${y(share)}H${WIDTH - 8}`} />
+            <text x={LEFT - 6} y={y(share) + 4} textAnchor="end">{`${100 * share}%`}</text>
           </g>
         ))}
-        {Array.from({ length: beats + 1 }, (_, beat) => beat)
-          .filter((beat) => beat % step === 0)
-          .map((beat) => (
-            <text key={beat} x={x(beat)} y={HEIGHT - 6} textAnchor="middle">
-              {beat}
-            </text>
-          ))}
-        <path d={path(predicted)} className="spread-predicted" />
-        <path d={path(shares)} className="spread-real" />
-        {shares.map((share, beat) => (
-          <circle key={beat} cx={x(beat)} cy={y(share)} r="3" className="spread-dot" />
+        {predicted.map(
+          (_, round) =>
+            round % step === 0 && (
+              <text key={round} x={x(round)} y={HEIGHT - 4} textAnchor="middle">
+                {round}
+              </text>
+            ),
+        )}
+        <path d={path(predicted)} data-curve="theory" />
+        <path d={path(shares)} data-curve="measured" />
+        {shares.map((share, round) => (
+          <circle key={round} cx={x(round)} cy={y(share)} r="3" />
         ))}
       </svg>
-      <figcaption>Share that knows, by beats of 0.2 s; dashed: as predicted</figcaption>
+      <figcaption>Nodes that know after each 0.2 s round. Dashed: theory.</figcaption>
     </figure>
   );
 }

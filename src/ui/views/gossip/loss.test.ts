@@ -1,43 +1,17 @@
-/** A machine is lost, and each detector notices by itself. */
+/** Unit tests for the timing of a node's loss and of its detection. */
 import { expect, test } from 'vitest';
-import type { GossipXray, NodeScreen, XrayBelief } from '../../../api';
-import type { LinkState } from '../../../host';
-import { opinionOf, shortWords } from './belief';
-import { latestNews } from './latest-news';
-import { followLoss, lostNodes, type ClusterView } from './loss';
+import type { NodeScreen, XrayBelief } from '../../../api';
+import type { CommandRecord } from '../../state/command-store';
+import { describeLoss, followLoss, type ClusterView } from './loss';
+import { logOutages, lostNodes } from './outages';
+import { EPOCH_US, SECOND, addressOf, cutOff, nodesOf, viewer } from './testdata/cluster';
 
-const SECOND = 1_000_000;
-const EPOCH_US = Date.parse('2026-01-15T09:00:00Z') * 1000;
-const NAMES = ['node1', 'node2', 'node3'];
-const addressOf = (name: string) => `192.168.0.1${name.slice(4)}`;
+const NODES = nodesOf(3);
+const command = (did: CommandRecord['did'], text: string, at: number): CommandRecord => {
+  return { id: 1, at, wallAt: 0, node: '', by: undefined, did, text, changes: true };
+};
 
-function belief(name: string, change: Partial<XrayBelief> = {}): XrayBelief {
-  const times = { changedAt: SECOND, heardAt: SECOND, heardFrom: '', suspectedAt: undefined };
-  const known = {
-    name: `${name}-id`,
-    address: addressOf(name),
-    incarnation: 1,
-    suspicion: undefined,
-  };
-  return { ...known, ...times, state: 'alive', ...change };
-}
-
-function view(name: string, of3: Partial<XrayBelief>): GossipXray {
-  const beliefs = [belief('node1'), belief('node2'), belief('node3', of3)];
-  const rest = { awareness: 0, probe: undefined, networks: [], at: 0, epochUs: EPOCH_US };
-  return { name: `${name}-id`, address: addressOf(name), beliefs, ...rest };
-}
-
-function room(now: number, cut: boolean, of3: Partial<XrayBelief>, down = false): ClusterView {
-  const pairs = [
-    ['node1', 'node3'],
-    ['node3', 'node1'],
-    ['node2', 'node3'],
-    ['node3', 'node2'],
-  ];
-  const links: LinkState[] = pairs.map(([from, to]) => {
-    return { from: from!, to: to!, cut, delayUs: 200, lossPermille: 0 };
-  });
+function cluster(now: number, cut: boolean, of3: Partial<XrayBelief>, down = false): ClusterView {
   const UpdatedAt = new Date(EPOCH_US / 1000 + 14_000).toISOString();
   const record = {
     Status: { State: down ? 'down' : 'ready', Addr: addressOf('node3') },
@@ -48,51 +22,51 @@ function room(now: number, cut: boolean, of3: Partial<XrayBelief>, down = false)
   const leader = { name: 'node1', raft, cluster: { nodes: [record] } } as unknown as NodeScreen;
   return {
     now,
-    nodes: NAMES.map((name) => {
-      return { name, address: addressOf(name), power: 'on', frozen: false, faults: [] };
-    }),
-    links,
+    nodes: NODES,
+    links: cut ? cutOff('node3', NODES) : [],
     screens: { node1: leader },
-    beliefs: { node1: view('node1', of3), node2: view('node2', of3) },
-    commands: [
-      {
-        id: 1,
-        at: 2 * SECOND,
-        wallAt: 0,
-        node: '',
-        by: undefined,
-        did: 'chaos',
-        text: 'chaos partition node3',
-        changes: true,
-      },
-    ],
+    viewers: [viewer('node1', of3), viewer('node2', of3)],
+    commands: [command('chaos', 'chaos partition node3', 2 * SECOND)],
+    outages: now < 2 * SECOND ? [] : [{ node: 'node3', after: 1.9 * SECOND, by: 2.4 * SECOND }],
   };
 }
 
-test('a loss is timed from the command that did it to what each detector says', () => {
-  expect(lostNodes(room(SECOND, false, {}))).toEqual([]);
-  expect(followLoss(undefined, room(SECOND, false, {}))).toBeUndefined();
-  let loss = followLoss(undefined, room(2.4 * SECOND, true, {}));
-  expect(loss).toMatchObject({ node: 'node3', at: 2 * SECOND, rank: 'worker', managers: [1, 1] });
-  const suspicion = { endsAt: 7.5 * SECOND, accusers: ['node1-id'], needed: 1 };
-  const suspect = { state: 'suspect', suspectedAt: 3.5 * SECOND, suspicion } as const;
-  const doubted = room(4 * SECOND, true, suspect);
-  loss = followLoss(loss, doubted);
+test('a loss is timed from the chaos input to each detection', () => {
+  expect(lostNodes(cluster(SECOND, false, {}))).toEqual([]);
+  expect(followLoss(undefined, cluster(SECOND, false, {}))).toBeUndefined();
+  let loss = followLoss(undefined, cluster(2.4 * SECOND, true, {}));
+  expect(loss).toMatchObject({ node: 'node3', at: 2 * SECOND, role: 'worker', managers: [1, 1] });
+  const suspected = cluster(4 * SECOND, true, { state: 'suspect', suspectedAt: 3.5 * SECOND });
+  loss = followLoss(loss, suspected);
   expect(loss?.suspectedAt).toBe(3.5 * SECOND);
-  const opinion = opinionOf(doubted.beliefs['node1']!, addressOf('node3'));
-  expect(shortWords(opinion, 4 * SECOND)).toBe('dead in 3.5 s');
+  expect(describeLoss(loss!, 4 * SECOND)).toBe('node3 was lost 2.0 s ago.');
   const dead = { state: 'dead', suspectedAt: 3.5 * SECOND, changedAt: 7.5 * SECOND } as const;
-  loss = followLoss(loss, room(15 * SECOND, true, dead, true));
+  loss = followLoss(loss, cluster(15 * SECOND, true, dead, true));
   expect(loss).toMatchObject({ deadAt: 7.5 * SECOND, downAt: 14 * SECOND });
   expect(loss?.electedAt).toBeUndefined();
-  loss = followLoss(loss, room(20 * SECOND, false, dead, true));
+  loss = followLoss(loss, cluster(20 * SECOND, false, dead, true));
   expect(loss?.backAt).toBe(20 * SECOND);
+  // A rewind forgets the detections that have not happened yet.
+  expect(followLoss(loss, suspected)).toMatchObject({ at: 2 * SECOND, deadAt: undefined });
 });
 
-test('the latest news is what several have heard last', () => {
-  const told = { state: 'dead', heardAt: 9 * SECOND, heardFrom: addressOf('node2') } as const;
-  const found = { state: 'dead', heardAt: 8 * SECOND } as const;
-  const news = latestNews([view('node1', told), view('node2', found)]);
-  expect(news).toMatchObject({ about: addressOf('node3'), state: 'dead' });
-  expect(news?.heard.map(({ by }) => by)).toEqual([addressOf('node2'), addressOf('node1')]);
+/** Describes a crash at the end of a line typed at 1 s, given the updates before and after the crash. */
+function describeCrash(after: number, by: number): string {
+  const nodes = NODES.with(2, { ...NODES[2]!, power: 'off' });
+  const outages = logOutages(
+    [],
+    { nodes: NODES, links: [], clock: { now: after } },
+    { nodes, links: [], clock: { now: by } },
+  );
+  const commands = [command('type', 'sleep 15; chaos crash node3; sleep 4', SECOND)];
+  const view = { ...cluster(20.1 * SECOND, false, {}), nodes, outages, commands };
+  return describeLoss(followLoss(undefined, view)!, view.now);
+}
+
+test('a crash in a long command line is timed from the crash, not from the line', () => {
+  expect(describeCrash(16 * SECOND, 16.1 * SECOND)).toBe('node3 was lost about 4 s ago.');
+});
+
+test('a crash that the page skipped has no age', () => {
+  expect(describeCrash(0, 20 * SECOND)).toMatch(/^node3 is unreachable/);
 });

@@ -1,152 +1,142 @@
 /**
- * The last machine that was lost, and when each of the three detectors noticed: gossip among engines, the
- * dispatcher's heartbeats, and Raft among managers. They know nothing of each other.
+ * The last node that was lost, and when each of the three independent failure detectors noticed: gossip, the
+ * dispatcher's heartbeats, and Raft.
  */
-import type { GossipXray, NodeScreen } from '../../../api';
-import type { LinkState, NodeState } from '../../../host';
+import type { NodeState } from '../../../host';
+import type { ClusterState } from '../../state/cluster-store';
 import type { CommandRecord } from '../../state/command-store';
+import type { Viewer } from './members';
+import { lostNodes, type Outage } from './outages';
 
+/** All times are in virtual microseconds. */
 export interface Loss {
   readonly node: string;
   readonly address: string;
-  /** Virtual microseconds, as all times here. */
-  readonly at: number;
-  readonly rank: 'leader' | 'manager' | 'worker';
-  /** Managers that are still there, and how many there are in all. */
+  /** The last time at which the node is known to have been reachable. */
+  readonly after: number;
+  /** When the node was lost; undefined if the page skipped that moment. */
+  readonly at: number | undefined;
+  /** False if `at` is only as precise as the page's updates. */
+  readonly isExact: boolean;
+  readonly role: 'leader' | 'manager' | 'worker';
+  /** The number of remaining managers, and of all managers. */
   readonly managers: readonly [number, number];
-  /** Machines that gossip, the lost one included. */
+  /** The number of gossip members, including the lost one. */
   readonly members: number;
-  readonly suspectedAt?: number;
-  readonly deadAt?: number;
-  readonly downAt?: number;
-  readonly electedAt?: number;
-  readonly newLeader?: string;
+  readonly suspectedAt?: number | undefined;
+  readonly deadAt?: number | undefined;
+  readonly downAt?: number | undefined;
+  readonly electedAt?: number | undefined;
+  readonly newLeader?: string | undefined;
+  /** When the view first saw the node reachable again. */
   readonly backAt?: number;
 }
 
-export interface ClusterView {
+export interface ClusterView extends Pick<ClusterState, 'nodes' | 'links' | 'screens'> {
   readonly now: number;
-  readonly nodes: readonly NodeState[];
-  readonly links: readonly LinkState[];
-  readonly screens: Readonly<Record<string, NodeScreen>>;
-  readonly beliefs: Readonly<Record<string, GossipXray>>;
+  readonly viewers: readonly Viewer[];
   readonly commands: readonly CommandRecord[];
+  readonly outages: readonly Outage[];
 }
 
-/** Machines that nobody can reach; none while there is only one. */
-export function lostNodes({
-  nodes,
-  links,
-}: Pick<ClusterView, 'nodes' | 'links'>): readonly NodeState[] {
-  const runs = (node: NodeState) => node.power === 'on' && !node.frozen;
-  const cut = new Set(links.flatMap((link) => (link.cut ? [`${link.from} ${link.to}`] : [])));
-  const hears = (a: string, b: string) => !cut.has(`${a} ${b}`) && !cut.has(`${b} ${a}`);
-  const up = nodes.filter(runs);
-  const alone = ({ name }: NodeState) =>
-    up.length > 2 && up.every((other) => other.name === name || !hears(name, other.name));
-  const lost = nodes.filter((node) => !runs(node) || alone(node));
-  return lost.length < nodes.length ? lost : [];
+/** Updates further apart than this don't show when a node was lost. */
+const MAX_UPDATE_GAP_US = 1_500_000;
+
+/** Updates what is known about the last loss. */
+export function followLoss(known: Loss | undefined, view: ClusterView): Loss | undefined {
+  const lost = lostNodes(view);
+  const outage = view.outages.findLast(({ node }) =>
+    lost.some(({ name, address }) => name === node && isMember(address, view)),
+  );
+  const before = known && !isRewound(known, view.now) ? known : undefined;
+  if (outage && outage.after > (before?.after ?? -1))
+    return withDetections(startLoss(outage, view, lost), view, lost);
+  if (!before || before.backAt !== undefined) return before;
+  const isStillLost = lost.some(({ name }) => name === before.node);
+  return isStillLost ? withDetections(before, view, lost) : { ...before, backAt: view.now };
 }
 
-/** What is known of the last loss now. */
-export function followLoss(known: Loss | undefined, room: ClusterView): Loss | undefined {
-  // Time may have been turned back behind it.
-  const before = known && known.at <= room.now ? known : undefined;
-  const lost = lostNodes(room);
-  const still = before && lost.some(({ name }) => name === before.node);
-  if (before && !still && before.backAt === undefined) return { ...before, backAt: room.now };
-  // One that was told already and is still away does not begin anew.
-  const fresh = lost.find(({ name }) => name !== before?.node || before.backAt !== undefined);
-  const loss = still || !fresh ? before : beginLoss(fresh, room, lost);
-  return loss && loss.backAt === undefined ? notice(loss, room, lost) : loss;
+function isMember(address: string, { viewers }: ClusterView): boolean {
+  return viewers.some(({ members }) => (members.get(address)?.state ?? 'left') !== 'left');
 }
 
-function beginLoss(node: NodeState, room: ClusterView, lost: readonly NodeState[]): Loss {
-  const { name, address } = node;
-  const at = momentOf(name, room);
+function isRewound(loss: Loss, now: number): boolean {
+  const { after, at, suspectedAt, deadAt, downAt, electedAt, backAt } = loss;
+  return [after, at, suspectedAt, deadAt, downAt, electedAt, backAt].some((t) => (t ?? 0) > now);
+}
+
+function startLoss(outage: Outage, view: ClusterView, lost: readonly NodeState[]): Loss {
+  const { node, after, by } = outage;
+  const { address } = lost.find(({ name }) => name === node)!;
+  // A chaos input takes effect at once. A typed line doesn't: it may run other commands first.
+  const [input, ...others] = view.commands.filter(
+    ({ did, at }) => did === 'chaos' && at >= after && at <= by,
+  );
+  const isExact =
+    input !== undefined && others.length === 0 && input.text.split(/[ ,]/).includes(node);
+  const seenAt = by - after <= MAX_UPDATE_GAP_US ? by : undefined;
   return {
-    node: name,
-    address,
-    at,
-    ...rankOf(address, room, lost, at),
-    members: Object.keys(room.beliefs).length + (name in room.beliefs ? 0 : 1),
+    ...{ node, address, after, at: isExact ? input.at : seenAt, isExact },
+    ...roleOf(address, view, lost, after),
+    members: new Set([node, ...view.viewers.map(({ name }) => name)]).size,
   };
 }
 
-/** What it was to those who are left: the managers' own list, or else what workers know of managers. */
-function rankOf(
+/** The lost node's role, according to the remaining managers or, without any, the workers. */
+function roleOf(
   address: string,
   { screens }: ClusterView,
   lost: readonly NodeState[],
   at: number,
-): Pick<Loss, 'rank' | 'managers'> {
-  const left = Object.values(screens).filter(({ name }) =>
+): Pick<Loss, 'role' | 'managers'> {
+  const remaining = Object.values(screens).filter(({ name }) =>
     lost.every((node) => node.name !== name),
   );
-  const rafts = left.flatMap(({ raft }) => raft ?? []);
-  const isAt = (place: string) => place.split(':')[0] === address;
+  const rafts = remaining.flatMap(({ raft }) => raft ?? []);
+  const isAt = (hostPort: string) => hostPort.split(':')[0] === address;
   if (rafts.length === 0) {
-    const known = left.flatMap(({ info }) => info?.Swarm.RemoteManagers ?? []);
-    const places = new Set(known.map(({ Addr }) => Addr));
-    return { rank: [...places].some(isAt) ? 'leader' : 'worker', managers: [0, places.size] };
+    const known = remaining.flatMap(({ info }) => info?.Swarm.RemoteManagers ?? []);
+    const addresses = new Set(known.map(({ Addr }) => Addr));
+    return { role: [...addresses].some(isAt) ? 'leader' : 'worker', managers: [0, addresses.size] };
   }
   const { members } = rafts[0]!;
   const member = members.find((other) => isAt(other.address));
-  // Who looks late finds its successor: only a leader's loss makes the others elect one.
+  // If the view opens late, a successor already leads. Only the loss of a leader causes an election.
   const led = rafts.some(
     ({ leader, leaderSince }) => leader === member?.raftId || (leaderSince ?? 0) > at,
   );
-  const rank = !member ? 'worker' : led ? 'leader' : 'manager';
-  return { rank, managers: [rafts.length, members.length] };
+  const role = !member ? 'worker' : led ? 'leader' : 'manager';
+  return { role, managers: [rafts.length, members.length] };
 }
 
-/** When it was lost: by the command that did it, else when it was first seen. */
-function momentOf(name: string, { now, commands }: ClusterView): number {
-  const did = commands.findLast(
-    ({ text, at, node }) =>
-      at <= now &&
-      ((/\bchaos\b/.test(text) && (text.includes(name) || /power-cut|undo|demo/.test(text))) ||
-        (node === name && /\b(poweroff|halt|reboot|shutdown|kill|pkill|systemctl)\b/.test(text))),
-  );
-  return did?.at ?? now;
-}
-
-function notice(loss: Loss, room: ClusterView, lost: readonly NodeState[]): Loss {
+function withDetections(loss: Loss, view: ClusterView, lost: readonly NodeState[]): Loss {
   const away = new Set(lost.map(({ name }) => name));
-  const { at } = loss;
-  const since = (time: number | undefined) => (time !== undefined && time >= at ? time : undefined);
-  const suspected: number[] = [];
-  const dead: number[] = [];
-  let epochUs = 0;
-  for (const [name, view] of Object.entries(room.beliefs)) {
-    if (away.has(name)) continue;
-    ({ epochUs } = view);
-    for (const belief of view.beliefs) {
-      if (belief.address !== loss.address) continue;
-      suspected.push(since(belief.suspectedAt) ?? Infinity);
-      if (belief.state === 'dead') dead.push(since(belief.changedAt) ?? Infinity);
-    }
-  }
-  const leader = Object.values(room.screens)
+  const first = (...times: (number | undefined)[]) =>
+    times.filter((time) => time !== undefined && time >= loss.after).sort((a, b) => a! - b!)[0];
+  const peers = view.viewers.filter(({ name }) => !away.has(name));
+  const entries = peers.flatMap(({ members }) => members.get(loss.address) ?? []);
+  const dead = entries.filter(({ state }) => state === 'dead');
+  const leader = Object.values(view.screens)
     .filter(({ name, raft }) => raft?.role === 'leader' && !away.has(name))
     .toSorted((a, b) => b.raft!.term - a.raft!.term)[0];
   const record = leader?.cluster?.nodes.find(({ Status }) => Status.Addr === loss.address);
-  const down = record?.Status.State === 'down' ? Date.parse(record.UpdatedAt) * 1000 - epochUs : 0;
-  const elected = loss.rank === 'leader' ? since(leader?.raft?.leaderSince) : undefined;
+  const epochUs = peers.find(({ xray }) => xray)?.xray?.epochUs;
+  const isDown = record?.Status.State === 'down' && epochUs !== undefined;
+  const electedAt = loss.role === 'leader' ? first(leader?.raft?.leaderSince) : undefined;
   return {
     ...loss,
-    ...keep('suspectedAt', loss.suspectedAt ?? finite(Math.min(...suspected))),
-    ...keep('deadAt', loss.deadAt ?? finite(Math.min(...dead))),
-    ...keep('downAt', loss.downAt ?? since(down)),
-    ...keep('electedAt', loss.electedAt ?? elected),
-    ...keep('newLeader', loss.newLeader ?? (elected === undefined ? undefined : leader?.name)),
+    suspectedAt: first(loss.suspectedAt, ...entries.map(({ suspectedAt }) => suspectedAt)),
+    deadAt: first(loss.deadAt, ...dead.map(({ changedAt }) => changedAt)),
+    downAt: first(loss.downAt, isDown ? Date.parse(record.UpdatedAt) * 1000 - epochUs : undefined),
+    electedAt: loss.electedAt ?? electedAt,
+    newLeader: loss.newLeader ?? (electedAt === undefined ? undefined : leader?.name),
   };
 }
 
-function finite(time: number): number | undefined {
-  return Number.isFinite(time) ? time : undefined;
-}
-
-function keep<K extends string, V>(key: K, value: V | undefined): Partial<Record<K, V>> {
-  return value === undefined ? {} : ({ [key]: value } as Record<K, V>);
+/** "node9 was lost 4.0 s ago." */
+export function describeLoss({ node, at, isExact, backAt }: Loss, now: number): string {
+  if (backAt !== undefined) return `${node} is reachable again.`;
+  if (at === undefined) return `${node} is unreachable. Times count from the first suspicion.`;
+  const seconds = Math.max(0, now - at) / 1_000_000;
+  return `${node} was lost ${isExact ? seconds.toFixed(1) : `about ${Math.round(seconds)}`} s ago.`;
 }

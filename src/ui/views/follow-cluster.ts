@@ -1,0 +1,37 @@
+/** Polling that is driven by the cluster's updates, so that a paused page does no work. */
+import { useCluster } from '../state/cluster-store';
+
+/**
+ * Calls `read` now and whenever the cluster has advanced, at most once per `intervalMs`, and passes the results
+ * to `show`. Returns a function that stops it.
+ */
+export function followCluster<T>(
+  read: () => Promise<T>,
+  show: (result: T) => void,
+  intervalMs: number,
+): () => void {
+  let [isStopped, isBusy, isStale] = [false, false, false];
+  const refresh = async () => {
+    isStale = isBusy;
+    if (isBusy || isStopped) return;
+    isBusy = true;
+    try {
+      const result = await read();
+      if (!isStopped) show(result);
+    } finally {
+      setTimeout(() => {
+        isBusy = false;
+        if (isStale) void refresh();
+      }, intervalMs);
+    }
+  };
+  void refresh();
+  const unsubscribe = useCluster.subscribe((state, before) => {
+    const isSame = state.nodes === before.nodes && state.screens === before.screens;
+    if (!isSame || state.clock.now !== before.clock.now) void refresh();
+  });
+  return () => {
+    isStopped = true;
+    unsubscribe();
+  };
+}

@@ -1,0 +1,77 @@
+/** The tabs beside the Gossip picture. */
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import { Tabs } from '../../controls/Tabs';
+import { currentMode } from '../../state/cluster';
+import { useCluster } from '../../state/cluster-store';
+import { useCommands } from '../../state/command-store';
+import { Detectors } from './Detectors';
+import { Lifeguard } from './Lifeguard';
+import { followLoss, type Loss } from './loss';
+import { MemberTable } from './MemberTable';
+import { Messages } from './Messages';
+import type { Model } from './model';
+import { loggedOutages } from './outages';
+import { RumorExperiment } from './RumorExperiment';
+import { Spread } from './Spread';
+
+const TABS = ['Spread', 'Detectors', 'Members', 'Messages', 'Experiments'] as const;
+
+/** This state outlives the view, so that it is still there after a visit to another view. */
+const useDetails = create<{
+  readonly tab: (typeof TABS)[number];
+  readonly loss?: Loss | undefined;
+}>(() => ({
+  tab: 'Spread',
+}));
+
+export function Details({ model, now }: { readonly model: Model; readonly now: number }) {
+  const { tab, loss } = useDetails();
+  const { viewers } = model;
+  useEffect(() => {
+    if (viewers.length === 0) return;
+    const { nodes, links, screens, clock } = useCluster.getState();
+    const { commands } = useCommands.getState();
+    const view = {
+      nodes,
+      links,
+      screens,
+      now: clock.now,
+      viewers,
+      commands,
+      outages: loggedOutages(),
+    };
+    useDetails.setState((before) => ({ loss: followLoss(before.loss, view) }));
+  }, [viewers]);
+  // Real engines don't report when they detected a failure.
+  const tabs = TABS.filter((id) => id !== 'Detectors' || currentMode() !== 'real');
+  return (
+    <div className="gossip-details">
+      <Tabs
+        label="Gossip details"
+        tabs={tabs.map((id) => ({ id, label: id }))}
+        selected={tab}
+        onSelect={(id) => useDetails.setState({ tab: id })}
+      />
+      <div
+        key={tab}
+        className="gossip-panel"
+        role="tabpanel"
+        aria-label={tab}
+        tabIndex={0}
+        data-scrolls
+      >
+        {tab === 'Spread' && <Spread model={model} />}
+        {tab === 'Detectors' && <Detectors loss={loss} now={now} />}
+        {tab === 'Members' && <MemberTable model={model} now={now} />}
+        {tab === 'Messages' && <Messages />}
+        {tab === 'Experiments' && (
+          <>
+            <RumorExperiment />
+            <Lifeguard />
+          </>
+        )}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,71 @@
+/** The spread of the latest rumor compared with theory, and the picture's legend. */
+import { predictSpread } from '../../../sim/experiments';
+import { OnlySimulated } from '../../canvas/OnlySimulated';
+import { currentMode } from '../../state/cluster';
+import { joinNames } from '../../state/words';
+import { Glyph } from './Glyph';
+import type { Model } from './model';
+import { rumorText, sharesOf, type Rumor } from './rumor';
+import { SpreadChart } from './SpreadChart';
+
+/** The number of nodes that each node tells per round. */
+const FANOUT = 3;
+/** In a smaller cluster, one round reaches every node. */
+const MIN_CHART_NODES = 4;
+
+export function Spread({ model: { rumor, nameAt } }: { readonly model: Model }) {
+  const isReal = currentMode() === 'real';
+  const shares = rumor && sharesOf(rumor);
+  const { incarnation = 1 } = rumor?.about ?? {};
+  return (
+    <>
+      <ul className="gossip-legend" aria-label="Legend">
+        {(['alive', 'suspect', 'dead'] as const).map((state) => (
+          <li key={state}>
+            <Glyph state={state} /> {state}
+          </li>
+        ))}
+        <li>
+          <i data-kind="knows" /> knows the rumor
+        </li>
+        {(isReal ? ['packet'] : ['ping', 'ack', 'indirect ping', 'rumor']).map((kind) => (
+          <li key={kind}>
+            <i data-kind={kind} /> {kind}
+          </li>
+        ))}
+      </ul>
+      {rumor && shares && (
+        <p>
+          Latest rumor: <strong>{rumorText(rumor, nameAt(rumor.about.address))}</strong>
+          {incarnation > 1 && ` (incarnation ${incarnation})`}. {describeSpread(rumor)}
+        </p>
+      )}
+      {shares && rumor.audience >= MIN_CHART_NODES ? (
+        <SpreadChart
+          shares={shares}
+          predicted={predictSpread(rumor.audience, FANOUT, 0, Math.max(3, shares.length - 1))}
+        />
+      ) : (
+        <p>A node passes each rumor on to three random peers, five times a second.</p>
+      )}
+      {isReal && (
+        <OnlySimulated>
+          A real engine logs only the state of each member. Its probes and timeouts are not visible.
+        </OnlySimulated>
+      )}
+    </>
+  );
+}
+
+/** "It started at node1 and reached 5 more in 0.21 s." */
+function describeSpread({ hearers, startedAt }: Rumor): string {
+  const origins = hearers.filter(({ from }) => from === '').map(({ name }) => name);
+  const told = hearers.filter(({ from }) => from !== '');
+  const start =
+    origins.length > 0 &&
+    `started at ${origins.length > 3 ? `${origins.length} nodes` : joinNames(origins)}`;
+  const seconds = Math.max(0.01, ((told.at(-1)?.at ?? 0) - startedAt!) / 1_000_000).toFixed(2);
+  const reach =
+    told.length > 0 && `reached ${told.length} ${start ? 'more' : 'nodes'} within ${seconds} s`;
+  return `It ${[start, reach].filter(Boolean).join(' and ')}.`;
+}

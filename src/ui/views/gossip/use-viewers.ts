@@ -1,0 +1,36 @@
+/** The member lists of all nodes, read again whenever the cluster advances. */
+import { useEffect, useState } from 'react';
+import { jsonRequest, type GossipXray } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import { currentMode, host } from '../../state/cluster';
+import { useCluster } from '../../state/cluster-store';
+import { followCluster } from '../follow-cluster';
+import { viewerOf, type Viewer } from './members';
+
+const MIN_INTERVAL_MS = 200;
+/** The cost of reading timings grows with the square of the cluster size, so only this many nodes are asked. */
+const MAX_DETAILED = 25;
+
+/** Undefined until the nodes have answered. Nodes that are off or not in a swarm are left out. */
+export function useViewers(): readonly Viewer[] | undefined {
+  const [viewers, setViewers] = useState<readonly Viewer[]>();
+  useEffect(() => followCluster(readViewers, setViewers, MIN_INTERVAL_MS), []);
+  return viewers;
+}
+
+async function readViewers(): Promise<Viewer[]> {
+  const { nodes, screens } = useCluster.getState();
+  const detailed = currentMode() === 'real' ? 0 : MAX_DETAILED;
+  const viewers = await Promise.all(
+    nodes.map(async (node, i) => {
+      const source = i < detailed ? await readXray(node.name) : screens[node.name]?.gossip;
+      return source ? [viewerOf(node, source)] : [];
+    }),
+  );
+  return viewers.flat();
+}
+
+async function readXray(name: string): Promise<GossipXray | undefined> {
+  const { status, body } = await host().look(name, jsonRequest('GET', '/xray/gossip'));
+  return status === 200 ? (JSON.parse(decodeUtf8(body)) as GossipXray) : undefined;
+}
