@@ -1,5 +1,5 @@
 /**
- * Browser tests for the three tabs of the Beyond view (container runtimes, control loops and LinuxKit), and
+ * Browser tests for the three views in the More menu (container runtimes, orchestrators and LinuxKit), and
  * for a challenge with its goal diagram and best score.
  */
 import { expect, test } from '@playwright/test';
@@ -7,11 +7,11 @@ import { accessible } from './accessible';
 import { openPage, speed, type } from './terminal';
 import { openView } from './views';
 
-test('the Beyond view steps down to runc, shows one failure in three loops, and shows a system in layers', async ({
+test('the More views step down to runc, compare three orchestrators, and show a LinuxKit system', async ({
   page,
 }) => {
   await openPage(page, '/?lab=15-runtimes');
-  const next = page.getByRole('group', { name: 'Steps of the picture' }).getByText('Next');
+  const next = page.getByRole('group', { name: 'Steps', exact: true }).getByText('Next');
   const processes = page.locator('.runtime-processes');
   await page.getByRole('button', { name: 'kubelet, CRI-O' }).click();
   await page.locator('.runtime-map').getByRole('button', { name: /^runc/ }).click();
@@ -23,7 +23,7 @@ test('the Beyond view steps down to runc, shows one failure in three loops, and 
   const results = page.locator('.loop-lane output');
   await expect(results).toContainText(['18 s', '5 min 53 s', '84 s']);
   await page.getByLabel('tolerationSeconds').fill('0');
-  await page.getByRole('button', { name: 'Cable out' }).click();
+  await page.getByRole('button', { name: 'Disconnect', exact: true }).click();
   await expect(results).toContainText(['with two', 'with two', 'never two']);
   await accessible(page);
 

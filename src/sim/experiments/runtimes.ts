@@ -5,7 +5,7 @@
  * `pause` container is one step, although it takes the same path as any other.
  */
 
-export type Station =
+export type RuntimeComponent =
   | 'docker'
   | 'dockerd'
   | 'containerd'
@@ -19,7 +19,7 @@ export type Station =
 export type RuntimeName = 'docker' | 'containerd' | 'crio';
 
 /** The container that the experiment asks each runtime to run. */
-export interface Wanted {
+export interface ExampleContainer {
   readonly name: string;
   readonly id: string;
   readonly image: string;
@@ -33,12 +33,12 @@ export interface RuntimeProcess {
   /** The `key` of the parent process; undefined if the parent is PID 1. */
   readonly parent?: string | undefined;
   /** True if the process runs in its own namespaces. */
-  readonly isWalled?: boolean;
+  readonly isIsolated?: boolean;
 }
 
 export interface RuntimeStep {
-  readonly from: Station;
-  readonly to: Station;
+  readonly from: RuntimeComponent;
+  readonly to: RuntimeComponent;
   /** The protocol that the `from` component uses to talk to the `to` component. */
   readonly by: string;
   readonly message: string;
@@ -60,10 +60,10 @@ const DAEMONS: Readonly<Record<RuntimeName, readonly string[]>> = {
 };
 const SHIM: RuntimeProcess = { key: 'shim', command: 'containerd-shim-runc-v2' };
 
-export function stepsOf(way: RuntimeName, wanted: Wanted): RuntimeStep[] {
-  const moves = { docker: byDocker, containerd: byContainerd, crio: byCrio }[way](wanted);
+export function stepsOf(path: RuntimeName, example: ExampleContainer): RuntimeStep[] {
+  const moves = { docker: byDocker, containerd: byContainerd, crio: byCrio }[path](example);
   const running = new Map<string, RuntimeProcess>(
-    DAEMONS[way].map((key) => [key, { key, command: key }]),
+    DAEMONS[path].map((key) => [key, { key, command: key }]),
   );
   return moves.map(({ starts = [], ends = '', ...step }) => {
     running.delete(ends);
@@ -72,123 +72,127 @@ export function stepsOf(way: RuntimeName, wanted: Wanted): RuntimeStep[] {
   });
 }
 
-function byDocker(wanted: Wanted): Move[] {
-  const { name, id, image } = wanted;
+function byDocker(example: ExampleContainer): Move[] {
+  const { name, id, image } = example;
   return [
     {
       from: 'docker',
       to: 'dockerd',
       by: 'Engine API',
       message: `POST /containers/create?name=${name}\n{"Image": "${image}"}\nPOST /containers/${id}/start`,
-      text: 'docker is only a client: it sends two requests over a socket. The engine finds the image and stacks its layers under a new, writable one.',
+      text: 'The docker CLI is only a client: it sends two requests over a socket. The engine finds the image and adds a writable layer on top of its layers.',
     },
     {
       from: 'dockerd',
       to: 'containerd',
       by: 'gRPC',
       message: `Containers.Create  id: ${id}\nTasks.Create       namespace: moby`,
-      text: 'The engine turns all your flags into one OCI configuration. Below here nobody knows of ports, volumes by name or restart policies.',
+      text: 'The engine turns your flags into one OCI configuration. The components below it know nothing about published ports, named volumes or restart policies.',
     },
     {
       from: 'containerd',
       to: 'shim',
       by: 'ttrpc',
       message: `containerd-shim-runc-v2 -namespace moby -id ${id} start\nTask.Create`,
-      text: 'containerd writes the bundle, config.json beside the root folder, and starts a shim. The shim leaves its parent at once, so containerd can be restarted while containers run on.',
+      text: 'containerd writes the bundle (config.json and the root filesystem) and starts a shim. The shim detaches, so containers keep running when containerd restarts.',
       starts: [SHIM],
     },
-    ...create('shim', wanted),
-    ...start('shim', 'shim', wanted),
+    ...create('shim', example),
+    ...start('shim', 'shim', example),
   ];
 }
 
-function byContainerd(wanted: Wanted): Move[] {
+function byContainerd(example: ExampleContainer): Move[] {
   return [
-    bound(wanted),
-    sandbox('containerd', wanted, 'containerd has a CNI plugin give it an address.'),
+    bound(example),
+    sandbox('containerd', example, 'containerd calls a CNI plugin to give it an IP address.'),
     {
       from: 'containerd',
       to: 'shim',
       by: 'ttrpc',
       message: 'containerd-shim-runc-v2 -namespace k8s.io start\nTask.Create, Task.Start  /pause',
-      text: "One shim serves the whole pod. Its first container is pause, which does nothing: it holds the pod's namespaces while the others come and go.",
-      starts: [SHIM, { key: 'pause', command: '/pause', parent: 'shim', isWalled: true }],
+      text: "One shim serves the whole pod. The pod's first container, pause, only holds the namespaces open while other containers start and stop.",
+      starts: [SHIM, { key: 'pause', command: '/pause', parent: 'shim', isIsolated: true }],
     },
-    container('containerd', wanted, '\nStartContainer'),
+    container('containerd', example, '\nStartContainer'),
     {
       from: 'containerd',
       to: 'shim',
       by: 'ttrpc',
-      message: `Task.Create  id: ${wanted.id}`,
-      text: 'containerd writes the bundle, config.json beside the root folder. From here on the way is that of Docker, step for step.',
+      message: `Task.Create  id: ${example.id}`,
+      text: 'containerd writes the bundle (config.json and the root filesystem). The remaining steps are the same as with Docker.',
     },
-    ...create('shim', wanted),
-    ...start('shim', 'shim', wanted),
+    ...create('shim', example),
+    ...start('shim', 'shim', example),
   ];
 }
 
-function byCrio(wanted: Wanted): Move[] {
+function byCrio(example: ExampleContainer): Move[] {
   return [
-    bound(wanted),
+    bound(example),
     sandbox(
       'crio',
-      wanted,
-      'CRI-O pins its namespaces to files, so it usually needs no pause container.',
+      example,
+      'CRI-O pins the namespaces to files, so it usually needs no pause container.',
     ),
-    container('crio', wanted, ''),
+    container('crio', example, ''),
     {
       from: 'crio',
       to: 'conmon',
       by: 'command line',
-      message: `conmon -c ${wanted.id} -r /usr/bin/runc -b BUNDLE`,
-      text: "CRI-O writes the bundle and starts a conmon, which has a shim's job: it keeps the log and waits for the end. Newer CRI-O names crun here, which takes runc's commands.",
+      message: `conmon -c ${example.id} -r /usr/bin/runc -b BUNDLE`,
+      text: 'CRI-O writes the bundle and starts conmon. Like a shim, conmon collects the logs and the exit code. Newer CRI-O versions use crun, which accepts the same commands as runc.',
       starts: [{ key: 'conmon', command: 'conmon' }],
     },
-    ...create('conmon', wanted),
+    ...create('conmon', example),
     {
       from: 'kubelet',
       to: 'crio',
       by: 'CRI',
-      message: `StartContainer  container_id: ${wanted.id}`,
-      text: 'The container stands ready. Only now does the kubelet ask for its start.',
+      message: `StartContainer  container_id: ${example.id}`,
+      text: 'The container has been created. The kubelet now asks CRI-O to start it.',
     },
-    ...start('crio', 'conmon', wanted),
+    ...start('crio', 'conmon', example),
   ];
 }
 
-const bound = ({ name }: Wanted): Move => ({
+const bound = ({ name }: ExampleContainer): Move => ({
   from: 'apiserver',
   to: 'kubelet',
   by: 'watch',
   message: `kind: Pod\nmetadata: {name: ${name}}\nspec: {nodeName: node1}`,
-  text: "The scheduler has written this machine's name into a pod. The kubelet watches for such pods; it starts no process itself.",
+  text: "The scheduler has assigned a pod to this node. The kubelet watches for such pods, but doesn't start any processes itself.",
 });
 
-const sandbox = (to: Station, { name }: Wanted, how: string): Move => ({
+const sandbox = (to: RuntimeComponent, { name }: ExampleContainer, how: string): Move => ({
   from: 'kubelet',
   to,
   by: 'CRI',
   message: `RunPodSandbox  name: ${name}`,
-  text: `CRI is the list of calls that a kubelet makes; whoever answers them can stand here. First comes the sandbox, what a pod's containers share. ${how}`,
+  text: `The kubelet works with any runtime that implements the Container Runtime Interface (CRI). It first asks for a sandbox, which the pod's containers share. ${how}`,
 });
 
-const container = (to: Station, { name, image }: Wanted, more: string): Move => ({
+const container = (
+  to: RuntimeComponent,
+  { name, image }: ExampleContainer,
+  more: string,
+): Move => ({
   from: 'kubelet',
   to,
   by: 'CRI',
   message: `PullImage        image: ${image}\nCreateContainer  name: ${name}${more}`,
-  text: 'Now the container, in that sandbox. The image is the one that Docker pulls: its format is a standard of the OCI, too.',
+  text: 'Next, the kubelet creates the container in the sandbox. It uses the same image as Docker, because the image format is also an OCI standard.',
 });
 
-function create(keeper: Station, { id, command }: Wanted): Move[] {
+function create(supervisor: RuntimeComponent, { id, command }: ExampleContainer): Move[] {
   return [
     {
-      from: keeper,
+      from: supervisor,
       to: 'runc',
       by: 'OCI',
       message: `runc create --bundle BUNDLE ${id}\n"process": {"args": ${JSON.stringify(command)}}\n"root": {"path": "rootfs"}`,
-      text: 'All ways meet here. runc gets a folder and a config.json, as the OCI standard describes them. It knows nothing of images, pods or registries.',
-      starts: [{ key: 'runc', command: 'runc create', parent: keeper }],
+      text: 'All three paths meet here. runc gets a directory and a config.json, as the OCI runtime specification defines them. It knows nothing about images, pods or registries.',
+      starts: [{ key: 'runc', command: 'runc create', parent: supervisor }],
     },
     {
       from: 'runc',
@@ -196,21 +200,25 @@ function create(keeper: Station, { id, command }: Wanted): Move[] {
       by: 'system calls',
       message:
         'unshare(CLONE_NEWNS | CLONE_NEWPID | ...)\nwrite("cgroup.procs")\npivot_root(rootfs)',
-      text: 'runc starts a copy of itself, which gets namespaces, limits and a new root, and then waits. That is a created container. The first runc ends.',
+      text: 'runc starts a child, runc init, which gets namespaces, cgroup limits and a new root, and then waits. The container is now created, and the first runc exits.',
       ends: 'runc',
-      starts: [{ key: 'program', command: 'runc init', parent: keeper, isWalled: true }],
+      starts: [{ key: 'program', command: 'runc init', parent: supervisor, isIsolated: true }],
     },
   ];
 }
 
-function start(by: Station, keeper: Station, { id, command }: Wanted): Move[] {
+function start(
+  by: RuntimeComponent,
+  supervisor: RuntimeComponent,
+  { id, command }: ExampleContainer,
+): Move[] {
   return [
     {
       from: by,
       to: 'runc',
       by: 'OCI',
       message: `runc start ${id}`,
-      text: 'A second runc, for a moment. All it does is open the pipe at which the first one left its copy waiting.',
+      text: 'runc runs a second time. It only opens the pipe that runc init is waiting on.',
       starts: [{ key: 'runc', command: 'runc start', parent: by }],
     },
     {
@@ -218,9 +226,11 @@ function start(by: Station, keeper: Station, { id, command }: Wanted): Move[] {
       to: 'program',
       by: 'system calls',
       message: `execve(${JSON.stringify(command[0] ?? '')}, ...)`,
-      text: `The copy becomes your program: the same process, other code. No runc is left, and the ${keeper} stays to hold its output and to hear of its end.`,
+      text: `runc init replaces itself with your program, keeping its PID. No runc process remains. ${supervisor === 'shim' ? 'The shim' : supervisor} stays to collect the output and the exit code.`,
       ends: 'runc',
-      starts: [{ key: 'program', command: command.join(' '), parent: keeper, isWalled: true }],
+      starts: [
+        { key: 'program', command: command.join(' '), parent: supervisor, isIsolated: true },
+      ],
     },
   ];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ORCHESTRATORS, meetFailure, timeOf, type Failure, type Orchestrator } from '.';
+import { ORCHESTRATORS, simulateFailure, timeOf, type Failure, type Orchestrator } from '.';
 import { SECOND_US } from '../../../lib/base';
 import { InlineCluster } from '../../../host/inline';
 
@@ -8,8 +8,8 @@ const POWER: Failure = { kind: 'power', healsAtMs: 0 };
 const cut = (seconds: number): Failure => ({ kind: 'cable', healsAtMs: seconds * 1000 });
 
 /** The time, in seconds, at which each stage was reached. */
-function stages(orchestrator: Orchestrator, failure: Failure, patience?: number) {
-  const course = meetFailure(orchestrator, failure, patience);
+function stages(orchestrator: Orchestrator, failure: Failure, setting?: number) {
+  const course = simulateFailure(orchestrator, failure, setting);
   const times = (['lost', 'replaced', 'back', 'stopped'] as const).flatMap((stage) => {
     const atMs = timeOf(course, stage);
     return atMs === undefined ? [] : [[stage, atMs / 1000] as const];
@@ -39,13 +39,13 @@ test('the failure timeout is configurable', () => {
 
 test('with any settings, one replica remains in the end and only known components act', () => {
   for (const each of ORCHESTRATORS) {
-    for (const patience of [each.patience.least, each.patience.usual, each.patience.most]) {
+    for (const setting of [each.setting.min, each.setting.defaultValue, each.setting.max]) {
       for (const seconds of [5, 20, 100, 360]) {
-        const { replaced, stopped, back } = stages(each, cut(seconds), patience);
+        const { replaced, stopped, back } = stages(each, cut(seconds), setting);
         expect(back).toBeGreaterThanOrEqual(seconds);
         expect(stopped === undefined).toBe(replaced === undefined);
       }
-      for (const { by } of meetFailure(each, cut(360), patience).events)
+      for (const { by } of simulateFailure(each, cut(360), setting).events)
         expect(each.parts).toContain(by);
     }
   }

@@ -4,5 +4,5 @@ import { MESOS } from './mesos';
 import { SWARM } from './swarm';
 
 export const ORCHESTRATORS = [SWARM, KUBERNETES, MESOS] as const;
-export { FROM_MS, UNTIL_MS, meetFailure, timeOf } from './outage';
+export { FROM_MS, UNTIL_MS, simulateFailure, timeOf } from './outage';
 export type { Course, Failure, Orchestrator } from './outage';

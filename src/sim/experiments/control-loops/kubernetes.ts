@@ -12,22 +12,22 @@ const GRACE_MS = 50_000;
 export const KUBERNETES: Orchestrator = {
   name: 'Kubernetes',
   parts: ['kubelet', 'node controller', 'eviction', 'ReplicaSet'],
-  patience: { name: 'tolerationSeconds', unit: 's', usual: 300, least: 0, most: 340 },
+  setting: { name: 'tolerationSeconds', unit: 's', defaultValue: 300, min: 0, max: 340 },
   timers: [
     {
-      name: 'renewal of the lease',
-      usual: '10 s',
+      name: 'lease renewal interval',
+      defaultValue: '10 s',
       origin: 'kubelet: a quarter of nodeLeaseDurationSeconds',
     },
-    { name: '--node-monitor-period', usual: '5 s', origin: 'kube-controller-manager' },
+    { name: '--node-monitor-period', defaultValue: '5 s', origin: 'kube-controller-manager' },
     {
       name: '--node-monitor-grace-period',
-      usual: '50 s',
+      defaultValue: '50 s',
       origin: 'kube-controller-manager; 40 s before 1.32',
     },
     {
       name: 'tolerationSeconds',
-      usual: '300 s',
+      defaultValue: '300 s',
       origin: 'kube-apiserver: --default-unreachable-toleration-seconds',
     },
   ],
@@ -46,7 +46,7 @@ export const KUBERNETES: Orchestrator = {
         outage.note(
           'lost',
           'node controller',
-          `node2 is NotReady and tainted unreachable. Its pod gets no requests, but tolerates the taint for ${tolerationSeconds} s.`,
+          `node2 is NotReady and tainted. Its pod gets no requests, but tolerates the taint for ${tolerationSeconds} s.`,
         );
       }
     };
@@ -55,7 +55,7 @@ export const KUBERNETES: Orchestrator = {
         outage.note(
           'silent',
           'kubelet',
-          'node2 does not renew its lease. It still counts as Ready.',
+          'node2 stops renewing its lease. Its status is still Ready.',
         );
       if (outage.isDue(LEASE_RENEWAL_MS) && outage.beat()) isRenewed = true;
       if (outage.isDue(MONITOR_PERIOD_MS)) monitor();
@@ -65,27 +65,27 @@ export const KUBERNETES: Orchestrator = {
       outage.note(
         'acts',
         'eviction',
-        'The toleration is over: the pod is deleted, and stands as Terminating.',
+        'The toleration has expired. The pod is deleted and shows as Terminating.',
       );
       outage.note(
         'acts',
         'ReplicaSet',
-        'The old pod is Terminating, so one is missing: a new one is made and bound to node3.',
+        'The old pod is Terminating, so a replacement is created and scheduled on node3.',
       );
-      outage.startCopy('kubelet', 'The new pod runs on node3.');
+      outage.startReplica('kubelet', 'The new pod runs on node3.');
     };
   },
 };
 
 function welcome(outage: Outage, isEvicted: boolean): void {
   const text = isEvicted
-    ? 'node2 is Ready again, and finds its pod deleted.'
+    ? 'node2 is Ready again and learns that its pod was deleted.'
     : outage.has('lost')
-      ? 'node2 is Ready again and loses the taint. The pod stays where it is.'
-      : 'The lease is renewed in time. Nothing was done.';
+      ? 'node2 is Ready again and the taint is removed. The pod stays on node2.'
+      : 'The lease is renewed in time. Nothing changes.';
   outage.note('back', 'node controller', text);
   if (isEvicted)
     outage.after(1000, () =>
-      outage.note('stopped', 'kubelet', 'node2 stops the old pod. Nothing moves back.'),
+      outage.note('stopped', 'kubelet', 'node2 stops the old pod. The new pod stays on node3.'),
     );
 }

@@ -11,14 +11,14 @@ const ALLOCATION_INTERVAL_MS = 1000;
 export const MESOS: Orchestrator = {
   name: 'Mesos',
   parts: ['agent', 'master', 'allocator', 'Marathon'],
-  patience: { name: '--max_agent_ping_timeouts', unit: '', usual: 5, least: 1, most: 25 },
+  setting: { name: '--max_agent_ping_timeouts', unit: '', defaultValue: 5, min: 1, max: 25 },
   timers: [
-    { name: '--agent_ping_timeout', usual: '15 s', origin: 'mesos-master' },
-    { name: '--max_agent_ping_timeouts', usual: '5', origin: 'mesos-master; DC/OS sets 20' },
-    { name: '--allocation_interval', usual: '1 s', origin: 'mesos-master' },
+    { name: '--agent_ping_timeout', defaultValue: '15 s', origin: 'mesos-master' },
+    { name: '--max_agent_ping_timeouts', defaultValue: '5', origin: 'mesos-master; DC/OS sets 20' },
+    { name: '--allocation_interval', defaultValue: '1 s', origin: 'mesos-master' },
     {
       name: 'inactiveAfterSeconds',
-      usual: '0 s',
+      defaultValue: '0 s',
       origin: "Marathon: an app's unreachableStrategy",
     },
   ],
@@ -37,7 +37,7 @@ export const MESOS: Orchestrator = {
         outage.note(
           'silent',
           'agent',
-          "node2 does not answer the master's pings. Marathon is told nothing.",
+          "node2 stops answering the master's pings. Marathon isn't notified yet.",
         );
       if (outage.isDue(PING_TIMEOUT_MS)) ping();
     };
@@ -48,24 +48,32 @@ function giveUp(outage: Outage): void {
   outage.note(
     'lost',
     'master',
-    'Too many pings timed out. The master starts nothing: it tells Marathon TASK_UNREACHABLE.',
+    'Too many pings timed out. The master reports TASK_UNREACHABLE to Marathon.',
   );
   outage.after(ALLOCATION_INTERVAL_MS, () => {
-    outage.note('acts', 'allocator', 'The room on node3 is offered.');
+    outage.note('acts', 'allocator', 'The allocator offers the free resources on node3.');
     outage.note(
       'acts',
       'Marathon',
-      'Marathon is offered the room on node3, and accepts it for a new task.',
+      "Marathon accepts an offer of node3's resources for a new task.",
     );
-    outage.startCopy('agent', 'The new task runs on node3.');
+    outage.startReplica('agent', 'The new task runs on node3.');
   });
 }
 
 function welcome(outage: Outage): void {
   if (!outage.has('lost'))
-    return outage.note('back', 'master', 'A ping is answered in time. Nothing was done.');
-  outage.note('back', 'master', 'node2 registers again; Marathon hears that the old task runs.');
+    return outage.note('back', 'master', 'A ping is answered in time. Nothing changes.');
+  outage.note(
+    'back',
+    'master',
+    'node2 registers again. Marathon learns that the old task is still running.',
+  );
   outage.after(2000, () =>
-    outage.note('stopped', 'Marathon', 'That is one too many: Marathon has the old task killed.'),
+    outage.note(
+      'stopped',
+      'Marathon',
+      'There is one task too many, so Marathon kills the old one.',
+    ),
   );
 }

@@ -33,7 +33,7 @@ export interface Course {
 
 export interface Timer {
   readonly name: string;
-  readonly usual: string;
+  readonly defaultValue: string;
   readonly origin: string;
 }
 
@@ -45,16 +45,16 @@ export interface Orchestrator {
    */
   readonly parts: readonly string[];
   /** The setting that controls how long the orchestrator waits before giving up on a node. */
-  readonly patience: {
+  readonly setting: {
     readonly name: string;
     readonly unit: string;
-    readonly usual: number;
-    readonly least: number;
-    readonly most: number;
+    readonly defaultValue: number;
+    readonly min: number;
+    readonly max: number;
   };
   readonly timers: readonly Timer[];
   /** Starts the orchestrator model's control loops. The returned function is called on every tick. */
-  begin(outage: Outage, patience: number): () => void;
+  begin(outage: Outage, setting: number): () => void;
 }
 
 export const FROM_MS = -20_000;
@@ -99,7 +99,7 @@ export class Outage {
     this.later.push({ atMs: this.nowMs + delayMs, act });
   }
 
-  startCopy(by: string, text: string): void {
+  startReplica(by: string, text: string): void {
     this.after(START_MS, () => this.note('replaced', by, text));
   }
 
@@ -114,13 +114,13 @@ export class Outage {
   }
 }
 
-export function meetFailure(
+export function simulateFailure(
   orchestrator: Orchestrator,
   failure: Failure,
-  patience = orchestrator.patience.usual,
+  setting = orchestrator.setting.defaultValue,
 ): Course {
   const outage = new Outage(failure);
-  return outage.run(orchestrator.begin(outage, patience));
+  return outage.run(orchestrator.begin(outage, setting));
 }
 
 /** The time in milliseconds at which a simulated outage first reached `stage`; undefined if it never did. */

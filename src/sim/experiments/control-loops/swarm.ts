@@ -11,15 +11,15 @@ const RESTART_DELAY_MS = 5000;
 export const SWARM: Orchestrator = {
   name: 'Swarm',
   parts: ['agent', 'dispatcher', 'orchestrator'],
-  patience: { name: '--dispatcher-heartbeat', unit: 's', usual: 5, least: 1, most: 60 },
+  setting: { name: '--dispatcher-heartbeat', unit: 's', defaultValue: 5, min: 1, max: 60 },
   timers: [
-    { name: '--dispatcher-heartbeat', usual: '5 s', origin: 'docker swarm update' },
+    { name: '--dispatcher-heartbeat', defaultValue: '5 s', origin: 'docker swarm update' },
     {
-      name: 'periods until Down',
-      usual: '3',
-      origin: "swarmkit's dispatcher; measured on real swarms",
+      name: 'heartbeat periods until Down',
+      defaultValue: '3',
+      origin: "SwarmKit's dispatcher; measured on real swarms",
     },
-    { name: '--restart-delay', usual: '5 s', origin: 'docker service create' },
+    { name: '--restart-delay', defaultValue: '5 s', origin: 'docker service create' },
   ],
   begin(outage, heartbeatSeconds) {
     const periodMs = heartbeatSeconds * 1000;
@@ -28,25 +28,37 @@ export const SWARM: Orchestrator = {
       heardAtMs = outage.nowMs;
       if (!outage.has('silent') || outage.has('back')) return;
       if (!outage.has('lost'))
-        return outage.note('back', 'dispatcher', 'A heartbeat, in time. Nothing was done.');
-      outage.note('back', 'dispatcher', 'node2 is Ready again, and learns what it should run.');
+        return outage.note('back', 'dispatcher', 'A heartbeat arrives in time. Nothing changes.');
+      outage.note(
+        'back',
+        'dispatcher',
+        'node2 is Ready again and receives its current assignments.',
+      );
       outage.after(1000, () =>
-        outage.note('stopped', 'agent', 'node2 stops the old task. Nothing moves back.'),
+        outage.note('stopped', 'agent', 'node2 stops the old task. The new task stays on node3.'),
       );
     };
     return () => {
       if (outage.nowMs === 0)
-        outage.note('silent', 'agent', 'No heartbeat comes from node2. It still counts as Ready.');
+        outage.note(
+          'silent',
+          'agent',
+          'node2 stops sending heartbeats. Its status is still Ready.',
+        );
       if (outage.isDue(periodMs) && outage.beat()) hear();
       if (outage.has('lost') || outage.nowMs - heardAtMs < MISSED_BEATS * periodMs) return;
       outage.note(
         'lost',
         'dispatcher',
-        'Three periods without a heartbeat: node2 is Down. A new task waits out the restart delay.',
+        'After three missed heartbeats, node2 is Down. A new task waits for the restart delay.',
       );
       outage.after(RESTART_DELAY_MS, () => {
-        outage.note('acts', 'orchestrator', 'The delay is over: the new task is to run.');
-        outage.startCopy('agent', 'The new task runs on node3.');
+        outage.note(
+          'acts',
+          'orchestrator',
+          'The restart delay has passed, so the new task can start.',
+        );
+        outage.startReplica('agent', 'The new task runs on node3.');
       });
     };
   },

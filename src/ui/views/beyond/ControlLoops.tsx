@@ -1,22 +1,24 @@
-/** One failure and three orchestrators on one axis of time; the failure and each one's patience can be pulled. */
+/** Three orchestrators handle the same failure on one timeline, each with an adjustable timeout. */
 import { useMemo, useState, type CSSProperties } from 'react';
-import { ORCHESTRATORS, UNTIL_MS, meetFailure, type Failure } from '../../../sim/experiments';
+import { ORCHESTRATORS, UNTIL_MS, simulateFailure, type Failure } from '../../../sim/experiments';
 import { Choice, Stepper } from './Controls';
 import { LoopLane, placeOf, spanText } from './LoopLane';
 
 const FAILURES = [
   ['power', 'Power off'],
-  ['cable', 'Cable out'],
+  ['cable', 'Disconnect'],
 ] as const;
 const MINUTES = Array.from({ length: UNTIL_MS / 60_000 }, (_, i) => i);
 
 export function ControlLoops() {
   const [failure, setFailure] = useState<Failure>({ kind: 'power', healsAtMs: 60_000 });
-  const [patience, setPatience] = useState(() => ORCHESTRATORS.map((each) => each.patience.usual));
+  const [settings, setSettings] = useState(() =>
+    ORCHESTRATORS.map((each) => each.setting.defaultValue),
+  );
   const [nowMs, setNow] = useState(0);
   const courses = useMemo(
-    () => ORCHESTRATORS.map((each, i) => meetFailure(each, failure, patience[i])),
-    [failure, patience],
+    () => ORCHESTRATORS.map((each, i) => simulateFailure(each, failure, settings[i])),
+    [failure, settings],
   );
   const moments = courses
     .flatMap(({ events }) => events.map(({ atMs }) => atMs))
@@ -39,13 +41,14 @@ export function ControlLoops() {
               max={360_000}
               step={5000}
               value={failure.healsAtMs}
-              aria-label="How long the cable is out"
+              aria-label="How long node2 is disconnected"
               aria-valuetext={spanText(failure.healsAtMs)}
               onChange={({ target }) => setFailure({ ...failure, healsAtMs: Number(target.value) })}
             />
             for {spanText(failure.healsAtMs)}
           </label>
         )}
+        <Timers />
         <Stepper
           back={goTo(moments.findLast((at) => at < nowMs))}
           next={goTo(moments.find((at) => at > nowMs))}
@@ -59,11 +62,10 @@ export function ControlLoops() {
           key={orchestrator.name}
           {...{ orchestrator, failure, nowMs }}
           course={courses[i]!}
-          patience={patience[i]!}
-          setPatience={(value) => setPatience(patience.with(i, value))}
+          setting={settings[i]!}
+          setSetting={(value) => setSettings(settings.with(i, value))}
         />
       ))}
-      <Timers />
     </div>
   );
 }
@@ -99,28 +101,33 @@ function Axis({
 
 function Timers() {
   return (
-    <details className="loop-timers">
-      <summary>Models of one service with one copy. Their timers, and where they are set</summary>
-      <table>
-        {ORCHESTRATORS.map(({ name, timers }) => (
-          <tbody key={name}>
-            {timers.map((timer, i) => (
-              <tr key={timer.name}>
-                {i === 0 && (
-                  <th scope="rowgroup" rowSpan={timers.length}>
-                    {name}
-                  </th>
-                )}
-                <td>
-                  <code>{timer.name}</code>
-                </td>
-                <td>{timer.usual}</td>
-                <td>{timer.origin}</td>
-              </tr>
-            ))}
-          </tbody>
-        ))}
-      </table>
-    </details>
+    <>
+      <button type="button" className="loop-timers-button" popoverTarget="loop-timers">
+        Default timers
+      </button>
+      <div id="loop-timers" className="loop-timers" popover="auto">
+        <table>
+          <caption>Default timers of the three models, and where they are set</caption>
+          {ORCHESTRATORS.map(({ name, timers }) => (
+            <tbody key={name}>
+              {timers.map((timer, i) => (
+                <tr key={timer.name}>
+                  {i === 0 && (
+                    <th scope="rowgroup" rowSpan={timers.length}>
+                      {name}
+                    </th>
+                  )}
+                  <td>
+                    <code>{timer.name}</code>
+                  </td>
+                  <td>{timer.defaultValue}</td>
+                  <td>{timer.origin}</td>
+                </tr>
+              ))}
+            </tbody>
+          ))}
+        </table>
+      </div>
+    </>
   );
 }

@@ -1,4 +1,4 @@
-/** A choice of few, and the two buttons by which one steps through something. */
+/** Shared controls: a row of choices, and buttons that step back and forward. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 
@@ -27,22 +27,22 @@ export function Choice<T>({ label, choices, chosen, choose }: ChoiceProps<T>) {
 }
 
 interface StepperProps {
-  /** Undefined at an end. */
+  /** Undefined at the first or last step. */
   readonly back: (() => void) | undefined;
   readonly next: (() => void) | undefined;
   readonly children: ReactNode;
 }
 
-/** At an end a button keeps the focus, so that the arrow keys still lead back. */
+/** The buttons are never `disabled`, so that they keep the focus and the arrow keys keep working. */
 export function Stepper({ back, next, children }: StepperProps) {
   return (
     <div
       className="beyond-stepper"
       role="group"
-      aria-label="Steps of the picture"
+      aria-label="Steps"
       onKeyDown={({ key }) => (key === 'ArrowLeft' ? back?.() : key === 'ArrowRight' && next?.())}
     >
-      <button type="button" aria-label="Before" aria-disabled={!back} onClick={back}>
+      <button type="button" aria-label="Previous" aria-disabled={!back} onClick={back}>
         <ChevronLeft size={14} aria-hidden />
       </button>
       <span>{children}</span>

@@ -1,4 +1,4 @@
-/** A system that `linuxkit build` has made: its YAML file, its layers from the kernel up, and what each holds. */
+/** The output of `linuxkit build`: its YAML file, its layers from the kernel up, and each layer's contents. */
 import { useEffect, useRef, useState } from 'react';
 import { runCommand } from '../../guide/run-command';
 import { usePage } from '../../state/page-store';
@@ -6,14 +6,20 @@ import { Choice } from './Controls';
 import { locationsOf, type SystemPart } from './system-parts';
 import { useSystems, type BuiltSystem } from './use-systems';
 
-/** From the top of the picture down; a machine boots from the bottom up. */
+/** In the picture's order, top to bottom. The system boots from the bottom up. */
 const SECTIONS = [
-  ['onshutdown', 'runc runs them one after the other when the machine is switched off.'],
-  ['services', 'containerd starts them together, once all of onboot has ended. They stay.'],
-  ['onboot', 'runc runs them one after the other, each to its end.'],
-  ['files', 'Written last, over whatever the images have there.'],
-  ['init', "Unpacked over one another, they are the machine's own root. No container."],
-  ['kernel', 'The kernel, its command line and its modules. It starts /init.'],
+  ['onshutdown', 'runc runs these containers in order when the system shuts down.'],
+  [
+    'services',
+    'containerd starts these long-running containers in parallel, after onboot has finished.',
+  ],
+  ['onboot', 'runc runs these containers in order at boot. Each must exit before the next starts.'],
+  ['files', 'These files are written last, and replace files from the images.'],
+  [
+    'init',
+    "These images are unpacked on top of each other to form the root filesystem. They aren't containers.",
+  ],
+  ['kernel', 'The kernel, its command line and its modules. The kernel starts /init.'],
 ] as const;
 const [PATHS_SHOWN, LINES_SHOWN, CAPABILITIES_SHOWN] = [40, 400, 6];
 
@@ -25,39 +31,39 @@ export function LinuxKit() {
   const node = usePage((s) => s.terminal);
   const systems = useSystems(node);
   const [path, choose] = useState<string>();
-  if (!systems) return null;
   const system =
-    systems.find((each) => each.path === path) ??
-    systems.find(({ yaml }) => yaml !== '') ??
-    systems[0];
-  if (!system) return <NoSystem node={node} />;
-  const names = systems.map((each) => [each.path, each.path.replace('/root/', '')] as const);
+    systems?.find((each) => each.path === path) ??
+    systems?.find(({ yaml }) => yaml !== '') ??
+    systems?.[0];
+  const names = (systems ?? []).map(
+    (each) => [each.path, each.path.replace('/root/', '')] as const,
+  );
   return (
     <div className="kit">
-      {systems.length > 1 && (
-        <div className="beyond-controls">
+      <div className="beyond-controls">
+        {system && names.length > 1 && (
           <Choice label="Archive" choices={names} chosen={system.path} choose={choose} />
-        </div>
-      )}
-      <System key={system.path} system={system} />
+        )}
+      </div>
+      {system ? <System key={system.path} system={system} /> : systems && <NoSystem node={node} />}
     </div>
   );
 }
 
 function NoSystem({ node }: { readonly node: string }) {
   return (
-    <div className="lens-empty">
+    <div className="kit-empty">
       <p>
-        LinuxKit makes a whole Linux of images. What{' '}
-        <code>linuxkit build --format tar FILE.yml</code> leaves in the home of {node} is drawn
-        here, layer by layer.
+        LinuxKit builds a bootable Linux system from container images. Run{' '}
+        <code>linuxkit build --format tar FILE.yml</code> in the home directory on {node} to see the
+        system's layers here.
         <br />
         <button
           type="button"
           className="lens-offer"
           onClick={() => void runCommand({ node, text: EXAMPLE })}
         >
-          Build a small one
+          Build an example
         </button>
       </p>
     </div>
@@ -65,11 +71,11 @@ function NoSystem({ node }: { readonly node: string }) {
 }
 
 function System({ system: { path, parts, yaml } }: { readonly system: BuiltSystem }) {
-  const [location, point] = useState<string>();
+  const [location, select] = useState<string>();
   const chosen = parts.find((part) => part.location === location) ?? parts.at(-1)!;
   return (
     <>
-      {yaml !== '' && <Yaml text={yaml} location={chosen.location} point={point} />}
+      {yaml !== '' && <Yaml text={yaml} location={chosen.location} select={select} />}
       <section className="kit-stack">
         <h2>
           {path.replace(/^.*\//, '')} <small>boots from the bottom up</small>
@@ -85,9 +91,10 @@ function System({ system: { path, parts, yaml } }: { readonly system: BuiltSyste
                   <button
                     key={part.location}
                     type="button"
+                    data-object={`layer:${part.location}`}
                     aria-pressed={part === chosen}
-                    onClick={() => point(part.location)}
-                    onPointerEnter={() => point(part.location)}
+                    onClick={() => select(part.location)}
+                    onPointerEnter={() => select(part.location)}
                   >
                     {part.name}
                   </button>
@@ -105,10 +112,10 @@ function System({ system: { path, parts, yaml } }: { readonly system: BuiltSyste
 interface YamlProps {
   readonly text: string;
   readonly location: string;
-  readonly point: (location: string) => void;
+  readonly select: (location: string) => void;
 }
 
-function Yaml({ text, location, point }: YamlProps) {
+function Yaml({ text, location, select }: YamlProps) {
   const lines = text.trimEnd().split(/\r?\n/, LINES_SHOWN);
   const locations = locationsOf(lines);
   const box = useRef<HTMLPreElement>(null);
@@ -118,12 +125,19 @@ function Yaml({ text, location, point }: YamlProps) {
       box.current!.scrollTop = line.offsetTop - box.current!.clientHeight / 2;
   }, [location]);
   return (
-    <pre className="kit-yaml" ref={box} tabIndex={0} role="group" aria-label="The YAML file">
+    <pre
+      className="kit-yaml"
+      ref={box}
+      tabIndex={0}
+      role="group"
+      aria-label="YAML file"
+      data-scrolls
+    >
       {lines.map((line, i) => (
         <span
           key={i}
           data-chosen={locations[i] === location}
-          onPointerEnter={() => locations[i] && point(locations[i])}
+          onPointerEnter={() => locations[i] && select(locations[i])}
         >
           {line || ' '}
         </span>
@@ -137,32 +151,38 @@ function Contents({
 }: {
   readonly part: SystemPart;
 }) {
-  const powers = bundle?.capabilities ?? [];
+  const capabilities = bundle?.capabilities ?? [];
   return (
-    <section className="kit-contents" aria-live="polite">
+    <section
+      className="kit-contents"
+      aria-live="polite"
+      aria-label="Contents"
+      tabIndex={0}
+      data-scrolls
+    >
       <h2>
         {name} <small title={image}>{image.replace(/(:[0-9a-f]{7})[0-9a-f]{33}$/, '$1…')}</small>
       </h2>
       <p>{SECTIONS.find(([own]) => own === section)?.[1]}</p>
       {bundle && (
         <dl>
-          <dt>bundle</dt>
+          <dt>Bundle</dt>
           <dd>
             <code>{bundle.folder}</code>
           </dd>
-          <dt>runs</dt>
+          <dt>Command</dt>
           <dd>
             <code>{bundle.command}</code>
           </dd>
-          <dt>may</dt>
+          <dt>Capabilities</dt>
           <dd>
-            {powers.length > CAPABILITIES_SHOWN
-              ? `${powers.length} capabilities`
-              : powers.join(', ') || 'no capability'}
+            {capabilities.length > CAPABILITIES_SHOWN
+              ? capabilities.length
+              : capabilities.join(', ') || 'none'}
           </dd>
         </dl>
       )}
-      <ul tabIndex={0} aria-label="Its files">
+      <ul aria-label="Files">
         {paths.slice(0, PATHS_SHOWN).map((path, i) => (
           <li key={i}>
             <code>{path}</code>
@@ -170,7 +190,7 @@ function Contents({
         ))}
         {paths.length > PATHS_SHOWN && <li>and {paths.length - PATHS_SHOWN} more</li>}
         {bundle && paths.length === 0 && (
-          <li>Its files are those of an earlier container of this image.</li>
+          <li>Shares its files with an earlier container of the same image.</li>
         )}
       </ul>
     </section>

@@ -1,4 +1,4 @@
-/** One orchestrator through the failure: its signs of life, what it waits for, and which copies truly run. */
+/** One orchestrator's timeline: its heartbeats, its timeouts, and the replicas that are running. */
 import {
   FROM_MS,
   UNTIL_MS,
@@ -23,12 +23,12 @@ interface Props {
   readonly course: Course;
   readonly failure: Failure;
   readonly nowMs: number;
-  readonly patience: number;
-  readonly setPatience: (value: number) => void;
+  readonly setting: number;
+  readonly setSetting: (value: number) => void;
 }
 
-export function LoopLane({ orchestrator, course, failure, nowMs, patience, setPatience }: Props) {
-  const { name, unit, least, most, usual } = orchestrator.patience;
+export function LoopLane({ orchestrator, course, failure, nowMs, setting, setSetting }: Props) {
+  const { name, unit, min, max, defaultValue } = orchestrator.setting;
   const latest = course.events.findLast(({ atMs }) => atMs <= nowMs);
   const actors = course.events.filter(({ atMs }) => atMs === latest?.atMs).map(({ by }) => by);
   return (
@@ -36,17 +36,17 @@ export function LoopLane({ orchestrator, course, failure, nowMs, patience, setPa
       <header>
         <h2>{orchestrator.name}</h2>
         <Result course={course} failure={failure} />
-        <label data-usual={patience === usual}>
+        <label data-default={setting === defaultValue}>
           <code>{name}</code>
           <input
             type="range"
-            min={least}
-            max={most}
-            value={patience}
-            onChange={({ target }) => setPatience(Number(target.value))}
+            min={min}
+            max={max}
+            value={setting}
+            onChange={({ target }) => setSetting(Number(target.value))}
           />
           <span aria-hidden>
-            {patience} {unit}
+            {setting} {unit}
           </span>
         </label>
       </header>
@@ -62,10 +62,10 @@ function Result({ course, failure }: Pick<Props, 'course' | 'failure'>) {
   const [replaced, stopped] = [timeOf(course, 'replaced'), timeOf(course, 'stopped')];
   const [harm, ms, words] =
     failure.kind === 'power'
-      ? ['gap', replaced, 'without a copy']
+      ? ['gap', replaced, 'with no replica']
       : replaced === undefined
-        ? ['none', undefined, 'never two copies']
-        : ['twice', (stopped ?? UNTIL_MS) - replaced, 'with two copies'];
+        ? ['none', undefined, 'never two replicas']
+        : ['twice', (stopped ?? UNTIL_MS) - replaced, 'with two replicas'];
   return (
     <output data-harm={harm}>
       {ms !== undefined && <strong>{spanText(ms)}</strong>} {words}
@@ -98,9 +98,9 @@ function Track({ course, failure }: Pick<Props, 'course' | 'failure'>) {
         <i key={atMs} data-heard={isHeard} style={{ left: placeOf(atMs) }} />
       ))}
       {bar('old', FROM_MS, failure.kind === 'power' ? 0 : stopped, 'on node2')}
-      {bar('silent', 0, lost ?? back, 'not sure yet')}
-      {bar('waits', lost, replaced ?? back, 'sure, and waits')}
-      {bar('new', replaced, undefined, 'a new copy on node3')}
+      {bar('silent', 0, lost ?? back, 'undetected')}
+      {bar('waits', lost, replaced ?? back, 'detected, waiting')}
+      {bar('new', replaced, undefined, 'new replica on node3')}
     </div>
   );
 }

@@ -1,29 +1,29 @@
 /**
- * All ways in one picture, like lines of a railway that meet: the chosen one is drawn as far as it has come. It is
- * laid out along and across, in hundredths; where there is no width the style turns it upright.
+ * A map of all three paths to runc, with the selected one highlighted up to the current step. Positions are
+ * percentages along and across the path, so that the CSS can rotate the map on a phone.
  */
 import type { CSSProperties } from 'react';
-import type { RuntimeStep, Station } from '../../../sim/experiments';
+import type { RuntimeStep, RuntimeComponent } from '../../../sim/experiments';
 
-/** Column, row, name, job. */
-const STATIONS: Readonly<Record<Station, readonly [number, number, string, string]>> = {
-  docker: [0, 0, 'docker', 'asks'],
+/** Column, row, name and role. */
+const COMPONENTS: Readonly<Record<RuntimeComponent, readonly [number, number, string, string]>> = {
+  docker: [0, 0, 'docker', 'client'],
   dockerd: [1, 0, 'dockerd', 'engine'],
-  containerd: [2, 0, 'containerd', 'keeps the list'],
-  shim: [3, 0, 'shim', 'stays with it'],
-  apiserver: [0, 1, 'API server', 'has the pods'],
-  kubelet: [1, 1, 'kubelet', 'agent'],
-  crio: [2, 1, 'CRI-O', 'keeps the list'],
-  conmon: [3, 1, 'conmon', 'stays with it'],
-  runc: [4, 0.5, 'runc', 'builds, ends'],
-  program: [5, 0.5, '', 'your program'],
+  containerd: [2, 0, 'containerd', 'runtime'],
+  shim: [3, 0, 'shim', 'supervisor'],
+  apiserver: [0, 1, 'API server', 'stores pods'],
+  kubelet: [1, 1, 'kubelet', 'node agent'],
+  crio: [2, 1, 'CRI-O', 'runtime'],
+  conmon: [3, 1, 'conmon', 'supervisor'],
+  runc: [4, 0.5, 'runc', 'OCI runtime'],
+  program: [5, 0.5, '', 'container'],
 };
 const LINES = (
   'docker-dockerd dockerd-containerd containerd-shim shim-runc runc-program apiserver-kubelet ' +
   'kubelet-containerd kubelet-crio crio-conmon conmon-runc'
 ).split(' ');
-/** The two standards, and behind which column they cut. */
-const CUTS = [
+/** The two standard interfaces, and their positions between the columns. */
+const INTERFACES = [
   ['CRI', 1.5],
   ['OCI', 3.5],
 ] as const;
@@ -33,9 +33,9 @@ const across = (row: number) => 22 + 56 * row;
 const placed = (column: number, row: number) =>
   ({ '--along': `${along(column)}%`, '--across': `${across(row)}%` }) as CSSProperties;
 
-/** It changes rows between its first two columns. */
+/** A line changes rows between its first two columns. */
 function pathOf(line: string): string {
-  const [from, to] = line.split('-').map((name) => STATIONS[name as Station]);
+  const [from, to] = line.split('-').map((name) => COMPONENTS[name as RuntimeComponent]);
   const [x, y, row] = [along(from![0]), across(from![1]), across(to![1])];
   const [bend, next] = [along(from![0] + 0.5), along(from![0] + 1)];
   return `M${x} ${y}C${bend} ${y} ${bend} ${row} ${next} ${row}H${along(to![0])}`;
@@ -58,11 +58,11 @@ export function RuntimeMap({ steps, at, name, goTo }: Props) {
     <div className="runtime-map">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden>
         <g>
-          {CUTS.map(([cut, column]) => (
+          {INTERFACES.map(([api, column]) => (
             <path
-              key={cut}
-              className="runtime-cut"
-              d={`M${along(column)} ${cut === 'CRI' ? 36 : 0}V100`}
+              key={api}
+              className="runtime-interface"
+              d={`M${along(column)} ${api === 'CRI' ? 36 : 0}V100`}
             />
           ))}
           {[...new Set([...LINES, ...own])].map((line) => (
@@ -74,24 +74,25 @@ export function RuntimeMap({ steps, at, name, goTo }: Props) {
           ))}
         </g>
       </svg>
-      {CUTS.map(([cut, column]) => (
-        <b key={cut} style={placed(column, 1.45)} data-now={steps[at]!.by === cut}>
-          {cut}
+      {INTERFACES.map(([api, column]) => (
+        <b key={api} style={placed(column, 1.45)} data-now={steps[at]!.by === api}>
+          {api}
         </b>
       ))}
-      {Object.entries(STATIONS).map(([station, [column, row, title, job]]) => {
-        const first = steps.findIndex((step) => step.to === station || step.from === station);
+      {Object.entries(COMPONENTS).map(([component, [column, row, title, role]]) => {
+        const first = steps.findIndex((step) => step.to === component || step.from === component);
         return (
           <button
-            key={station}
+            key={component}
             type="button"
             style={placed(column, row)}
+            data-object={title ? `process:${component}` : `container:${name}`}
             disabled={first < 0}
-            data-state={stateOf(first, station === to)}
-            data-gone={station === 'runc' && first <= at && isGone}
+            data-state={stateOf(first, component === to)}
+            data-gone={component === 'runc' && first <= at && isGone}
             onClick={() => goTo(first)}
           >
-            <strong>{title || name}</strong> <small>{job}</small>
+            <strong>{title || name}</strong> <small>{role}</small>
           </button>
         );
       })}

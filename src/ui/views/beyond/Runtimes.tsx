@@ -1,10 +1,10 @@
-/** The way of a container down to runc, step by step: who asks whom, in which words, and what runs then. */
+/** The calls that start a container, step by step down to runc, and the processes that run after each. */
 import { useState } from 'react';
 import type { ContainerSummary } from '../../../api';
 import {
   stepsOf,
   type RuntimeProcess,
-  type Wanted,
+  type ExampleContainer,
   type RuntimeName,
 } from '../../../sim/experiments';
 import { useCluster } from '../../state/cluster-store';
@@ -13,30 +13,35 @@ import { containerName, imageOf } from '../../state/words';
 import { Choice, Stepper } from './Controls';
 import { RuntimeMap } from './RuntimeMap';
 
-const WAYS: readonly (readonly [RuntimeName, string])[] = [
+const PATHS: readonly (readonly [RuntimeName, string])[] = [
   ['docker', 'Docker'],
   ['containerd', 'kubelet, containerd'],
   ['crio', 'kubelet, CRI-O'],
 ];
-const EXAMPLE: Wanted = { name: 'web', id: '5f1c07e2a9b4', image: 'nginx', command: ['nginx'] };
+const EXAMPLE: ExampleContainer = {
+  name: 'web',
+  id: '5f1c07e2a9b4',
+  image: 'nginx',
+  command: ['nginx'],
+};
 
 export function Runtimes() {
-  const [way, setWay] = useState<RuntimeName>('docker');
+  const [path, setPath] = useState<RuntimeName>('docker');
   const [at, setAt] = useState(0);
   const node = usePage((s) => s.terminal);
   const running = useCluster((s) => s.screens[node]?.containers.find((c) => c.State === 'running'));
-  const wanted = running ? wantedOf(running) : EXAMPLE;
-  const steps = stepsOf(way, wanted);
+  const example = running ? exampleOf(running) : EXAMPLE;
+  const steps = stepsOf(path, example);
   const step = steps[at]!;
   return (
     <div className="runtimes">
       <div className="beyond-controls">
         <Choice
-          label="Who asks for the container"
-          choices={WAYS}
-          chosen={way}
+          label="Started by"
+          choices={PATHS}
+          chosen={path}
           choose={(chosen) => {
-            setWay(chosen);
+            setPath(chosen);
             setAt(0);
           }}
         />
@@ -47,27 +52,35 @@ export function Runtimes() {
           {at + 1} of {steps.length}
         </Stepper>
       </div>
-      <RuntimeMap steps={steps} at={at} name={wanted.name} goTo={setAt} />
-      <section className="runtime-words" aria-live="polite">
-        <p>{step.text}</p>
-        <pre>
-          <small>{step.by}</small>
-          {step.message}
-        </pre>
-      </section>
-      <section className="runtime-processes">
-        <h2>
-          Processes{' '}
-          <small>a model{running && way === 'docker' && `, of ${wanted.name} on ${node}`}</small>
-        </h2>
-        <Children all={step.processes} parent={undefined} before={steps[at - 1]?.processes} />
-      </section>
+      <RuntimeMap steps={steps} at={at} name={example.name} goTo={setAt} />
+      <div
+        className="runtime-step"
+        tabIndex={0}
+        role="group"
+        aria-label="Current step"
+        data-scrolls
+      >
+        <section className="runtime-words" aria-live="polite">
+          <p>{step.text}</p>
+          <pre>
+            <small>{step.by}</small>
+            {step.message}
+          </pre>
+        </section>
+        <section className="runtime-processes">
+          <h2>
+            Processes{' '}
+            <small>{running && path === 'docker' ? `modeled on ${example.name}` : 'model'}</small>
+          </h2>
+          <Children all={step.processes} parent={undefined} before={steps[at - 1]?.processes} />
+        </section>
+      </div>
     </div>
   );
 }
 
-/** The list has a command as one text; words with blanks stand in single quotes there. */
-function wantedOf({ Id, Names, Image, Command }: ContainerSummary): Wanted {
+/** The container list has the command as one string, with single quotes around arguments that contain spaces. */
+function exampleOf({ Id, Names, Image, Command }: ContainerSummary): ExampleContainer {
   const command = [...Command.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
   return { name: containerName(Names[0]), id: Id.slice(0, 12), image: imageOf(Image), command };
 }
@@ -83,12 +96,11 @@ function Children({ all, parent, before = all }: ChildrenProps) {
   if (children.length === 0) return null;
   return (
     <ul>
-      {children.map(({ key, command, isWalled }) => (
+      {children.map(({ key, command, isIsolated }) => (
         <li key={key}>
           <code
-            title={command}
             data-new={!before.some((old) => old.command === command)}
-            data-walled={isWalled}
+            data-isolated={isIsolated}
           >
             {command}
           </code>

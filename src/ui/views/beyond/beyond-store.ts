@@ -1,4 +1,4 @@
-/** Which of the three parts of the Beyond view is in front. */
+/** The selected entry of the More menu. */
 import { create } from 'zustand';
 
 export type BeyondPart = 'runtimes' | 'loops' | 'linuxkit';

@@ -3,7 +3,7 @@ import { readTar, writeTar } from '../../../lib/go-compat';
 import { SystemArchive } from '../../../linux/tools/linuxkit/archive';
 import { locationsOf, partsOf } from './system-parts';
 
-test('an archive falls into the parts that it was built of', () => {
+test('an archive is split into the parts that it was built from', () => {
   const archive = new SystemArchive();
   const file = (name: string) =>
     ({ name, type: 'file', mode: 0o755, uid: 0, gid: 0, mtimeSeconds: 0 }) as const;

@@ -1,4 +1,4 @@
-/** What an archive of `linuxkit build` is made of: each entry names the place in the YAML file that it comes of. */
+/** The parts of a `linuxkit build` archive. Each tar entry names its source in the YAML file. */
 import { decodeUtf8 } from '../../../lib/base';
 import type { ReadEntry } from '../../../lib/go-compat';
 
@@ -7,11 +7,11 @@ export interface SystemPart {
   readonly location: string;
   readonly section: string;
   readonly name: string;
-  /** '' of a file. */
+  /** '' for a file. */
   readonly image: string;
-  /** Files and links as they lie in the system; of a container, as it sees them. */
+  /** Paths of files and links. For a container, they are relative to its root. */
   readonly paths: readonly string[];
-  /** Of a container: the folder of its bundle, and what its config.json lets it do. */
+  /** For a container: its bundle directory, and settings from its config.json. */
   readonly bundle?: {
     readonly folder: string;
     readonly command: string;
@@ -19,8 +19,8 @@ export interface SystemPart {
   };
 }
 
-/** What every root is given. */
-const GIVEN = /^etc\/(hosts|mtab|resolv\.conf)$/;
+/** Files that LinuxKit adds to every root filesystem. */
+const ADDED_FILES = /^etc\/(hosts|mtab|resolv\.conf)$/;
 const CONFIG = /^(containers\/\w+\/[^/]+)\/config\.json$/;
 
 export function partsOf(entries: readonly ReadEntry[]): SystemPart[] {
@@ -44,7 +44,7 @@ export function partsOf(entries: readonly ReadEntry[]): SystemPart[] {
         )
       : names;
     const paths = inside
-      .filter((path) => section === 'files' || !GIVEN.test(path))
+      .filter((path) => section === 'files' || !ADDED_FILES.test(path))
       .map((path) => `/${path}`);
     const name = (bundle?.folder ?? (image.replace(/[:@][^/]*$/, '') || own.at(-1)!.name)).replace(
       /^.*\//,
@@ -54,7 +54,7 @@ export function partsOf(entries: readonly ReadEntry[]): SystemPart[] {
   });
 }
 
-/** Anybody can write an archive: what is no text in it counts as nothing. */
+/** The archive is untrusted input, so an invalid config.json is treated as empty. */
 function bundleOf({ name, data }: ReadEntry): NonNullable<SystemPart['bundle']> {
   const folder = `/${CONFIG.exec(name)![1]}`;
   try {
@@ -71,7 +71,7 @@ function bundleOf({ name, data }: ReadEntry): NonNullable<SystemPart['bundle']> 
   }
 }
 
-/** For each line of a YAML file in block style, the location that it tells of; '' for the others. */
+/** For each line of a YAML file in block style, the location that it belongs to, or ''. */
 export function locationsOf(lines: readonly string[]): string[] {
   let [section, index, indent] = ['', -1, -1];
   return lines.map((line) => {

@@ -1,4 +1,4 @@
-/** The archives of `linuxkit build` in a machine's home and the folders right below it, while somebody looks. */
+/** The `linuxkit build` archives in a node's home directory and its direct subdirectories. */
 import { useEffect, useState } from 'react';
 import { jsonRequest } from '../../../api';
 import { concatBytes, decodeUtf8 } from '../../../lib/base';
@@ -6,12 +6,13 @@ import { ArchiveError, readTar } from '../../../lib/go-compat';
 import { readFolder } from '../../editor/machine-files';
 import { host } from '../../state/cluster';
 import { onPrinted } from '../../terminal/terminal-session';
+import { followCluster } from '../follow-cluster';
 import { partsOf, type SystemPart } from './system-parts';
 
 export interface BuiltSystem {
   readonly path: string;
   readonly parts: readonly SystemPart[];
-  /** The YAML file of the same name, as it is now; '' where there is none. */
+  /** The current contents of the YAML file of the same name; '' if there is none. */
   readonly yaml: string;
 }
 
@@ -19,29 +20,28 @@ const HOME = '/root';
 const POLL_MS = 1000;
 const [FOLDERS_MAX, ARCHIVES_MAX, ARCHIVE_MAX_BYTES] = [20, 8, 64 << 20];
 
-/** Undefined until the machine has answered. */
+/** Undefined until the node has answered. */
 export function useSystems(node: string): readonly BuiltSystem[] | undefined {
   const [found, setFound] = useState<{ node: string; systems: BuiltSystem[] }>();
   useEffect(() => {
-    let [isWanted, seen] = [true, ''];
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    // A new build may be as large as the last one; a prompt is printed after it.
-    let prints = 0;
-    const stop = onPrinted((on) => void (on === node && prints++));
-    const look = async () => {
+    let [seen, prints] = ['', 0];
+    // A rebuilt archive may have the same size, so terminal output also counts as a change.
+    const stopCounting = onPrinted((on) => void (on === node && prints++));
+    const read = async () => {
       const files = await listFiles(node);
       const state = JSON.stringify([prints, files]);
       const systems = state === seen ? undefined : await readSystems(node, files);
       seen = state;
-      if (!isWanted) return;
-      if (systems) setFound({ node, systems });
-      timer = setTimeout(() => void look(), POLL_MS);
+      return systems;
     };
-    void look();
+    const stopReading = followCluster(
+      read,
+      (systems) => systems && setFound({ node, systems }),
+      POLL_MS,
+    );
     return () => {
-      isWanted = false;
-      clearTimeout(timer);
-      stop();
+      stopCounting();
+      stopReading();
     };
   }, [node]);
   return found?.node === node ? found.systems : undefined;
