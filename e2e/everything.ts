@@ -51,6 +51,6 @@ export async function pressEverything(page: Page): Promise<void> {
 /** Adds a node. It runs in its own worker, so the worker script is requested again. */
 export async function addMachine(page: Page): Promise<void> {
   const count = await page.locator('.machine').count();
-  await page.getByRole('button', { name: 'Machine', exact: true }).click();
+  await page.getByRole('button', { name: 'Add node', exact: true }).click();
   await type(page, `node${count + 1}`, 'hostname', `\nnode${count + 1}\n`);
 }

@@ -93,7 +93,7 @@ test('takes screenshots of internal errors', inThird(0), async ({ page }) => {
 async function crash(page: Page): Promise<void> {
   await page.keyboard.press('Control+Shift+K');
   await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused();
-  await page.keyboard.type('crash: node2');
+  await page.keyboard.type('power off: node2');
   await page.keyboard.press('Enter');
   await expect(page.locator('.machine[data-power="off"]')).toContainText('node2');
   await plantFaults(page, 'node2', [MACHINE]);

@@ -17,6 +17,7 @@ test(
     await page.getByRole('button', { name: 'Crash the leader' }).click();
     await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
     await expect(page.getByRole('status')).toContainText('was elected');
+    await expect(page.locator('.opening-count')).toContainText(/ [1-9]\d* failed/);
     await accessible(page);
     await page.getByRole('button', { name: 'Just play' }).click();
     await expect(page.getByRole('heading', { name: 'Failure scenarios' })).toBeVisible();

@@ -65,7 +65,7 @@ test('the page works without a mouse', async ({ page }) => {
   await expect(page.locator('.xterm-helper-textarea')).not.toBeFocused();
   await page.keyboard.press('Control+Shift+K');
   await expect(page.getByRole('combobox', { name: 'Search' })).toBeFocused();
-  await page.keyboard.type('crash: node3');
+  await page.keyboard.type('power off: node3');
   await page.keyboard.press('Enter');
   await expect(page.locator('.machine[data-power="off"]')).toContainText('node3');
   await expect(page.locator('.because')).toContainText('chaos crash node3');
@@ -81,22 +81,29 @@ test('links can be cut by drawing a line, then healed; a node can be added and r
   await openPage(page);
   await expect(page.locator('.machine')).toHaveCount(3);
   await page.getByRole('button', { name: 'Cut links' }).click();
-  const top = (await page.locator('.react-flow__node').nth(0).boundingBox())!;
-  const left = (await page.locator('.react-flow__node').nth(1).boundingBox())!;
-  const y = (top.y + top.height + left.y) / 2;
-  await page.mouse.move(left.x, y);
+  const first = (await page.locator('.machine').nth(0).boundingBox())!;
+  const second = (await page.locator('.machine').nth(1).boundingBox())!;
+  const x = (first.x + first.width + second.x) / 2;
+  await page.mouse.move(x, first.y);
   await page.mouse.down();
-  await page.mouse.move(left.x + 740, y, { steps: 4 });
+  await page.mouse.move(x, first.y + first.height, { steps: 4 });
   await page.mouse.up();
   await expect(page.locator('.because')).toContainText('chaos partition node1 / node2,node3');
-  await expect(page.locator('.link[data-cut="both"]')).toHaveCount(2);
+  await expect(page.locator('.swarm-wall')).toHaveCount(1);
+  await expect(page.locator('.link-chip')).toHaveText('Partition: node1 | node2, node3');
   await page.getByRole('button', { name: 'Heal all' }).click();
-  await expect(page.locator('.link[data-cut="both"]')).toHaveCount(0);
+  await expect(page.locator('.swarm-wall, .link-chip')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Cut links' }).click();
+  await page.mouse.move(first.x + 40, first.y + 40);
+  await page.mouse.down();
+  await page.mouse.move(second.x + 40, second.y + 40, { steps: 4 });
+  await page.mouse.up();
+  await expect(page.locator('.link-chip')).toHaveText('node1 – node2: cut');
 
-  await page.getByRole('button', { name: 'Machine', exact: true }).click();
+  await page.getByRole('button', { name: 'Add node', exact: true }).click();
   await expect(page.locator('.machine')).toHaveCount(4);
   await page.locator('.react-flow__node').nth(3).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Take away: confirm' }).click();
+  await page.getByRole('menuitem', { name: 'Delete node' }).click();
   await expect(page.locator('.machine')).toHaveCount(3);
 });
 

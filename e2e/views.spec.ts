@@ -174,12 +174,15 @@ test('services: explains why a task is pending and how to fix it, and shows a hi
   await type(page, 'node1', 'docker swarm init', 'is now a manager');
   const create = 'docker service create -d --name db --constraint disk==ssd redis';
   await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
-  await expect(page.getByRole('note')).toContainText('holds on 0 of 1 node');
+  await expect(page.getByRole('note')).toContainText('matches 0 of 1 node');
   await openView(page, 'Services');
   await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
   await accessible(page);
   await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();
-  await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 wanted, 1 running');
+  await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 desired, 1 running');
+  await page.locator('.service').getByRole('button', { name: 'Tasks' }).click();
+  await page.getByRole('button', { name: 'Scale up docker service scale -d db=2' }).click();
+  await expect(page.locator('.slots li')).toHaveCount(2);
 });
 
 test('request: traces each hop and shows where a request stopped', async ({ page }) => {
@@ -202,12 +205,12 @@ test('topology: every failure can be caused and undone with the mouse', async ({
   await openPage(page);
   await prompt(page);
   await page.locator('.react-flow__node').nth(1).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /Fill its disk/ }).click();
+  await page.getByRole('menuitem', { name: /Fill the disk/ }).click();
   await expect(page.locator('.machine').nth(1)).toContainText('the disk is full');
   await page.getByRole('link', { name: 'chaos disk-full node2' }).click();
   await expect(page.locator('.inspector h2')).toHaveText('chaos disk-full node2');
-  await page.locator('.react-flow__pane').click({ button: 'right', position: { x: 20, y: 200 } });
-  await page.getByRole('menuitem', { name: /Take the last step back/ }).click();
+  await page.locator('.react-flow__pane').click({ button: 'right', position: { x: 20, y: 10 } });
+  await page.getByRole('menuitem', { name: /Undo the last fault/ }).click();
   await expect(page.locator('.machine').nth(1)).not.toContainText('the disk is full');
 });
 

@@ -1,13 +1,13 @@
-/** A list of facts, each with its term; and the line that says whose doing it was. */
+/** The inspector's building blocks: a list of facts, the command that caused something, and actions. */
 import { useCommands, commandById } from '../state/command-store';
 import { select } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
 import { shortLine } from '../state/words';
 import { possible, type Action } from '../views/overview/actions';
 import { host } from '../state/cluster';
-import { chaos } from '../state/session';
+import { commandOf, perform } from '../views/overview/object-actions';
 
-/** An `id` is set in the font of code. */
+/** An `id` is shown in the code font. */
 export type Fact = readonly [term: string, value: string, kind?: 'id'];
 
 export function Facts({ facts }: { readonly facts: readonly Fact[] }) {
@@ -29,10 +29,10 @@ export function Cause({ id }: { readonly id: number | undefined }) {
   if (!command) return null;
   return (
     <p className="cause">
-      Because you {command.did === 'chaos' ? 'did' : 'typed'}{' '}
+      Caused by{' '}
       <button
         type="button"
-        title={`${command.text}: all that it led to`}
+        title={`Show all effects of ${command.text}`}
         onClick={() => select({ kind: 'cause', id: command.id })}
       >
         <code>{shortLine(command.text)}</code>
@@ -46,10 +46,10 @@ export function Actions({ actions }: { readonly actions: readonly Action[] }) {
   const offered = possible(actions, host().can);
   if (offered.length === 0) return null;
   return (
-    <div className="inspector-actions">
-      {offered.map(({ label, line }) => (
-        <button key={line} type="button" title={`chaos ${line}`} onClick={() => void chaos(line)}>
-          {label}
+    <div className="inspector-commands">
+      {offered.map((action) => (
+        <button key={action.line} type="button" onClick={() => void perform(action)}>
+          {action.label} <code>{commandOf(action)}</code>
         </button>
       ))}
     </div>

@@ -1,4 +1,4 @@
-/** One message on the LAN: what it is, whose doing, and the way to lose it. */
+/** Details of one message on the LAN, with actions that drop it. */
 import type { Channel } from '../../api';
 import type { Flight } from '../../host';
 import { useCluster } from '../state/cluster-store';
@@ -8,10 +8,10 @@ import { Cause, Facts } from './Facts';
 
 const CHANNELS: Readonly<Record<Channel, string>> = {
   raft: 'Raft: managers agree on the log.',
-  gossip: 'Gossip: engines tell each other who is there and which task has which address.',
-  dispatcher: 'Dispatcher: a node reports to its manager and is told what to run.',
-  control: 'Control: a call that a manager passes on to the leader.',
-  request: 'A request of a program.',
+  gossip: 'Gossip: nodes exchange membership and the addresses of tasks.',
+  dispatcher: 'Dispatcher: a node reports to a manager and receives its tasks.',
+  control: 'Control: an API call that a manager forwards to the leader.',
+  request: 'Application traffic.',
 };
 
 export function FlightFacts({ flight }: { readonly flight: Flight }) {
@@ -20,8 +20,8 @@ export function FlightFacts({ flight }: { readonly flight: Flight }) {
   const arrivesAt = useCluster(
     (s) => s.flights.find((f) => f.id === flight.id) ?? flight,
   ).arrivesAt;
-  const underWay = arrivesAt !== undefined && arrivesAt > now;
-  const end = arrivesAt === undefined ? 'never: it is lost' : formatClock(arrivesAt);
+  const isInFlight = arrivesAt !== undefined && arrivesAt > now;
+  const end = arrivesAt === undefined ? 'never (dropped)' : formatClock(arrivesAt);
   return (
     <>
       <h2>{label === '' ? channel : label}</h2>
@@ -31,22 +31,22 @@ export function FlightFacts({ flight }: { readonly flight: Flight }) {
           ['From', from],
           ['To', to],
           ['Sent', formatClock(sentAt)],
-          [underWay ? 'Arrives' : 'Arrived', end],
+          [isInFlight ? 'Arrives' : 'Arrived', end],
         ]}
       />
       <Cause id={flight.cause} />
       <div className="inspector-actions">
-        <button type="button" disabled={!underWay} onClick={() => void dropFlight(flight)}>
-          Lose this very message
+        <button type="button" disabled={!isInFlight} onClick={() => void dropFlight(flight)}>
+          Drop this message
         </button>
         <button type="button" onClick={() => void chaos(`drop ${from} to ${to}`)}>
-          Lose the next one on this way
+          Drop the next message on this link
         </button>
       </div>
-      {!underWay && (
+      {!isInFlight && (
         <p>
-          A message crosses the room in a fifth of a millisecond. Pause and go event by event to
-          catch one on its way, or make the link slow.
+          A message crosses the network in 0.2 ms. To catch one in flight, pause and step through
+          the events, or add a delay to the link.
         </p>
       )}
     </>

@@ -1,4 +1,4 @@
-/** Facts about what is selected, in words, beside the canvas. */
+/** The inspector: details of the selected object, beside the canvas. */
 import { X } from 'lucide-react';
 import { select, usePage } from '../state/page-store';
 import { CauseFacts } from './CauseFacts';
@@ -7,6 +7,7 @@ import './inspector.css';
 import { LinkFacts } from './LinkFacts';
 import { NodeFacts } from './NodeFacts';
 import { ObjectFacts } from './ObjectFacts';
+import { ResourceFacts } from './ResourceFacts';
 import { ServiceFacts } from './ServiceFacts';
 import { TaskFacts } from './TaskFacts';
 
@@ -32,6 +33,7 @@ export function Inspector() {
       {'node' in selection && 'id' in selection && <ObjectFacts selection={selection} />}
       {selection.kind === 'task' && <TaskFacts id={selection.task} />}
       {selection.kind === 'service' && <ServiceFacts id={selection.service} />}
+      {selection.kind === 'resource' && <ResourceFacts {...selection} />}
       {selection.kind === 'cause' && <CauseFacts id={selection.id} />}
       {selection.kind === 'flight' && <FlightFacts flight={selection.flight} />}
       {selection.kind === 'link' && <LinkFacts from={selection.from} to={selection.to} />}

@@ -1,4 +1,4 @@
-/** The inspector, where something is selected. Its code comes when it is first needed, or while the page is idle. */
+/** The inspector, if something is selected. Its code loads on first use, or while the page is idle. */
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
 import { usePage } from '../state/page-store';

@@ -1,4 +1,4 @@
-/** One link: how it is, both ways, and what has just crossed it. */
+/** Details of one link: its state in both directions, and its recent messages. */
 import type { LinkState } from '../../host';
 import { useCluster } from '../state/cluster-store';
 import { select } from '../state/page-store';
@@ -17,7 +17,7 @@ export function LinkFacts({ from, to }: Props) {
   const there = useCluster((s) => s.links.find((l) => l.from === from && l.to === to));
   const back = useCluster((s) => s.links.find((l) => l.from === to && l.to === from));
   const flights = useCluster((s) => s.flights);
-  const mine = flights
+  const recent = flights
     .filter((f) => (f.from === from && f.to === to) || (f.from === to && f.to === from))
     .slice(-SHOWN)
     .toReversed();
@@ -32,15 +32,15 @@ export function LinkFacts({ from, to }: Props) {
           [`${to} to ${from}`, wordsOf(back)],
         ]}
       />
-      <h3>Last messages</h3>
+      <h3>Recent messages</h3>
       <ol className="inspector-list">
-        {mine.map((flight) => (
+        {recent.map((flight) => (
           <li key={flight.id}>
             <time>{formatClock(flight.sentAt).slice(3)}</time> {flight.from}: {flight.channel}{' '}
             <button type="button" onClick={() => select({ kind: 'flight', flight })}>
               {flight.label === '' ? 'message' : flight.label}
             </button>
-            {flight.arrivesAt === undefined && ' (lost)'}
+            {flight.arrivesAt === undefined && ' (dropped)'}
           </li>
         ))}
       </ol>
@@ -50,8 +50,8 @@ export function LinkFacts({ from, to }: Props) {
 }
 
 function wordsOf(link: LinkState | undefined): string {
-  if (!link) return 'as usual';
+  if (!link) return 'healthy';
   if (link.cut) return 'cut';
   const delay = link.delayUs < 1000 ? `${link.delayUs} µs` : `${link.delayUs / 1000} ms`;
-  return `${delay}${link.lossPermille > 0 ? `, ${link.lossPermille / 10}% lost` : ''}`;
+  return `${delay}${link.lossPermille > 0 ? `, ${link.lossPermille / 10}% loss` : ''}`;
 }

@@ -1,10 +1,11 @@
-/** One machine: who it is, what it runs, what it believes. */
+/** Details of one node: its role, containers and links, and the actions on it. */
 import type { Node, NodeScreen } from '../../api';
 import type { NodeState } from '../../host';
-import { clusterRecords } from '../state/session';
 import { useCluster } from '../state/cluster-store';
 import { lookInside, select } from '../state/page-store';
-import { nodeActions } from '../views/overview/actions';
+import { rankOf } from '../views/overview/facts';
+import { MEANINGS, lastHeartbeat, recordOf } from '../views/overview/node-facts';
+import { actionsOn } from '../views/overview/object-actions';
 import { Actions, Facts, type Fact } from './Facts';
 import { PortLinks } from './PortLinks';
 import { containerName, imageName } from '../state/words';
@@ -12,17 +13,23 @@ import { containerName, imageName } from '../state/words';
 export function NodeFacts({ name }: { readonly name: string }) {
   const screen = useCluster((s) => s.screens[name]);
   const state = useCluster((s) => s.nodes.find((n) => n.name === name));
-  const records = useCluster((s) => clusterRecords(s.screens));
+  const record = useCluster((s) => recordOf(s, name));
+  const heartbeat = useCluster((s) => lastHeartbeat(s, name));
   const isOneOfSeveral = useCluster((s) => s.nodes.length > 1);
-  if (!screen || !state) return <p>{name} has shown nothing yet.</p>;
-  const { containers } = screen;
-  const record = records?.nodes.find((n) => n.ID === screen.info?.Swarm.NodeID);
+  if (!screen || !state) return <p>{name} is starting…</p>;
+  const isOn = screen.power === 'on';
   const facts = factsOf(screen, state, record);
+  if (heartbeat !== undefined && record) facts.push(['Heartbeat', heartbeat]);
   return (
     <>
       <h2>{name}</h2>
+      <p>
+        {isOn
+          ? MEANINGS[rankOf(screen)]
+          : 'This node is powered off. Its disk keeps its images, containers and volumes.'}
+      </p>
       <Facts facts={facts} />
-      {isOneOfSeveral && screen.power === 'on' && (
+      {isOneOfSeveral && isOn && (
         <div className="inspector-actions">
           <button type="button" onClick={() => lookInside(name)}>
             Look inside
@@ -30,10 +37,38 @@ export function NodeFacts({ name }: { readonly name: string }) {
         </div>
       )}
       <PortLinks nodes={[name]} />
+      {isOn && <Containers screen={screen} />}
+      <Actions actions={actionsOn({ kind: 'node', node: name }, useCluster.getState())} />
+      {isOneOfSeveral && <Links from={name} />}
+    </>
+  );
+}
+
+function Links({ from }: { readonly from: string }) {
+  const nodes = useCluster((s) => s.nodes);
+  return (
+    <>
+      <h3>Links</h3>
+      <div className="inspector-actions">
+        {nodes
+          .filter(({ name }) => name !== from)
+          .map(({ name: to }) => (
+            <button key={to} type="button" onClick={() => select({ kind: 'link', from, to })}>
+              To {to}
+            </button>
+          ))}
+      </div>
+    </>
+  );
+}
+
+function Containers({ screen: { name, containers } }: { readonly screen: NodeScreen }) {
+  return (
+    <>
       <h3>Containers</h3>
       {containers.length === 0 ? (
         <p>
-          None. <code>docker run -d nginx</code> on {name} starts one.
+          None. To start one, run <code>docker run -d nginx</code> on {name}.
         </p>
       ) : (
         <ul className="inspector-list">
@@ -54,7 +89,6 @@ export function NodeFacts({ name }: { readonly name: string }) {
           ))}
         </ul>
       )}
-      <Actions actions={nodeActions(state)} />
     </>
   );
 }
@@ -66,7 +100,7 @@ function factsOf(screen: NodeScreen, state: NodeState, record: Node | undefined)
     [
       'Power',
       screen.crashed !== undefined
-        ? `off: crashed by a fault of Drydock's own (${screen.crashed})`
+        ? `off after an internal error in Drydock (${screen.crashed})`
         : state.power === 'off'
           ? 'off'
           : state.frozen
@@ -79,14 +113,19 @@ function factsOf(screen: NodeScreen, state: NodeState, record: Node | undefined)
       ['Engine', `Docker ${info.ServerVersion}, ${info.NCPU} CPUs, ${gib(info.MemTotal)}`],
       ['Swarm', info.Swarm.LocalNodeState],
     );
-    if (info.Swarm.NodeID !== '') facts.push(['Node id', info.Swarm.NodeID, 'id']);
+    if (info.Swarm.NodeID !== '') facts.push(['Node ID', info.Swarm.NodeID, 'id']);
   }
   if (record) {
     facts.push(
-      ['Role', `${record.Spec.Role}, ${record.Spec.Availability}`],
-      ['Managers say', `${record.Status.State}${reason(record.Status.Message)}`],
+      ['Role', record.Spec.Role],
+      ['Availability', record.Spec.Availability],
+      ['Status', `${record.Status.State}${reason(record.Status.Message)}`],
     );
+    const labels = Object.entries(record.Spec.Labels ?? {}).map((pair) => pair.join('='));
+    if (labels.length > 0) facts.push(['Labels', labels.join(', ')]);
   }
+  if (state.faults.length > 0) facts.push(['Faults', state.faults.map((f) => f.text).join('; ')]);
+  if (screen.power === 'off') return facts;
   if (raft) {
     facts.push([
       'Raft',
@@ -97,7 +136,7 @@ function factsOf(screen: NodeScreen, state: NodeState, record: Node | undefined)
   }
   if (gossip && gossip.members.length > 0) {
     const alive = gossip.members.filter((m) => m.state === 'alive').length;
-    facts.push(['Gossip', `hears ${alive} of ${gossip.members.length} engines`]);
+    facts.push(['Gossip', `${alive} of ${gossip.members.length} members alive`]);
   }
   facts.push(
     ['Images', images.map(imageName).join(', ') || 'none'],

@@ -1,34 +1,36 @@
-/** One task: its state, where it is, its container, and how it came to be. */
+/** Details of one task: its state, node, container and history. */
 import { clusterRecords } from '../state/session';
 import { useCluster } from '../state/cluster-store';
 import { select } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
 import { containerActions } from '../views/overview/actions';
+import { WhyPending } from '../views/services/WhyPending';
 import { Actions, Cause, Facts, type Fact } from './Facts';
 import { imageOf } from '../state/words';
 
 /** What each state means, in one sentence. */
 const MEANINGS: Readonly<Record<string, string>> = {
-  new: 'It was made and has nothing yet.',
-  pending: 'It waits for the scheduler to find a node.',
-  assigned: 'The scheduler gave it to a node, which has not heard of it yet.',
-  accepted: 'Its node has taken it on.',
-  preparing: 'Its node fetches the image and makes the container.',
-  ready: 'Its container is made and waits to be started.',
-  starting: 'Its container starts.',
-  running: 'Its container runs.',
-  complete: 'Its program ended by itself, without an error.',
-  shutdown: 'It was stopped because it was not wanted any more.',
-  failed: 'Its program ended with an error.',
-  rejected: 'Its node could not prepare it.',
-  orphaned: 'Its node is gone for so long that it is given up.',
+  new: 'The task was just created.',
+  pending: 'The task is waiting for the scheduler to choose a node.',
+  assigned: "The scheduler assigned the task to a node, which hasn't received it yet.",
+  accepted: 'The node accepted the task.',
+  preparing: 'The node is pulling the image and creating the container.',
+  ready: 'The container is created and waiting to start.',
+  starting: 'The container is starting, or waiting for its first health check to pass.',
+  running: 'The container is running.',
+  complete: 'The container exited without an error.',
+  shutdown: 'Swarm stopped the task because it is no longer part of the desired state.',
+  failed: 'The container exited with an error.',
+  rejected: "The node couldn't prepare the task.",
+  orphaned: 'The node has been down for so long that Swarm gave up on the task.',
 };
 
 export function TaskFacts({ id }: { readonly id: string }) {
   const records = useCluster((s) => clusterRecords(s.screens));
   const xray = useCluster((s) => s.xray);
   const task = records?.tasks.find((t) => t.ID === id);
-  if (!task || !records) return <p>This task is gone; the swarm keeps the last few only.</p>;
+  if (!task || !records)
+    return <p>This task no longer exists. Swarm keeps only the last few tasks of each slot.</p>;
   const service = records.services.find((s) => s.ID === task.ServiceID);
   const node = records.nodes.find((n) => n.ID === task.NodeID);
   const events = xray.filter((e) => e.record.kind === 'task' && e.record.task === id);
@@ -36,7 +38,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
   const name = service?.Spec.Name ?? 'task';
   const facts: Fact[] = [
     ['State', Status.State],
-    ['Wanted', task.DesiredState],
+    ['Desired state', task.DesiredState],
     ['Node', node?.Description.Hostname ?? 'none yet'],
     ['Image', imageOf(task.Spec.ContainerSpec?.Image)],
     ['Message', Status.Err === undefined || Status.Err === '' ? Status.Message : Status.Err],
@@ -45,7 +47,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
   if (container) facts.push(['Container', container.slice(0, 12), 'id']);
   const addresses = (task.NetworksAttachments ?? []).flatMap((a) => a.Addresses ?? []);
   if (addresses.length > 0) facts.push(['Addresses', addresses.join(', ')]);
-  facts.push(['Task id', task.ID, 'id']);
+  facts.push(['Task ID', task.ID, 'id']);
   return (
     <>
       <h2>
@@ -53,10 +55,11 @@ export function TaskFacts({ id }: { readonly id: string }) {
       </h2>
       <p>{MEANINGS[Status.State] ?? ''}</p>
       <Facts facts={facts} />
+      {service && !task.NodeID && Status.Err && <WhyPending task={id} service={name} />}
       <Cause id={events[0]?.cause} />
       {events.length > 0 && (
         <>
-          <h3>Its life</h3>
+          <h3>History</h3>
           <ol className="inspector-list">
             {events.map((event, i) => (
               <li key={`${event.at}-${i}`}>

@@ -1,6 +1,7 @@
-/** A first visit: a swarm that lives, one thing to break, and two ways on. */
+/** The first page: a running swarm, one thing to break, and two ways to continue. */
 import { ArrowRight, Moon, Power, Sun, Zap } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { sumOfCounts } from '../../api';
 import { lazyPart } from '../faults/lazy-part';
 import { VIEWS } from '../views/table';
 import { host } from '../state/cluster';
@@ -12,13 +13,13 @@ import { makeSwarm } from './living-swarm';
 import './opening.css';
 import { narrate, type Crash } from './telling';
 
-const Topology = lazyPart(VIEWS.topology.load);
-/** An election takes longer than a first look. */
-const QUICK = 3;
+const Overview = lazyPart(VIEWS.topology.load);
+/** The speed after the crash. At normal speed, an election outlasts a visitor's patience. */
+const QUICK = 2;
 const FIRST_LAB = '01-first-container';
 
 interface Props {
-  /** Opens the whole page with these machines. */
+  /** Opens the full page with this cluster. */
   readonly play: () => void;
 }
 
@@ -26,13 +27,13 @@ export function Opening({ play }: Props) {
   const [isMade, setMade] = useState(false);
   const [crash, setCrash] = useState<Crash>();
   useEffect(() => {
-    // Whatever went wrong, the whole page can tell it better.
+    // If the setup fails, the full page shows the error.
     makeSwarm().then(() => setMade(true), play);
   }, [play]);
   const screens = useCluster((s) => s.screens);
   const seconds = useCluster((s) => Math.floor(s.clock.now / 1_000_000));
   const { text, isCalm } = narrate(screens, crash, seconds * 1_000_000, useIsStill());
-  const isWhole = !crash || screens[crash.node]?.power === 'on';
+  const isHealthy = !crash || screens[crash.node]?.power === 'on';
   const breakIt = () => {
     const node = leaderName();
     if (node === undefined) return;
@@ -49,12 +50,13 @@ export function Opening({ play }: Props) {
       </header>
       <main>
         <h1>A Docker Swarm that you can see into and break</h1>
-        <p role="status">{isMade ? text : 'Three machines start, and form a swarm.'}</p>
+        <p role="status">{isMade ? text : 'Three nodes are starting and forming a swarm…'}</p>
         <div className="opening-picture">
-          <Topology />
+          <Overview />
         </div>
+        <RequestCount />
         <nav aria-label="What to do">
-          {isWhole ? (
+          {isHealthy ? (
             <button
               type="button"
               className="opening-break"
@@ -70,7 +72,7 @@ export function Opening({ play }: Props) {
               disabled={!isCalm}
               onClick={() => void chaos(`start ${crash.node}`)}
             >
-              <Power size={18} aria-hidden /> Switch {crash.node} on again
+              <Power size={18} aria-hidden /> Power on {crash.node}
             </button>
           )}
           <a href={`?lab=${FIRST_LAB}`}>
@@ -85,10 +87,25 @@ export function Opening({ play }: Props) {
   );
 }
 
+function RequestCount() {
+  const answered = useCluster((s) => sumOfCounts(s.requests?.answered));
+  const failed = useCluster((s) => sumOfCounts(s.requests?.failed));
+  return (
+    <p className="opening-count">
+      {answered + failed > 0 && (
+        <>
+          <span>{answered} requests answered</span> ·{' '}
+          <span data-failed={failed > 0}>{failed} failed</span>
+        </>
+      )}
+    </p>
+  );
+}
+
 function ThemeSwitch() {
   const theme = usePage((s) => s.theme);
   const other = theme === 'dark' ? 'light' : 'dark';
-  const label = `Change to ${other}`;
+  const label = `Switch to the ${other} theme`;
   return (
     <button type="button" aria-label={label} title={label} onClick={() => setTheme(other)}>
       {theme === 'dark' ? <Sun size={16} aria-hidden /> : <Moon size={16} aria-hidden />}

@@ -1,4 +1,4 @@
-/** Draws the first visit, and the whole page in its place when somebody wants to play. */
+/** Rendering of the first page, which the full page replaces when the visitor chooses to explore. */
 import { createRoot } from 'react-dom/client';
 import { Boundary } from '../faults/Boundary';
 import { store } from '../guide/lab-records';
@@ -14,7 +14,7 @@ export function draw(place: HTMLElement): void {
   const play = async () => {
     if (isOver) return;
     isOver = true;
-    // From now on this address is that of somebody who knows the page.
+    // From now on, this address opens the full page.
     store(MET, 'yes');
     const whole = await import('../draw');
     host().setSpeed(1);
@@ -24,7 +24,7 @@ export function draw(place: HTMLElement): void {
     whole.draw(place);
   };
   root.render(
-    <Boundary name="The first picture">
+    <Boundary name="The first page">
       <Opening play={() => void play()} />
     </Boundary>,
   );

@@ -1,10 +1,9 @@
-/** The swarm that a first visit shows: three managers, a web site in six copies, and its visitors. */
+/** The swarm on the first page: three managers, a website with six replicas, and steady traffic. */
 import { host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 
 export const SITE = 'web';
-const VISITS = 'while :; do wget -q -T 1 -O /dev/null http://web; sleep 0.4; done';
-
+const REQUESTS_PER_SECOND = 6;
 const ALL_RUN = `docker service ls --format '{{.Replicas}}' -f name=${SITE} | grep -q 6/6`;
 
 async function run(node: string, command: string): Promise<string> {
@@ -13,11 +12,11 @@ async function run(node: string, command: string): Promise<string> {
   return stdout.trim();
 }
 
-/** Rejects where it cannot be made. */
+/** Rejects if a command fails. */
 export async function makeSwarm(): Promise<void> {
   await hostStarted();
   while (!useCluster.getState().ready) await new Promise((resolve) => setTimeout(resolve, 50));
-  // While time stands, commands run at full speed.
+  // While the cluster is paused, commands run at full speed.
   host().pause();
   try {
     const [first, ...others] = useCluster.getState().nodes;
@@ -25,11 +24,13 @@ export async function makeSwarm(): Promise<void> {
     const token = await run(first!.name, 'docker swarm join-token -q manager');
     for (const { name } of others)
       await run(name, `docker swarm join --token ${token} ${first!.address}:2377`);
-    await run(first!.name, 'docker network create -d overlay site');
-    const create = 'docker service create -d --network site --name';
-    await run(first!.name, `${create} ${SITE} --replicas 6 -p 80:80 nginx:alpine`);
-    await run(first!.name, `${create} visitors --replicas 3 alpine sh -c '${VISITS}'`);
+    await run(
+      first!.name,
+      `docker service create -d --name ${SITE} --replicas 6 -p 80:80 nginx:alpine`,
+    );
     await run(first!.name, `until ${ALL_RUN}; do sleep 0.5; done`);
+    // The last task needs a moment to start listening.
+    await run(first!.name, `sleep 2; chaos traffic 80 ${REQUESTS_PER_SECOND}`);
   } finally {
     host().resume();
   }

@@ -1,4 +1,4 @@
-/** What happens in the picture of a first visit, in one line, for who has never heard of a swarm. */
+/** The caption of the first page, written for someone who has never heard of Swarm. */
 import type { NodeScreen } from '../../api';
 import { clusterOf, leaderOf } from '../../labs';
 import { joinNames } from '../state/words';
@@ -8,19 +8,17 @@ type Screens = Readonly<Record<string, NodeScreen>>;
 
 export interface Crash {
   readonly node: string;
-  /** Virtual time, as is `now` below. */
+  /** Virtual time, like `now` below. */
   readonly at: number;
 }
 
 interface Narration {
   readonly text: string;
-  /** Nothing is on its way any more. */
+  /** The swarm has converged. */
   readonly isCalm: boolean;
 }
 
-const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
-
-/** `isStill`: the visitor wants no motion, so no messages are drawn. */
+/** `isStill`: the visitor prefers reduced motion, so no dots are drawn. */
 export function narrate(
   screens: Screens,
   crash: Crash | undefined,
@@ -31,45 +29,40 @@ export function narrate(
   const others = Object.keys(screens).filter((name) => name !== crash?.node);
   if (!crash) {
     const picture = isStill
-      ? 'Each small box named web is a copy; the machines talk along the lines.'
-      : 'Green dots on the lines are visits; the others are the machines talking.';
+      ? 'Each small box is a replica.'
+      : 'Green dots are requests on their way to a replica.';
     return {
-      text: `Three machines run one web site, in six copies. ${leader ?? 'One'} leads them. ${picture}`,
+      text: `Three nodes run six replicas of a website. ${picture}`,
       isCalm: leader !== undefined,
     };
   }
   const seconds = Math.round((now - crash.at) / 1_000_000);
   if (leader === undefined || leader === crash.node) {
     return {
-      text: `${crash.node} is gone. ${joinNames(others)} wait for a word from it, and then elect a new leader: ${seconds} s.`,
+      text: `${crash.node} crashed ${seconds} s ago. ${joinNames(others)} will elect a new leader when their timers run out.`,
       isCalm: false,
     };
   }
   if (screens[crash.node]?.power === 'on')
-    return { text: `${crash.node} is back. ${leader} goes on leading.`, isCalm: true };
-  const { left, wanted } = copies(screens, crash.node);
-  if (left < wanted) {
+    return { text: `${crash.node} is back. ${leader} stays the leader.`, isCalm: true };
+  const { running, desired } = replicas(screens, crash.node);
+  if (running < desired) {
     return {
-      text: `${leader} was elected and leads now. ${capital(COUNTS[left])} copies are left; it will start the others anew.`,
+      text: `${leader} was elected leader. ${running} of ${desired} replicas are running, so it will replace the others.`,
       isCalm: false,
     };
   }
   return {
-    text: `All six copies run again, on two machines, and nobody had to do anything.`,
+    text: 'All six replicas are running again, on two nodes. The swarm repaired itself.',
     isCalm: true,
   };
 }
 
-const capital = (word = 'Some') => word[0]!.toUpperCase() + word.slice(1);
-
-/** Of the web site: how many run on machines that are there. */
-function copies(
-  screens: Screens,
-  gone: string,
-): { readonly left: number; readonly wanted: number } {
+/** The website's replicas, without those on the crashed node. */
+function replicas(screens: Screens, crashed: string) {
   const records = clusterOf({ screens, printed: {} });
   const site = records?.services.find(({ Spec }) => Spec.Name === SITE);
-  const lost = records?.nodes.find(({ Description }) => Description.Hostname === gone)?.ID;
+  const lost = records?.nodes.find(({ Description }) => Description.Hostname === crashed)?.ID;
   const running = (records?.tasks ?? []).filter(
     ({ ServiceID, NodeID, Status, DesiredState }) =>
       ServiceID === site?.ID &&
@@ -77,5 +70,5 @@ function copies(
       Status.State === 'running' &&
       DesiredState === 'running',
   );
-  return { left: running.length, wanted: site?.Spec.Mode.Replicated?.Replicas ?? 0 };
+  return { running: running.length, desired: site?.Spec.Mode.Replicated?.Replicas ?? 0 };
 }

@@ -26,6 +26,11 @@ export type Selection =
   | { readonly kind: 'node'; readonly node: string }
   | { readonly kind: 'task'; readonly task: string }
   | { readonly kind: 'service'; readonly service: string }
+  | {
+      readonly kind: 'resource';
+      readonly type: 'network' | 'secret' | 'config';
+      readonly name: string;
+    }
   | { readonly kind: 'link'; readonly from: string; readonly to: string }
   /** A command, by the id of its input. */
   | { readonly kind: 'cause'; readonly id: number }

@@ -8,8 +8,8 @@ import { usePage } from '../../state/page-store';
 import { clusterRecords } from '../../state/session';
 import { useShownProject } from '../compose/chosen';
 import { rankOf } from '../overview/facts';
-import { factsOf } from '../overview/machine-facts';
-import type { MachineNode } from '../overview/MachineCard';
+import { factsOf } from '../overview/node-facts';
+import type { HostNode } from '../overview/NodeBox';
 import { useChosenRequest } from '../request/chosen';
 import { withChanges } from './changes';
 import { ContainerCard } from './ContainerCard';
@@ -23,7 +23,7 @@ import { NO_DETAILS } from './types';
 import { useDetails } from './use-details';
 import { WireLayer } from './WireLayer';
 
-export function HostScene({ data, width = 0, height = 0 }: NodeProps<MachineNode>) {
+export function HostScene({ data, width = 0, height = 0 }: NodeProps<HostNode>) {
   const screen = useCluster((s) => s.screens[data.name]);
   return screen ? <Scene key={data.name} screen={screen} width={width} height={height} /> : null;
 }

@@ -1,4 +1,4 @@
-/** Tools at the edge of the picture: add a machine, cut links, mend all. */
+/** The scene's toolbar: add a node, join all nodes, cut links and heal them. */
 import { ArrowLeft, Plus, Scissors, Workflow, Wrench } from 'lucide-react';
 import { host } from '../../state/cluster';
 import { canJoinAll, joinAll } from '../../state/join-all';
@@ -9,13 +9,13 @@ import { isChanged } from './actions';
 
 const MANY = 5;
 
-/** `isInside`: the picture shows one of several nodes from inside. */
+/** `isInside`: the scene shows one of several nodes from inside. */
 export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
   const cutting = usePage((s) => s.cutting);
   const several = useCluster((s) => s.nodes.length > 1);
   const broken = useCluster((s) => s.links.some(isChanged));
   const ready = useCluster((s) => s.ready);
-  // With as many as a lab has, joining them by hand is the lesson.
+  // In a lab's small cluster, joining the nodes by hand is part of the lesson.
   const many = useCluster((s) => s.nodes.length > MANY && canJoinAll());
   if (isInside)
     return (
@@ -27,22 +27,17 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
     );
   if (!host().can.own) return null;
   return (
-    <div className="room-tools" role="toolbar" aria-label="Machines and links">
-      <button
-        type="button"
-        disabled={!ready}
-        onClick={() => void addNode()}
-        title="Add a machine to the room"
-      >
-        <Plus size={14} aria-hidden /> Machine
+    <div className="room-tools" role="toolbar" aria-label="Nodes and links">
+      <button type="button" disabled={!ready} onClick={() => void addNode()} title="Add a node">
+        <Plus size={14} aria-hidden /> <span>Add node</span>
       </button>
       {many && (
         <button
           type="button"
-          title="One swarm of all machines: three managers, the others workers"
+          title="Join all nodes into one swarm with three managers"
           onClick={() => void joinAll()}
         >
-          <Workflow size={14} aria-hidden /> Join all
+          <Workflow size={14} aria-hidden /> <span>Join all</span>
         </button>
       )}
       <button
@@ -50,13 +45,18 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
         aria-pressed={cutting}
         disabled={!several}
         onClick={() => setCutting(!cutting)}
-        title="Draw a line across links to cut them"
+        title="Draw a wall between nodes, or drag from one node to another"
       >
-        <Scissors size={14} aria-hidden /> Cut links
+        <Scissors size={14} aria-hidden /> <span>Cut links</span>
       </button>
       {broken && (
-        <button type="button" onClick={() => void chaos('heal')} title="chaos heal">
-          <Wrench size={14} aria-hidden /> Heal all
+        <button
+          type="button"
+          className="room-heal"
+          onClick={() => void chaos('heal')}
+          title="chaos heal"
+        >
+          <Wrench size={14} aria-hidden /> <span>Heal all</span>
         </button>
       )}
     </div>

@@ -1,24 +1,36 @@
-/** While cutting: a drag across the picture draws a line, and the links that it crosses are cut. */
+/** Cutting by drag: a line between nodes cuts all links across it, and a drag from node to node cuts one link. */
 import { useStore } from '@xyflow/react';
 import { useEffect, useState } from 'react';
 import { chaos } from '../../state/session';
 import { useCluster } from '../../state/cluster-store';
 import { setCutting } from '../../state/page-store';
 import { pointIn } from '../zoom';
-import type { MachineNode } from './MachineCard';
 import { crossed, cutLines, type LinkPosition } from './cut';
-import { seenOf, type Point } from './layout';
+import { centerOf, type Grid, type Point, type Rect } from './layout';
+import { shorten } from './text';
 
 interface Stroke {
   readonly from: Point;
   readonly to: Point;
 }
 
-export function CutLayer({ nodes }: { readonly nodes: readonly MachineNode[] }) {
+interface Props {
+  readonly names: readonly string[];
+  readonly grid: Grid;
+}
+
+export function CutLayer({ names, grid }: Props) {
   const [tx, ty, zoom] = useStore((s) => s.transform);
   const [stroke, setStroke] = useState<Stroke>();
-  const links = linkPositions(nodes, ({ x, y }) => ({ x: x * zoom + tx, y: y * zoom + ty }));
-  const hit = stroke ? crossed(links, stroke.from, stroke.to) : [];
+  const boxes = grid.boxes.map(({ x, y, width, height }) => ({
+    ...{ x: x * zoom + tx, y: y * zoom + ty },
+    ...{ width: width * zoom, height: height * zoom },
+  }));
+  const hit = stroke ? linksHit(names, boxes, stroke) : [];
+  const lines = cutLines(
+    names,
+    hit.filter((link) => !isCut(link)),
+  );
 
   useEffect(() => {
     const leave = (event: KeyboardEvent) => {
@@ -30,10 +42,6 @@ export function CutLayer({ nodes }: { readonly nodes: readonly MachineNode[] }) 
 
   const finish = () => {
     if (stroke && hit.length > 0) {
-      const lines = cutLines(
-        nodes.map((n) => n.id),
-        hit.filter((link) => !isCut(link)),
-      );
       for (const line of lines) void chaos(line);
       setCutting(false);
     }
@@ -53,16 +61,6 @@ export function CutLayer({ nodes }: { readonly nodes: readonly MachineNode[] }) 
       onPointerUp={finish}
       onPointerCancel={() => setStroke(undefined)}
     >
-      {hit.map(({ from, to, start, end }) => (
-        <line
-          key={`${from} ${to}`}
-          className="cut-link"
-          x1={start.x}
-          y1={start.y}
-          x2={end.x}
-          y2={end.y}
-        />
-      ))}
       {stroke && (
         <line
           className="cut-stroke"
@@ -72,10 +70,10 @@ export function CutLayer({ nodes }: { readonly nodes: readonly MachineNode[] }) 
           y2={stroke.to.y}
         />
       )}
-      <text x="50%" y="32" textAnchor="middle">
-        {stroke && hit.length > 0
-          ? hit.map(({ from, to }) => `${from}–${to}`).join(', ')
-          : 'Drag a line across links to cut them. Escape ends it.'}
+      <text x="50%" y="100%" dy={-12} textAnchor="middle">
+        {lines.length > 0
+          ? shorten(lines.map((line) => `chaos ${line}`).join('; '), 90)
+          : 'Draw a wall, or drag from one node to another.'}
       </text>
     </svg>
   );
@@ -85,13 +83,17 @@ function placeOf(event: React.PointerEvent<Element>): Point {
   return pointIn(event.currentTarget, event);
 }
 
-function linkPositions(nodes: readonly MachineNode[], at: (p: Point) => Point): LinkPosition[] {
-  return nodes.flatMap((a, i) =>
-    nodes.slice(i + 1).map((b) => {
-      const [start, end] = seenOf(a, b);
-      return { from: a.id, to: b.id, start: at(start), end: at(end) };
-    }),
-  );
+function linksHit(names: readonly string[], boxes: readonly Rect[], stroke: Stroke) {
+  const link = (a: number, b: number): LinkPosition => ({
+    ...{ from: names[a]!, start: centerOf(boxes[a]!) },
+    ...{ to: names[b]!, end: centerOf(boxes[b]!) },
+  });
+  const nodeAt = ({ x, y }: Point) =>
+    boxes.findIndex((b) => x > b.x && x < b.x + b.width && y > b.y && y < b.y + b.height);
+  const [first, last] = [nodeAt(stroke.from), nodeAt(stroke.to)];
+  if (first >= 0 && last >= 0) return first === last ? [] : [link(first, last)];
+  const all = names.flatMap((_, a) => names.slice(a + 1).map((_name, i) => link(a, a + 1 + i)));
+  return crossed(all, stroke.from, stroke.to);
 }
 
 function isCut({ from, to }: LinkPosition): boolean {

@@ -1,43 +1,55 @@
-/** The room of machines: drag to arrange, right-click to break, messages on their way. */
-import '@xyflow/react/dist/style.css';
-import {
-  ReactFlow,
-  ReactFlowProvider,
-  applyNodeChanges,
-  useReactFlow,
-  useStore,
-  type EdgeTypes,
-  type NodeChange,
-  type NodeTypes,
-} from '@xyflow/react';
-import { useEffect, useMemo, useState } from 'react';
-import { useCluster, type ClusterState } from '../../state/cluster-store';
-import { clusterRecords } from '../../state/session';
-import { lookInside, select, showTerminal, usePage, type Selection } from '../../state/page-store';
+/** The Overview's scene: the nodes of the cluster with everything on and between them, or one node from inside. */
+import '@xyflow/react/dist/base.css';
+import { ReactFlow, ReactFlowProvider, useReactFlow, useStore } from '@xyflow/react';
+import type { NodeTypes, ReactFlowProps } from '@xyflow/react';
+import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { lazyPart } from '../../faults/lazy-part';
-import { pointIn, zoomOf } from '../zoom';
-import type { MenuAnchor } from './ActionMenu';
-import { CutLayer } from './CutLayer';
-import { FlightLayer, flightAt } from './FlightLayer';
-import { mostTasks } from './facts';
-import { LinkEdge, type LinkLine } from './LinkEdge';
-import { MachineCard, type MachineNode } from './MachineCard';
-import { MachineChip } from './MachineChip';
+import { useCluster, type ClusterState } from '../../state/cluster-store';
+import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
+import { pointIn } from '../zoom';
 import { ClusterTools } from './ClusterTools';
-import { arrange, arrangeHost, type Arrangement, type Size } from './layout';
+import { arrangeHost, type Point } from './layout';
+import { closeMenu, openMenu, useMenu } from './menu-store';
+import { selectScene } from './model';
+import type { DrawnMessage } from './motion';
+import { NodeBox, type BoxNode, type HostNode } from './NodeBox';
 import './overview.css';
+import { usePicture } from './use-picture';
 
 const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
-const TYPES: NodeTypes = {
-  host: HostScene,
-  machine: MachineCard,
-  chip: MachineChip,
-  sign: MachineChip,
-};
 const ActionMenu = lazyPart(() => import('./ActionMenu').then((m) => m.ActionMenu));
-const EDGE_TYPES: EdgeTypes = { link: LinkEdge };
-/** So much of a card that was moved stays in sight when there is less room. */
-const IN_SIGHT = 80;
+const Backdrop = lazyPart(() => import('./parts').then((m) => m.Backdrop));
+const CutLayer = lazyPart(() => import('./parts').then((m) => m.CutLayer));
+const MotionLayer = lazyPart(() => import('./parts').then((m) => m.MotionLayer));
+const ServiceBar = lazyPart(() => import('./parts').then((m) => m.ServiceBar));
+const Shelf = lazyPart(() => import('./parts').then((m) => m.Shelf));
+
+const TYPES: NodeTypes = { host: HostScene, box: NodeBox };
+/** A click within this distance of a message selects it. */
+const NEAR_PX = 8;
+
+/** The inspector moves the nodes, so it opens only once a click can no longer become a double click. */
+const DOUBLE_CLICK_MS = 250;
+let clickTimer: ReturnType<typeof setTimeout> | undefined;
+
+const FLOW: ReactFlowProps<BoxNode | HostNode> = {
+  nodeTypes: TYPES,
+  onNodeClick: (_event, { id }) => {
+    clearTimeout(clickTimer);
+    clickTimer = setTimeout(() => select({ kind: 'node', node: id }), DOUBLE_CLICK_MS);
+    showTerminal(id);
+  },
+  onNodeDoubleClick: (_event, { id }) => {
+    clearTimeout(clickTimer);
+    lookInside(id);
+  },
+  onNodeContextMenu: (event, { id }) => openMenu(event, { kind: 'node', node: id }),
+  onPaneContextMenu: (event) => openMenu(event, undefined),
+  onPaneClick: () => select(undefined),
+  ...{ nodesDraggable: false, nodesConnectable: false, elementsSelectable: false },
+  ...{ deleteKeyCode: null, selectionKeyCode: null, multiSelectionKeyCode: null },
+  ...{ zoomOnDoubleClick: false, minZoom: 1, proOptions: { hideAttribution: true } },
+};
 
 export function Scene() {
   return (
@@ -48,77 +60,88 @@ export function Scene() {
 }
 
 function Diagram() {
-  const all = useCluster((s) => s.nodes.map(({ name }) => name).join(' '));
-  const cutting = usePage((s) => s.cutting);
-  const [nodes, setNodes] = useState<MachineNode[]>([]);
-  const [menu, setMenu] = useState<MenuAnchor>();
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
-  const rows = useCluster((s) => Math.ceil(mostTasks(clusterRecords(s.screens)?.tasks ?? []) / 2));
-  const wanted = usePage((s) => s.openNode);
-  const open = useCluster((s) => hostToOpen(s, wanted));
-  const [names, room] = useMemo(() => {
-    const host = open === undefined ? undefined : arrangeHost({ width, height });
-    if (host) return [open!, host] as const;
-    return [all, arrange(all === '' ? 0 : all.split(' ').length, { width, height }, rows)] as const;
-  }, [open, all, width, height, rows]);
-  const edges = useMemo(() => (room.links ? mesh(names) : []), [names, room.links]);
-  const shown = useMemo(
-    () => (width === 0 || names === '' ? [] : placed(names, nodes, room, { width, height })),
-    [names, nodes, room, width, height],
-  );
-  const { setViewport } = useReactFlow();
+  const scene = useCluster(selectScene);
+  const cutting = usePage((s) => s.cutting);
+  const menu = useMenu((s) => s.menu);
+  const host = useHost(width, height);
+  const [top, topRef] = useHeight();
+  const [bottom, bottomRef] = useHeight();
+  const margin = width < 560 ? 10 : 16;
+  const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - bottom };
+  const { nodes, places, hasCards } = usePicture(scene, area);
+  const isReady = width > 0 && bottom > 0 && nodes.length > 0;
+  const canAnimate = useCluster((s) => !s.clock.paused) && isReady;
+  // Tiles that are there from the start don't move in.
+  const [animate, setAnimate] = useState(false);
   useEffect(() => {
-    void setViewport({ x: 0, y: 0, zoom: room.zoom });
-  }, [setViewport, room.zoom, names, width, height]);
+    const timer = setTimeout(() => setAnimate(canAnimate && !host), 200);
+    return () => clearTimeout(timer);
+  }, [canAnimate, host]);
+  const messages = useRef<readonly DrawnMessage[]>([]);
+  const { setViewport } = useReactFlow();
+  useEffect(() => void setViewport({ x: 0, y: 0, zoom: 1 }), [setViewport, host, width, height]);
+  useEffect(() => closeMenu, []);
+  const extent = useMemo(
+    (): Extent => [
+      [0, 0],
+      [width, height],
+    ],
+    [width, height],
+  );
 
   return (
-    <div className="topology">
-      <ReactFlow<MachineNode, LinkLine>
-        nodes={shown}
-        edges={edges}
-        nodeTypes={TYPES}
-        edgeTypes={EDGE_TYPES}
-        onNodesChange={(changes: NodeChange<MachineNode>[]) => setNodes(changed(changes, shown))}
-        onNodeClick={(_event, node) => {
-          select({ kind: 'node', node: node.id });
-          showTerminal(node.id);
-        }}
-        onNodeDoubleClick={(_event, node) => lookInside(node.id)}
-        onNodeContextMenu={(event, node) => {
-          event.preventDefault();
-          setMenu({ kind: 'node', node: node.id, ...placeOf(event) });
-        }}
-        onEdgeClick={(event, { source, target }) =>
-          select(flightUnder(event) ?? { kind: 'link', from: source, to: target })
-        }
-        onEdgeContextMenu={(event, { source, target }) => {
-          event.preventDefault();
-          setMenu({ kind: 'link', from: source, to: target, ...placeOf(event) });
-        }}
-        onPaneContextMenu={(event) => {
-          event.preventDefault();
-          setMenu({ kind: 'room', ...placeOf(event) });
-        }}
-        onPaneClick={(event) => select(flightUnder(event))}
-        nodesConnectable={false}
-        deleteKeyCode={null}
-        selectionKeyCode={null}
-        multiSelectionKeyCode={null}
-        minZoom={0.15}
-        maxZoom={2}
-        proOptions={{ hideAttribution: true }}
+    <div
+      className="swarm"
+      data-inside={host !== undefined}
+      data-animate={animate}
+      onClickCapture={(event) => selectMessage(event, messages.current)}
+    >
+      <div ref={topRef} className="swarm-top">
+        <div className="swarm-services" data-scrolls>
+          {!host && <ServiceBar width={width} />}
+        </div>
+        <ClusterTools isInside={host !== undefined && nodes.length > 1} />
+      </div>
+      <ReactFlow
+        {...FLOW}
+        nodes={host ?? (isReady ? nodes : NO_NODES)}
+        maxZoom={Math.max(2.5, 320 / (nodes[0]?.width || 320))}
+        translateExtent={extent}
       >
-        <FlightLayer nodes={shown} />
-        {cutting && <CutLayer nodes={shown} />}
+        {!host && isReady && (
+          <>
+            <Backdrop {...{ scene, places, hasCards }} />
+            <MotionLayer places={places} messagesRef={messages} />
+            {cutting && <CutLayer names={nodes.map(({ id }) => id)} grid={places.grid} />}
+          </>
+        )}
       </ReactFlow>
-      <ClusterTools isInside={names !== all} />
-      {menu && <ActionMenu place={menu} close={() => setMenu(undefined)} />}
+      <div ref={bottomRef} className="swarm-shelf" data-scrolls>
+        {!host && <Shelf bars={places.grid.networks.length} />}
+      </div>
+      {menu && <ActionMenu {...menu} />}
     </div>
   );
 }
 
-/** The node to show from inside: the one that was opened, or the only one. It must be running. */
+type Extent = [[number, number], [number, number]];
+const NO_NODES: BoxNode[] = [];
+
+/** The node that is shown from inside, if there is one and the canvas is large enough. */
+function useHost(width: number, height: number): HostNode[] | undefined {
+  const wanted = usePage((s) => s.openNode);
+  const name = useCluster((s) => hostToOpen(s, wanted));
+  return useMemo(() => {
+    const box = arrangeHost({ width, height });
+    if (name === undefined || !box) return undefined;
+    const size = { width: box.width, height: box.height };
+    return [{ id: name, type: 'host', ariaLabel: name, position: box, ...size, data: { name } }];
+  }, [name, width, height]);
+}
+
+/** The node that the user opened, or the only node. It must be running. */
 function hostToOpen({ nodes, screens }: ClusterState, wanted: string | undefined) {
   const node = nodes.length === 1 ? nodes[0] : nodes.find(({ name }) => name === wanted);
   const screen = node && screens[node.name];
@@ -126,69 +149,26 @@ function hostToOpen({ nodes, screens }: ClusterState, wanted: string | undefined
   return isRunning ? screen.name : undefined;
 }
 
-function changed(changes: NodeChange<MachineNode>[], before: MachineNode[]): MachineNode[] {
-  const moved = new Set(changes.flatMap((c) => (c.type === 'position' ? [c.id] : [])));
-  return applyNodeChanges(changes, before).map((node) =>
-    moved.has(node.id) && !node.data.moved
-      ? { ...node, data: { ...node.data, moved: true } }
-      : node,
-  );
+/** The height of an element, and the ref that observes it. */
+function useHeight() {
+  const element = useRef<HTMLDivElement>(null);
+  const [height, setHeight] = useState(0);
+  useEffect(() => {
+    const own = element.current!;
+    const observer = new ResizeObserver(() => setHeight(own.offsetHeight));
+    observer.observe(own);
+    return () => observer.disconnect();
+  }, []);
+  return [height, element] as const;
 }
 
-/** The cards where the room has them; those that somebody has moved stay, as long as they are in sight. */
-function placed(
-  names: string,
-  before: readonly MachineNode[],
-  { detail, width, height, rows, places }: Arrangement,
-  canvas: Size,
-): MachineNode[] {
-  const known = new Map(before.map((node) => [node.id, node]));
-  return names.split(' ').map((name, i) => {
-    const node = known.get(name);
-    const moved = node?.data.moved === true && detail !== 'host';
-    const from = moved ? node.position : places[i]!;
-    const position = moved
-      ? {
-          x: Math.min(from.x, canvas.width - width),
-          y: Math.min(from.y, canvas.height - IN_SIGHT),
-        }
-      : from;
-    const isSame =
-      node?.type === detail &&
-      node.data.rows === rows &&
-      node.width === width &&
-      node.height === height &&
-      node.position.x === position.x &&
-      node.position.y === position.y;
-    if (isSame) return node;
-    const data = { name, rows, moved };
-    const own = { id: name, type: detail, ariaLabel: name, width, position, data };
-    if (height !== undefined) return { ...own, height, draggable: false };
-    return node?.type === 'host' ? own : { ...node, ...own };
-  });
-}
-
-function mesh(names: string): LinkLine[] {
-  const list = names === '' ? [] : names.split(' ');
-  return list.flatMap((source, i) =>
-    list.slice(i + 1).map((target): LinkLine => ({
-      id: `${source} ${target}`,
-      type: 'link',
-      source,
-      target,
-      data: {},
-      ariaLabel: `Link between ${source} and ${target}`,
-    })),
-  );
-}
-
-/** The message on its way that was clicked, if one was. */
-function flightUnder(event: React.MouseEvent): Selection {
-  const flight = flightAt(pointIn(event.currentTarget.closest('.react-flow')!, event));
-  return flight && { kind: 'flight', flight };
-}
-
-function placeOf({ clientX, clientY, target }: MouseEvent | React.MouseEvent) {
-  const zoom = zoomOf(target as Element);
-  return { x: clientX / zoom, y: clientY / zoom };
+/** Messages are on the canvas, so a click on one arrives at whatever lies below it. */
+function selectMessage(event: MouseEvent, messages: readonly DrawnMessage[]): void {
+  if ((event.target as Element).closest('button, a, .cut-layer')) return;
+  const click = pointIn(event.currentTarget, event);
+  const distance = ({ x, y }: Point) => Math.hypot(x - click.x, y - click.y);
+  const [nearest] = messages.toSorted((a, b) => distance(a.at) - distance(b.at));
+  if (!nearest || distance(nearest.at) > NEAR_PX) return;
+  event.stopPropagation();
+  select({ kind: 'flight', flight: nearest.flight });
 }

@@ -1,4 +1,4 @@
-/** Cutting links by a line drawn across them: which it crosses, and the chaos lines that say so. */
+/** Cutting links with a drawn line: the links that it crosses, and the chaos commands that cut them. */
 import type { Point } from './layout';
 
 export interface LinkPosition {
@@ -24,8 +24,8 @@ export function crossed(
 }
 
 /**
- * The shortest chaos lines that cut these links: one `partition` where they are just all the links
- * between groups of machines, else a `cut` for each.
+ * The shortest chaos commands that cut these links: one `partition` if they are exactly the links between
+ * groups of nodes, and otherwise one `cut` for each.
  */
 export function cutLines(
   names: readonly string[],
@@ -41,7 +41,7 @@ export function cutLines(
   return links.map(({ from, to }) => `cut ${from} ${to}`);
 }
 
-/** Machines that still reach each other, in the order of their names. */
+/** The groups of nodes that can still reach each other, in the order of `names`. */
 export function groupsOf(
   names: readonly string[],
   linked: (a: string, b: string) => boolean,

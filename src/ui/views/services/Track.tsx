@@ -1,4 +1,4 @@
-/** The states that a task goes through, as a track: how far it has come. */
+/** A task's progress through its states, from new to running. */
 const STATES = [
   'new',
   'pending',
@@ -14,8 +14,7 @@ export function Track({ state }: { readonly state: string }) {
   const at = STATES.indexOf(state as (typeof STATES)[number]);
   if (at < 0) return null;
   const rest = STATES.slice(at + 1);
-  const text =
-    rest.length === 0 ? 'It has come all the way.' : `Still to come: ${rest.join(', ')}.`;
+  const text = rest.length === 0 ? 'Running.' : `Next states: ${rest.join(', ')}.`;
   return (
     <span className="track" title={text} aria-hidden>
       {STATES.map((name, i) => (

@@ -1,60 +1,46 @@
-/** Why a task waits: every node against the scheduler's filters, and one thing that would help. */
+/** The reason that a task is pending: the scheduler's filters that reject each node, and a command that helps. */
 import { useEffect, useState } from 'react';
-import { jsonRequest, type FilterName, type PlacementXray, type Task } from '../../../api';
+import { jsonRequest, type FilterName, type PlacementXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
-import { runCommand } from '../../guide/run-command';
 import { host } from '../../state/cluster';
-import { leaderName } from '../../state/session';
-import { pendingBecause } from './pending-words';
+import { useCluster } from '../../state/cluster-store';
+import { clusterRecords, leaderName } from '../../state/session';
+import { joinNames } from '../../state/words';
+import { groupBy } from '../overview/group-by';
+import { perform } from '../overview/object-actions';
 import { remedyOf } from './remedy';
-
-/** Wall time between two questions; who looks here waits for a change. */
-const ASK_MS = 700;
+import './services.css';
 
 const MEANINGS: Readonly<Record<FilterName, string>> = {
-  ready: 'Ready and active: not down, drained or paused.',
-  resources: 'Has left what the task reserves of processors and memory.',
-  plugins: 'Has the volume, network and log plugins.',
-  constraints: 'Fulfils each --constraint.',
-  platform: 'Of an architecture that the image exists for.',
-  'host ports': 'Its host ports are free there.',
-  'max replicas': 'Runs fewer of its tasks than --replicas-max-per-node.',
+  ready: 'The node must be ready and active: not down, drained or paused.',
+  resources: 'The node must have the CPU and memory that the task reserves.',
+  plugins: 'The node must have the volume, network and log plugins.',
+  constraints: 'The node must match every --constraint.',
+  platform: "The image must exist for the node's platform.",
+  'host ports': "The task's host ports must be free on the node.",
+  'max replicas': 'The node must run fewer replicas than --replicas-max-per-node.',
 };
+const MAX_NAMES = 3;
 
 interface Props {
-  readonly task: Task;
+  /** The task's ID. */
+  readonly task: string;
   readonly service: string;
 }
 
 export function WhyPending({ task, service }: Props) {
-  const placement = usePlacement(task.ID);
+  const placement = usePlacement(task);
   if (!placement) return null;
   const remedy = remedyOf(placement, service);
   const node = leaderName();
+  const groups = groupBy(placement.nodes, ({ objections }) => JSON.stringify(objections));
   return (
     <div className="why">
       <table>
-        <caption>Why pending? {sentence(pendingBecause(task.Status.Err ?? ''))}</caption>
-        <thead>
-          <tr>
-            <td />
-            {placement.filters.map((name) => (
-              <th key={name} scope="col" title={MEANINGS[name]}>
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <caption>Why pending?</caption>
         <tbody>
-          {placement.nodes.map(({ name, objections }) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              {objections.map((objection, i) => (
-                <td key={placement.filters[i]} data-fails={objection !== null}>
-                  {objection?.text ?? 'yes'}
-                </td>
-              ))}
-            </tr>
+          {[...groups.values()].map((nodes) => (
+            <Rejections key={nodes[0]!.name} filters={placement.filters} nodes={nodes} />
           ))}
         </tbody>
       </table>
@@ -62,7 +48,7 @@ export function WhyPending({ task, service }: Props) {
         <p>
           {remedy.why} <code>{remedy.command}</code>{' '}
           {node !== undefined && (
-            <button type="button" onClick={() => void runCommand({ node, text: remedy.command })}>
+            <button type="button" onClick={() => void perform({ node, line: remedy.command })}>
               Run on {node}
             </button>
           )}
@@ -72,29 +58,46 @@ export function WhyPending({ task, service }: Props) {
   );
 }
 
-function sentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+/** One row for each filter that rejects these nodes. */
+function Rejections({ filters, nodes }: Pick<PlacementXray, 'filters' | 'nodes'>) {
+  const names = nodes.map(({ name }) => name);
+  const failed = filters.flatMap((filter, i) => {
+    const objection = nodes[0]!.objections[i];
+    return objection ? [{ filter, text: objection.text }] : [];
+  });
+  const rows = failed.length > 0 ? failed : [undefined];
+  return rows.map((row, i) => (
+    <tr key={row?.filter ?? ''}>
+      {i === 0 && (
+        <th scope="row" rowSpan={rows.length} title={names.join(', ')}>
+          {names.length > MAX_NAMES ? `${names.length} nodes` : joinNames(names)}
+        </th>
+      )}
+      <td title={row && MEANINGS[row.filter]}>{row?.filter}</td>
+      <td data-fails={row !== undefined}>{row?.text ?? 'passes all filters'}</td>
+    </tr>
+  ));
 }
 
+/** Asks the leader again whenever a node or a task changes. */
 function usePlacement(task: string): PlacementXray | undefined {
   const [placement, setPlacement] = useState<PlacementXray>();
+  const version = useCluster((s) => {
+    const { nodes = [], tasks = [] } = clusterRecords(s.screens) ?? {};
+    return [...nodes, ...tasks].reduce((sum, { Version }) => sum + Version.Index, 0);
+  });
+  const leader = useCluster(leaderName);
   useEffect(() => {
-    let wanted = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let isWanted = true;
     const ask = async () => {
-      const leader = leaderName();
-      const path = `/xray/tasks/${task}`;
-      const answer = leader && (await host().look(leader, jsonRequest('GET', path)));
-      if (!wanted) return;
+      const answer =
+        leader && (await host().look(leader, jsonRequest('GET', `/xray/tasks/${task}`)));
+      if (!isWanted) return;
       const found = answer && answer.status === 200 ? decodeUtf8(answer.body) : undefined;
       setPlacement(found === undefined ? undefined : (JSON.parse(found) as PlacementXray));
-      timer = setTimeout(() => void ask(), ASK_MS);
     };
     void ask();
-    return () => {
-      wanted = false;
-      clearTimeout(timer);
-    };
-  }, [task]);
+    return () => void (isWanted = false);
+  }, [task, version, leader]);
   return placement;
 }

@@ -1,26 +1,23 @@
-/** Why a task waits, in words: the scheduler's own text says which filter turned down how many nodes. */
+/** The scheduler's error message for a pending task, in plainer words. */
 
-/** A filter's text, and what it means for the nodes that it names. */
+/** Each filter's message, and what it says about the nodes that it counts. */
 const REASONS: readonly (readonly [RegExp, (nodes: string) => string])[] = [
-  [/not available for new tasks/, (n) => `${n} not ready, drained or paused`],
-  [/insufficient resources/, (n) => `${n} without the processors or memory that it reserves`],
-  [/scheduling constraints not satisfied/, (n) => `${n} that its constraints rule out`],
-  [/max replicas per node limit exceed/, (n) => `${n} with as many of its tasks as one may have`],
-  [/unsupported platform/, (n) => `${n} of a platform that the image is not for`],
-  [/host-mode port already in use/, (n) => `${n} where its port is taken`],
-  [/missing plugin/, (n) => `${n} without a plugin that it needs`],
+  [/not available for new tasks/, (n) => `${n} down, drained or paused`],
+  [/insufficient resources/, (n) => `not enough CPU or memory on ${n}`],
+  [/scheduling constraints not satisfied/, (n) => `constraints rule out ${n}`],
+  [/max replicas per node limit exceed/, (n) => `replica limit reached on ${n}`],
+  [/unsupported platform/, (n) => `unsupported platform on ${n}`],
+  [/host-mode port already in use/, (n) => `port in use on ${n}`],
+  [/missing plugin/, (n) => `missing plugin on ${n}`],
 ];
 
-/** "no suitable node (...)" as a sentence; other texts as they are; '' for none. */
+/** Rewords "no suitable node (...)". Any other message is returned unchanged. */
 export function pendingBecause(error: string): string {
-  const match = /^no suitable node(?: \((.*)\))?$/.exec(error);
-  if (!match) return error;
-  if (match[1] === undefined) return 'there is no node for it';
-  const parts = match[1].split(/; */).map((part) => {
-    const count = /(\d+) nodes?/.exec(part)?.[1];
-    const nodes = count === undefined ? 'nodes' : `${count} ${count === '1' ? 'node' : 'nodes'}`;
-    const reason = REASONS.find(([pattern]) => pattern.test(part));
-    return reason ? reason[1](nodes) : part;
+  const reasons = /^no suitable node \((.*)\)$/.exec(error)?.[1];
+  if (reasons === undefined) return error;
+  const parts = reasons.split(/; */).map((part) => {
+    const nodes = /\d+ nodes?/.exec(part)?.[0] ?? 'nodes';
+    return REASONS.find(([pattern]) => pattern.test(part))?.[1](nodes) ?? part;
   });
-  return `no node fits: ${parts.join(', ')}`;
+  return parts.join('; ');
 }

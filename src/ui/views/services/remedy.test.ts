@@ -12,7 +12,7 @@ const not = (key: string, value: string): Objection => ({
   constraint: { key, operator: '==', value },
 });
 
-test('the remedy is for what stands in the way on most nodes', () => {
+test('the remedy addresses the filter that rejects the most nodes', () => {
   const mixed = table(
     ['ready', 'constraints'],
     [{ text: 'ready, drain', isUp: true }, null],

@@ -1,13 +1,13 @@
-/** What would help a task that fits on no node: one command, for the filter that turns down most nodes. */
+/** Remedies for a pending task: one command that addresses the filter that rejects the most nodes. */
 import type { FilterName, Objection, PlacementXray } from '../../../api';
 
 export interface Remedy {
-  /** "Let node2 take tasks again:" */
+  /** A sentence that introduces the command. */
   readonly why: string;
   readonly command: string;
 }
 
-/** The filter that is the first obstacle on most nodes. */
+/** The filter that rejects the most nodes. */
 export function mainObstacle({ filters, nodes }: PlacementXray): FilterName | undefined {
   const counts = filters.map((_, i) => nodes.filter((n) => n.objections[i]).length);
   const most = Math.max(0, ...counts);
@@ -25,40 +25,40 @@ export function remedyOf(placement: PlacementXray, service: string): Remedy | un
     case 'ready':
       return isUp
         ? {
-            why: `${node.name} is up but takes no tasks. Let it:`,
+            why: `${node.name} is up but doesn't accept tasks. Make it active:`,
             command: `docker node update --availability active ${node.name}`,
           }
-        : { why: `${node.name} is gone. Start it:`, command: `chaos start ${node.name}` };
+        : { why: `${node.name} is down. Power it on:`, command: `chaos start ${node.name}` };
     case 'resources':
       return {
-        why: 'It reserves more than any node has left. Reserve less:',
+        why: 'The task reserves more than any node has available. Reserve less:',
         command: update('--reserve-memory 64m --reserve-cpu 0.1'),
       };
     case 'constraints':
       return constraintRemedy(constraint!, node.name, update);
     case 'host ports':
       return {
-        why: 'A host port exists once a node. Ask for no more copies than there are nodes:',
+        why: 'Only one task per node can use a host port. Scale down to the number of nodes:',
         command: `docker service scale ${service}=${placement.nodes.length}`,
       };
     case 'max replicas':
       return {
-        why: 'Each node runs as many as it may. Allow any number:',
+        why: 'Every node has reached the replica limit. Remove the limit:',
         command: update('--replicas-max-per-node 0'),
       };
     case 'platform':
       return {
-        why: 'The image is for other machines. Do not ask the registry about it:',
+        why: 'The image is for another platform. Skip the platform check:',
         command: update('--no-resolve-image --force'),
       };
     case 'plugins':
-      return { why: 'See which plugins the nodes have:', command: 'docker plugin ls' };
+      return { why: 'List the installed plugins:', command: 'docker plugin ls' };
   }
 }
 
 const LABELS = 'node.labels.';
 
-/** A label can be set, other facts of a node cannot. */
+/** A label can be added to a node, but its other attributes cannot. */
 function constraintRemedy(
   { key, operator, value }: NonNullable<Objection['constraint']>,
   node: string,
@@ -66,12 +66,12 @@ function constraintRemedy(
 ): Remedy {
   if (key.startsWith(LABELS) && operator === '==') {
     return {
-      why: `No node has the label that it asks for. Give it to ${node}:`,
+      why: `No node has the required label. Add it to ${node}:`,
       command: `docker node update --label-add ${key.slice(LABELS.length)}=${value} ${node}`,
     };
   }
   return {
-    why: 'No node is as it asks. Drop the constraint:',
+    why: 'No node matches the constraint. Remove it:',
     command: update(`--constraint-rm '${key}${operator}${value}'`),
   };
 }

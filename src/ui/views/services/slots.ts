@@ -1,4 +1,4 @@
-/** Tasks of a service by slot (by node, where it is global): those wanted now, and those before. */
+/** A service's current and past tasks by slot, or by node for a global service. */
 import type { Task } from '../../../api';
 import { isWanted } from '../overview/facts';
 

@@ -1,0 +1,97 @@
+/** A node in the grid: a box that holds its tasks and containers. */
+import type { Node as FlowNode, NodeProps } from '@xyflow/react';
+import { Crown, Tag } from 'lucide-react';
+import { memo } from 'react';
+import { SwitchOn } from '../../faults/Crash';
+import { usePage } from '../../state/page-store';
+import { plural } from '../../state/words';
+import { PortLink } from '../../web/PortLink';
+import type { Badge, Interior } from './interior';
+import type { NodeModel } from './model';
+import { fitText } from './text';
+import { TileButton } from './TileButton';
+
+interface BoxData extends Record<string, unknown> {
+  readonly node: NodeModel;
+  readonly interior: Interior;
+  /** The contents are laid out this much larger and scaled down, so that zooming in adds detail. */
+  readonly scale: number;
+}
+export type BoxNode = FlowNode<BoxData, 'box'>;
+/** A node that is shown from inside. */
+export type HostNode = FlowNode<{ readonly name: string }, 'host'>;
+
+export const NodeBox = memo(function NodeBox({ data, width = 0, height = 0 }: NodeProps<BoxNode>) {
+  const { node, interior, scale } = data;
+  const { name, rank, conditions, tiles } = node;
+  const isSelected = usePage(({ selection: s }) => s?.kind === 'node' && s.node === name);
+  const role = node.swarm > 0 ? `${node.role} of swarm ${node.swarm}` : node.role;
+  const count = plural(tiles.length, rank === 'alone' ? 'container' : 'task');
+  const description = [name, role, ...conditions.map(({ text }) => text), count].filter(Boolean);
+  // A chip has no badges, so its most important condition replaces its role.
+  const condition = interior.detail === 'chip' ? conditions[0] : undefined;
+  const word = condition ? condition.text.replace('powered ', '') : node.role;
+  const room = width * scale - (interior.detail === 'chip' ? 8 : 12);
+  return (
+    <div
+      className="machine node-box"
+      style={{ width: width * scale, height: height * scale, scale: 1 / scale }}
+      data-object={`node:${name}`}
+      data-detail={interior.detail}
+      data-rank={rank}
+      data-power={node.isOff ? 'off' : 'on'}
+      data-crashed={node.isCrashed}
+      data-tone={conditions[0]?.tone}
+      data-selected={isSelected}
+      data-swarm={node.swarm}
+      role="group"
+      aria-label={`node ${name}`}
+    >
+      <button
+        type="button"
+        className="node-name"
+        data-role={interior.role}
+        aria-label={description.join(', ')}
+        title={description.join(', ')}
+      >
+        {interior.detail !== 'dot' && <strong>{fitText(name, room)}</strong>}
+        {interior.detail !== 'dot' && rank === 'leader' && <Crown size={15} aria-hidden />}
+        {interior.role !== 'none' && <span data-tone={condition?.tone}>{fitText(word, room)}</span>}
+      </button>
+      {interior.badges.length > 0 && (
+        <div className="node-badges">
+          {interior.badges.map((badge) => (
+            <NodeBadge key={badge.title} node={name} badge={badge} />
+          ))}
+        </div>
+      )}
+      {interior.tiles.map((place, i) => (
+        <TileButton
+          key={tiles[i]!.id}
+          tile={tiles[i]!}
+          detail={interior.tileDetail}
+          place={place}
+        />
+      ))}
+    </div>
+  );
+});
+
+function NodeBadge({ node, badge }: { readonly node: string; readonly badge: Badge }) {
+  const { tone, text, title, port } = badge;
+  if (tone === 'restart') return <SwitchOn node={node} />;
+  if (port !== undefined)
+    return (
+      <span className="port-badge" data-object={`port:${node}:${port}`}>
+        <PortLink node={node} port={port}>
+          {text}
+        </PortLink>
+      </span>
+    );
+  return (
+    <span className="node-badge" data-tone={tone} title={title}>
+      {tone === 'label' && <Tag size={11} aria-hidden />}
+      {text}
+    </span>
+  );
+}

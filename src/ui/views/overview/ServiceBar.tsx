@@ -1,0 +1,84 @@
+/** The services above the nodes: desired and running replicas, and the progress of updates. */
+import { Layers } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import { useCluster } from '../../state/cluster-store';
+import { select } from '../../state/page-store';
+import { groupBy } from './group-by';
+import { useHighlight } from './highlight';
+import { openMenu } from './menu-store';
+import { selectScene, type ServiceModel } from './model';
+import { Replicas, updateText } from './Replicas';
+import { shorten, textWidth } from './text';
+
+/** The room that the toolbar and the margins take. */
+const TOOLS = 120;
+
+const imageLabel = ({ image }: ServiceModel) => shorten(image.replace(/^.*\/|:latest$/g, ''), 20);
+
+/** An estimate that ignores updates, so that one doesn't change how all services look. */
+function fullWidth(service: ServiceModel): number {
+  const { label, desired } = service;
+  return textWidth(`${label}${imageLabel(service)}`) + Math.min(desired, 8) * 13 + 70;
+}
+
+export function ServiceBar({ width }: { readonly width: number }) {
+  const services = useCluster((s) => selectScene(s).services);
+  // If the services don't fit on one line, they show only their names and counts.
+  const needed = services.reduce((sum, service) => sum + fullWidth(service), 0);
+  const isCompact = services.length > 1 && needed > width - TOOLS;
+  return [...groupBy(services, ({ stack }) => stack)].map(([stack, members]) => {
+    const chips = members.map((service) => (
+      <ServiceChip key={service.id} service={service} isCompact={isCompact} />
+    ));
+    if (stack === undefined) return chips;
+    return (
+      <div
+        key={stack}
+        className="stack-group"
+        role="group"
+        aria-label={`stack ${stack}`}
+        data-object={`stack:${stack}`}
+      >
+        <span>
+          <Layers size={13} aria-hidden /> stack <b>{shorten(stack, 24)}</b>
+        </span>
+        {chips}
+      </div>
+    );
+  });
+}
+
+interface ChipProps {
+  readonly service: ServiceModel;
+  readonly isCompact: boolean;
+}
+
+function ServiceChip({ service, isCompact }: ChipProps) {
+  const { id, name, label, hue, image, mode, running, desired } = service;
+  const highlight = useHighlight(id);
+  const update = updateText(service);
+  const count = `${running} of ${desired} ${mode === 'job' ? 'completed' : 'running'}`;
+  const description = [`service ${name}`, image, count, update].filter(Boolean).join(', ');
+  return (
+    <button
+      type="button"
+      className="service-chip"
+      style={{ '--hue': hue } as CSSProperties}
+      data-object={`service:${name}`}
+      data-highlight={highlight}
+      aria-label={description}
+      title={description}
+      onClick={() => select({ kind: 'service', service: id })}
+      onContextMenu={(event) => openMenu(event, { kind: 'service', service: id })}
+    >
+      <b>{shorten(label, 24)}</b>
+      {!isCompact && <Replicas service={service} most={8} />}
+      <span data-short={running !== desired}>
+        {running}/{desired}
+      </span>
+      {mode !== 'replicated' && <small>{mode}</small>}
+      {!isCompact && <small>{imageLabel(service)}</small>}
+      {update && <em data-update={service.update}>{update}</em>}
+    </button>
+  );
+}

@@ -1,0 +1,98 @@
+/** The row below the nodes: network faults, pending tasks with their reasons, secrets and configs. */
+import { useMemo } from 'react';
+import { useCluster } from '../../state/cluster-store';
+import { select, setView } from '../../state/page-store';
+import { pendingBecause } from '../services/pending-words';
+import { groupBy } from './group-by';
+import { faultsOf, type LinkFault } from './links';
+import { openMenu } from './menu-store';
+import { selectScene, type ServiceModel } from './model';
+import { Resource } from './Resource';
+import { TileButton } from './TileButton';
+
+const MAX_PENDING = 3;
+/** More links with the same fault than this are summarized. */
+const MAX_LINKS = 3;
+
+/** `bars` is the number of networks that are drawn as bars. */
+export function Shelf({ bars }: { readonly bars: number }) {
+  const services = useCluster((s) => selectScene(s).services);
+  const resources = useCluster((s) => selectScene(s).resources);
+  return (
+    <>
+      <Faults />
+      {services.map((service) => (
+        <Pending key={service.id} service={service} />
+      ))}
+      {resources.slice(bars).map((resource) => (
+        <Resource key={`${resource.type} ${resource.name}`} resource={resource} />
+      ))}
+    </>
+  );
+}
+
+function Pending({ service: { name, pending } }: { readonly service: ServiceModel }) {
+  if (pending.length === 0) return null;
+  const reason = pending.find(({ error }) => error !== '')?.error;
+  return (
+    <div className="pending-tasks" role="group" aria-label={`Pending tasks of ${name}`}>
+      {pending.slice(0, MAX_PENDING).map((tile) => (
+        <TileButton key={tile.id} tile={tile} detail="name" />
+      ))}
+      {pending.length > MAX_PENDING && <span>+{pending.length - MAX_PENDING}</span>}
+      <button type="button" title="Show how to fix it" onClick={() => setView('services')}>
+        <b>Pending</b>
+        {reason && `: ${pendingBecause(reason)}`}
+      </button>
+    </div>
+  );
+}
+
+function Faults() {
+  const nodes = useCluster((s) => s.nodes);
+  const links = useCluster((s) => s.links);
+  const faults = useMemo(
+    () =>
+      faultsOf(
+        nodes.map(({ name }) => name),
+        links,
+      ),
+    [nodes, links],
+  );
+  const [first, second] = faults.groups;
+  const side = (group: readonly string[]) =>
+    group.length > 4 ? `${group.length} nodes` : group.join(', ');
+  return (
+    <>
+      {first && second && (
+        <LinkChip
+          link={{ from: first[0]!, to: second[0]!, text: '', isCut: true }}
+          text={`Partition: ${faults.groups.slice(0, 5).map(side).join(' | ')}`}
+        />
+      )}
+      {[...groupBy(faults.links, ({ text }) => text)].map(([text, same]) =>
+        same.length > MAX_LINKS ? (
+          <LinkChip key={text} link={same[0]!} text={`${same.length} links: ${text}`} />
+        ) : (
+          same.map((link) => <LinkChip key={`${link.from} ${link.to}`} link={link} />)
+        ),
+      )}
+    </>
+  );
+}
+
+function LinkChip({ link, text }: { readonly link: LinkFault; readonly text?: string }) {
+  const { from, to } = link;
+  return (
+    <button
+      type="button"
+      className="link-chip"
+      data-object={`link:${from}:${to}`}
+      data-cut={link.isCut}
+      onClick={() => select({ kind: 'link', from, to })}
+      onContextMenu={(event) => openMenu(event, { kind: 'link', from, to })}
+    >
+      {text ?? `${from} – ${to}: ${link.text}`}
+    </button>
+  );
+}

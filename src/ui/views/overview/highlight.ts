@@ -1,0 +1,19 @@
+/** The service or task that the scene highlights. */
+import { create } from 'zustand';
+import { usePage } from '../../state/page-store';
+
+/** The ID of the service that is selected in the Services panel, while that panel is open. */
+export const useChosenService = create<{ readonly service: string | undefined }>(() => ({
+  service: undefined,
+}));
+
+/** Whether this service, or this task or container, is selected in the inspector or the Services panel. */
+export function useHighlight(service: string | undefined, id?: string): boolean {
+  const isChosen = useChosenService((s) => service !== undefined && s.service === service);
+  const isSelected = usePage(({ selection }) => {
+    if (selection?.kind === 'service') return selection.service === service;
+    if (selection?.kind === 'task') return selection.task === id;
+    return selection?.kind === 'container' && selection.id === id;
+  });
+  return isChosen || isSelected;
+}
