@@ -137,7 +137,7 @@ function Shapes({ layout: { open, rows, links, boundary, right }, path, reads }:
           className="union-link"
           data-kind={upper.file.kind}
           data-quiet={path !== undefined && !covers(upper.file, path)}
-          d={`M${centerOf(lower)} ${lower.y} V${boundary + 4} L${centerOf(upper)} ${boundary - 6} V${upper.y + upper.height + 3}`}
+          d={`M${centerOf(lower)} ${lower.y} V${boundary - 3} H${centerOf(upper)} V${upper.y + upper.height + 3}`}
         />
       ))}
       {reads.map((line) => (

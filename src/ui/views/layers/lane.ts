@@ -50,6 +50,11 @@ export class Lane {
     return best;
   }
 
+  get rightmost(): number {
+    const [from, to] = this.free.at(-1) ?? [0, 0];
+    return to - from;
+  }
+
   get widest(): number {
     return Math.max(0, ...this.free.map(([from, to]) => to - from));
   }

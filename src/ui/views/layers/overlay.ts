@@ -146,7 +146,7 @@ export function resolvePath(image: Image, typed: string): string {
   return path || '/';
 }
 
-const SAMPLES = 3;
+const SAMPLES = 2;
 
 /** The paths of the largest files in each layer, as examples of its contents. */
 export function largestFiles({ root, layers }: Image): readonly (readonly string[])[] {

@@ -66,6 +66,7 @@ export interface StackLayout extends ContainerLayout {
 
 const NARROW = 600;
 const MAX_PITCH = 76;
+const MIN_INSTRUCTION = 150;
 const LABEL_HEIGHT = 20;
 const ABOVE_BOUNDARY = 38;
 const BELOW_BOUNDARY = 24;
@@ -107,7 +108,7 @@ function layOut(options: StackOptions): StackLayout {
   const uppers = written.map(({ upper }) => upper);
   const y = boundary + BELOW_BOUNDARY;
   const area = { x: left, y, width: right - left, height: options.height - y };
-  const rows = rowsOf(options, uppers, area, isNarrow ? 38 : 26);
+  const rows = rowsOf(options, firstOfEachPath(uppers), area, isNarrow ? 38 : 26);
   const labels = new Lane(GAP, right);
   const titles = new Lane(GAP, right);
   const links = written.flatMap(({ overlay, upper }): Link[] => {
@@ -120,6 +121,11 @@ function layOut(options: StackOptions): StackLayout {
   });
   const title = titleOf(options, titles, right, boundary + 2);
   return { ...containers, left, right, boundary, title, rows, links };
+}
+
+/** Containers that changed the same file share one original, which is drawn below the first of them. */
+function firstOfEachPath(chips: readonly WrittenChip[]): WrittenChip[] {
+  return chips.filter((chip) => chip === chips.find(({ file }) => file.path === chip.file.path));
 }
 
 function linkText({ file: { kind, copyUp, source } }: WrittenChip): string {
@@ -238,7 +244,9 @@ class RowBuilder {
       first === last
         ? briefOf(image.layers[first]!.createdBy).replace(/\s+/g, ' ')
         : `${last - first + 1} layers`;
-    const length = Math.floor(Math.min(lane.widest, box.width * 0.42) / CODE_PX);
+    // Instructions line up on the right, unless that would leave too little of them.
+    const room = lane.rightmost > MIN_INSTRUCTION ? lane.rightmost : lane.widest;
+    const length = Math.floor(Math.min(room, box.width * 0.42) / CODE_PX);
     if (length < 6) return undefined;
     const text = truncate(whole, length);
     const width = text.length * CODE_PX;
