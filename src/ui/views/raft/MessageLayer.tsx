@@ -40,7 +40,7 @@ export function MessageLayer({ members, layout, size, em }: Props) {
     const style = getComputedStyle(element);
     const color = (name: string) => style.getPropertyValue(name);
     const colors = {
-      message: color('--indigo'),
+      message: color('--violet'),
       broken: color('--vermilion'),
       ground: color('--ground'),
     };
