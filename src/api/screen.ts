@@ -31,6 +31,7 @@ export interface RaftMember {
   /** Whether this node's Raft transport can reach the member. */
   readonly reachable: boolean;
 }
+/** A manager's Raft state. The optional fields are absent for a real engine, which doesn't expose them. */
 export interface RaftScreen {
   readonly raftId: string;
   readonly role: RaftRole;
@@ -40,16 +41,16 @@ export interface RaftScreen {
   /** The Raft ID of the leader that this node knows; '' if it knows none. */
   readonly leader: string;
   /** The virtual time at which this node learned of the current leader. */
-  readonly leaderSince: number;
-  readonly commit: number;
-  readonly applied: number;
-  readonly lastIndex: number;
+  readonly leaderSince?: number;
+  readonly commit?: number;
+  readonly applied?: number;
+  readonly lastIndex?: number;
   /** The most recent Raft log entries (at most 50), oldest first. */
   readonly log: readonly RaftLogEntry[];
   readonly members: readonly RaftMember[];
   /** Ticks since the election timer was reset, and the tick count at which it fires. */
-  readonly electionElapsed: number;
-  readonly electionTimeout: number;
+  readonly electionElapsed?: number;
+  readonly electionTimeout?: number;
   /** Leader only: each follower's replication progress. */
   readonly progress: readonly {
     readonly raftId: string;

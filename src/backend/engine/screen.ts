@@ -1,7 +1,7 @@
 /**
  * Builds the state that the page shows for a node from its engine's responses. The records are the same as
  * for a simulated node, since both use the Engine API's types. Data that an engine doesn't expose, such as
- * the Raft log, stays empty.
+ * the Raft log and its indexes, is empty or absent.
  */
 import type { GossipScreen, Node, NodeScreen, RaftScreen, SystemInfo } from '../../api';
 import type { RaftState } from './raft-log';
@@ -75,14 +75,8 @@ function raftOf(
     term: state?.term ?? 0,
     votedFor: state?.votedFor ?? '',
     leader: state?.leader ?? (listed === undefined ? '' : (raftIds.get(listed) ?? listed)),
-    leaderSince: 0,
-    commit: 0,
-    applied: 0,
-    lastIndex: 0,
     log: [],
     members,
-    electionElapsed: 0,
-    electionTimeout: 0,
     progress: [],
     votes: [],
   };

@@ -4,7 +4,7 @@
  */
 import { SECOND_US } from '../../lib/base';
 import type { NodeScreen, RequestFailure, RequestPath } from '../../api';
-import { Trail } from '../../sim/loop';
+import { CHECK_EVERY_US, Trail } from '../../sim/loop';
 import { BRIDGE_ADDRESS } from '../cluster/lan';
 import type { ConnectionTables } from '../engine/cluster';
 import { readConnections } from '../engine/requests';
@@ -78,7 +78,8 @@ export class Servers {
     trail.isEntryDown = isEntryDown && reason !== undefined;
     if (server) this.trace(trail, server, request);
     const path = trail.path(finishedAt, reason);
-    if (!reason) return { path, outcome: server?.image ?? this.onlyImage() ?? UNKNOWN_IMAGE };
+    if (!reason)
+      return { path, outcome: server?.image ?? this.onlyImage(finishedAt) ?? UNKNOWN_IMAGE };
     const failure = trail.failure(finishedAt, reason, status);
     const isUntraced = this.isInMesh && !server && !isEntryDown;
     const isUnanswered = reason === 'refused' || reason === 'timeout';
@@ -111,9 +112,11 @@ export class Servers {
     return server !== undefined && server.seenAt === this.updatedAt;
   }
 
-  private onlyImage(): string | undefined {
-    const image = this.known[0]?.image;
-    return this.known.every((each) => each.image === image) ? image : undefined;
+  /** The image of the servers that were running around that time, if they all had the same one. */
+  private onlyImage(at: number): string | undefined {
+    const recent = this.known.filter(({ seenAt }) => seenAt >= at - CHECK_EVERY_US);
+    const image = recent[0]?.image;
+    return recent.every((each) => each.image === image) ? image : undefined;
   }
 
   private serviceIn(screens: readonly NodeScreen[]): Servers['service'] {

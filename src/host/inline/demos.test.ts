@@ -37,7 +37,7 @@ const WITNESSES: Readonly<Record<string, Witness>> = {
   'figure-8': (managers) => {
     const last = leaders(managers).find((m) => m.log.at(-1)?.summary === 'new leader');
     const index = (last?.lastIndex ?? 0) - 1;
-    return last !== undefined && last.commit < index && holders(managers, WRITTEN, index) === 3;
+    return last !== undefined && last.commit! < index && holders(managers, WRITTEN, index) === 3;
   },
 };
 const WRITTEN = 'node node1 updated';

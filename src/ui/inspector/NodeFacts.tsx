@@ -129,7 +129,7 @@ function factsOf(screen: NodeScreen, state: NodeState, record: Node | undefined)
   if (raft) {
     facts.push([
       'Raft',
-      raft.lastIndex === 0
+      !raft.lastIndex
         ? `${raft.role}${raft.term === 0 ? '' : `, term ${raft.term}`}`
         : `${raft.role}, term ${raft.term}, log ${raft.lastIndex}, commit ${raft.commit}`,
     ]);

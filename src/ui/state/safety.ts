@@ -87,7 +87,7 @@ function textOf({ kind, summary, cause }: RaftLogEntry): string {
 }
 
 function viewOf(name: string, raft: RaftScreen) {
-  const { raftId, role, term, votedFor, commit, applied, lastIndex, log } = raft;
+  const { raftId, role, term, votedFor, commit = 0, applied = 0, lastIndex = 0, log } = raft;
   const firstIndex = log[0]?.index ?? lastIndex + 1;
   return {
     name,

@@ -56,7 +56,7 @@ export function stepsDownIn(manager: Manager, side: Side | undefined): number | 
   if (raft.role !== 'leader' || screen.power === 'off' || !side) return undefined;
   const needed = majorityOf(membersOf(manager));
   if (side.managers.length >= needed) return undefined;
-  const left = CHECK_TICKS - raft.electionElapsed;
+  const left = CHECK_TICKS - (raft.electionElapsed ?? 0);
   // Followers that have responded since the last check still count at the next one.
   const active = raft.progress.filter((p) => p.active).length;
   return active >= needed ? left + CHECK_TICKS : left;

@@ -75,7 +75,7 @@ function changes(
     const text = term === 0 ? 'steps down' : `steps down in term ${term}`;
     found.push({ kind: 'steps-down', text });
   }
-  if (is.role === 'leader' && was && is.commit > was.commit) {
+  if (is.role === 'leader' && is.commit && was?.commit !== undefined && is.commit > was.commit) {
     const count = is.commit - was.commit;
     const which = count === 1 ? `entry ${is.commit}` : `${count} entries, up to ${is.commit}`;
     found.push({ kind: 'commits', text: `commits ${which}` });
@@ -85,7 +85,7 @@ function changes(
 
 function electionStart(was: RaftScreen | undefined, term: number): Change {
   const text = `starts an election for term ${term}`;
-  if (!was || was.electionTimeout === 0) return { kind: 'stands', text };
+  if (!was?.electionTimeout) return { kind: 'stands', text };
   const why = `no leader for ${was.electionTimeout} s`;
   return { kind: 'stands', text: `${text} (${why})`, why };
 }

@@ -37,7 +37,7 @@ export function Log({ member, leader, indexes, detail, hasIndexes, onOpen }: Pro
           return (
             <li
               key={index}
-              data-state={entry ? entryState : index > raft.lastIndex ? 'missing' : 'older'}
+              data-state={entry ? entryState : index > (raft.lastIndex ?? 0) ? 'missing' : 'older'}
               data-action={entry !== undefined && isAction(entry)}
               data-skips={index > (indexes[at - 1] ?? index) + 1}
               aria-hidden={!entry}
@@ -74,9 +74,10 @@ function statusOf(
       `diverged in term ${entryAt(raft, divergence)!.term}`,
       'diverged',
     ];
-  const pending = raft.lastIndex - raft.commit;
+  const { commit = 0, lastIndex = 0 } = raft;
+  const pending = lastIndex - commit;
   if (pending > 0) return ['uncommitted', `${pending} not committed`, `${pending} pending`];
-  const behind = (leader?.raft.commit ?? 0) - raft.lastIndex;
+  const behind = (leader?.raft.commit ?? 0) - lastIndex;
   return behind > 0 ? ['behind', `${behind} behind`] : ['committed', 'committed'];
 }
 

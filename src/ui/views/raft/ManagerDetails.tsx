@@ -78,9 +78,10 @@ function factsOf({ member, members, leader }: Omit<Props, 'onClose'>) {
   const facts: (readonly [string, string | number])[] = [['Role', ROLES[state]]];
   if (raft.term > 0) facts.push(['Term', raft.term], ['Voted for', nameOf(raft.votedFor)]);
   facts.push(['Known leader', nameOf(raft.leader)]);
-  if (raft.electionTimeout > 0 && raft.role !== 'leader' && state !== 'off')
+  if (raft.electionTimeout && raft.role !== 'leader' && state !== 'off')
     facts.push(['Election timer', `${raft.electionElapsed} of ${raft.electionTimeout} s`]);
-  if (raft.lastIndex > 0) facts.push(['Commit index', raft.commit], ['Last index', raft.lastIndex]);
+  if (raft.lastIndex && raft.commit !== undefined)
+    facts.push(['Commit index', raft.commit], ['Last index', raft.lastIndex]);
   const progress = leader?.raft.progress.find(({ raftId }) => raftId === raft.raftId);
   if (progress && leader !== member) {
     facts.push(['Match index', progress.match], ['Next index', progress.next]);

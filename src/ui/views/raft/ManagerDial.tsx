@@ -18,8 +18,9 @@ export function ManagerDial({ member, detail, width, isSelected, onSelect }: Pro
   const term = raft.term > 0 ? `term ${raft.term}` : '';
   const notes = notesOf(member);
   const nameSize = Math.max(1, Math.min(diameter / 5, (diameter * 0.7) / textWidth(name)));
-  const hasTimer = isRunning(member) && state !== 'leader' && raft.electionTimeout > 0;
-  const elapsed = hasTimer ? Math.min(1, raft.electionElapsed / raft.electionTimeout) : 0;
+  const { electionElapsed = 0, electionTimeout = 0 } = raft;
+  const hasTimer = isRunning(member) && state !== 'leader' && electionTimeout > 0;
+  const elapsed = hasTimer ? Math.min(1, electionElapsed / electionTimeout) : 0;
   return (
     <button
       type="button"
@@ -69,14 +70,15 @@ export function ManagerDial({ member, detail, width, isSelected, onSelect }: Pro
 
 /** What a manager is waiting for, in a long and a short form. */
 function notesOf({ raft, state, stepsDownIn }: Member): readonly string[] {
-  if (state === 'off') return raft.lastIndex > 0 ? ['log kept on disk', 'log on disk'] : [];
+  if (state === 'off') return raft.lastIndex ? ['log kept on disk', 'log on disk'] : [];
   if (state === 'frozen') return [`as ${raft.role}`];
   // A real engine doesn't report its timers.
-  const hasTimer = raft.electionTimeout > 0;
+  const { electionElapsed = 0, electionTimeout = 0 } = raft;
+  const hasTimer = electionTimeout > 0;
   if (stepsDownIn !== undefined)
     return hasTimer ? [`steps down in ${stepsDownIn} s`, `${stepsDownIn} s left`] : ['cut off'];
   if (state === 'leader') return [];
-  const left = `${Math.max(0, raft.electionTimeout - raft.electionElapsed)} s`;
+  const left = `${Math.max(0, electionTimeout - electionElapsed)} s`;
   if (raft.votes.length > 0) {
     const granted = raft.votes.filter((vote) => vote.granted).length;
     const votes = `${granted} of ${majorityOf(raft.members.length)} votes`;

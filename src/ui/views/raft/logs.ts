@@ -22,7 +22,7 @@ export function divergesAt(raft: RaftScreen, other: RaftScreen | undefined): num
 }
 
 export function stateOf(index: number, raft: RaftScreen, divergence: number): EntryState {
-  if (index <= raft.commit) return 'committed';
+  if (index <= (raft.commit ?? 0)) return 'committed';
   return index >= divergence ? 'conflict' : 'uncommitted';
 }
 
@@ -33,7 +33,7 @@ export function stateOf(index: number, raft: RaftScreen, divergence: number): En
 export function chooseIndexes(rafts: readonly RaftScreen[], count: number): readonly number[] {
   const newestFirst = (indexes: readonly number[]) => [...new Set(indexes)].sort((a, b) => b - a);
   const actions = rafts.map(({ log }) => log.filter(isAction).map(({ index }) => index));
-  const ends = newestFirst(rafts.map(({ lastIndex }) => lastIndex));
+  const ends = newestFirst(rafts.flatMap(({ lastIndex }) => lastIndex ?? []));
   const longest = rafts.find(({ lastIndex }) => lastIndex === ends[0]);
   const byPriority = [
     ...rafts.map((raft) => divergesAt(raft, longest)).filter(Number.isFinite),

@@ -103,7 +103,8 @@ function newestLeader(members: readonly Member[]): Member | undefined {
 
 function mostInformed(members: readonly Member[]): Member {
   return members.toSorted(
-    ({ raft: a }, { raft: b }) => b.commit - a.commit || b.members.length - a.members.length,
+    ({ raft: a }, { raft: b }) =>
+      (b.commit ?? 0) - (a.commit ?? 0) || b.members.length - a.members.length,
   )[0]!;
 }
 

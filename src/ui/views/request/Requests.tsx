@@ -59,8 +59,8 @@ function NoRequests() {
         </OnlySimulated>
       ) : (
         <p>
-          No requests yet. Publish a port, and run <code>curl localhost:PORT</code> on a node to see
-          each hop of the request.
+          No requests to show. Run <code>curl localhost:PORT</code> on a node to follow a request
+          hop by hop. Requests from <code>chaos traffic</code> appear in the request strip instead.
         </p>
       )}
     </div>
