@@ -16,7 +16,10 @@ const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);
 
 async function saveScreenshots(page: Page, name: string): Promise<void> {
   for (const theme of ['dark', 'light']) {
-    await page.evaluate((value) => (document.documentElement.dataset['theme'] = value), theme);
+    if ((await page.locator('html').getAttribute('data-theme')) !== theme) {
+      await page.getByRole('button', { name: 'Menu', exact: true }).click();
+      await page.getByRole('menuitem', { name: `Switch to ${theme} theme` }).click();
+    }
     await page.screenshot({ path: `${folder}/${name}-${theme}.png`, animations: 'disabled' });
   }
 }
