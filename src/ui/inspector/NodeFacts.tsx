@@ -2,6 +2,7 @@
 import type { Node, NodeScreen } from '../../api';
 import type { NodeState } from '../../host';
 import { useCluster } from '../state/cluster-store';
+import { useTopic } from '../state/use-topic';
 import { lookInside, select } from '../state/page-store';
 import { rankOf } from '../views/overview/facts';
 import { MEANINGS, lastHeartbeat, recordOf } from '../views/overview/node-facts';
@@ -11,6 +12,7 @@ import { PortLinks } from './PortLinks';
 import { containerName, imageName } from '../state/words';
 
 export function NodeFacts({ name }: { readonly name: string }) {
+  useTopic('gossip');
   const screen = useCluster((s) => s.screens[name]);
   const state = useCluster((s) => s.nodes.find((n) => n.name === name));
   const record = useCluster((s) => recordOf(s, name));

@@ -11,7 +11,7 @@ import { applyFailure, applyNotice, applyUpdate, useCluster } from './cluster-st
 import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
 
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
-const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'gossip', 'events'];
+const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'events'];
 
 let current: ClusterHost | undefined;
 let starting: Promise<void> | undefined;

@@ -4,6 +4,7 @@ import { jsonRequest, type GossipXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
+import { useTopic } from '../../state/use-topic';
 import { followCluster } from '../follow-cluster';
 import { viewerOf, type Viewer } from './members';
 
@@ -14,6 +15,7 @@ const MAX_DETAILED = 25;
 /** Undefined until the nodes have answered. Nodes that are off or not in a swarm are left out. */
 export function useViewers(): readonly Viewer[] | undefined {
   const [viewers, setViewers] = useState<readonly Viewer[]>();
+  useTopic('gossip');
   useEffect(() => followCluster(readViewers, setViewers, MIN_INTERVAL_MS), []);
   return viewers;
 }
