@@ -46,7 +46,7 @@ test('each command changes the picture of a host', async ({ page }) => {
   const run = (line: string) => type(page, 'node1', line);
   const host = object(page, 'node:node1');
 
-  await run('docker run -d --name web -p 8080:80 -v data:/data nginx:alpine');
+  await run('docker run -d --name web -p 8080:80 -p 81:81 -v data:/data nginx:alpine');
   await expect(object(page, 'container:web')).toContainText(/running.*writable layer · \d/);
   await expect(object(page, 'image:nginx:alpine')).toContainText(/\d layers.*pulled/);
   await expect(object(page, 'registry:Docker Hub')).toBeVisible();
@@ -57,6 +57,8 @@ test('each command changes the picture of a host', async ({ page }) => {
   await expect(page.locator('[data-wire="failure"]')).toHaveCount(1);
   await run('curl -s localhost:8080 | head -1');
   await expect(page.locator('[data-wire="request"]')).toHaveCount(1);
+  await run('curl localhost:81');
+  await expect(page.locator('[data-wire="failure"]')).toHaveCount(1);
   await run('docker exec web wget -q nowhere');
   await expect(host).toContainText('web → nowhere: name not found');
   await expect(object(page, 'container:web')).toContainText('exec wget');

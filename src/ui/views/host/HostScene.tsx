@@ -53,10 +53,15 @@ function useModel(screen: NodeScreen) {
     const before = modelOf(screens[name], known, swarmOf(screens, name));
     return withChanges(before, now, details.cause === cause ? details : NO_DETAILS, isBuild);
   }, [screen, details, swarm, project, cause, name, isBuild]);
+  const hasTransfer = model.transfer !== undefined;
   const request = useMemo(() => {
     if (chosen) return requestOf(chosen, screen);
-    return cause === undefined ? undefined : lastRequest(hops, cause, screen);
-  }, [chosen, hops, cause, screen]);
+    const last = cause === undefined ? undefined : lastRequest(hops, cause, screen);
+    // The engine's own connections to a registry are drawn as the pull or push.
+    const isTransfer =
+      hasTransfer && last?.hasFailed === false && ['', 'dockerd'].includes(last.program);
+    return isTransfer ? undefined : last;
+  }, [chosen, hops, cause, screen, hasTransfer]);
   return { model: useStable(model), request: useStable(request) };
 }
 

@@ -207,7 +207,9 @@ export function withChanges(
       (a, b) =>
         a.key === b.key ||
         a.name === b.name ||
-        (b.kind === 'service' && a.group === b.group && a.label === b.label),
+        (b.kind === 'service' &&
+          a.group === b.group &&
+          [a.label, a.label.replace(/-\d+$/, '')].includes(b.label)),
     ),
     ...(isBuild ? [] : shortLived(before, now, details).slice(-1)),
   ];

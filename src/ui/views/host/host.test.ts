@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ContainerSummary, ImageSummary, NetworkResource, NodeScreen } from '../../../api';
+import type { Flow } from '../request/flows';
 import { eventsIn, withChanges } from './changes';
 import { layOut, type Layout } from './layout';
 import { modelOf, stateOf } from './model';
+import { requestOf } from './request';
 import { isInside } from './router';
 import { NO_DETAILS } from './types';
 import { wiresOf } from './wires';
@@ -136,6 +138,24 @@ test('only the newest container of a task is drawn, with its version', () => {
   expect(model({ containers }).containers).toMatchObject([
     { kind: 'task', name: 'web.1', version: '1.27' },
   ]);
+});
+
+test.each([
+  ['a closed port of the host', [], { deadEnd: '81', to: undefined }],
+  [
+    'a closed port behind docker-proxy',
+    [{ step: 'published-port', by: 'docker-proxy', port: 81 }],
+    { deadEnd: undefined, to: 'container:id-web' },
+  ],
+])('a request fails at %s', (_, between, expected) => {
+  const connect = { step: 'connect', in: 'node1', to: '127.0.0.1', port: 81 };
+  const hops = [connect, ...between, { step: 'refused' }].map((hop) => ({ ...hop, node: 'node1' }));
+  const flow = { hops, outcome: between.length > 0 ? 'answered' : 'refused' } as Flow;
+  const containers = [container('web', { Ports: [{ PublicPort: 81 }] })];
+  expect(requestOf(flow, screen({ name: 'node1', containers }))).toMatchObject({
+    ...expected,
+    hasFailed: true,
+  });
 });
 
 const service = (name: string, needs: string, more: object = {}) =>

@@ -48,9 +48,13 @@ const SIDES_FROM = 760;
 /** Below this width the header has two lines. */
 const NARROW = 560;
 const PADDING = 10;
-/** The Overview's toolbar covers this much of the top right corner, unless the scene is upright. */
+/** The Overview's toolbar covers this much of the top right corner. */
 const TOOLBAR: Size = { width: 220, height: 34 };
 export const MARKS_SHOWN = 4;
+
+/** On an upright canvas, the toolbar is above the scene. The canvas is about 40 px wider than the scene. */
+const toolbarIn = ({ width, height }: Size): Size =>
+  width + 40 > height ? TOOLBAR : { width: 0, height: 0 };
 
 function* levels(): Iterable<Level> {
   const each = function* (
@@ -160,7 +164,7 @@ function groupBlock(plan: Plan, group: HostGroup, room: number): Block {
   ];
   const head = flow(parts, width, 4);
   const full = { ...head, width: Math.max(head.width, body.width) };
-  const content = column([full, body], isOneLine(detail) ? 6 : 12);
+  const content = column([full, body], isOneLine(detail) ? 6 : gap + 4);
   const size = { width: content.width + 2 * padding, height: content.height + padding + 4 };
   return {
     ...size,
@@ -217,22 +221,17 @@ function frameOf(
   failure: string | undefined,
 ) {
   const { width, height } = size;
-  const extras = [
-    ...(failure === undefined ? [] : [single('failure', portSize({ name: failure }, true))]),
-    ...(model.transfer && !hasSides
-      ? [
-          single('registry', {
-            width: textWidth(shortName(model.transfer.registry)) + 60,
-            height: 26,
-          }),
-        ]
-      : []),
-  ];
-  const wallOf = (ports: HostModel['ports']) => {
-    const blocks = [...ports.map((port) => single(port.key, portSize(port, true))), ...extras];
+  const length = hasSides ? height - 52 : width - 24 - toolbarIn(size).width;
+  const extras =
+    failure === undefined ? [] : [single('failure', portSize({ name: failure }, true))];
+  const wallOf = (ports: HostModel['ports'], ...more: Block[]) => {
+    const blocks = [
+      ...ports.map((port) => single(port.key, portSize(port, true))),
+      ...extras,
+      ...more,
+    ];
     return hasSides ? column(blocks, 6) : row(blocks, 6);
   };
-  const length = hasSides ? height - 52 : width - 24 - (width > height ? TOOLBAR.width : 0);
   const fits = (wall: Block) => (hasSides ? wall.height : wall.width) <= length;
   let onWall = model.ports;
   let attached: HostModel['ports'] = [];
@@ -242,7 +241,12 @@ function frameOf(
   }
   onWall = onWall.slice(0, 30);
   while (onWall.length > 0 && !fits(wallOf(onWall))) onWall = onWall.slice(0, -1);
-  const wall = wallOf(onWall);
+  let wall = wallOf(onWall);
+  if (model.transfer && !hasSides) {
+    const registry = { width: textWidth(shortName(model.transfer.registry)) + 60, height: 26 };
+    const withRegistry = wallOf(onWall, single('registry', registry));
+    if (fits(withRegistry)) wall = withRegistry;
+  }
   const ports = model.ports.filter((port) => onWall.includes(port) || attached.includes(port));
   const frame = hasSides ? withSides(size, wall) : withoutSides(size, wall);
   return { ...frame, wall, ports, attachedPorts: attached.map(({ key }) => key) };
@@ -267,7 +271,7 @@ function withSides({ width, height }: Size, wall: Block) {
 function withoutSides({ width, height }: Size, wall: Block) {
   const y = wall.height / 2;
   const header = width < NARROW ? LINE + 16 : LINE;
-  const top = Math.max(wall.height + PADDING, width > height ? TOOLBAR.height : 0);
+  const top = Math.max(wall.height + PADDING, toolbarIn({ width, height }).height);
   const boxes = new Map<string, Box>([
     ['host', { x: 0, y, width, height: height - y }],
     ['header', { x: PADDING, y: height - header - 3, width: width - 2 * PADDING, height: header }],

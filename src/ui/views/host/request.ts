@@ -38,18 +38,27 @@ export function lastRequest(
   screen: NodeScreen,
 ): HostRequest | undefined {
   const flows = flowsOf(hops.filter((event) => event.cause === cause));
+  const all = flows.flatMap((flow) => requestOf(flow, screen) ?? []);
   // A health check connects to its own container, and docker-proxy opens a second connection.
-  const all = flows
-    .flatMap((flow) => requestOf(flow, screen) ?? [])
-    .filter(({ program, from, to }) => program !== 'docker-proxy' && !(from && from === to));
-  // A proxy's own requests follow the request that it received, which is the one to show.
-  return all.find(({ from }) => from === undefined) ?? all[0];
+  const own = all.filter(
+    ({ program, from, to }) => program !== 'docker-proxy' && !(from && from === to),
+  );
+  // A web proxy's own requests follow the request that it received, which is the one to show.
+  return own.find(({ from }) => from === undefined) ?? own[0];
 }
 
-export function requestOf(
-  { flow, hops, outcome }: Flow,
-  screen: NodeScreen,
-): HostRequest | undefined {
+/** docker-proxy accepts a connection even if the container then refuses it. */
+function outcomeOf({ hops, outcome }: Flow): Flow['outcome'] {
+  const proxy = hops.findLastIndex(
+    (hop) => hop.step === 'published-port' && hop.by === 'docker-proxy',
+  );
+  return proxy >= 0 && hops.slice(proxy).some(({ step }) => step === 'refused')
+    ? 'refused'
+    : outcome;
+}
+
+export function requestOf(connection: Flow, screen: NodeScreen): HostRequest | undefined {
+  const [{ flow, hops }, outcome] = [connection, outcomeOf(connection)];
   const { name: node, containers } = screen;
   const named = (name: string | undefined) =>
     containers.find(({ Id, Names }) => Id === name || containerName(Names[0]) === name);

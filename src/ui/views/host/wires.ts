@@ -178,6 +178,19 @@ function requestStops(
   return stops.filter((key) => key !== undefined && boxes.has(key)) as string[];
 }
 
+/** From the client to something on the left wall, past the text below the client. */
+function toWall({ boxes }: Layout, to: string): Point[] | undefined {
+  const [client, end] = [boxes.get('client')!, boxes.get(to)!];
+  if (end.x >= boxes.get('host')!.x) return undefined;
+  const [x, y1, y2] = [right(client), middleY(client), middleY(end)];
+  return [
+    [x, y1],
+    [x + 8, y1],
+    [x + 8, y2],
+    [end.x, y2],
+  ];
+}
+
 /** Along the line of a network that both containers are on. */
 function alongNetwork(layout: Layout, from: string, to: string): Point[] | undefined {
   const { model, boxes, arrangement } = layout;
@@ -227,7 +240,8 @@ export function wiresOf(
   const stops = request ? requestStops(layout, request) : [];
   const legs = stops.slice(1).map((to, i): Wire | Link => {
     const [from, kind] = [stops[i]!, 'request'] as const;
-    const [key, points] = [`${from} ${to}`, alongNetwork(layout, from, to)];
+    const key = `${from} ${to}`;
+    const points = from === 'client' ? toWall(layout, to) : alongNetwork(layout, from, to);
     if (points) return { key, kind, points };
     return { key, kind, from: boxes.get(from)!, to: boxes.get(to)!, at: 0.3, bundle: from };
   });
