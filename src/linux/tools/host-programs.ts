@@ -20,7 +20,7 @@ import { zip } from './files/zip';
 import { perl } from './text/perl';
 import { type Context, type Tool } from './tool';
 
-const CAPTURING = 'packet capture; the Topology view shows the traffic on each link';
+const CAPTURING = 'packet capture; the Overview shows the traffic between nodes';
 
 /** Programs that are not simulated, each with a suggested alternative. */
 export const ABSENT: Readonly<Record<string, string>> = wordTable({
