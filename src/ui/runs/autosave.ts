@@ -6,6 +6,7 @@ import type { RunPart } from '../../host';
 import { noteViewFault } from '../faults/fault-store';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { everyWhileActive } from '../state/while-active';
 import {
   followLines,
   linesTyped,
@@ -81,11 +82,9 @@ export class Autosave {
     });
     // A command's output can appear before the cluster reports the command.
     followLines(() => this.noteInputs());
-    setInterval(() => {
-      // A full disk is tried again with the next input only: hashing large files over and over is costly.
-      if (this.isBehind && useRuns.getState().refusal === 'failed') this.gather();
-      else this.noteTime();
-    }, TIME_MS);
+    // A full disk is tried again with the next input only: hashing large files over and over is costly.
+    const mustRetry = () => this.isBehind && useRuns.getState().refusal === 'failed';
+    everyWhileActive(TIME_MS, () => (mustRetry() ? this.gather() : this.noteTime()), mustRetry);
     let looking: ReturnType<typeof setTimeout> | undefined;
     followView(() => {
       clearTimeout(looking);

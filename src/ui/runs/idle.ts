@@ -5,6 +5,7 @@
 import { create } from 'zustand';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { everyWhileActive } from '../state/while-active';
 
 const IDLE_MS = 3_600_000;
 const LOOK_MS = 30_000;
@@ -28,13 +29,13 @@ export function watchForPeople(): void {
       passive: true,
     });
   }
-  setInterval(() => {
+  everyWhileActive(LOOK_MS, () => {
     const { paused } = useCluster.getState().clock;
     const { isIdle, runsAlways } = useIdle.getState();
     if (isIdle || runsAlways || paused || Date.now() - seenAt < IDLE_MS) return;
     host().pause();
     useIdle.setState({ isIdle: true });
-  }, LOOK_MS);
+  });
 }
 
 function notePerson(sign: (typeof SIGNS)[number], target: EventTarget | null): void {

@@ -7,6 +7,7 @@ import { create } from 'zustand';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useSeek } from '../state/seek';
+import { everyWhileActive } from '../state/while-active';
 
 export type Waiting =
   | { readonly for: 'nothing' }
@@ -84,7 +85,7 @@ export const useWaiting = create<Waiting>(() => NOTHING);
 /** Polls the cluster. Returns a function that stops polling. */
 export function watchCluster(): () => void {
   let watch = beginWatch(performance.now());
-  const timer = setInterval(() => {
+  return everyWhileActive(LOOK_MS, () => {
     if (!host().can.rewind) return;
     const { clock, clockAt, knownUntil, ready } = useCluster.getState();
     const { underway, target } = useSeek.getState();
@@ -96,8 +97,7 @@ export function watchCluster(): () => void {
       repeats: underway && { at: clock.now, until: target ?? knownUntil },
     });
     useWaiting.setState(watch.waiting, true);
-  }, LOOK_MS);
-  return () => clearInterval(timer);
+  });
 }
 
 /** "Replaying the run: 9 of 26 s" */

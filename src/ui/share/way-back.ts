@@ -10,6 +10,7 @@ import { host } from '../state/cluster';
 import { linesTyped, newestInput } from '../state/command-store';
 import { showError } from '../state/page-store';
 import { wholeRun } from '../state/seek';
+import { everyWhileActive } from '../state/while-active';
 import { parseRun, serialiseRun } from '../../host';
 import { linkTo, type SharedRun } from './run-link';
 import { LINK_MAX_LENGTH } from './size-limits';
@@ -27,11 +28,10 @@ let isTooLarge = false;
 
 /** Keeps an in-memory copy of the run while storage is unavailable. Returns a function that stops it. */
 export function watchOver(): () => void {
-  const timer = setInterval(() => {
+  return everyWhileActive(LOOK_MS, () => {
     if (!useRuns.getState().refusal || !host().can.rewind) return;
     if (newestInput() !== keptInput && !isTooLarge) keep().catch(() => undefined);
-  }, LOOK_MS);
-  return () => clearInterval(timer);
+  });
 }
 
 /** Call this before adding `count` bytes from outside to the run. */
