@@ -46,11 +46,11 @@ export function Stage() {
       className="stage"
       data-parts={parts}
       data-blank={isBlank}
-      style={{ '--zoom': zoom, '--lens-zoom': viewZoom } as CSSProperties}
+      style={{ '--zoom': zoom, '--view-zoom': viewZoom } as CSSProperties}
     >
       <StageBar />
       {parts !== 'terminal' && (
-        <div className="stage-lens" inert={isCovered} onPointerDown={stopTyping}>
+        <div className="stage-view" inert={isCovered} onPointerDown={stopTyping}>
           <Canvas isFixed first={null} />
           <LazyInspector />
         </div>

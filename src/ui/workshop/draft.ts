@@ -24,7 +24,7 @@ const KEPT = 'drydock.draft';
 const FIRST = `---
 title: My lab
 minutes: 10
-machines: 1
+nodes: 1
 ---
 
 ## Start a container
