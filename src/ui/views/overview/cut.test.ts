@@ -24,7 +24,7 @@ test('all links between two groups are a partition', () => {
   ]);
 });
 
-test('groups are those that reach each other, if only by way of others', () => {
+test('a group includes the nodes that are reachable only through other nodes', () => {
   const linked = (a: string, b: string) => [a, b].includes('node2');
   expect(groupsOf(three, linked)).toEqual([three]);
   expect(groupsOf(three, () => false)).toEqual([['node1'], ['node2'], ['node3']]);

@@ -110,7 +110,8 @@ function pack(wanted: readonly Badge[], width: number, most: number) {
   let [lines, used] = [0, Infinity];
   for (const one of wanted) {
     const extra = EXTRA_WIDTH[one.tone] ?? 12;
-    const text = one.tone === 'port' ? one.text : fitText(one.text, width - extra);
+    const isTooWide = one.tone !== 'port' && textWidth(one.text) > width - extra;
+    const text = isTooWide ? fitText(one.text.replace('powered ', ''), width - extra) : one.text;
     const own = textWidth(text) + extra;
     if (used + own > width) {
       if (lines === most) break;

@@ -104,7 +104,7 @@ function reuse<T>(before: readonly T[], after: readonly T[]): readonly T[] {
 const oldestFirst = <T extends { CreatedAt: string }>(list: readonly T[]) =>
   list.toSorted((a, b) => a.CreatedAt.localeCompare(b.CreatedAt));
 
-export function sceneOf(state: ClusterState): SceneModel {
+function sceneOf(state: ClusterState): SceneModel {
   const records = clusterRecords(state.screens) ?? NO_RECORDS;
   const unpowered = state.nodes.filter(({ power }) => power === 'off');
   const lost = new Set(unpowered.flatMap(({ name }) => recordOf(state, name)?.ID ?? []));

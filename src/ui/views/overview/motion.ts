@@ -62,7 +62,10 @@ function lanRoute({ places }: Frame, from: string, to: string): Route | undefine
 export function drawMessages(frame: Frame, flights: readonly Flight[], own: number | undefined) {
   const { context, colors, now } = frame;
   const drawn: DrawnMessage[] = [];
-  context.lineWidth = 1.25;
+  // The more messages there are, the fainter each one is.
+  const recent = flights.filter(({ sentAt }) => now - sentAt < MESSAGE_US * frame.stretch).length;
+  const alpha = Math.max(0.3, 0.85 - recent / 100);
+  context.lineWidth = 1;
   for (const flight of flights) {
     const { sentAt, arrivesAt, channel, cause } = flight;
     const span = Math.max(MESSAGE_US * frame.stretch, (arrivesAt ?? 0) - sentAt);
@@ -73,7 +76,7 @@ export function drawMessages(frame: Frame, flights: readonly Flight[], own: numb
     const isLost = arrivesAt === undefined;
     const at = frame.project(pointAlong(route, 0.03 + progress * (isLost ? 0.47 : 0.97)));
     drawn.push({ flight, at });
-    context.globalAlpha = isLost ? 1 - progress : 0.85;
+    context.globalAlpha = isLost ? alpha * (1 - progress) : alpha;
     const isOwn = cause === own && channel !== 'gossip';
     context.fillStyle = context.strokeStyle = isOwn ? colors.own : colors.protocol;
     circle(frame, at, 2.5);

@@ -31,7 +31,7 @@ const MAX_NAME = 14;
 const MAX_VERSION = 9;
 
 /** "1.25" for "nginx:1.25". */
-export function tagOf(reference: string | undefined): string {
+function tagOf(reference: string | undefined): string {
   return /:([^:/]+)$/.exec(imageOf(reference))?.[1] ?? 'latest';
 }
 
@@ -42,7 +42,7 @@ export function shortName({ Spec: { Name = '', Labels } }: Service): string {
 }
 
 /** Whether the task was created from the service's current spec. */
-export function isCurrent({ Spec }: Task, { Spec: { TaskTemplate }, UpdateStatus }: Service) {
+function isCurrent({ Spec }: Task, { Spec: { TaskTemplate }, UpdateStatus }: Service) {
   const isSettled = !UpdateStatus || UpdateStatus.State.endsWith('completed');
   if (isSettled) return Spec.ContainerSpec?.Image === TaskTemplate.ContainerSpec?.Image;
   const summary = (spec: Task['Spec']) =>
