@@ -3,7 +3,15 @@
  * for a simulated node, since both use the Engine API's types. Data that an engine doesn't expose, such as
  * the Raft log and its indexes, is empty or absent.
  */
-import type { GossipScreen, Node, NodeScreen, RaftScreen, SystemInfo } from '../../api';
+import type {
+  GossipScreen,
+  Network,
+  NetworkResource,
+  Node,
+  NodeScreen,
+  RaftScreen,
+  SystemInfo,
+} from '../../api';
 import type { RaftState } from './raft-log';
 
 export type Cluster = NonNullable<NodeScreen['cluster']>;
@@ -47,6 +55,25 @@ export function screenOf(known: Known): NodeScreen {
     cluster: isManager ? cluster : undefined,
     raft: isManager ? raftOf(raft, cluster?.nodes ?? [], info.Swarm.NodeID, raftIds) : undefined,
     gossip: isMember && gossip ? { members: gossip } : undefined,
+  };
+}
+
+/** Converts a network from the Engine API to the form in which a manager stores it. */
+export function swarmNetworkOf(network: NetworkResource): Network {
+  const { Id, Name, Created, Driver, Options, Labels, Ingress, Internal, Attachable } = network;
+  const driver = { Name: Driver, Options: Options ?? {} };
+  return {
+    // The Engine API doesn't expose a network's version.
+    ...{ ID: Id, Version: {} as Network['Version'], CreatedAt: Created, UpdatedAt: Created },
+    Spec: {
+      Name,
+      Labels: Labels ?? {},
+      DriverConfiguration: driver,
+      Ingress,
+      Internal,
+      Attachable,
+    },
+    DriverState: driver,
   };
 }
 

@@ -12,7 +12,7 @@ import { DETACHED, endProgram } from '../cluster/command';
 import { ask } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { readRaftLine, type RaftState } from './raft-log';
-import { NO_ANSWERS, screenOf, type Answers, type Cluster } from './screen';
+import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen';
 
 /** The interval between polls when there are no events. */
 const ROUND_MS = 1000;
@@ -184,7 +184,7 @@ export class EngineWatch {
       this.get<Cluster['nodes']>('/nodes'),
       this.get<Cluster['services']>('/services'),
       this.get<Cluster['tasks']>('/tasks'),
-      this.get<Cluster['networks']>('/networks?filters={"scope":["swarm"]}'),
+      this.get<Answers['networks']>('/networks?filters={"scope":["swarm"]}'),
       this.get<Cluster['secrets']>('/secrets'),
       this.get<Cluster['configs']>('/configs'),
     ]);
@@ -193,7 +193,7 @@ export class EngineWatch {
       nodes,
       services,
       tasks,
-      networks: networks ?? [],
+      networks: (networks ?? []).map(swarmNetworkOf),
       secrets: secrets ?? [],
       configs: configs ?? [],
     };
