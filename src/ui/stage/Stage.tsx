@@ -24,8 +24,8 @@ import { useStageKeys } from './use-stage-keys';
 
 /** The stage is laid out at this size and zoomed to fill the screen. */
 const LAID_OUT = { width: 1200, height: 675 };
-/** The view's zoom factor for each layout. */
-const VIEW = { picture: 1.1, both: 0.85, terminal: 1 };
+/** The view's zoom factor for each layout. Without a terminal, a 12 px label is 28 px at 1920x1080. */
+const VIEW = { picture: 1.46, both: 0.85, terminal: 1 };
 const TERMINAL_PX = 14;
 
 export function Stage() {
