@@ -151,7 +151,7 @@ test('raft: a preset failure, its safety properties and its elections', async ({
     .getByRole('list', { name: 'Log of node1' })
     .getByRole('button', { name: /label node\d from=majority, committed/ })
     .click();
-  await expect(page.locator('.inspector')).toContainText('In the log');
+  await expect(page.locator('.inspector')).toContainText('Raft log');
   const details = page.getByRole('tablist', { name: 'Raft details' });
   await details.getByRole('tab', { name: 'Events' }).click();
   await expect(page.locator('.raft-events')).toContainText('node1 steps down in term 2');
