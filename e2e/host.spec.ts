@@ -80,7 +80,7 @@ test('each command changes the picture of a host', async ({ page }) => {
   await expect(object(page, 'volume:data')).toHaveAccessibleName(/unused/);
 
   await run('for i in $(seq 10 21); do docker run -d --name app-$i -p 90$i:80 nginx:alpine; done');
-  await expect(host).toContainText('12 containers');
+  await expect(host).toContainText('12 of 13 containers running');
   for (const [width, height] of [
     [1366, 657],
     [1440, 900],

@@ -10,10 +10,10 @@ import { containerCommands } from './commands';
 import { MARKS_SHOWN, networksOf } from './layout';
 import { NetworkMark, styleOf, type Context } from './Objects';
 import {
+  badgePlace,
   codeWidth,
   fitText,
   isLarge,
-  isOneLine,
   shortName,
   showsState,
   stateLabel,
@@ -102,6 +102,10 @@ function Face({ context: { layout }, container }: Props) {
   const isWired = arrangement === 'images';
   const marks = isWired ? [] : networksOf(model, container).slice(0, MARKS_SHOWN);
   const isGone = isRemoved(container);
+  const place = badgePlace(container, detail, width);
+  // Network and port wires end in the left third of the top edge.
+  const hasWires = isWired || model.ports.some(({ members }) => members.includes(key));
+  const badgeWidth = place === 'edge' && hasWires ? Math.max(60, width * 0.7 - 20) : width - 12;
   return (
     <>
       <span className="host-title">
@@ -116,15 +120,17 @@ function Face({ context: { layout }, container }: Props) {
           <NetworkMark key={network} index={index} />
         ))}
       </span>
-      {detail === 'full' && (
+      {detail === 'full' && place !== 'command' && (
         <code className="host-command">
           {fitText(isWired && command ? command : image, width - 20, codeWidth)}
         </code>
       )}
       {isRoomy && reason && <span className="host-command">{fitText(reason, width - 20)}</span>}
       {isRoomy && imageId !== undefined && !isGone && <WritableLayer container={container} />}
-      {effect && !isGone && !isOneLine(detail) && (
-        <em className="host-effect">{fitText(effect.text, width - 12)}</em>
+      {effect && place && (
+        <em className="host-effect" data-place={place}>
+          {fitText(effect.text, place === 'command' ? width - 26 : badgeWidth)}
+        </em>
       )}
     </>
   );

@@ -111,6 +111,7 @@ function Scene({ screen, width, height }: SceneProps) {
     <div
       className="host"
       data-detail={layout.detail}
+      data-sides={layout.hasSides}
       data-stacks={layout.hasStacks}
       style={{ '--pace': pace } as CSSProperties}
       {...handlers}

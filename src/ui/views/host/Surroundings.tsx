@@ -7,7 +7,7 @@ import type { Layout } from './layout';
 import { styleOf, type Context } from './Objects';
 import type { HostRequest } from './request';
 import { LINE, codeWidth, fitText, isOneLine, shortName, textWidth } from './sizes';
-import type { HostPort } from './types';
+import { isRemoved, type HostPort } from './types';
 
 interface RequestProps {
   readonly layout: Layout;
@@ -31,6 +31,8 @@ function noteOf({ layout: { model, detail, hasSides }, request }: RequestProps) 
   return text === undefined ? undefined : { tone: 'changed', text };
 }
 
+const LEGEND = 'Gray arrow: depends on';
+
 interface HeaderProps extends RequestProps {
   readonly screen: NodeScreen;
   readonly facts: string;
@@ -44,16 +46,24 @@ export function Header({ screen: { name, address }, facts, layout, request }: He
   const note = own && fitText(own.text, isTwoLines ? box.width : free * 0.7);
   const room = free - (note && !isTwoLines ? textWidth(note) : 0);
   const about = fitText(layout.hidden > 0 ? `${layout.hidden} not shown · ${facts}` : facts, room);
+  const spare = room - textWidth(about);
+  const hasArrows =
+    layout.arrangement !== 'flow' &&
+    layout.model.containers.some((c) => c.needs.length > 0 && !isRemoved(c));
+  const legendWidth = textWidth(LEGEND) + 10;
+  const hasLegend = hasArrows && legendWidth <= spare;
+  const hasAddress = !note && codeWidth(address) + (hasLegend ? legendWidth : 0) <= spare;
   return (
     <header className="host-header" style={styleOf(box)} data-lines={isTwoLines ? 2 : 1}>
       <strong>{name}</strong>
       <span title={facts}>{about}</span>
-      {!note && textWidth(about) + codeWidth(address) <= room && <code>{address}</code>}
+      {hasAddress && <code>{address}</code>}
       {note && (
         <p className="host-note" data-tone={own.tone} title={own.text}>
           {note}
         </p>
       )}
+      {hasLegend && <span className="host-legend">{LEGEND}</span>}
     </header>
   );
 }

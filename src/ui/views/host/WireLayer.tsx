@@ -1,7 +1,7 @@
 /** Draws the lines of the host scene behind its objects. */
 import { useMemo } from 'react';
 import { useCluster } from '../../state/cluster-store';
-import type { Layout } from './layout';
+import { LABELED_ARROW, type Layout } from './layout';
 import { hueOf } from './Objects';
 import type { HostRequest } from './request';
 import type { Point } from './router';
@@ -47,10 +47,30 @@ function Tip({ kind, points }: Pick<Wire, 'kind' | 'points'>) {
   );
 }
 
+/** Marks where a wire joins a network's line, as opposed to crossing it. */
+function Junction({ points }: Pick<Wire, 'points'>) {
+  return <path className="host-junction" d={`M${points.at(-1)!.join(' ')}h0`} />;
+}
+
+/** Labels a dependency's arrow if it is horizontal and long enough. */
+function DependencyLabel({ points }: Pick<Wire, 'points'>) {
+  const [[x1, y1], [x2, y2]] = points as [Point, Point];
+  if (points.length > 2 || y1 !== y2 || x2 - x1 < LABELED_ARROW) return null;
+  return (
+    <text x={(x1 + x2) / 2} y={y1 - 7}>
+      depends on
+    </text>
+  );
+}
+
 export function WireLayer({ layout, request, focus }: Props) {
   const wires = useMemo(() => wiresOf(layout, request, focus), [layout, request, focus]);
   const busyPort = useCluster(({ requests, clock }) =>
     requests && requests.rate > 0 && !clock.paused ? requests.port : undefined,
+  );
+  // Where arrows fan out, they would cross the labels, so only the header's legend explains them.
+  const hasLabels = wires.every(
+    ({ kind, points }) => kind !== 'needs' || points[0]![1] === points.at(-1)![1],
   );
   return (
     <svg className="host-wires" aria-hidden>
@@ -60,6 +80,8 @@ export function WireLayer({ layout, request, focus }: Props) {
           <g key={key} data-wire={kind} data-tone={tone} style={hueOf(index)}>
             <path d={path} />
             <Tip {...{ kind, points }} />
+            {kind === 'network' && layout.arrangement === 'images' && <Junction points={points} />}
+            {kind === 'needs' && hasLabels && <DependencyLabel points={points} />}
             {busyPort !== undefined && port === busyPort && (
               <path className="host-traffic" d={path} />
             )}

@@ -48,9 +48,11 @@ const SIDES_FROM = 760;
 /** Below this width the header has two lines. */
 const NARROW = 560;
 const PADDING = 10;
-/** The Overview's toolbar covers this much of the top right corner. */
+/** The Overview's toolbar takes this much of the top right corner, unless it fits beside the host. */
 const TOOLBAR: Size = { width: 220, height: 34 };
 export const MARKS_SHOWN = 4;
+/** An arrow of this length has room for the label "depends on". */
+export const LABELED_ARROW = 88;
 
 /** On an upright canvas, the toolbar is above the scene. The canvas is about 40 px wider than the scene. */
 const toolbarIn = ({ width, height }: Size): Size =>
@@ -150,7 +152,7 @@ function groupBlock(plan: Plan, group: HostGroup, room: number): Block {
   if (ranks.length > 1 && arrangement === 'columns') {
     const columns = blocks.map((rank) => column(rank, gap, 0));
     const spare = (width - row(columns, 0).width) / (columns.length - 1);
-    body = row(columns, Math.max(22, Math.min(64, Math.floor(spare))), 0.5);
+    body = row(columns, Math.max(22, Math.min(LABELED_ARROW, Math.floor(spare))), 0.5);
   } else if (ranks.length > 1 && arrangement === 'rows') {
     body = column(
       blocks.map((rank) => flow(rank, width, gap, 0.5)),
@@ -162,13 +164,13 @@ function groupBlock(plan: Plan, group: HostGroup, room: number): Block {
     ...attachmentBlocks(plan, group.key, 'networks'),
     ...attachmentBlocks(plan, group.key, 'mounts'),
   ];
-  const head = flow(parts, width, 4);
+  const head = flow(parts, width, padding);
   const full = { ...head, width: Math.max(head.width, body.width) };
   const content = column([full, body], isOneLine(detail) ? 6 : gap + 4);
-  const size = { width: content.width + 2 * padding, height: content.height + padding + 4 };
+  const size = { width: content.width + 2 * padding, height: content.height + 2 * padding - 2 };
   return {
     ...size,
-    boxes: new Map([...single(group.key, size).boxes, ...moved(content, padding, 4)]),
+    boxes: new Map([...single(group.key, size).boxes, ...moved(content, padding, padding - 2)]),
   };
 }
 
@@ -185,9 +187,9 @@ function groupedContents(plan: Plan, { width }: Size): Block {
   const images = model.images.map((image) =>
     single(image.key, hasStacks ? imageSize(image, detail) : chipSize(image)),
   );
-  const shelf = [...images, ...attachmentBlocks(plan, undefined, 'mounts')];
+  const stored = [...images, ...attachmentBlocks(plan, undefined, 'mounts')];
   const networks = flow(attachmentBlocks(plan, undefined, 'networks'), width, 6, 0.5);
-  return column([networks, containers, flow(shelf, width, hasStacks ? 16 : 6, 0.5)], gap + 2);
+  return column([networks, containers, flow(stored, width, hasStacks ? 16 : 6, 0.5)], gap + 2);
 }
 
 /** Networks as lines, one row of containers below them, and each image below its containers. */
@@ -257,9 +259,8 @@ function withSides({ width, height }: Size, wall: Block) {
   const left = Math.max(wall.width / 2 + 14, 24);
   const boxes = new Map<string, Box>([
     ['host', host],
-    ['header', { x: host.x + 14, y: 6, width: width - TOOLBAR.width - host.x - 14, height: LINE }],
-
-    ['registry', { x: width - 100, y: height - 112, width: 100, height: 60 }],
+    ['header', { x: host.x + 14, y: 6, width: host.width - 28, height: LINE }],
+    ['registry', { x: width - 100, y: Math.max(68, height - 112), width: 100, height: 60 }],
   ]);
   return {
     boxes,
@@ -269,13 +270,13 @@ function withSides({ width, height }: Size, wall: Block) {
 
 /** The ports are on the top wall, so the header is at the bottom, where no wire crosses it. */
 function withoutSides({ width, height }: Size, wall: Block) {
-  const y = wall.height / 2;
+  const y = Math.max(wall.height / 2, toolbarIn({ width, height }).height);
   const header = width < NARROW ? LINE + 16 : LINE;
-  const top = Math.max(wall.height + PADDING, toolbarIn({ width, height }).height);
+  const top = y + wall.height / 2 + 6;
   const boxes = new Map<string, Box>([
     ['host', { x: 0, y, width, height: height - y }],
     ['header', { x: PADDING, y: height - header - 3, width: width - 2 * PADDING, height: header }],
-    ...moved(wall, 12, 0),
+    ...moved(wall, 12, y - wall.height / 2),
   ]);
   const inside = {
     x: PADDING,

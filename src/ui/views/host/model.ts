@@ -63,8 +63,8 @@ function groupOf(labels: Readonly<Record<string, string>> | null | undefined) {
 
 const groupName = (key: string) => key.slice(key.indexOf(':') + 1);
 
-/** Removes the prefix that Compose or a stack adds: "shop_default" becomes "default". */
-export function nameInGroup(name: string, group: string | undefined): string {
+/** Removes the prefix that Compose or a stack adds: "shop-web-1" becomes "web-1". */
+function nameInGroup(name: string, group: string | undefined): string {
   const prefix = groupName(group ?? '');
   const hasPrefix = group && ['_', '-'].some((separator) => name.startsWith(prefix + separator));
   return hasPrefix ? name.slice(prefix.length + 1) : name;

@@ -1,6 +1,5 @@
 /** The labels and sizes of the objects in the host scene, at each level of detail. */
 import { plural } from '../../state/words';
-import { nameInGroup } from './model';
 import {
   isRemoved,
   type HostContainer,
@@ -85,12 +84,23 @@ export const showsState = (container: HostContainer, detail: Detail): boolean =>
   (detail === 'chip' && container.tone !== 'running' && !isRemoved(container));
 export const versionLabel = ({ version }: HostContainer): string => shortName(version ?? '', 10);
 
+function titleWidth(container: HostContainer, detail: Detail): number {
+  const px = detail === 'full' ? 15 : isOneLine(detail) ? 12 : 13;
+  const version = container.version === undefined ? 0 : codeWidth(versionLabel(container)) + 13;
+  return 15 + textWidth(shortName(container.label), px) + version;
+}
+
+/** Where a container's badge goes: next to its name, in place of its command, or else on its top edge. */
+export function badgePlace(container: HostContainer, detail: Detail, width: number) {
+  if (!container.effect || isRemoved(container) || isOneLine(detail)) return undefined;
+  if (titleWidth(container, detail) + effectWidth(container) + 14 <= width) return 'title';
+  return detail === 'full' ? 'command' : 'edge';
+}
+
 /** `marks`: the number of network symbols on it. */
 export function containerWidth(container: HostContainer, detail: Detail, marks: number): number {
   if (detail === 'dot') return METRICS.dot.height;
-  const px = detail === 'full' ? 15 : isOneLine(detail) ? 12 : 13;
-  const version = container.version === undefined ? 0 : codeWidth(versionLabel(container)) + 13;
-  const title = 15 + textWidth(shortName(container.label), px) + version;
+  const title = titleWidth(container, detail);
   const state = showsState(container, detail) ? textWidth(stateLabel(container)) + 5 : 0;
   const symbols = marks * 10 + (marks > 0 ? 3 : 0);
   if (isOneLine(detail)) return 14 + title + state + symbols;
@@ -107,8 +117,8 @@ export const portSize = ({ name }: Pick<HostPort, 'name'>, hasButton: boolean): 
 const effectWidth = ({ effect }: Item) => (effect ? textWidth(effect.text) + 18 : 0);
 
 /** An anonymous volume's name has 64 digits. */
-export const itemLabel = ({ name, group }: Item): string =>
-  /^[\da-f]{64}$/.test(name) ? name.slice(0, 12) : shortName(nameInGroup(name, group));
+export const itemLabel = ({ name }: Item): string =>
+  /^[\da-f]{64}$/.test(name) ? name.slice(0, 12) : shortName(name);
 
 /** A one-line image, network or mount: a symbol, a word for its kind if any, and its name. */
 export const chipSize = (item: Item, kind = ''): Size => ({
@@ -143,14 +153,14 @@ export function imageFacts({ layers, tags }: HostImage): string {
   ].join(' · ');
 }
 
-/** A thin stack still has room for the label of an effect. */
 export const stackHeight = ({ layers }: HostImage, detail: Detail): number =>
-  Math.min(detail === 'full' ? 48 : 32, Math.max(19, 12 * layers.length));
+  Math.min(detail === 'full' ? 48 : 32, 12 * Math.max(1, layers.length));
 
 export function imageSize(image: HostImage, detail: Detail): Size {
   const labels = imageLabels(image);
+  const withBadge = codeWidth(labels.at(-1)!) + effectWidth(image);
   return {
-    width: Math.max(96, textWidth(imageFacts(image)), ...labels.map(codeWidth)),
+    width: Math.max(96, withBadge, textWidth(imageFacts(image)), ...labels.map(codeWidth)),
     height: stackHeight(image, detail) + 3 + 16 * (labels.length + 1),
   };
 }

@@ -74,8 +74,11 @@ export function factsOf(state: ClusterState, name: string): string {
   if (term > 0) parts.push(`term ${term}`);
   if (commit > 0) parts.push(`commit ${commit}`);
   parts.push(...conditionsOf(state, name).map(({ text }) => text));
-  if (screen && rank === 'alone')
-    parts.push(plural(screen.containers.filter((c) => c.State === 'running').length, 'container'));
+  if (screen && rank === 'alone') {
+    const total = plural(screen.containers.length, 'container');
+    const running = screen.containers.filter((c) => c.State === 'running').length;
+    parts.push(running === screen.containers.length ? total : `${running} of ${total} running`);
+  }
   return parts.join(' · ');
 }
 
