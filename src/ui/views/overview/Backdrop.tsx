@@ -120,6 +120,8 @@ function Taps({ scene, grid }: PartProps) {
 
 /** With more faulty links than this, the chips below the scene tell more than lines could. */
 const MAX_FAULTS = 40;
+/** Leaves out the middle fifth of a path. */
+const GAP = { pathLength: 5, strokeDasharray: '2 1' };
 
 function Lan({ places, hasWires }: { readonly places: Places; readonly hasWires: boolean }) {
   const { grid } = places;
@@ -135,11 +137,13 @@ function Lan({ places, hasWires }: { readonly places: Places; readonly hasWires:
     const [a, b] = [places.box(from), places.box(to)];
     return a && b ? overLan(grid, a, b) : [{ x: 0, y: 0 }];
   };
+  const crossesWall = ({ from, to }: Link) =>
+    !faults.groups.some((group) => group.includes(from) && group.includes(to));
   return (
     <>
       {neighbors.map((link) => (
         <g key={link.to} className="swarm-link" {...handlersOf(link)}>
-          <path d={svgPath(routeOf(link))} />
+          <path d={svgPath(routeOf(link))} {...(crossesWall(link) && GAP)} />
           <path d={svgPath(routeOf(link))} className="link-target" />
         </g>
       ))}

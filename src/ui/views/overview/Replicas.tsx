@@ -31,7 +31,7 @@ export function updateText({ update, current, desired }: ServiceModel): string |
   const texts = {
     updating: `updating · ${progress}`,
     paused: `update paused · ${progress}`,
-    completed: 'updated',
+    completed: undefined,
     rollback_started: `rolling back · ${progress}`,
     rollback_paused: `rollback paused · ${progress}`,
     rollback_completed: 'rolled back',

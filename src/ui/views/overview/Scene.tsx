@@ -22,7 +22,7 @@ const Backdrop = lazyPart(() => import('./parts').then((m) => m.Backdrop));
 const CutLayer = lazyPart(() => import('./parts').then((m) => m.CutLayer));
 const MotionLayer = lazyPart(() => import('./parts').then((m) => m.MotionLayer));
 const ServiceBar = lazyPart(() => import('./parts').then((m) => m.ServiceBar));
-const Shelf = lazyPart(() => import('./parts').then((m) => m.Shelf));
+const BottomBar = lazyPart(() => import('./parts').then((m) => m.BottomBar));
 
 const TYPES: NodeTypes = { host: HostScene, box: NodeBox };
 /** A click within this distance of a message selects it. */
@@ -118,8 +118,8 @@ function Diagram() {
           </>
         )}
       </ReactFlow>
-      <div ref={bottomRef} className="swarm-shelf" data-scrolls>
-        {!host && <Shelf bars={places.grid.networks.length} />}
+      <div ref={bottomRef} className="swarm-bottom" data-scrolls>
+        {!host && <BottomBar width={area.width} bars={places.grid.networks.length} />}
       </div>
       {menu && <ActionMenu {...menu} />}
     </div>

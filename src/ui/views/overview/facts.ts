@@ -33,9 +33,3 @@ export function discOf(task: Task): DiscState {
 export function isWanted({ DesiredState }: Task): boolean {
   return DesiredState === 'running' || DesiredState === 'ready' || DesiredState === 'complete';
 }
-
-/** One of eight hues, so that a service has the same color everywhere. */
-export function hueOf(serviceIds: readonly string[], serviceId: string): string {
-  const index = serviceIds.indexOf(serviceId);
-  return `var(--service-${(index < 0 ? 0 : index) % 8})`;
-}

@@ -3,6 +3,7 @@ import type { LinkState } from '../../../host';
 import { SLOW_US, isChanged } from './actions';
 import { groupsOf } from './cut';
 import type { Grid, Rect } from './layout';
+import type { NodeModel } from './model';
 
 export interface LinkFault {
   readonly from: string;
@@ -45,6 +46,21 @@ function describe(directions: readonly LinkState[]): string {
     ...(delay >= SLOW_US ? [`${Math.round(delay / 1000)} ms delay`] : []),
     ...(loss > 0 ? [`${loss / 10}% loss`] : []),
   ].join(', ');
+}
+
+/** "Partition: node1, node2 (quorum) | node3 (no quorum)". A side without managers has no note. */
+export function partitionText(
+  { groups }: NetworkFaults,
+  nodes: readonly Pick<NodeModel, 'name' | 'hasQuorum'>[],
+): string {
+  const managers = nodes.filter(({ hasQuorum }) => hasQuorum !== undefined);
+  const sides = groups.slice(0, 5).map((group) => {
+    const members = group.length > 4 ? `${group.length} nodes` : group.join(', ');
+    const own = managers.filter(({ name }) => group.includes(name));
+    if (own.length === 0) return members;
+    return `${members} (${own.some(({ hasQuorum }) => hasQuorum) ? 'quorum' : 'no quorum'})`;
+  });
+  return `Partition: ${sides.join(' | ')}`;
 }
 
 export interface Wall extends Rect {

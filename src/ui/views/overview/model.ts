@@ -4,9 +4,10 @@ import type { ClusterState } from '../../state/cluster-store';
 import { clusterRecords } from '../../state/session';
 import { swarmNumber } from '../../state/swarms';
 import { imageOf } from '../../state/words';
-import { hueOf, isWanted, rankOf, type NodeRank } from './facts';
+import { isWanted, rankOf, type NodeRank } from './facts';
 import { groupBy } from './group-by';
-import { conditionsOf, recordOf, type Condition } from './node-facts';
+import { huesOf } from './hues';
+import { conditionsOf, hasQuorum, recordOf, type Condition } from './node-facts';
 import { STACK_LABEL, TASK_LABEL, containerTile, shortName, shownTasks } from './tiles';
 import { taskTile, type Tile } from './tiles';
 
@@ -22,6 +23,8 @@ export interface NodeModel {
   readonly isCrashed: boolean;
   /** Which of several swarms it is in, from 1; 0 if there is only one. */
   readonly swarm: number;
+  /** Undefined unless the node is a running manager. */
+  readonly hasQuorum: boolean | undefined;
   readonly conditions: readonly Condition[];
   readonly labels: readonly string[];
   /** Ports that containers publish on this node only. */
@@ -52,6 +55,8 @@ export interface ServiceModel {
   readonly ports: readonly number[];
   /** Tasks without a node. */
   readonly pending: readonly Tile[];
+  /** The placement constraints, such as "node.labels.gpu==yes". */
+  readonly constraints: readonly string[];
 }
 
 /** An overlay network, a secret or a config. */
@@ -83,8 +88,10 @@ let scene: SceneModel = { nodes: [], services: [], resources: [] };
 export function selectScene(state: ClusterState): SceneModel {
   const next = [state.screens, state.nodes, state.links, Math.floor(state.clock.now / 1e6)];
   if (next.every((input, i) => input === inputs[i])) return scene;
-  inputs = next;
   const fresh = sceneOf(state);
+  // Set only after `sceneOf` succeeds. React ignores a selector's first error and calls it again while
+  // rendering, so it must throw again to reach the error boundary.
+  inputs = next;
   const nodes = reuse(scene.nodes, fresh.nodes);
   const services = reuse(scene.services, fresh.services);
   const resources = reuse(scene.resources, fresh.resources);
@@ -109,11 +116,11 @@ function sceneOf(state: ClusterState): SceneModel {
   const unpowered = state.nodes.filter(({ power }) => power === 'off');
   const lost = new Set(unpowered.flatMap(({ name }) => recordOf(state, name)?.ID ?? []));
   const all = oldestFirst(records.services);
-  const ids = all.map(({ ID }) => ID);
+  const hues = huesOf(all.map(({ ID }) => ID));
   const tasks = groupBy(records.tasks, ({ ServiceID }) => ServiceID);
   const placed: [node: string, tile: Tile][] = [];
-  const services = all.map((service) => {
-    const hue = hueOf(ids, service.ID);
+  const services = all.map((service, i) => {
+    const hue = hues[i]!;
     const own = shownTasks(tasks.get(service.ID) ?? []).map((shown): [Task, Tile] => {
       const isLost = lost.has(shown[0].NodeID ?? '');
       return [shown[0], taskTile(shown, { service, hue, isLost })];
@@ -147,6 +154,7 @@ function serviceOf(service: Service, hue: string, tasks: readonly [Task, Tile][]
       PublishMode !== 'host' && PublishedPort ? [PublishedPort] : [],
     ),
     pending: wanted.flatMap(([{ NodeID }, tile]) => (NodeID ? [] : [tile])),
+    constraints: TaskTemplate.Placement?.Constraints ?? [],
   };
 }
 
@@ -168,6 +176,7 @@ function nodeOf(state: ClusterState, name: string, tasksOn: (id: string) => Tile
   return {
     ...{ name, rank, isOff, isCrashed, swarm: swarmNumber(state.screens, name) },
     role: rank !== 'alone' ? rank : (record?.Spec.Role ?? (hasLeft ? 'standalone' : '')),
+    hasQuorum: hasQuorum(state, name),
     conditions: conditionsOf(state, name),
     labels: Object.entries(record?.Spec.Labels ?? {}).map(([k, v]) => (v ? `${k}=${v}` : k)),
     ports: [...new Set(ports)].toSorted((a, b) => a - b),

@@ -2,7 +2,7 @@
 import type { Node } from '../../../api';
 import type { ClusterState } from '../../state/cluster-store';
 import { clusterRecords } from '../../state/session';
-import { managersOf, sidesOf, stepsDownIn } from '../../state/sides';
+import { majorityOf, managersOf, membersOf, sidesOf, stepsDownIn } from '../../state/sides';
 import { swarmNumber } from '../../state/swarms';
 import { formatAgo } from '../../state/virtual-time';
 import { plural } from '../../state/words';
@@ -51,6 +51,7 @@ export function conditionsOf(state: ClusterState, name: string): Condition[] {
   const hasLeft = membership === 'inactive' && isDown;
   if (hasLeft) found.push({ text: 'left the swarm', tone: 'plain' });
   else if (isDown) found.push(broken('down'));
+  if (hasQuorum(state, name) === false) found.push(broken('no quorum'));
   const seconds = secondsToStepDown(state, name);
   if (seconds !== undefined) found.push(broken(`steps down in ${seconds} s`));
   const availability = record?.Spec.Availability;
@@ -101,13 +102,25 @@ export function recordOf({ screens }: ClusterState, name: string): Node | undefi
   return screen?.info ? named.find((record) => record !== current) : (current ?? named[0]);
 }
 
+/** The managers that this one can reach; undefined if it isn't a running manager. */
+function sideOf({ screens, nodes, links }: ClusterState, name: string) {
+  if (!screens[name]?.raft) return undefined;
+  return sidesOf(managersOf(screens), nodes, links).find(({ names }) => names.includes(name));
+}
+
+/** Whether a manager can reach a majority of the managers; undefined if it isn't a running manager. */
+export function hasQuorum(state: ClusterState, name: string): boolean | undefined {
+  const side = sideOf(state, name);
+  const manager = side?.managers.find(({ screen }) => screen.name === name);
+  if (!side || !manager || manager.raft.members.length === 0) return undefined;
+  return side.managers.length >= majorityOf(membersOf(manager));
+}
+
 /** The time left to a leader that has lost its quorum; undefined for any other node. */
 function secondsToStepDown(state: ClusterState, name: string): number | undefined {
   const screen = state.screens[name];
   if (screen?.raft?.role !== 'leader') return undefined;
-  const sides = sidesOf(managersOf(state.screens), state.nodes, state.links);
-  const side = sides.find((one) => one.names.includes(name));
-  return stepsDownIn({ screen, raft: screen.raft }, side);
+  return stepsDownIn({ screen, raft: screen.raft }, sideOf(state, name));
 }
 
 /** "1.5 s ago"; undefined if no heartbeat was seen, as on a real engine. */

@@ -3,4 +3,4 @@ export { Backdrop } from './Backdrop';
 export { CutLayer } from './CutLayer';
 export { MotionLayer } from './MotionLayer';
 export { ServiceBar } from './ServiceBar';
-export { Shelf } from './Shelf';
+export { BottomBar } from './BottomBar';

@@ -12,3 +12,9 @@ test("rewords the scheduler's reasons", () => {
   );
   expect(pendingBecause('No such image: nope:1')).toBe('No such image: nope:1');
 });
+
+test('names the constraints', () => {
+  const error = 'no suitable node (scheduling constraints not satisfied on 3 nodes)';
+  expect(pendingBecause(error, ['a==1'])).toBe('constraint a==1 rules out 3 nodes');
+  expect(pendingBecause(error, ['a==1', 'b!=2'])).toBe('constraints a==1, b!=2 rule out 3 nodes');
+});
