@@ -91,7 +91,7 @@ export interface CacheExplanation {
 export type CacheMissCause =
   /** The step missed the cache because no earlier build has reached it. */
   | { readonly kind: 'first' }
-  /** `--no-cache`. */
+  /** The build ran with `--no-cache`. */
   | { readonly kind: 'disabled' }
   /** The previous step was a cache miss, which alone invalidates this one. */
   | { readonly kind: 'parent'; readonly step: string }

@@ -43,14 +43,14 @@ export function isFilters(result: Filters | { readonly message: string }): resul
   return result instanceof Map;
 }
 
-/** `Args.Validate`: returns the error for a filter name that the endpoint doesn't support. */
+/** Returns the error for a filter name that the endpoint doesn't support, like moby's `Args.Validate`. */
 export function unknownFilter(filters: Filters, known: readonly string[]): ApiError | undefined {
   for (const name of filters.keys())
     if (!known.includes(name)) return { status: 400, message: `Invalid filter '${name}'` };
   return undefined;
 }
 
-/** `GetBoolOrDefault`: returns an error if the values aren't boolean, or are both true and false. */
+/** Reads a boolean filter, like moby's `GetBoolOrDefault`. Non-boolean or conflicting values are an error. */
 export function filterFlag(
   filters: Filters,
   name: string,
@@ -73,19 +73,19 @@ export function hasFilter(filters: Filters, name: string): boolean {
   return filterValues(filters, name).length > 0;
 }
 
-/** `ExactMatch`: true if the filter isn't set or one of its values equals `source`. */
+/** Whether the filter isn't set or one of its values equals `source`, like moby's `ExactMatch`. */
 export function filterExact(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.includes(source);
 }
 
-/** `FuzzyMatch`: true if a value equals `source` or is a prefix of it. */
+/** Whether a value equals `source` or is a prefix of it, like moby's `FuzzyMatch`. */
 export function filterPrefix(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.some((value) => source.startsWith(value));
 }
 
-/** `Match`: true if a value equals `source` or is a regular expression that matches within it. */
+/** Whether a value equals `source` or is a regular expression that matches within it, like moby's `Match`. */
 export function filterPattern(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.some((value) => value === source || found(value, source));
@@ -99,7 +99,7 @@ function found(pattern: string, source: string): boolean {
   }
 }
 
-/** `MatchKVList`: every value (`key` or `key=value`) is among the labels. */
+/** Whether every value (`key` or `key=value`) is among the labels, like moby's `MatchKVList`. */
 export function filterLabels(
   filters: Filters,
   name: string,

@@ -76,7 +76,7 @@ function bracket(
   return { source: negated ? `[^${ranges}]` : `[${ranges}]`, end: at };
 }
 
-/** `getEsc` */
+/** Reads one character of a `[...]` class, which may be escaped, like Go's `getEsc`. */
 function classChar(
   chars: readonly string[],
   at: number,
@@ -96,7 +96,7 @@ interface IgnoreRule {
   readonly depth: number;
 }
 
-/** `fileutils.PatternMatcher`: the last matching rule wins. */
+/** A list of ignore rules in which the last match wins, like Docker's `fileutils.PatternMatcher`. */
 export class IgnoreRules {
   constructor(private readonly rules: readonly IgnoreRule[]) {}
 

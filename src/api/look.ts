@@ -60,7 +60,7 @@ export interface XrayInterface {
   readonly bridgeAddress: string;
 }
 
-/** `GET /xray/containers/ID`. */
+/** A container's kernel state, as returned by `GET /xray/containers/ID`. */
 export interface ContainerXray {
   readonly host: NamespaceIds;
   /** The container's processes; empty if it isn't running. */

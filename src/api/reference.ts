@@ -10,7 +10,7 @@ export interface ImageReference {
   /** The repository path, such as `library/nginx`. */
   readonly path: string;
   readonly tag: string | undefined;
-  /** `sha256:...` */
+  /** The digest after the `@`, such as `sha256:...`. */
   readonly digest: string | undefined;
 }
 export interface ReferenceError {
@@ -45,7 +45,7 @@ export function isReferenceError(value: object): value is ReferenceError {
   return 'referenceError' in value;
 }
 
-/** `ParseNormalizedNamed`. */
+/** Parses an image reference and fills in the defaults, like docker/distribution's `ParseNormalizedNamed`. */
 export function parseReference(
   text: string,
   reader: ReferenceReader = OLD_READER,
@@ -117,7 +117,7 @@ export function familiarString(reference: ImageReference): string {
   return text;
 }
 
-/** `TagNameOnly`: adds `latest` if there is neither a tag nor a digest. */
+/** Adds `latest` if there is neither a tag nor a digest, like docker/distribution's `TagNameOnly`. */
 export function withDefaultTag(reference: ImageReference): ImageReference {
   if (reference.tag !== undefined || reference.digest !== undefined) return reference;
   return { ...reference, tag: 'latest' };

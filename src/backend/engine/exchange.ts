@@ -17,7 +17,7 @@ const DROPPED = [
   ...['trailer', 'expect'],
 ];
 
-/** The same bytes as a plain array, without Buffer's custom JSON serialization. */
+/** Converts a Buffer to a plain byte array, which lacks Buffer's custom JSON serialization. */
 export function plain(bytes: Buffer): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
 }

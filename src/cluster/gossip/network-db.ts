@@ -76,7 +76,7 @@ const REAP_US = 1800 * SECOND_US;
 const RECONNECT_US = SECOND_US;
 /** networkdb `nodeReapInterval`: a dead node is dropped after this time. */
 const NODE_REAP_US = 24 * 3600 * SECOND_US;
-/** networkdb `rejoinClusterInterval`. */
+/** The interval between attempts to rejoin the cluster (networkdb's `rejoinClusterInterval`). */
 const REJOIN_US = 60 * SECOND_US;
 const GOODBYE_US_MAX = SECOND_US;
 

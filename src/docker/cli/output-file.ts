@@ -13,7 +13,7 @@ export function* statOf(path: string, follow = true): Sys<FileStat | undefined> 
   throw new CliError(`${follow ? 'stat' : 'lstat'} ${path}: ${errnoText(stat)}`);
 }
 
-/** `ValidateOutputPath` */
+/** Checks that the path is a valid place for an output file, like docker/cli's `ValidateOutputPath`. */
 export function* checkOutputPath(path: string): Sys<void> {
   const dir = dirOf(cleanPath(path));
   if (dir !== '.' && !(yield* statOf(dir)))
@@ -50,7 +50,7 @@ export function* toOutput(path: string, failed: string, content: () => Sys<numbe
   yield* sys.close(fd);
 }
 
-/** `CopyToFile`: writes under a temporary name first, so that a partial file is never visible. */
+/** Writes under a temporary name first, so that a partial file is never visible, like docker/cli's `CopyToFile`. */
 function* copyToFile(path: string, data: Uint8Array): Sys<void> {
   const [a = 0, b = 0, c = 0, d = 0] = yield* sys.random(4);
   const dir = dirOf(path);

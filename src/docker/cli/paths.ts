@@ -19,7 +19,7 @@ export function withEndOf(path: string, original: string): string {
   return text;
 }
 
-/** `SplitPathDirEntry`: splits into a directory and a base name, which is `.` for the directory's contents. */
+/** Splits a path into directory and base name (`.` for a directory's contents), like moby's `SplitPathDirEntry`. */
 export function splitEntry(path: string): readonly [dir: string, base: string] {
   let clean = cleanPath(path);
   if (meansContent(path) && !meansContent(clean)) clean += '/.';

@@ -48,7 +48,7 @@ export function sha256Hex(data: string | Uint8Array): string {
   return hexOf(bytes.length < LARGE_BYTES ? sha256(bytes) : hashOfLarge(bytes));
 }
 
-/** `sha256:...` */
+/** Returns the data's digest in the form `sha256:...`. */
 export function digestOf(data: string | Uint8Array): string {
   return `sha256:${sha256Hex(data)}`;
 }

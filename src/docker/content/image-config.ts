@@ -42,7 +42,7 @@ function historyLine(entry: HistoryEntry): Record<string, unknown> {
   };
 }
 
-/** `container.Config` in its struct's order, maps sorted by key. */
+/** Orders the fields as in moby's `container.Config` struct, with maps sorted by key. */
 export function configInOrder(config: ContainerConfig): ContainerConfig {
   const { ExposedPorts, Volumes, Labels, Healthcheck, ArgsEscaped, NetworkDisabled } = config;
   const { MacAddress, StopSignal, StopTimeout, Shell } = config;

@@ -13,7 +13,7 @@ export function hasTooManyLayers(layers: readonly unknown[]): boolean {
   return layers.length > LAYERS_MAX;
 }
 
-/** `container.Config` of the API, for images and containers. Keys in Go's order. */
+/** The config of an image or container (the API's `container.Config`), with keys in Go's order. */
 export interface ContainerConfig {
   Hostname: string;
   Domainname: string;

@@ -44,7 +44,7 @@ vi.mock('../../api', async (original) => {
   };
 });
 
-/** `GET /images/{}/json` */
+/** Formats a route as its method and path, such as `GET /images/{}/json`. */
 function lineOf({ method, pattern }: Route<unknown>): string {
   const path = pattern.source.slice(1, -1).replace(/\(\.\*\)|\(\[\^\/\]\+\)/g, '{}');
   return `${method} ${path.replace(/\\(.)/g, '$1')}`;

@@ -53,7 +53,7 @@ export function integerPower(base: bigint, exponent: bigint): bigint {
   return boundedInteger(base ** exponent);
 }
 
-/** `n << count` */
+/** Computes `n << count` within the size limit. */
 export function shiftLeft(n: bigint, count: bigint): bigint {
   if (n === 0n) return n;
   expectBits(count);
@@ -70,7 +70,7 @@ export function expectDigits(text: string): void {
   expectBits((digits.length - 1) * bitsPerDigit);
 }
 
-/** `BigInt(text)` */
+/** Parses an integer like `BigInt(text)`, within the size limit. */
 export function parseBigInt(text: string): bigint {
   expectDigits(text);
   return boundedInteger(BigInt(text));

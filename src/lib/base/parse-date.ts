@@ -17,7 +17,7 @@ export function parseDate(text: string): number {
   return instant(+year, +month, +day, +h, +m, +s, zone) + ms;
 }
 
-/** `Wed, 21 Oct 2015 07:28:00 GMT`, `Wednesday, 21-Oct-15 07:28:00 GMT`, `October 21, 2015`, `10/21/2015 7:28 PM` */
+/** Parses English dates, such as `Wed, 21 Oct 2015 07:28:00 GMT`, `October 21, 2015` or `10/21/2015 7:28 PM`. */
 function parseEnglish(text: string): number {
   const [clock = '', h = 0, m = 0, s = 0, half, zone] = CLOCK.exec(text) ?? [];
   const hours = half === undefined ? +h : (+h % 12) + (half.toUpperCase() === 'PM' ? 12 : 0);

@@ -12,7 +12,7 @@ function spacing(x: number): number {
   return gap;
 }
 
-/** `value.toString(radix)` */
+/** Formats a number like `value.toString(radix)`, with the same result in every JavaScript engine. */
 export function toRadix(value: number | bigint, radix: number): string {
   const isExact = typeof value === 'bigint' || radix === 10 || Number.isSafeInteger(value);
   if (isExact || !Number.isFinite(value)) return value.toString(radix);
@@ -53,7 +53,7 @@ function fractionDigits(size: number, radix: number): { digits: number[]; carry:
   return { digits, carry: 0 };
 }
 
-/** `parseInt(text, radix)` */
+/** Parses an integer like `parseInt(text, radix)`, with the same result in every JavaScript engine. */
 export function fromRadix(text: string, radix: number): number {
   const near = parseInt(text, radix);
   const base = radix | 0;

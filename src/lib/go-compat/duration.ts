@@ -5,7 +5,7 @@
 import { wordTable } from '../base';
 import { goQuote } from './quote';
 
-/** Go's `time.Duration.String()`. */
+/** Formats a duration like Go's `time.Duration.String()`. */
 export function formatDuration(nanoseconds: number): string {
   if (nanoseconds === 0) return '0s';
   const sign = nanoseconds < 0 ? '-' : '';

@@ -62,7 +62,7 @@ function quoteByte(ch: string): string {
   return goQuoteRune(encodeUtf8(ch)[0]!);
 }
 
-/** Go's `maxNestingDepth`. */
+/** The maximum nesting depth of arrays and objects (Go's `maxNestingDepth`). */
 const MAX_DEPTH = 10000;
 const OPENED = Symbol('opened');
 

@@ -20,7 +20,7 @@ export function goJsonString(text: string): string {
   return withGoEscapes(JSON.stringify(text));
 }
 
-/** `json.Marshal` of plain data whose properties are already in Go's field order. */
+/** Encodes plain data like Go's `json.Marshal`. Its properties must already be in Go's field order. */
 export function goJson(value: unknown): string {
   return escapeHtml(withGoEscapes(JSON.stringify(value)));
 }

@@ -1,4 +1,4 @@
-/** Glob matching: `path.Match`. */
+/** Glob matching, like Go's `path.Match`. */
 
 type Piece = '*' | ((letter: string) => boolean);
 

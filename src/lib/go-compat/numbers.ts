@@ -40,17 +40,17 @@ function integer(parser: string, text: string, bits: number, base: Base): number
   return Number(value);
 }
 
-/** `strconv.ParseInt` */
+/** Parses a signed integer, like Go's `strconv.ParseInt`. */
 export function parseInteger(text: string, base: Base, bits = 64): number | NumberFlaw {
   return integer('ParseInt', text, bits, base);
 }
 
-/** `strconv.ParseUint` */
+/** Parses an unsigned integer, like Go's `strconv.ParseUint`. */
 export function parseUnsigned(text: string, base: Base, bits = 64): number | NumberFlaw {
   return integer('ParseUint', text, bits, base);
 }
 
-/** `strconv.Atoi` */
+/** Parses a decimal integer, like Go's `strconv.Atoi`. */
 export function parseAtoi(text: string): number | NumberFlaw {
   return integer('Atoi', text, 64, 10);
 }
@@ -58,7 +58,7 @@ export function parseAtoi(text: string): number | NumberFlaw {
 const TRUE: readonly string[] = ['1', 't', 'T', 'true', 'TRUE', 'True'];
 const FALSE: readonly string[] = ['0', 'f', 'F', 'false', 'FALSE', 'False'];
 
-/** `strconv.ParseBool` */
+/** Parses a boolean, like Go's `strconv.ParseBool`. */
 export function parseBoolean(text: string): boolean | NumberFlaw {
   if (TRUE.includes(text)) return true;
   return FALSE.includes(text) ? false : flaw('ParseBool', text, 'invalid syntax');

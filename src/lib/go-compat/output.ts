@@ -19,7 +19,7 @@ export function sortedByBytes(entries: Iterable<readonly [string, GoOutput]>) {
   return new Map([...entries].toSorted(([one], [other]) => compareText(one, other)));
 }
 
-/** `json.Marshal`, or `json.MarshalIndent` with that indentation. */
+/** Encodes a value as JSON, like Go's `json.Marshal`, or `json.MarshalIndent` if `indent` is set. */
 export function marshalJson(value: GoOutput, indent = ''): string {
   return write(value, indent === '' ? '' : '\n', indent);
 }

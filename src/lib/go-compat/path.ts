@@ -1,6 +1,6 @@
 /** Go's `path`, which on Linux is equivalent to `path/filepath`. */
 
-/** `path.Clean`: the shortest equivalent path, by purely lexical processing. */
+/** Returns the shortest equivalent path by purely lexical processing, like Go's `path.Clean`. */
 export function cleanPath(path: string): string {
   const rooted = path.startsWith('/');
   const parts: string[] = [];
@@ -14,18 +14,18 @@ export function cleanPath(path: string): string {
   return rooted ? `/${text}` : text === '' ? '.' : text;
 }
 
-/** `path.Join`: empty parts are ignored. */
+/** Joins the non-empty parts into a clean path, like Go's `path.Join`. */
 export function joinPath(...parts: readonly string[]): string {
   const filled = parts.filter((part) => part !== '');
   return filled.length === 0 ? '' : cleanPath(filled.join('/'));
 }
 
-/** `path.Dir` */
+/** Returns the path without its last element, like Go's `path.Dir`. */
 export function dirOf(path: string): string {
   return cleanPath(path.slice(0, path.lastIndexOf('/') + 1));
 }
 
-/** `path.Base` */
+/** Returns the path's last element, like Go's `path.Base`. */
 export function baseOf(path: string): string {
   if (path === '') return '.';
   const bare = path.replace(/\/+$/, '');

@@ -12,8 +12,8 @@ const SHORT: Readonly<Record<string, string>> = wordTable({
 });
 
 /**
- * `strconv.IsPrint`: the Unicode categories letter, mark, number, punctuation and symbol, plus the ASCII
- * space.
+ * Printable characters, as in Go's `strconv.IsPrint`: the Unicode categories letter, mark, number, punctuation
+ * and symbol, plus the ASCII space.
  */
 const PRINTED = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
@@ -69,7 +69,7 @@ const ESCAPES: Readonly<Record<string, string>> = wordTable({
 const ESCAPE =
   /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-3][0-7]{2})|([^]?))/g;
 
-/** `strconv.Unquote` of a quoted, backquoted or character literal; undefined for invalid input. */
+/** Decodes a quoted, backquoted or character literal, like Go's `strconv.Unquote`; undefined for invalid input. */
 export function goUnquote(literal: string): string | undefined {
   const inner = literal.slice(1, -1);
   if (literal[0] === '`') return inner.replaceAll('\r', '');

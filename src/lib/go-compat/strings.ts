@@ -5,24 +5,24 @@ const SPACE =
 const ONE = new RegExp(`^${SPACE}$`);
 const LEADING = new RegExp(`^${SPACE}+`);
 
-/** `unicode.IsSpace`. Unlike JavaScript, it includes U+0085 and excludes U+FEFF. */
+/** Tests for whitespace like Go's `unicode.IsSpace`. Unlike JavaScript, it includes U+0085 and excludes U+FEFF. */
 export function isSpace(ch: string): boolean {
   return ONE.test(ch);
 }
 
-/** `strings.TrimLeftFunc(text, unicode.IsSpace)` */
+/** Removes leading whitespace, like Go's `strings.TrimLeftFunc(text, unicode.IsSpace)`. */
 export function trimLeft(text: string): string {
   return text.replace(LEADING, '');
 }
 
-/** `strings.TrimSpace` */
+/** Removes leading and trailing whitespace, like Go's `strings.TrimSpace`. */
 export function trimSpace(text: string): string {
   let end = text.length;
   while (end > 0 && isSpace(text[end - 1]!)) end--;
   return trimLeft(text.slice(0, end));
 }
 
-/** `strings.Compare`. Byte order, which for well-formed text is the order of code points. */
+/** Compares in byte order (code point order for well-formed text), like Go's `strings.Compare`. */
 export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -18,7 +18,7 @@ export function humanSize(bytes: number, precision = 4): string {
   return scaled(bytes, 1000, DECIMAL, precision);
 }
 
-/** Binary units: `23.54GiB`. */
+/** Formats a size in binary units, such as `23.54GiB`. */
 export function bytesSize(bytes: number): string {
   return scaled(bytes, 1024, BINARY, 4);
 }

@@ -29,7 +29,7 @@ export function goFaultText(fault: TlsFault, host: string, nowMs: number): strin
   }
 }
 
-/** `x509.HostnameError` */
+/** Returns the message for a certificate that doesn't match the host, like Go's `x509.HostnameError`. */
 function wrongName(server: Certificate, host: string): string {
   const names = alternativeNames(server);
   const isAddress = /^\d+(\.\d+){3}$/.test(host);

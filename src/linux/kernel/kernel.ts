@@ -285,7 +285,7 @@ export class Kernel {
     for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
       const limit = at.limits.memoryBytes ?? (at.parent ? undefined : this.memoryBytes);
       if (limit === undefined || limit <= 0 || at.memoryBytes <= limit) continue;
-      // `mm/oom_kill.c: oom_badness`
+      // Kill the process that uses the most memory, like Linux's `oom_badness` (mm/oom_kill.c).
       const victim = this.biggestIn(at, 'memoryBytes');
       if (victim) this.oomKill(victim);
       return;

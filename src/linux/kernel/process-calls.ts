@@ -45,7 +45,7 @@ export function setuid(_kernel: Kernel, process: Process, call: Call<'setuid'>):
   process.credentials = Object.freeze({ ...credentials, uid, gid, groups });
 }
 
-/** `fs.nr_open`: the ceiling on any process's open file limit. */
+/** The ceiling on any process's open file limit (Linux's `fs.nr_open`). */
 const FILES_MAX = 1_048_576;
 
 export function prlimit(_kernel: Kernel, process: Process, call: Call<'prlimit'>): ResourceLimit {

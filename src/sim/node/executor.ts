@@ -41,7 +41,7 @@ import { mountError, taskContainer, taskFiles, TASK_LABEL } from './task-contain
 /** Time to create a new container's records and layer. */
 const CREATE_US = 60 * MILLISECOND_US;
 const SOON_US = MILLISECOND_US;
-/** `defaultGossipConvergeDelay`: the wait between withdrawing the DNS record and sending SIGTERM. */
+/** The wait between withdrawing the DNS record and sending SIGTERM (moby's `defaultGossipConvergeDelay`). */
 const CONVERGE_US = 2 * SECOND_US;
 const GRACE_NS = 10 * SECOND_US * 1000;
 const UNHEALTHY = 'dockerexec: unhealthy container';

@@ -23,7 +23,7 @@ export function observeMachine(
   };
 }
 
-/** See `Machine.revision`. */
+/** Returns values that change when that part of the node's state may have changed (see `Machine.revision`). */
 export function revisionOf(system: System | undefined, part: ScreenPart): unknown[] | undefined {
   const daemon = system?.daemon;
   if (!daemon) return [];

@@ -145,7 +145,7 @@ class Removals implements RpcReply {
   }
 }
 
-/** moby `convert.BasicNetworkCreateToGRPC`. */
+/** Converts a create request to a swarm network spec, like moby's `convert.BasicNetworkCreateToGRPC`. */
 function specOf(body: CreateBody): NetworkSpec {
   const { Driver, Options, IPAM } = body;
   const configs = IPAM?.Config ?? [];

@@ -15,7 +15,7 @@ import { OBSERVATION_WEIGHT, Remotes } from './remotes';
 import { StatusReporter } from './status-reporter';
 import { Worker } from './worker';
 
-/** `dispatcherRPCTimeout`. */
+/** The timeout for a call to the dispatcher (swarmkit's `dispatcherRPCTimeout`). */
 const RPC_TIMEOUT_US = 5 * SECOND_US;
 const INITIAL_BACKOFF_US = 100 * MILLISECOND_US;
 const MAX_BACKOFF_US = 8 * SECOND_US;

@@ -15,7 +15,7 @@ import type { ManagerContext } from '../leader';
 import { signNode } from './certificates';
 import { signerOf } from './root';
 
-/** `DefaultNodeCertExpiration` */
+/** The default lifetime of a node certificate (swarmkit's `DefaultNodeCertExpiration`). */
 const DEFAULT_EXPIRY_NS = 90 * 24 * 3_600_000_000_000;
 
 export interface IssueRequest {
@@ -38,7 +38,7 @@ export const ERR_TOKEN: RpcError = rpcError(
   'A valid join token is necessary to join this cluster',
 );
 
-/** `IssueNodeCertificate`. */
+/** Handles a node's request for a certificate, like swarmkit's `IssueNodeCertificate`. */
 export function issueCertificate(
   context: ManagerContext,
   request: IssueRequest,

@@ -80,7 +80,7 @@ export function resolveAddresses(
   return chooseAddress(listen, listenPort, interfaces);
 }
 
-/** `resolveSystemAddr`: returns the host's only address, or an error that lists all of them. */
+/** Returns the host's only address, or an error that lists all of them, like moby's `resolveSystemAddr`. */
 function chooseAddress(
   listen: string,
   port: string,

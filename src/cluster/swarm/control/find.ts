@@ -50,7 +50,7 @@ export function taskName(task: StoredTask): string {
   return `${task.ServiceAnnotations.Name}.${slot}.${task.ID}`;
 }
 
-/** `filterMatchLabels`: every requested label is present, and has the requested value if one was given. */
+/** Whether every requested label is present, with its value if one was given, like `filterMatchLabels` in swarmkit. */
 export function matchesLabels(
   labels: Readonly<Record<string, string>> | null | undefined,
   wanted: readonly string[],

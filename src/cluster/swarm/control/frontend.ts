@@ -94,7 +94,7 @@ export function readVersion(call: ApiCall, kind: string): number | ApiError {
   return { status: 400, message: `invalid ${kind} version '${text}': ${problem}` };
 }
 
-/** `strconv.ParseBool`. Returns undefined for an invalid value. */
+/** Parses a boolean like Go's `strconv.ParseBool`. Returns undefined for an invalid value. */
 export function parseBool(text: string): boolean | undefined {
   if (['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)) return true;
   if (['0', 'f', 'F', 'FALSE', 'false', 'False'].includes(text)) return false;

@@ -240,7 +240,7 @@ export function ingressMissing(view: ReadView, spec: ServiceSpec): RpcError | un
   );
 }
 
-/** `checkPortConflicts`: the error if another service holds the port, in the routing mesh or on hosts. */
+/** The error if another service holds the port, in the routing mesh or on hosts (swarmkit's `checkPortConflicts`). */
 export function portConflict(
   view: ReadView,
   spec: ServiceSpec,

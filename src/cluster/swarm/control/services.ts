@@ -56,7 +56,7 @@ export function modeName({ Mode }: ServiceSpec): string {
   return 'replicated';
 }
 
-/** `ListServiceStatuses`: the running count includes every task in that state, even on dead nodes. */
+/** Adds task counts, like swarmkit's `ListServiceStatuses`. Running tasks count even on dead nodes. */
 function withStatus(view: ReadView, service: StoredService): Service {
   const { JobStatus, ...answer } = serviceAnswer(service);
   const { Mode } = service.Spec;
@@ -146,7 +146,7 @@ function createService(
   return failure ? { failure } : { value: { ID: id } };
 }
 
-/** `populateNetworkID`: resolves the networks in the spec to their IDs. */
+/** Resolves the networks in the spec to their IDs, like moby's `populateNetworkID`. */
 function resolveNetworks(
   view: ReadView,
   spec: ServiceSpec,

@@ -11,9 +11,9 @@ import type { StoredTask, Tables } from './records';
 import { StoreTables, TABLE_NAMES, TransactionView } from './tables';
 import type { Batch, ReadView, StoreEvent, StoreListener, Transaction, WriteView } from './views';
 
-/** swarmkit `MaxChangesPerTransaction`. */
+/** The maximum number of changes in one transaction (swarmkit's `MaxChangesPerTransaction`). */
 export const MAX_CHANGES_PER_TRANSACTION = 200;
-/** swarmkit `MaxTransactionBytes`. */
+/** The maximum size of one transaction (swarmkit's `MaxTransactionBytes`). */
 const MAX_TRANSACTION_BYTES = 1.5 * 1024 * 1024;
 
 /**

@@ -66,7 +66,7 @@ export function* readSecrets(
   return secrets;
 }
 
-/** `parseSecret`: a secret comes from a file or an environment variable. */
+/** Parses a `--secret` that names a file or an environment variable, like docker/cli's `parseSecret`. */
 function parseSecret(item: string, fail: (reason: string) => CliError) {
   const secret = { id: '', path: '', variable: '' };
   let type = '';

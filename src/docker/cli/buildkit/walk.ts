@@ -106,8 +106,8 @@ class FolderWalk {
 }
 
 /**
- * `matchPrefix`: matches the path against the whole pattern, or against as many pattern segments as the path
- * has.
+ * Matches the path against the whole pattern, or against as many pattern segments as the path has, like
+ * fsutil's `matchPrefix`.
  */
 function matchPrefix(pattern: string, path: string): 'no' | 'partial' | 'whole' {
   const depth = path.split('/').length;

@@ -103,7 +103,7 @@ function expanded({ detail, url, source }: VertexWarning): string {
   return `${lines}${page}${source ? showLocation(source) : ''}\n`;
 }
 
-/** `client.SolveStatus` as Go serializes it. */
+/** Converts a build status to the JSON form of BuildKit's `client.SolveStatus`. */
 function jsonOf({ vertexes, statuses, logs, warnings = [] }: BuildStatus): unknown {
   const time = (name: string, us: number | undefined) =>
     us === undefined ? {} : { [name]: formatTime(us) };

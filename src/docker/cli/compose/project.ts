@@ -439,13 +439,13 @@ export interface ProjectOptions {
    * for upward from the project directory.
    */
   readonly files: readonly string[];
-  /** `-p` */
+  /** The project name given with `-p`. */
   readonly name?: string;
   /** The value of `--project-directory`. */
   readonly directory?: string;
   /** The files given with `--env-file`. */
   readonly envFiles: readonly string[];
-  /** `--profile` */
+  /** The profiles given with `--profile`. */
   readonly profiles: readonly string[];
   /** The client's environment. */
   readonly env: Readonly<Record<string, string>>;

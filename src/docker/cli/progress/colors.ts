@@ -21,7 +21,7 @@ export const COLORS: Palette = {
   error: applyBold('31'),
   prefix: apply('36'),
 };
-/** `NO_COLOR` */
+/** The palette without colors, used when `NO_COLOR` is set. */
 export const MONOCHROME: Palette = {
   done: none,
   count: none,

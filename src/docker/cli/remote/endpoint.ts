@@ -64,7 +64,7 @@ export function* defaultEndpoint(flags: FlagSet, env: Environment): Sys<Endpoint
   return { host, skipTlsVerify: !verify, tls: yield* tlsOfFiles(ca, cert, key) };
 }
 
-/** `resolveContextName` */
+/** Returns the name of the context to use, like docker/cli's `resolveContextName`. */
 function* contextName(flags: FlagSet, env: Environment, config: ConfigFile): Sys<string> {
   const hosts = flags.list<string>('host');
   const named = flags.text('context');

@@ -28,7 +28,7 @@ function parseTcp(rest: string, whole: string): string {
   return `tcp://${name}:${port === '' ? '2375' : port}${path}`;
 }
 
-/** `ParseHost`: expands the input to a full host URL. With `secure`, the default is the TLS port. */
+/** Expands the input to a full host URL, like docker/cli's `ParseHost`. With `secure`, the default is the TLS port. */
 export function parseHost(text: string, secure: boolean): string {
   const host = text.trim();
   if (host === '') return secure ? 'tcp://localhost:2376' : LOCAL_HOST;
@@ -54,7 +54,7 @@ export interface SshTarget {
   readonly port: string;
 }
 
-/** Parses an `ssh://` URL (`ssh.ParseURL`). */
+/** Parses an `ssh://` URL, like docker/cli's `ssh.ParseURL`. */
 export function parseSsh(url: string): SshTarget {
   const bad = (why: string) => new CliError(`ssh host connection is not valid: ${why}`);
   const [, authority = '', path = '', query = '', fragment = ''] =

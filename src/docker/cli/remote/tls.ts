@@ -20,7 +20,7 @@ export interface TlsSettings {
   readonly skipVerify: boolean;
 }
 
-/** `Endpoint.tlsConfig`: rejects files that are not valid certificates. */
+/** Builds the TLS settings and rejects invalid certificate files, like docker/cli's `Endpoint.tlsConfig`. */
 export function tlsSettings(material: TlsMaterial, skipVerify: boolean): TlsSettings {
   const blame = 'failed to retrieve context tls info: ';
   const ca = material['ca.pem'];

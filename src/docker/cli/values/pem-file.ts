@@ -1,4 +1,4 @@
-/** `--ca-cert FILE` */
+/** Flags that name a PEM file, such as `--ca-cert FILE`. */
 import { goQuote } from '../../../lib/go-compat';
 import type { Sys } from '../../../linux/kernel';
 import { WRONG_FLAG } from '../../../api/versions';

@@ -14,7 +14,7 @@ import type { ContainerConfig } from '../../content';
 
 const SILENT = { stdout: () => undefined };
 
-/** `validCommitCommands` of moby's dispatcher. */
+/** The instructions that `--change` accepts (moby's `validCommitCommands`). */
 const CHANGES: ReadonlySet<string> = new Set(
   'cmd entrypoint healthcheck env expose label onbuild user volume workdir'.split(' '),
 );

@@ -195,7 +195,7 @@ export class Container {
     return this.running !== undefined;
   }
 
-  /** `StateString`: the value of the API's `State`. */
+  /** The value of the API's `State` field, like moby's `StateString`. */
   get stateText(): ContainerState {
     if (this.restarting) return 'restarting';
     if (this.isRunning) return this.paused ? 'paused' : 'running';

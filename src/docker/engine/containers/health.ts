@@ -7,7 +7,7 @@ import type { EngineCore } from '../core';
 import type { Container } from './container';
 import { Execs, type Exec, type ExecListener } from './exec';
 
-/** `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`, in nanoseconds. */
+/** Probe defaults, with times in ns (moby's `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`). */
 const INTERVAL_NS = 30e9;
 const TIMEOUT_NS = 30e9;
 const RETRIES = 3;

@@ -40,7 +40,7 @@ const NAME_MAX = 255;
 const CREATE =
   'failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process';
 
-/** `__NEW_UTS_LEN` */
+/** The maximum length of a hostname (Linux's `__NEW_UTS_LEN`). */
 const HOSTNAME_MAX = 64;
 const LONG_HOSTNAME = startFailure({
   reason: 'error during container init: sethostname: invalid argument',

@@ -28,7 +28,7 @@ const FILES_BYTES_MAX = 16 << 20;
 const LINE_BYTES_MIN = 70;
 const UNITS = ['', 'k', 'm', 'g', 't', 'p'];
 
-/** `units.FromHumanSize`: decimal units (powers of 1000). */
+/** Parses a size in decimal units (powers of 1000), like `units.FromHumanSize` in docker/go-units. */
 function bytesOf(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s?([kmgtp]?)i?b?$/i.exec(text);
   if (!match) return undefined;

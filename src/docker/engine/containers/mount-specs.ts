@@ -92,7 +92,7 @@ function isMode(mode: string): boolean {
   );
 }
 
-/** `validateMountConfigImpl`, without the check that a bind's source exists. */
+/** Validates a mount like moby's `validateMountConfigImpl`, but doesn't check that a bind's source exists. */
 function mountFlaw(mount: Mount): string | undefined {
   const { Source: source = '', Target: target = '' } = mount;
   const extra = (name: string) => `field ${name} must not be specified`;

@@ -22,8 +22,8 @@ export function forgetRestarts(container: Container): void {
 }
 
 /**
- * `RestartManager.ShouldRestart`. Only `unless-stopped` checks whether the container was sent any signal. The
- * other policies are canceled only by its stop signal.
+ * Decides whether to restart, like moby's `RestartManager.ShouldRestart`. Only `unless-stopped` checks whether
+ * the container was sent any signal. The other policies are canceled only by its stop signal.
  */
 export function wantsRestart(container: Container): boolean {
   const { Name: name, MaximumRetryCount: max } = container.hostConfig.RestartPolicy;

@@ -26,7 +26,7 @@ export function readContainerFile(fs: UnionFs, path: string): string {
   return decodeUtf8(fs.read(at, 0, fs.stat(at).size));
 }
 
-/** `Config.User`: name or number, with or without a group. */
+/** Resolves the API's `Config.User`: a name or number, with or without a group. */
 export function resolveUser(fs: UnionFs, spec: string): ContainerUser | ApiError {
   const [user = '', group] = spec.split(':') as [string?, string?];
   const users = readContainerFile(fs, '/etc/passwd')

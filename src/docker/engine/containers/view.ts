@@ -24,7 +24,7 @@ import { namesOf } from './links';
 import { shownImage } from './create';
 import { appArmorProfile } from './host-config';
 
-/** "Up 5 minutes (healthy)" (moby `State.String`). */
+/** Returns a status such as "Up 5 minutes (healthy)", like moby's `State.String`. */
 export function statusText(core: EngineCore, container: Container): string {
   const ago = (at: number | undefined) => humanDuration((core.unixUs - (at ?? 0)) / 1_000_000);
   if (container.restarting) {

@@ -18,7 +18,7 @@ const PONG = 10;
 /** The FIN bit in a frame's first byte, set when the frame is the only one of its message. */
 const FINAL = 0x80;
 const MASKED = 0x80;
-/** `DefaultMaxPayloadBytes` */
+/** The maximum payload size of a frame (`DefaultMaxPayloadBytes` in Go's `x/net/websocket`). */
 const PAYLOAD_MAX = 32 << 20;
 
 /** The reason a request is not a valid WebSocket handshake. */

@@ -28,7 +28,7 @@ export class UpperNode {
   mtimeUs: number;
   ctimeUs: number;
   atimeUs: number;
-  /** `trusted.overlay.opaque`: no lower directory shows through. */
+  /** Whether the directory hides all lower directories (overlayfs's `trusted.overlay.opaque`). */
   opaque = false;
   /** Hard link count; always 1 for a directory. */
   nlink = 1;

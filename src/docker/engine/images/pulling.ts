@@ -24,7 +24,7 @@ const EXTRACT_BYTES_PER_SECOND = 80_000_000;
 export const SMALLEST_STEP_US = 8 * MILLISECOND_US;
 /** Time between two progress lines of a layer (moby `pkg/progress`, 100 ms). */
 const PROGRESS_US = 100 * MILLISECOND_US;
-/** `maxConcurrentDownloads` */
+/** The maximum number of layers that download at once (moby's `maxConcurrentDownloads`). */
 const DOWNLOADS_MAX = 3;
 
 /** Listener for an image pull. `pullLine` receives each JSON object of the progress stream. */
@@ -237,7 +237,7 @@ export function duration(bytes: number, perSecond: number): number {
   return SMALLEST_STEP_US + Math.round((bytes / perSecond) * 1_000_000);
 }
 
-/** `JSONProgress.String()` at a width of 200, where the bar is 50 characters wide. */
+/** Draws a 50-character progress bar, like moby's `JSONProgress.String()` at a terminal width of 200. */
 export function progressBar(current: number, total: number): string {
   const filled =
     total === 0 ? 50 : Math.min(50, Math.floor(Math.floor((current / total) * 100) / 2));

@@ -125,7 +125,7 @@ export class ImageRemover {
     for (const name of this.store.namesOf(image.id)) removed.push(this.untag(image, name));
   }
 
-  /** `imageDeleteHelper`: deletes the image, then its parents as long as they are unused. */
+  /** Deletes the image, then its parents as long as they are unused, like moby's `imageDeleteHelper`. */
   private deleteImage(
     image: Image,
     how: { readonly force: boolean; readonly prune: boolean; readonly quiet: boolean },
@@ -160,7 +160,7 @@ export class ImageRemover {
     this.events.publish('image', 'delete', image.id, { name: image.id });
   }
 
-  /** `POST /images/prune`. `untilUs` is Unix time. */
+  /** Removes unused images for `POST /images/prune`. `untilUs` is Unix time. */
   prune(
     filters: Filters,
     untilUs: number | undefined,

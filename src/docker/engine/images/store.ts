@@ -67,7 +67,7 @@ export class ImageStore implements ReferenceReader {
     return valueIn(this.release, difference);
   }
 
-  /** `GetImage`: finds an image by name, digest, ID or unique ID prefix. */
+  /** Finds an image by name, digest, ID or unique ID prefix, like moby's `GetImage`. */
   find(text: string): Image | ApiError {
     if (isFullId(text)) {
       const id = text.startsWith('sha256:') ? text : `sha256:${text}`;

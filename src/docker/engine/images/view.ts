@@ -131,7 +131,7 @@ export function imageSummary(
   };
 }
 
-/** `reference.FamiliarMatch`: matches a glob against `name`, `name:tag` and `name@digest`. */
+/** Matches a glob against `name`, `name:tag` and `name@digest`, like Docker's `reference.FamiliarMatch`. */
 function matchesReference(pattern: string, name: ImageReference): boolean {
   return (
     matchesPattern(pattern, familiarString(name)) || matchesPattern(pattern, familiarName(name))

@@ -124,7 +124,7 @@ export interface PeerRecord {
   readonly vtep: string;
 }
 
-/** `HostConfig.PortBindings` of the API. */
+/** The host bindings of each container port, as in the API's `HostConfig.PortBindings`. */
 export type PortBindings = Readonly<
   Record<string, readonly { readonly HostIp?: string; readonly HostPort?: string }[] | null>
 >;
@@ -132,16 +132,16 @@ export type PortBindings = Readonly<
 /** The network settings of a `containers/create` request. */
 export interface ContainerNetworking {
   readonly containerId: string;
-  /** `Config.Image`, for display in the page's visualizations. Build steps have none. */
+  /** The API's `Config.Image`, for display in the page's visualizations. Build steps have none. */
   readonly image?: string;
   readonly name: string;
   readonly hostname: string;
   readonly domainname: string;
-  /** `HostConfig.NetworkMode`: default, bridge, host, none, container:REF, or a network. */
+  /** The API's `HostConfig.NetworkMode`: default, bridge, host, none, container:REF, or a network. */
   readonly networkMode: string;
-  /** `NetworkingConfig.EndpointsConfig`. */
+  /** The endpoint settings for each network, from the API's `NetworkingConfig.EndpointsConfig`. */
   readonly endpoints: Readonly<Record<string, Partial<EndpointSettings> | null>>;
-  /** `ExposedPorts` of config and image: "80/tcp". */
+  /** The `ExposedPorts` of the container's config and its image, such as "80/tcp". */
   readonly exposedPorts: readonly string[];
   readonly portBindings: PortBindings;
   readonly publishAllPorts: boolean;
@@ -275,7 +275,7 @@ export interface Networks {
   list(): NetworkResource[];
   /** Finds a network by ID, name or unique ID prefix. */
   inspect(reference: string): NetworkResource | ApiError;
-  /** `docker system prune` and `POST /networks/prune`. */
+  /** Removes unused networks, for `docker system prune` and `POST /networks/prune`. */
   prune(filters: ReadonlyMap<string, readonly string[]>): string[];
 
   // --- swarm

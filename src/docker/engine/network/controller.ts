@@ -556,7 +556,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     for (const { ID } of networks) this.overlays.sweep(ID);
   }
 
-  /** `docker network inspect --verbose`. */
+  /** Returns an overlay network's services, for `docker network inspect --verbose`. */
   serviceViews(network: NetworkRecord): Record<string, unknown> | undefined {
     return network.overlay ? this.services.views(network) : undefined;
   }

@@ -61,7 +61,7 @@ function bridgeFlaw(on: NetworkHost, { ipamConfig, options }: NetworkConfigurati
   return undefined;
 }
 
-/** `networkConfiguration.fromLabels` */
+/** Returns the error for an invalid bridge option, like libnetwork's `networkConfiguration.fromLabels`. */
 function optionFlaw(key: string, value: string): string | undefined {
   if (key === 'com.docker.network.driver.mtu')
     return /^[+-]?\d+$/.test(value)

@@ -14,7 +14,7 @@ const ONLY_OWN = 'user specified IP address is supported on user defined network
 const NO_ALIAS = 'network-scoped alias is supported only for containers in user defined networks';
 const NO_SUBNET =
   'user specified IP address is supported only when connecting to networks with user configured subnets';
-/** Go's `net.ParseMAC`: 6, 8 or 20 bytes. */
+/** A MAC address of 6, 8 or 20 bytes, as Go's `net.ParseMAC` accepts it. */
 const MAC =
   /^(?:[\da-f]{2}([:-])[\da-f]{2}(?:\1[\da-f]{2}){4}(?:(?:\1[\da-f]{2}){2}|(?:\1[\da-f]{2}){14})?|[\da-f]{4}(?:\.[\da-f]{4}){2}(?:\.[\da-f]{4}|(?:\.[\da-f]{4}){7})?)$/i;
 

@@ -18,6 +18,6 @@ export interface NetworkHost extends ConnectHost, PruneHost {
   nextNetworkId(): string;
   /** The network with its containers and, for an overlay, its peer nodes. */
   view(network: NetworkRecord): NetworkResource;
-  /** `docker network inspect --verbose`. */
+  /** Returns an overlay network's services, for `docker network inspect --verbose`. */
   serviceViews(network: NetworkRecord): Record<string, unknown> | undefined;
 }

@@ -16,7 +16,7 @@ import type { PortMapping } from './records';
 /** net.ipv4.ip_local_port_range */
 const EPHEMERAL_FIRST = 32768;
 const EPHEMERAL_LAST = 60999;
-/** `maxAllocatePortAttempts` */
+/** The maximum number of attempts to allocate a host port (libnetwork's `maxAllocatePortAttempts`). */
 const ATTEMPTS_MAX = 10;
 
 /** One requested binding of one container port. */

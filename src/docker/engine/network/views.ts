@@ -141,7 +141,7 @@ function endpointView(
   return settings;
 }
 
-/** `NetworkSettings.Networks`, sorted by name as Go prints maps. */
+/** Returns the API's `NetworkSettings.Networks`, sorted by name as Go prints maps. */
 export function endpointViews(
   container: ContainerState,
   networkById: (id: string) => NetworkRecord | undefined,
@@ -226,7 +226,7 @@ function portsView(container: ContainerState): NetworkSettings['Ports'] {
   return ports;
 }
 
-/** `Ports` of an item of `GET /containers/json`. */
+/** Returns a container's `Ports` field for `GET /containers/json`. */
 export function portSummaries(container: ContainerState): PortSummary[] {
   const list: PortSummary[] = [];
   if (!showsPorts(container)) return list;

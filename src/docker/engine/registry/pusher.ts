@@ -9,7 +9,7 @@ import { manifestText } from '../../hub';
 import { duration, progressLine } from '../images/pulling';
 import type { ImageStore } from '../images/store';
 
-/** `maxConcurrentUploads` */
+/** The maximum number of layers that upload at once (moby's `maxConcurrentUploads`). */
 const UPLOADS_MAX = 5;
 const UPLOAD_BYTES_PER_SECOND = 12_500_000;
 const PROGRESS_US = 100 * MILLISECOND_US;

@@ -107,7 +107,7 @@ export abstract class RegistrySession implements HttpListener {
   }
 }
 
-/** `errcode.Error` as Go prints it: "manifest unknown: manifest unknown". */
+/** Formats a registry error like docker/distribution's `errcode.Error`: "manifest unknown: manifest unknown". */
 export function errorText(answer: HttpAnswer): string {
   const { errors } = recordOf(decodeGoJson(decodeUtf8(answer.body)));
   const first = recordOf(Array.isArray(errors) ? (errors as unknown[])[0] : undefined);

@@ -19,9 +19,9 @@
  */
 import { parseDate } from '../../../lib/base';
 export interface OfficialImage {
-  /** `18.20.1`, `bookworm-20230626` */
+  /** The version as it appears in tags, such as `18.20.1` or `bookworm-20230626`. */
   readonly version: string;
-  /** `2024-04-03` */
+  /** The version's date, such as `2024-04-03`. */
   readonly date: string;
   /** Tag suffixes without the leading hyphen; an empty suffix means the bare version. */
   readonly endings: readonly string[];

@@ -43,7 +43,7 @@ function blanks(count: unknown): string {
   return ' '.repeat(number);
 }
 
-/** `fmt.Sprint`: adds spaces between operands when neither is a string. */
+/** Concatenates operands, with a space between two when neither is a string, like Go's `fmt.Sprint`. */
 function sprint(args: readonly unknown[]): string {
   let out = '';
   args.forEach((arg, i) => {

@@ -22,7 +22,7 @@ interface Verb {
   readonly letter: string;
 }
 
-/** `fmt.Sprintf`. */
+/** Formats the arguments according to `format`, like Go's `fmt.Sprintf`. */
 export function sprintf(format: string, args: readonly unknown[]): string {
   let used = 0;
   const text = format.replace(
@@ -51,7 +51,7 @@ export function sprintf(format: string, args: readonly unknown[]): string {
   return `${text}%!(EXTRA ${extra.join(', ')})`;
 }
 
-/** `tooLarge` of fmt's print.go. */
+/** Whether a width or precision exceeds the limit, like `tooLarge` in Go's fmt/print.go. */
 function isTooLarge(count: unknown): boolean {
   return count !== undefined && !(Math.abs(Number(count)) <= 1e6);
 }

@@ -35,12 +35,12 @@ export function isGoObject(value: unknown): value is GoObject {
   return typeof value === 'object' && value !== null && 'isGoObject' in value;
 }
 
-/** `time.Duration`. */
+/** A value of Go's `time.Duration` type. */
 export class GoDuration {
   constructor(readonly nanoseconds: number) {}
 }
 
-/** `os.FileMode` of a regular file. */
+/** The permissions of a regular file, as a value of Go's `os.FileMode` type. */
 export class GoFileMode {
   constructor(readonly bits: number) {}
   toString(): string {
@@ -49,16 +49,16 @@ export class GoFileMode {
   }
 }
 
-/** `time.Time`, kept as RFC 3339 text in UTC. */
+/** A value of Go's `time.Time` type, kept as RFC 3339 text in UTC. */
 export class GoTime {
   constructor(readonly text: string) {}
-  /** Formats like `Time.String()`. */
+  /** Formats the time like Go's `Time.String()`. */
   toString(): string {
     return goTimeText(this.text);
   }
 }
 
-/** `2006-01-02T15:04:05.123Z` as Go's `Time.String()`: `2006-01-02 15:04:05.123 +0000 UTC`. */
+/** Formats `2006-01-02T15:04:05.123Z` like Go's `Time.String()`: `2006-01-02 15:04:05.123 +0000 UTC`. */
 export function goTimeText(rfc3339: string): string {
   const match = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d)(\.\d+)?Z$/.exec(rfc3339);
   if (!match) return rfc3339;

@@ -179,7 +179,7 @@ function scalar({ tag, value, style }: YamlNode): YamlScalarValue {
   throw new YamlError(`cannot decode ${found.tag} \`${value}\` as a ${tag}`);
 }
 
-/** `%#v` */
+/** Formats a value in Go syntax, like Go's `%#v`. */
 function goSyntax(value: YamlData): string {
   if (value === null) return 'interface {}(nil)';
   if (typeof value === 'string') return goQuote(value);

@@ -8,7 +8,7 @@ export class GoFloat {
     readonly bits: 32 | 64 = 64,
   ) {}
 
-  /** `%v` */
+  /** Formats the number like Go's `%v`. */
   toString(): string {
     return formatFloat(this.value);
   }
@@ -21,7 +21,7 @@ export class GoDate {
     readonly text: string,
   ) {}
 
-  /** `%v` */
+  /** Formats the time like Go's `%v`. */
   toString(): string {
     const [date = '', time = ''] = this.text.split('T');
     return `${date} ${time.replace(/Z$/, '')} +0000 UTC`;

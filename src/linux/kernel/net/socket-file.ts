@@ -1,7 +1,7 @@
 /** File behavior shared by connected and listening sockets. */
 import type { FileStat } from '../syscalls';
 
-/** `fstat` of a socket. */
+/** Returns the result of `fstat` for a socket. */
 export function socketStat(inode: number): FileStat {
   return {
     type: 'socket',

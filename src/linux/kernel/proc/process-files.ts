@@ -41,7 +41,7 @@ export const NAMESPACE_LINKS: readonly string[] = [
   'uts',
 ];
 
-/** `init_time_ns`: Docker 20.10 creates no other time namespaces. */
+/** The ID of the initial time namespace (Linux's `init_time_ns`). Docker 20.10 creates no others. */
 const TIME_NAMESPACE = 4026531834;
 
 const PAGE_BYTES = 4096;

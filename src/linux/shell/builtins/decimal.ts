@@ -57,7 +57,7 @@ export function longDouble(text: string): Fraction | undefined {
     : { num: mantissa, den: 1n << BigInt(-shift) };
 }
 
-/** `%.Nf` */
+/** Formats a value with `precision` digits after the decimal point, like printf's `%.Nf`. */
 export function fixedDigits(value: Fraction, precision: number): string {
   if (precision > DIGITS_MAX)
     return fixedDigits(value, DIGITS_MAX).padEnd(checkedLength(precision) - DIGITS_MAX, '0');

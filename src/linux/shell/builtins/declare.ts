@@ -58,7 +58,7 @@ function* listVariables(sh: Shell, verb: string, keep: (v: Variable) => boolean)
   return 0;
 }
 
-/** `name`, `name=value`, `name+=value`, `name[i]=value`. */
+/** Splits an argument of the form `name`, `name=value`, `name+=value` or `name[i]=value`. */
 function splitArgument(arg: string): {
   name: string;
   index?: string;

@@ -3,7 +3,7 @@
  * here each of these is thrown, and caught in one place.
  */
 
-/** `break` and `continue`. */
+/** Thrown by `break` and `continue`. */
 export class LoopJump extends Error {
   constructor(
     readonly kind: 'break' | 'continue',
@@ -13,7 +13,7 @@ export class LoopJump extends Error {
   }
 }
 
-/** `return`. */
+/** Thrown by `return`. */
 export class FunctionReturn extends Error {
   constructor(readonly status: number) {
     super('return');

@@ -186,7 +186,7 @@ function* untested(sh: Shell, node: Node): Sys<number> {
   }
 }
 
-/** `command &` */
+/** Runs a command in the background (`command &`). */
 function* runBackground(sh: Shell, item: ListItem): Sys<number> {
   const { node } = item;
   const monitor = sh.has('monitor');

@@ -59,7 +59,7 @@ export interface Job {
 }
 
 export class ShellState {
-  /** `$0` */
+  /** The name of the shell or script (`$0`). */
   name = '';
   functions = new Map<string, Node>();
   positional: readonly string[] = [];

@@ -44,11 +44,11 @@ export interface ParamPart {
   readonly name: string;
   /** The `[...]` subscript after an array name. */
   readonly index?: Word;
-  /** `${#x}` */
+  /** Whether this expands to the value's length (`${#x}`). */
   readonly length?: boolean;
-  /** `${!x}` */
+  /** Whether this is an indirect expansion (`${!x}`). */
   readonly indirect?: boolean;
-  /** `${!prefix*}` or `${!prefix@}` */
+  /** Set if this lists the variable names with a prefix (`${!prefix*}` or `${!prefix@}`). */
   readonly prefix?: '*' | '@';
   readonly op?: string;
   readonly arg?: Word;
@@ -155,7 +155,7 @@ export interface BraceNode extends Compound {
   readonly k: 'brace';
   readonly body: ListNode;
 }
-/** `coproc [NAME] command` */
+/** A coprocess: `coproc [NAME] command`. */
 export interface CoprocNode {
   readonly k: 'coproc';
   readonly name: string;

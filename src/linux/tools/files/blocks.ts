@@ -264,7 +264,7 @@ function* runDd(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** `+5`, `-5`, `<5`, `>5`, `/5`, `%5`, `5` */
+/** Returns the new file size for a truncate size such as `+5`, `-5`, `<5`, `>5`, `/5`, `%5` or `5`. */
 function sizeAfter(sign: string, before: number, number: number): number {
   switch (sign) {
     case '+':

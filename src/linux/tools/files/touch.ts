@@ -62,7 +62,7 @@ function* create(path: string): Sys<void> {
   yield* sys.close(yield* sys.open(path, { write: true, create: true }));
 }
 
-/** `[[CC]YY]MMDDhhmm[.ss]` */
+/** Parses a timestamp of the form `[[CC]YY]MMDDhhmm[.ss]`. */
 function parseStamp(text: string, nowUs: number): number | undefined {
   const match = /^((?:\d\d)?\d\d)?(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(text);
   if (!match) return undefined;

@@ -13,7 +13,7 @@ interface Entry {
   readonly size: number;
   readonly packed: number;
   readonly isStored: boolean;
-  /** `2026-01-15 09:00` */
+  /** The modification time as text, such as `2026-01-15 09:00`. */
   readonly date: string;
   readonly mode: number;
   /** The modification time in MS-DOS format. */

@@ -182,7 +182,7 @@ Turn off this advice by setting config variable advice.detachedHead to false
 
 `;
 
-/** `git checkout` and `git switch`. */
+/** Runs `git checkout` or `git switch`. */
 export function* runCheckout(tool: Context, args: readonly string[]): Sys<number> {
   const isSwitch = tool.args.includes('switch') && !args.includes('--');
   const { flags, values, operands } = yield* tool.options(MOVE, args);

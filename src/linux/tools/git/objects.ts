@@ -20,7 +20,7 @@ export interface Commit {
   readonly id: string;
   readonly tree: string;
   readonly parents: readonly string[];
-  /** `Name <mail> seconds zone` */
+  /** The author and time, in the form `Name <mail> seconds zone`. */
   readonly author: string;
   readonly committer: string;
   readonly message: string;

@@ -4,7 +4,7 @@ import { MakeFault, type Variables } from './variables';
 
 export interface RecipeLine {
   readonly text: string;
-  /** `Makefile:3` */
+  /** The file name and line number, such as `Makefile:3`. */
   readonly at: string;
 }
 

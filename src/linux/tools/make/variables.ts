@@ -176,7 +176,7 @@ export class Variables {
     }
     if (SPECIAL.has(name)) return yield* this.special(name, argumentsOf(rest), rest);
     const whole = yield* this.expand(inner);
-    // `$(SOURCES:.c=.o)`
+    // Check for a substitution reference, such as `$(SOURCES:.c=.o)`.
     const [, variable, from = '', to = ''] = /^([^:=\s]+):([^=]*)=(.*)$/.exec(whole) ?? [];
     if (variable === undefined) return yield* this.valueOf(whole);
     const value = yield* this.valueOf(variable);

@@ -125,7 +125,7 @@ function gnuInterfaceText(i: Interface): string {
   return `${i.name}: flags=${flags}  mtu ${i.mtu}\n${lines.map((l) => `        ${l}\n`).join('')}\n`;
 }
 
-/** `netstat -i` and `ifconfig -s`. */
+/** Formats the interface table for `netstat -i` and `ifconfig -s`. */
 export function interfaceTable(interfaces: readonly Interface[]): string {
   const head =
     'Iface             MTU    RX-OK RX-ERR RX-DRP RX-OVR    TX-OK TX-ERR TX-DRP TX-OVR Flg\n';

@@ -70,7 +70,7 @@ function ssTable(rows: readonly (readonly string[])[], right: ReadonlySet<number
   return rows.map((row) => `${line(row)}\n`).join('');
 }
 
-/** `ss -s` */
+/** Formats the socket counts for `ss -s`. */
 function summary(sockets: readonly Socket[]): string {
   const row = (name: string, of: readonly Socket[]) => {
     const six = of.filter(isSix).length;

@@ -10,7 +10,7 @@ function* readProc(path: string): Sys<string> {
   return '';
 }
 
-/** `up 8 hours, 6 minutes` */
+/** Formats an uptime in words, such as `up 8 hours, 6 minutes`. */
 function pretty(seconds: number): string {
   const parts: readonly [number, string][] = [
     [Math.floor(seconds / 604_800), 'week'],

@@ -81,7 +81,7 @@ function piecesOf(format: string, given: number | undefined, isBusybox: boolean)
   return out;
 }
 
-/** `2/1 "%02x " "\n"` */
+/** Parses a format string, such as `2/1 "%02x " "\n"`, into its units. */
 function unitsOf(source: string, isBusybox: boolean): Unit[] {
   const units: Unit[] = [];
   let rest = source.trimStart();

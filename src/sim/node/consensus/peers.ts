@@ -10,7 +10,7 @@
  */
 import type { ConsensusMember } from '../../../cluster/swarm';
 
-/** swarmkit `SendTimeout`. */
+/** The timeout for sending a message to a peer (swarmkit's `SendTimeout`). */
 export const SEND_TIMEOUT_US = 2_000_000;
 
 const BACKOFF_MAX_US = 8_000_000;

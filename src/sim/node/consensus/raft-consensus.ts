@@ -38,7 +38,7 @@ import { Strangers } from './strangers';
 const TICK_US = 1_000_000;
 /** Ticks without a leader after which calls fail at once (swarmkit `lostQuorumTimeout`). */
 const LOST_QUORUM_TICKS = 10;
-/** swarmkit `DefaultRaftConfig`. */
+/** The default snapshot settings, from swarmkit's `DefaultRaftConfig`. */
 const SNAPSHOTS: SnapshotSettings = Object.freeze({ interval: 10_000, entriesKept: 500 });
 
 interface Saving {

@@ -42,7 +42,7 @@ export interface ConnectionHost {
 
 /** A response up to this size is sent whole, with its length (Go `bufferBeforeChunkingSize`). */
 const WHOLE_BYTES_MAX = 2048;
-/** `DefaultMaxHeaderBytes` */
+/** The maximum size of a request's headers (Go's `DefaultMaxHeaderBytes`). */
 const HEAD_BYTES_MAX = 1 << 20;
 
 /**

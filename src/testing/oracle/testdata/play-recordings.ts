@@ -13,7 +13,7 @@ export interface Share {
   readonly files?: number;
   /** One case of each file in so many, for a kind that has few, long files. */
   readonly cases?: number;
-  /** The same for `npm test -- --full`. Only for statistical runs. */
+  /** Replaces `cases` under `npm test -- --full`. Only for statistical runs. */
   readonly casesInFull?: number;
 }
 

@@ -63,7 +63,7 @@ export const composeLs = composeCommand({
   },
 });
 
-/** `exited(1), running(2)` */
+/** Counts the containers in each state, such as `exited(1), running(2)`. */
 function statusOf(containers: readonly Container[]): string {
   const counts = new Map<string, number>();
   for (const { State } of containers) counts.set(State, (counts.get(State) ?? 0) + 1);

@@ -32,7 +32,7 @@ export interface Placement {
   readonly to: string;
 }
 
-/** `PrepareArchiveCopy`: the directory to unpack in, and how to rename the first path component. */
+/** Returns the directory to unpack in and how to rename the first path component, like moby's `PrepareArchiveCopy`. */
 export function placeCopy(source: CopyInfo, target: CopyInfo): Placement {
   const [dir, to] = splitEntry(target.path);
   const [, base] = splitEntry(source.path);
@@ -44,7 +44,7 @@ export function placeCopy(source: CopyInfo, target: CopyInfo): Placement {
   return { dir, from, to };
 }
 
-/** `RebaseArchiveEntries` */
+/** Replaces `from` with `to` in the entries' paths, like moby's `RebaseArchiveEntries`. */
 export function rebase<T extends { readonly name: string; readonly linkname?: string }>(
   entries: readonly T[],
   from: string,
@@ -63,7 +63,7 @@ export function rebase<T extends { readonly name: string; readonly linkname?: st
   }));
 }
 
-/** `TarResource`: packs a file, or a directory recursively, under its base name. */
+/** Packs a file, or a directory recursively, under its base name, like moby's `TarResource`. */
 export function* pack(source: CopyInfo): Sys<TarEntry[]> {
   const [dir, base] = splitEntry(source.path);
   const first = source.rebaseName === '' ? base : source.rebaseName;
@@ -102,7 +102,7 @@ function* entryOf(
   return { ...base, type: 'file' };
 }
 
-/** `Untar` with NoLchown and NoOverwriteDirNonDir: the current user owns the files. */
+/** Unpacks entries as the current user, like moby's `Untar` with NoLchown and NoOverwriteDirNonDir. */
 export function* unpack(entries: readonly ReadEntry[], dir: string): Sys<void> {
   const dirs: (readonly [string, ReadEntry])[] = [];
   for (const entry of entries) {

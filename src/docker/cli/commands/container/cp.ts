@@ -125,7 +125,7 @@ function leadsTo(path: string, stat: PathStat): string {
   return linkTarget.startsWith('/') ? linkTarget : joinPath(splitEntry(path)[0], linkTarget);
 }
 
-/** `GetRebaseName` */
+/** Returns the resolved path, and the original base name if resolving changed it, like moby's `GetRebaseName`. */
 function renamed(path: string, resolved: string): readonly [path: string, rebaseName: string] {
   const end = withEndOf(resolved, path);
   return [end, baseOf(path) === baseOf(end) ? '' : baseOf(path)];

@@ -46,7 +46,7 @@ export const contextCreate: Command = {
   },
 };
 
-/** `checkContextNameForCreation` */
+/** Checks that a context name is valid and unused, like docker/cli's `checkContextNameForCreation`. */
 export function* checkNewName(c: Invocation, name: string): Sys<void> {
   checkContextName(name);
   if (yield* new ContextStore(c.env).find(name))

@@ -29,7 +29,7 @@ export interface FolderContext {
   readonly dockerfile: string;
 }
 
-/** `GetContextFromLocalDir` */
+/** Resolves the context directory and its Dockerfile, like docker/cli's `GetContextFromLocalDir`. */
 export function* findFolder(path: string, dockerfile: string): Sys<FolderContext> {
   const cwd = yield* sys.getcwd();
   const folder = yield* realPath(absolute(cwd, path), 'context path');
@@ -61,7 +61,7 @@ function relative(base: string, path: string): string {
 
 const LINKS_MAX = 255;
 
-/** `filepath.EvalSymlinks`, with Go's error message for a missing path. */
+/** Resolves symlinks like Go's `filepath.EvalSymlinks`, with Go's error message for a missing path. */
 function* realPath(path: string, what: string): Sys<string> {
   const pending = path.split('/').filter((part) => part !== '');
   let known = '';

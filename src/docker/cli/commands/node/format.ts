@@ -62,7 +62,7 @@ const labelLines = (labels: Readonly<Record<string, string>> | undefined) =>
     .sort()
     .map((key) => ` - ${key}${labels![key] ? `=${labels![key]!}` : ''}`);
 
-/** `docker node inspect --pretty`. */
+/** Formats a node for `docker node inspect --pretty`. */
 export function prettyNode(node: Node): string {
   const { Description: about, Status, ManagerStatus } = node;
   const lines: string[] = [`ID:\t\t\t${node.ID}`];

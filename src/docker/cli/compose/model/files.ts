@@ -68,7 +68,7 @@ export function* readEnvFiles(
   return found;
 }
 
-/** `filepath.EvalSymlinks`: resolves all symlinks in an absolute path. */
+/** Resolves all symlinks in an absolute path, like Go's `filepath.EvalSymlinks`. */
 export function* realPath(path: string): Sys<string> {
   const rest = path.split('/').toReversed();
   let own = '/';
@@ -101,7 +101,7 @@ export function* throughLink(path: string): Sys<string> {
   return path;
 }
 
-/** `os.Getwd`: the shell's logical path, including symlinks, if it still refers to the current directory. */
+/** Returns the shell's logical path (with symlinks) if it is still the current directory, like Go's `os.Getwd`. */
 export function* workingFolder({ PWD = '' }: Readonly<Record<string, string>>): Sys<string> {
   if (PWD.startsWith('/')) {
     const [given, here] = [yield* sys.attempt(sys.stat(PWD)), yield* sys.attempt(sys.stat('.'))];
@@ -114,7 +114,7 @@ export function* workingFolder({ PWD = '' }: Readonly<Record<string, string>>): 
   return yield* sys.getcwd();
 }
 
-/** `filepath.Rel` of two clean paths that are both absolute or both relative. */
+/** Makes `target` relative to `base`, like Go's `filepath.Rel`. Both are clean, and both absolute or both relative. */
 export function relativePath(base: string, target: string): string {
   const split = (path: string) => path.split('/').filter((part) => part !== '' && part !== '.');
   const [from, to] = [split(base), split(target)];

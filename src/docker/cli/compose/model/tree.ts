@@ -83,7 +83,7 @@ export function dictOf(fields: Readonly<Record<string, Tree>>): TreeDict {
   return Object.assign(newDict(), fields);
 }
 
-/** `%T` */
+/** Returns a value's Go type name, as Go's `%T` prints it. */
 export function goType(value: Tree | undefined): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return '[]interface {}';
@@ -94,7 +94,7 @@ export function goType(value: Tree | undefined): string {
   return isDict(value) ? 'map[string]interface {}' : 'time.Time';
 }
 
-/** `%v` */
+/** Formats a value like Go's `%v`. */
 export function goText(value: Tree | undefined): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;

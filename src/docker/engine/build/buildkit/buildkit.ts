@@ -106,7 +106,7 @@ export class BuildKit implements BuildBeginner {
     return cacheUsage(this.core);
   }
 
-  /** `Control.Prune`. Returns the removed records. */
+  /** Handles BuildKit's `Control.Prune` call and returns the removed cache records. */
   pruneAs(message: Uint8Array): readonly CacheUsage[] {
     const { rule, all, limits } = readPrune(message, this.core.unixUs);
     return pruneRecords(this.core, rule, all, limits).deleted;

@@ -82,7 +82,7 @@ function scriptMount({ name, content }: Heredoc, inputs: (LlbNode | undefined)[]
   };
 }
 
-/** `summarizeHeredoc` */
+/** Shortens a heredoc to its first line, like BuildKit's `summarizeHeredoc`. */
 function summaryOf(content: string): string {
   const [first = '', ...more] = content.trim().split('\n');
   return more.length === 0 ? first : `${first}...`;

@@ -49,7 +49,7 @@ export function commit(state: StagePlan, text: string, withLayer: boolean): void
   });
 }
 
-/** `withShell` */
+/** Returns a command's arguments, with the shell prepended for the shell form, like BuildKit's `withShell`. */
 export function commandWords({ image }: StagePlan, command: CommandLine): string[] {
   if (!command.shell) return [...command.words];
   const { Shell: shell } = image.config;

@@ -154,7 +154,7 @@ export class Exporter implements Wakeable, LayersTaker {
     return ['1', 't', 'T', 'true', 'TRUE', 'True'].includes(wanted);
   }
 
-  /** `normalizeLayersAndHistory` */
+  /** Returns the image spec with the history's timestamps set, like BuildKit's `normalizeLayersAndHistory`. */
   private datedSpec(): ImageSpec {
     const { image } = this.definition;
     return { ...image, history: datedHistory(image.history, this.result.layers, this.madeAt()) };

@@ -119,7 +119,7 @@ function makeFile(fs: UnionFs, { path, mode, text }: MkfileAction): void {
   fs.write(made, 0, encodeUtf8(text));
 }
 
-/** `copy.Copy` of one source. */
+/** Copies one source to the target, like fsutil's `copy.Copy`. */
 function copyOne(target: Target, action: CopyAction, source: FileSystem, path: string): void {
   const found = findIn(source, path);
   const { dest, mode } = action;

@@ -22,7 +22,7 @@ export class Target {
     readonly excludes?: IgnoreRules,
   ) {}
 
-  /** `MkdirAll`: creates missing directories, owned by the target's owner. */
+  /** Creates missing directories, owned by the target's owner, like fsutil's `MkdirAll`. */
   makeFolder(path: string, mode = 0o755): Inode {
     const { known, rest } = resolveIn(this.fs, path);
     let at: Inode = known.inode;

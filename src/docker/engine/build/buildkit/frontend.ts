@@ -481,7 +481,7 @@ function refuseEmpty(nodes: readonly LlbNode[]): void {
       throw new BuildFailure(`${MARSHAL}arguments are required`);
 }
 
-/** `normalizeContextPaths`: drops paths that are inside another listed path. */
+/** Drops paths that are inside another listed path, like BuildKit's `normalizeContextPaths`. */
 function narrowed(paths: readonly string[]): string[] {
   const names = paths.map((path) => joinPath('.', path.replace(/^\/+/, ''))).sort();
   return names.filter((name) => !names.some((other) => name.startsWith(`${other}/`)));

@@ -175,7 +175,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     this.xray.begin(definition);
     const { target } = definition;
     if (!target) return this.export();
-    // `detectPrunedCacheID`: a step that ignores the cache also starts with empty cache mounts.
+    // A step that ignores the cache also starts with empty cache mounts (BuildKit's `detectPrunedCacheID`).
     for (const { op, ignoreCache } of nodesOf(target))
       for (const mount of ignoreCache && op.kind === 'exec' ? op.mounts : [])
         if (mount.kind === 'cache') this.core.disk.buildCache.forgetMount(mount.id);

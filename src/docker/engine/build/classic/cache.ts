@@ -51,7 +51,7 @@ function probeLocal(
 }
 
 /**
- * `ImageCache.GetCache`: finds a cached build step in one of the `--cache-from` images. It follows an image's
+ * Finds a cached build step in a `--cache-from` image, like moby's `ImageCache.GetCache`. It follows an image's
  * parent chain if the parents exist locally, and otherwise uses the image's history.
  */
 function probeSources(
@@ -85,7 +85,7 @@ function isBelow(store: ImageStore, image: Image, id: string): boolean {
   return false;
 }
 
-/** `isValidParent`: whether the image was built from that parent. */
+/** Whether the image was built from that parent, like moby's `isValidParent`. */
 function continues(image: Image, parent: Image | undefined): boolean {
   if (image.history.length === 0) return false;
   if (!parent) return true;
@@ -97,7 +97,7 @@ function continues(image: Image, parent: Image | undefined): boolean {
   return same && parent.layers.every((layer, i) => layer.diffId === image.layers[i]?.diffId);
 }
 
-/** `restoreCachedImage`: recreates the intermediate image for one build step of a `--cache-from` image. */
+/** Recreates the intermediate image for one build step of a `--cache-from` image, like moby's `restoreCachedImage`. */
 function restore(
   store: ImageStore,
   image: Image,

@@ -54,7 +54,7 @@ export interface CopySource {
   readonly looked?: Map<string, string>;
 }
 
-/** `createCopyInstruction`: resolves the instruction's sources. Throws on failure. */
+/** Resolves the instruction's sources, like moby's `createCopyInstruction`. Throws on failure. */
 export function collectSources(
   source: CopySource,
   paths: readonly string[],
@@ -123,7 +123,7 @@ function infoOf(source: CopySource, path: string): CopyInfo {
   return { path, hash: hashAll('dir', hashes.sort()) };
 }
 
-/** `getSourceHashFromInfos` */
+/** Returns one hash for all sources of an instruction, like moby's `getSourceHashFromInfos`. */
 export function hashOfSources(infos: readonly CopyInfo[]): string {
   if (infos.length === 1) return infos[0]!.hash;
   return hashAll(
@@ -160,7 +160,7 @@ export interface CopyJob {
 
 const ROOT: Owner = { uid: 0, gid: 0 };
 
-/** `performCopyForInfo` for all sources of an instruction. */
+/** Copies each source of an instruction into the filesystem, like moby's `performCopyForInfo`. */
 export function copyInto(fs: FileSystem, job: CopyJob): void {
   const destination = normalizeDestination(job.workingDir, job.destination);
   wrapFailure('failed to copy files', () => {
@@ -227,7 +227,7 @@ function copyFile(
   descend(putNode(source, from.inode, fs, parent, resolved.slice(slash + 1), owner));
 }
 
-/** `MkdirAllAndChownNew`: only newly created directories get the owner. */
+/** Creates a directory and its parents, and sets the owner only on new ones, like moby's `MkdirAllAndChownNew`. */
 function makeDirectory(
   fs: FileSystem,
   path: string,

@@ -85,7 +85,7 @@ function unreachableContext(remote: string): BuildFailure {
   return new BuildFailure(`error downloading remote context ${remote}: Get "${remote}": ${reason}`);
 }
 
-/** `withDockerfileFromContext` */
+/** Reads and parses the Dockerfile in the build context, like moby's `withDockerfileFromContext`. */
 function takeDockerfile(context: UnionFs, path: string): ParsedDockerfile {
   if (/^\.\.(?:\/|$)/.test(cleanPath(path)))
     throw new BuildFailure(`forbidden path outside the build context: ${path} ()`);

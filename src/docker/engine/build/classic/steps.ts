@@ -220,7 +220,7 @@ export class StepRunner {
     return runFailure(command, 1);
   }
 
-  /** `prependEnvOnCmd`: build arguments are part of the cache key. */
+  /** Returns the prefix that makes build arguments part of the cache key, like moby's `prependEnvOnCmd`. */
   private argumentPrefix(args: readonly string[]): string[] {
     const { buildArgs } = this.build.state;
     const counted = args
@@ -422,7 +422,7 @@ function runFailure(command: readonly string[], exitCode: number): BuildFailure 
   return new BuildFailure(`The command '${shown}' returned a non-zero code: ${exitCode}`, exitCode);
 }
 
-/** `parseChownFlag` */
+/** Resolves a `--chown` value to a user ID and a group ID, like moby's `parseChownFlag`. */
 function ownerOf(fs: UnionFs, chown: string): Owner {
   const [user = '', group = user, ...more] = chown.split(':');
   return wrapFailure('unable to convert uid/gid chown string to host mapping', () => {

@@ -50,7 +50,7 @@ export class BuildHistory {
   }
 }
 
-/** `BuildHistoryRecord` */
+/** Encodes a build record as BuildKit's `BuildHistoryRecord` message. */
 function writeRecord(record: BuildRecord): Uint8Array {
   const writer = new ProtoWriter().text(1, record.ref).text(2, 'dockerfile.v0');
   for (const [key, value] of record.attributes) writer.message(3, writeEntry(key, value));

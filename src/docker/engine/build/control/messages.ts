@@ -126,13 +126,13 @@ export function writeGatewayResult(id: string, answer?: ReadonlyMap<string, stri
   return new ProtoWriter().message(3, result.finish()).finish();
 }
 
-/** `BuildkitVersion` */
+/** Encodes the version as BuildKit's `BuildkitVersion` message. */
 export function writeVersion(version: string, revision: string): Uint8Array {
   const name = 'github.com/moby/buildkit';
   return new ProtoWriter().text(1, name).text(2, version).text(3, revision).finish();
 }
 
-/** `PongResponse`: the gateway's capabilities. */
+/** Encodes the gateway's capabilities as BuildKit's `PongResponse` message. */
 export function writePong(capabilities: readonly string[]): Uint8Array {
   const writer = new ProtoWriter();
   for (const id of capabilities)

@@ -30,7 +30,7 @@ export interface Builder {
   readonly history: BuildHistory;
   readonly unixUs: number;
   readonly sessions: Sessions;
-  /** `POST /build` */
+  /** Runs a build as `POST /build` does. */
   build(call: ApiCall, options: BuildOptions): void;
   /** Returns details of a build's outcome that the `POST /build` response does not include. */
   outcomeOf(ref: string): BuildOutcome | undefined;
@@ -89,7 +89,7 @@ export class Solve implements ApiSink, UploadTaker {
     else this.goOn();
   }
 
-  /** Handles `Control.Status`. */
+  /** Streams the build's progress in response to BuildKit's `Control.Status` call. */
   watch(watcher: OpenAnswer): void {
     const past = this.request ? undefined : this.ref && this.builder.history.find(this.ref);
     if (past && past.completedAt !== undefined) {

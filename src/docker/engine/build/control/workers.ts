@@ -19,7 +19,7 @@ const PLATFORMS = [
 const HOUR_NS = 3_600_000_000_000;
 const TEMPORARY = 'type==source.local,type==exec.cachemount,type==source.git.checkout';
 
-/** `ListWorkersResponse` */
+/** Encodes the only worker as BuildKit's `ListWorkersResponse` message. */
 export function writeWorkers(id: string, diskBytes: number, version: Uint8Array): Uint8Array {
   const worker = new ProtoWriter().text(1, id);
   for (const [key, value] of Object.entries(LABELS)) worker.message(2, writeEntry(key, value));
@@ -31,7 +31,7 @@ export function writeWorkers(id: string, diskBytes: number, version: Uint8Array)
   return new ProtoWriter().message(1, worker.message(5, version).finish()).finish();
 }
 
-/** `DefaultGCPolicy`: fractions of the disk size, in whole gigabytes. */
+/** Returns the cache limits as fractions of the disk size, in whole gigabytes, like moby's `DefaultGCPolicy`. */
 function rulesFor(diskBytes: number): Uint8Array[] {
   const share = (percent: number) =>
     (Math.floor((diskBytes * percent) / 100 / 2 ** 30) + 1) * 1_000_000_000;

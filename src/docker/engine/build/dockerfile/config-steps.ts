@@ -113,7 +113,7 @@ function setLabels({ config }: StageState, pairs: readonly Pair[]): string {
   return `LABEL ${pairs.map(({ key, value }) => `${key}=${value}`).join(' ')}`;
 }
 
-/** `resolveCmdLine` */
+/** Returns a command's arguments, with the shell prepended for the shell form, like moby's `resolveCmdLine`. */
 export function resolveCommand(command: CommandLine, state: StageState): string[] {
   return command.shell ? [...state.shell, ...command.words] : [...command.words];
 }
@@ -166,7 +166,7 @@ function declareArgs(
   return `ARG ${words.join(' ')}`;
 }
 
-/** `normalizeWorkdirUnix` */
+/** Resolves a WORKDIR path against the current working directory, like moby's `normalizeWorkdirUnix`. */
 export function normalizeWorkdir(current: string, requested: string): string {
   if (requested === '') throw new BuildFailure('cannot normalize nothing');
   return requested.startsWith('/') ? requested : joinPath('/', current, requested);

@@ -8,7 +8,7 @@ import { BuildFailure, placeFailure, type LineRange } from './failure';
 import { readHeredocs, type Heredoc } from './heredocs';
 import { goQuote, isSpace, trimLeft, trimSpace } from '../../../../lib/go-compat';
 
-/** One instruction (`parser.Node`). */
+/** One parsed instruction, like BuildKit's `parser.Node`. */
 export interface Line {
   /** The instruction keyword in lowercase. */
   readonly command: string;
@@ -58,7 +58,7 @@ export interface ParseOptions {
   readonly heredocs: boolean;
 }
 
-/** `parser.Parse`. Throws errors that reject the Dockerfile as a whole. */
+/** Parses a Dockerfile, like BuildKit's `parser.Parse`. Throws errors that reject the Dockerfile as a whole. */
 export function parseDockerfile(
   text: string,
   options: ParseOptions = { heredocs: false },
@@ -121,7 +121,7 @@ export function parseDockerfile(
   return { lines, escape: directives.escape, warnings, emptyContinuations };
 }
 
-/** `bufio.ScanLines`: strips a trailing CR and stops at a line that is too long. */
+/** Splits text into lines, like Go's `bufio.ScanLines`: strips a trailing CR and stops at a line that is too long. */
 function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   const parts = text.replace(/^\ufeff/, '').split('\n');
   if (parts.at(-1) === '') parts.pop();
@@ -177,7 +177,7 @@ function trimContinuation(line: string, escape: string): { line: string; ended: 
 
 // --- one instruction
 
-/** `newNodeFromLine` */
+/** Parses one line into its instruction, flags and arguments, like BuildKit's `newNodeFromLine`. */
 export function parseLine(line: string, [startLine, endLine]: LineRange, escape: string): Line {
   const text = trimSpace(line);
   const space = WHITESPACE.exec(text);
@@ -293,7 +293,7 @@ function parseHealth(rest: string): Arguments {
   return { args: [rest.slice(0, sep), ...args], json };
 }
 
-/** `parseNameVal`: returns alternating names and values. */
+/** Returns alternating names and values, like BuildKit's `parseNameVal`. */
 function parsePairs(rest: string, key: string, escape: string): string[] {
   const words = splitWords(rest, escape);
   if (words.length === 0) return [];
@@ -314,7 +314,7 @@ function parsePairs(rest: string, key: string, escape: string): string[] {
   return out;
 }
 
-/** `parseWords`: splits into words, keeping their quotes and escapes. */
+/** Splits text into words, keeping their quotes and escapes, like BuildKit's `parseWords`. */
 export function splitWords(rest: string, escape: string): string[] {
   const words: string[] = [];
   let word: string | undefined;
@@ -341,7 +341,7 @@ export function splitWords(rest: string, escape: string): string[] {
   return words;
 }
 
-/** `extractBuilderFlags`: the words that begin with `--`, and the remaining text. */
+/** Separates the words that begin with `--` from the remaining text, like BuildKit's `extractBuilderFlags`. */
 function takeFlags(text: string): { rest: string; flags: string[] } {
   const flags: string[] = [];
   let at = 0;
@@ -374,7 +374,7 @@ function takeFlag(text: string, from: number): { word: string; quoted: boolean; 
   return { word, quoted, end: Math.min(at, text.length) };
 }
 
-/** `readAndParseDockerfile` */
+/** Parses a Dockerfile and rejects an empty one, like moby's `readAndParseDockerfile`. */
 export function readDockerfile(name: string, data: Uint8Array): ParsedDockerfile {
   if (data.length === 0)
     throw new BuildFailure(`the Dockerfile (${name}) cannot be empty`, undefined, 400);

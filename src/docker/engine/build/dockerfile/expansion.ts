@@ -6,12 +6,12 @@ import { Nesting } from '../../../../lib/base';
 import { BuildFailure } from './failure';
 import { goQuote, isSpace } from '../../../../lib/go-compat';
 
-/** `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins. */
+/** Expands a word, like BuildKit's `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins. */
 export function expandWord(word: string, env: readonly string[], escape: string): string {
   return process(word, env, escape).text;
 }
 
-/** `Lex.ProcessWords`: also splits at whitespace, including inside variable values. */
+/** Expands a word and splits it at whitespace, even inside variable values, like BuildKit's `Lex.ProcessWords`. */
 export function expandWords(word: string, env: readonly string[], escape: string): string[] {
   return process(word, env, escape).words;
 }
@@ -117,7 +117,7 @@ class WordLexer {
     word: string,
     private readonly env: readonly string[],
     private readonly escape: string,
-    /** `RawQuotes` and `SkipUnsetEnv`: keeps quotes and unset variables. */
+    /** Whether to keep quotes and unset variables, like BuildKit's `RawQuotes` and `SkipUnsetEnv`. */
     private readonly raw = false,
   ) {
     this.chars = [...word];

@@ -41,7 +41,7 @@ export function placeFailure<T>(lines: LineRange | undefined, work: () => T): T 
   }
 }
 
-/** `errors.Wrap`: adds a prefix to the message of any failure that `work` throws. */
+/** Adds a prefix to the message of any failure that `work` throws, like `errors.Wrap` in Docker's Go code. */
 export function wrapFailure<T>(words: string, work: () => T): T {
   try {
     return work();

@@ -145,7 +145,7 @@ export function writtenWord({ original }: Line): string {
   return /^\s*(\S*)/.exec(original)![1]!;
 }
 
-/** `ParseInstruction` */
+/** Validates a parsed line and converts it to an instruction, like BuildKit's `ParseInstruction`. */
 export function parseInstruction(line: Line): Instruction {
   const original = trimSpace(line.original);
   switch (line.command) {

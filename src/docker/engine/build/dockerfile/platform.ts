@@ -37,7 +37,7 @@ const MACHINE_NAMES: ReadonlyMap<string, string> = new Map([
   ['i386', '386'],
 ]);
 
-/** `platforms.Normalize`: missing parts default to the host's. */
+/** Fills in a platform's missing parts from the host's, like containerd's `platforms.Normalize`. */
 export function normalised(platform: string): string {
   const [first = '', second, ...rest] = platform.toLowerCase().split('/');
   if (second !== undefined) return [first, MACHINE_NAMES.get(second) ?? second, ...rest].join('/');

@@ -112,7 +112,7 @@ export function hashEntry(
   return sha256Hex(encodeUtf8(fields.join('\0')));
 }
 
-/** `hashStringSlice` */
+/** Combines several hashes into one, prefixed with `kind`, like moby's `hashStringSlice`. */
 export function hashAll(kind: string, hashes: readonly string[]): string {
   return `${kind}:${sha256Hex(hashes.join(','))}`;
 }

@@ -23,7 +23,7 @@ export class StageState {
     readonly buildArgs: BuildArgs,
   ) {}
 
-  /** `beginStage` */
+  /** Starts a stage from its base image, like moby's `beginStage`. */
   begin(image: Image | undefined): void {
     this.imageId = image?.id ?? '';
     this.config = copyConfig(image?.config ?? emptyConfig());
@@ -65,7 +65,7 @@ export function copyConfig(config: ContainerConfig): ContainerConfig {
   return copy;
 }
 
-/** `stagesBuildResults` */
+/** The results of finished stages, by name and by index, like moby's `stagesBuildResults`. */
 export class FinishedStages {
   private readonly byName = new Map<string, string>();
   private readonly inOrder: string[] = [];

@@ -2,7 +2,7 @@
 import { boundedInteger, integerPower } from '../../../../lib/base';
 import { checkedLength } from '../../../shell';
 
-/** `units / 10^scale` */
+/** A decimal number whose value is `units / 10^scale`. */
 export interface Decimal {
   readonly units: bigint;
   readonly scale: number;
