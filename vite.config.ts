@@ -17,7 +17,11 @@ const SOON = ['src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that mock our modules. */
-const MOCKING = ['src/docker/engine/requests.test.ts', 'src/ui/views/overview/model.test.ts'];
+const MOCKING = [
+  'src/docker/engine/requests.test.ts',
+  'src/ui/views/links.test.ts',
+  'src/ui/views/overview/model.test.ts',
+];
 const TEST_SETUP = 'src/testing/no-faults.ts';
 
 /** Makes the browser download and parse these scripts while the first one runs. */

@@ -150,7 +150,7 @@ test.each([
 ])('a request fails at %s', (_, between, expected) => {
   const connect = { step: 'connect', in: 'node1', to: '127.0.0.1', port: 81 };
   const hops = [connect, ...between, { step: 'refused' }].map((hop) => ({ ...hop, node: 'node1' }));
-  const flow = { hops, outcome: between.length > 0 ? 'answered' : 'refused' } as Flow;
+  const flow = { hops, outcome: between.length > 0 ? 'answered' : 'refused' } as unknown as Flow;
   const containers = [container('web', { Ports: [{ PublicPort: 81 }] })];
   expect(requestOf(flow, screen({ name: 'node1', containers }))).toMatchObject({
     ...expected,
