@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { listenToCluster, plantFaults, plantScreen } from './faults';
 import { enter, front, openPage, prompt, shows, type } from './terminal';
+import { chooseFromMenu } from './menu';
 import { inThird } from './thirds';
 import { openView } from './views';
 import { chooseFromMenu } from './menu';
@@ -79,7 +80,7 @@ test('takes screenshots of internal errors', inThird(0), async ({ page }) => {
     await page.setViewportSize({ width, height });
     if (size === 'phone') await page.getByRole('button', { name: 'Cluster' }).click();
     for (const theme of ['light', 'dark']) {
-      await page.getByRole('button', { name: new RegExp(theme, 'i') }).click();
+      await chooseFromMenu(page, `Switch to ${theme} theme`);
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
       // Skip the axe accessibility check, which would take most of this test's time. Another test runs it.
       await page.screenshot({ path: `test-results/fault-${size}-${theme}.png` });

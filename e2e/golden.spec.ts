@@ -89,7 +89,7 @@ test.describe('332bc3f9', FULL_ONLY, () => {
     await openPage(page, `/${fragmentOf('06-moment-with-caption/link.txt')}`);
     await expect(page.locator('.stage-caption')).toHaveText(moment.caption, REPLAY);
     await expect(page.getByRole('region', { name: 'Raft' })).toBeVisible();
-    await expect(page.locator('.stage-time')).toContainText('00:01:11', REPLAY);
+    await expect(page.locator('.stage-time')).toContainText('Paused 01:11', REPLAY);
     await shows(page, 'node2 Leader');
   });
 

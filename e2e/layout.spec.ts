@@ -7,6 +7,7 @@ import { test, type Page } from '@playwright/test';
 import { sample } from '../src/testing/sample';
 import { accessible } from './accessible';
 import { SIZES, expectToFit } from './layout';
+import { chooseFromMenu } from './menu';
 import { SCENES } from './scenes';
 import { FULL_ONLY } from './thirds';
 import { VIEWS, openView, showPicture } from './views';
@@ -17,8 +18,7 @@ const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);
 async function saveScreenshots(page: Page, name: string): Promise<void> {
   for (const theme of ['dark', 'light']) {
     if ((await page.locator('html').getAttribute('data-theme')) !== theme) {
-      await page.getByRole('button', { name: 'Menu', exact: true }).click();
-      await page.getByRole('menuitem', { name: `Switch to ${theme} theme` }).click();
+      await chooseFromMenu(page, `Switch to ${theme} theme`);
     }
     await page.screenshot({ path: `${folder}/${name}-${theme}.png`, animations: 'disabled' });
   }

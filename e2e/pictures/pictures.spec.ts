@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { test, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
+import { chooseFromMenu } from '../menu';
 import { SCENES, run } from '../scenes';
 import { enter } from '../terminal';
 import { openView, type VIEWS } from '../views';
@@ -58,8 +59,7 @@ test('a swarm', async ({ page }) => {
 test('the animation', async ({ page }) => {
   await SCENES['swarm-3'](page);
   await run(page, 'docker service rm gpu db && chaos traffic 80 10 && sleep 4');
-  await page.getByRole('button', { name: 'Menu', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Hide the guide' }).click();
+  await chooseFromMenu(page, 'Hide the guide');
   await page.locator('.terminal-screen').first().click();
   const shots: Buffer[] = [];
   const delays: number[] = [];

@@ -1,4 +1,4 @@
-/** The process that sends the requests of `chaos traffic` to real nodes (client.cjs). */
+/** The process that sends the requests of `chaos traffic` to real nodes (sender.cjs). */
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -7,7 +7,7 @@ import type { FailureReason } from '../../api';
 import { TIMEOUT_US } from '../../sim/loop';
 import { DETACHED } from '../cluster/command';
 
-const PROGRAM = readFileSync(fileURLToPath(new URL('client.cjs', import.meta.url)), 'utf8');
+const PROGRAM = readFileSync(fileURLToPath(new URL('sender.cjs', import.meta.url)), 'utf8');
 /** The limit on unfinished requests. It is reached only if the process stalls. */
 const PENDING_MAX = 100;
 

@@ -4,7 +4,9 @@ import { useIsPhone } from '../phone/use-is-phone';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
 import '../views/view.css';
-import { VIEWS, viewList } from '../views/table';
+import { COMPONENTS } from '../views/components';
+import { VIEW_KEYS } from '../views/names';
+import { VIEWS } from '../views/table';
 import { RemarkNote } from '../remarks/place';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
@@ -15,8 +17,6 @@ import './canvas.css';
 const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
 const Workshop = lazyPart(() => import('../workshop/Workshop').then((m) => m.Workshop));
 const RequestStrip = lazyPart(() => import('../traffic/RequestStrip').then((m) => m.RequestStrip));
-// The Overview and its focuses share one entry, so that a change of focus keeps the scene mounted.
-const LAZY_VIEWS = viewList.map(([key, { load }]) => [key, load, lazyPart(load)] as const);
 
 interface Props {
   /** The caption before the first command. */
@@ -30,7 +30,8 @@ export function Canvas({ first, isFixed = false }: Props) {
   const web = usePage((s) => s.web);
   const workshop = usePage((s) => s.workshopOpen);
   const label = useViewTitle();
-  const [key, , View] = LAZY_VIEWS.find(([, load]) => load === VIEWS[view].load)!;
+  const View = COMPONENTS[view];
+  const key = VIEW_KEYS.find((name) => COMPONENTS[name] === View)!;
   return (
     <section className="canvas" aria-label="Cluster">
       {!isFixed && <ViewBar />}

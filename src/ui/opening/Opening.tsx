@@ -2,8 +2,7 @@
 import { ArrowRight, Moon, Power, Sun, Zap } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { sumOfCounts } from '../../api';
-import { lazyPart } from '../faults/lazy-part';
-import { VIEWS } from '../views/table';
+import { COMPONENTS } from '../views/components';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setTheme, usePage } from '../state/page-store';
@@ -13,7 +12,7 @@ import { makeSwarm } from './living-swarm';
 import './opening.css';
 import { narrate, type Crash } from './telling';
 
-const Overview = lazyPart(VIEWS.topology.load);
+const Overview = COMPONENTS.topology;
 /** The speed after the crash. At normal speed, an election outlasts a visitor's patience. */
 const QUICK = 2;
 const FIRST_LAB = '01-first-container';

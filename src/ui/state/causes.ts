@@ -2,9 +2,6 @@
 import type { RaftLogEntry } from '../../api';
 import type { ClusterState } from './cluster-store';
 
-/** How long objects stay highlighted after an action, in milliseconds of wall time. */
-export const TRAIL_MS = 2000;
-
 export interface Consequences {
   /** Log entries, oldest first. */
   readonly entries: readonly RaftLogEntry[];

@@ -1,5 +1,4 @@
-/** The table of views. To add one, create a folder next to this file, a key in names.ts and an entry here. */
-import type { ComponentType } from 'react';
+/** The table of views. A new view needs a folder here, and entries in this table, names.ts and components.ts. */
 import { setPart, type BeyondPart } from './beyond/beyond-store';
 import { watchOutages } from './gossip/outages';
 import { setTab } from './layers/layers-store';
@@ -13,7 +12,6 @@ interface View {
   readonly formerTitle?: string;
   /** The description in search results. */
   readonly shows: string;
-  readonly load: () => Promise<ComponentType>;
   /** The parts that a lab can name in bold, each with the function that shows it. */
   readonly parts?: Readonly<Record<string, () => void>>;
 }
@@ -28,31 +26,25 @@ export const MORE_VIEWS: readonly (readonly [part: BeyondPart, title: string])[]
 // The Gossip view reports failures that happened before it was opened.
 watchOutages();
 
-const overview = () => import('./overview/Overview').then((m) => m.Overview);
-
 export const VIEWS: Readonly<Record<ViewName, View>> = {
   topology: {
     title: 'Overview',
     formerTitle: 'Topology',
     shows: 'nodes, containers, tasks and traffic',
-    load: overview,
   },
   raft: {
     title: 'Raft',
     shows: 'managers, logs and quorum',
-    load: () => import('./raft/RaftView').then((m) => m.RaftView),
   },
   gossip: {
     title: 'Gossip',
     shows: 'membership and failure detection',
-    load: () => import('./gossip/GossipView').then((m) => m.GossipView),
   },
-  services: { title: 'Services', shows: 'desired and running replicas', load: overview },
-  request: { title: 'Request', shows: 'the path of a request, hop by hop', load: overview },
+  services: { title: 'Services', shows: 'desired and running replicas' },
+  request: { title: 'Request', shows: 'the path of a request, hop by hop' },
   layers: {
     title: 'Layers',
     shows: 'image layers, copy-on-write and builds',
-    load: () => import('./layers/LayersView').then((m) => m.LayersView),
     parts: {
       Layers: () => setTab('stack'),
       Build: () => setTab('build'),
@@ -63,17 +55,14 @@ export const VIEWS: Readonly<Record<ViewName, View>> = {
     title: 'Processes',
     formerTitle: 'Containers',
     shows: "a container's processes, namespaces and cgroup limits",
-    load: () => import('./processes/ProcessesView').then((m) => m.ProcessesView),
   },
   compose: {
     title: 'Compose',
     shows: "a project's services and dependencies, and a preview of up",
-    load: overview,
   },
   beyond: {
     title: 'Beyond',
     shows: 'container runtimes, other orchestrators and LinuxKit',
-    load: () => import('./beyond/BeyondView').then((m) => m.BeyondView),
     parts: {
       ...Object.fromEntries(MORE_VIEWS.map(([part, title]) => [title, () => setPart(part)])),
       Runtimes: () => setPart('runtimes'),

@@ -11,7 +11,7 @@ test('a service keeps its hue when another is removed, and across a rewind', () 
 });
 
 test('hues repeat only when all eight are in use', () => {
-  const hues = huesOf([...'abcdefghi']);
+  const hues = huesOf('abcdefghi'.split(''));
   expect(new Set(hues.slice(0, 8)).size).toBe(8);
   expect(hues[8]).toBe(hues[0]);
 });

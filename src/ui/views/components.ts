@@ -1,0 +1,19 @@
+/** The component of each view, loaded on first use. */
+import type { ComponentType } from 'react';
+import { lazyPart } from '../faults/lazy-part';
+import type { ViewName } from './names';
+
+const Overview = lazyPart(() => import('./overview/Overview').then((m) => m.Overview));
+
+/** The Overview and its focuses share one component, so that a change of focus keeps the scene mounted. */
+export const COMPONENTS: Readonly<Record<ViewName, ComponentType>> = {
+  topology: Overview,
+  services: Overview,
+  request: Overview,
+  compose: Overview,
+  raft: lazyPart(() => import('./raft/RaftView').then((m) => m.RaftView)),
+  gossip: lazyPart(() => import('./gossip/GossipView').then((m) => m.GossipView)),
+  layers: lazyPart(() => import('./layers/LayersView').then((m) => m.LayersView)),
+  containers: lazyPart(() => import('./processes/ProcessesView').then((m) => m.ProcessesView)),
+  beyond: lazyPart(() => import('./beyond/BeyondView').then((m) => m.BeyondView)),
+};
