@@ -134,7 +134,7 @@ export interface ClusterUpdate {
 }
 
 /**
- * Something that a subscriber can ask for: a part of the nodes' screens, or `events` (flights and X-ray records).
+ * Something that a subscriber can ask for: a part of the nodes' screens, or `events` (LAN messages and X-ray records).
  * The clock, the list of nodes, links, inputs and request counts are always sent.
  */
 export type Topic = ScreenPart | 'events';

@@ -39,7 +39,7 @@ export class Runner {
   readonly chaosWaiting = new Map<number, (answer: ChaosAnswer) => void>();
   wake: (() => void) | undefined;
 
-  // A seek replaces these (seeker.ts).
+  // Seeking to another time replaces the following fields (seeker.ts).
   loop!: SimulationLoop;
   updates!: UpdateMaker;
   terminals = new TerminalLog();

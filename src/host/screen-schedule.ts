@@ -1,6 +1,6 @@
 /**
- * The schedule for reading the nodes' screens. A node that ran gets a quick read at every update, which costs
- * almost nothing unless something changed, and an exact read now and then (screens.ts).
+ * The schedule for reading the nodes' screens (the state that the page displays). A node that has run gets a quick
+ * read at every update, which skips unchanged parts, and a periodic exact read, which also rereads the engine.
  */
 import type { ScreenPart } from '../api';
 import type { NodeEntry } from '../sim/loop';

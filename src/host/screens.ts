@@ -17,7 +17,7 @@ export interface Observation {
   readonly parts: readonly ScreenPart[];
   /**
    * `quick` reads only the parts whose revision changed, `exact` also reads the engine (see `Machine.revision`),
-   * and `whole` sends everything again.
+   * and `whole` reads and resends every part, changed or not.
    */
   readonly depth: 'quick' | 'exact' | 'whole';
 }

@@ -1,4 +1,4 @@
-/** Subscribers get the topics that they ask for, and nodes are read only for those, when something changed. */
+/** Tests that subscribers get the topics they ask for, and that a node is read only if such a topic changed. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { SCREEN_PARTS, type NodeScreen } from '../api';
 import { SECOND_US } from '../lib/base';
@@ -61,7 +61,7 @@ it('misses no change by skipping the parts whose revision is the same', async ()
   const stale: string[] = [];
   const seen = new Map<string, { revision: readonly unknown[] | undefined; text: string }>();
   const { step } = Object.getOwnPropertyDescriptors(NodeMachine.prototype);
-  // Compare after every single step. The engine is left out: it also gets exact reads.
+  // Compare after every step. Skip the engine, whose revision misses some changes (see `Machine.revision`).
   vi.spyOn(NodeMachine.prototype, 'step').mockImplementation(function (
     this: NodeMachine,
     ...input

@@ -38,7 +38,7 @@ function writeAddresses(folder: string): void {
   writeFileSync(file, JSON.stringify(lock));
 }
 
-/** Installs the packages that the lock file in the folder `from` names into `folder`. */
+/** Installs packages into `folder`, as listed in the lock file in the folder `from`. */
 export function installPinned(from: string, folder: string): void {
   for (const file of ['package.json', 'package-lock.json'])
     cpSync(join(from, file), join(folder, file));

@@ -4,7 +4,7 @@ import { TaskEvents } from './task-events';
 
 const STATES = ['assigned', 'starting', 'running'];
 
-/** One manager for each argument, which is the index of the state that it lists for the only task. */
+/** Returns one manager's screen per argument. The argument is the task's state there, as an index into `STATES`. */
 const managers = (...versions: number[]) =>
   versions.map((Index, i) => {
     const Status = { State: STATES[Index], Message: 'ok' };

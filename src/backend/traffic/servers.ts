@@ -94,7 +94,7 @@ export class Servers {
     return `The request entered the routing mesh on ${entry}, but no task ${isConnected ? 'responded' : 'accepted it'}.`;
   }
 
-  /** Gives the trail the hops that a simulated node would have reported. */
+  /** Adds the request's network hops to `trail`, in the form in which a simulated node reports them. */
   private trace(trail: Trail, server: Server, { reason, isConnected }: FinishedRequest): void {
     const { id: container, name, node, port, address: to = '' } = server;
     const note = (hop: Parameters<Trail['note']>[1]) => trail.note(node, hop, node);
@@ -107,12 +107,12 @@ export class Servers {
     else note({ step: 'refused', why: 'no-listener', to, port });
   }
 
-  /** Whether the server, or else any server, was running at the last update. */
+  /** Whether `server` was running at the last update. Without an argument, whether any server was. */
   private isRunning(server = this.known[0]): boolean {
     return server !== undefined && server.seenAt === this.updatedAt;
   }
 
-  /** The image of the servers that were running around that time, if they all had the same one. */
+  /** Returns the image of the servers that were running around the time `at`, if they all had the same one. */
   private onlyImage(at: number): string | undefined {
     const recent = this.known.filter(({ seenAt }) => seenAt >= at - CHECK_EVERY_US);
     const image = recent[0]?.image;
@@ -144,7 +144,7 @@ export class Servers {
   }
 }
 
-/** Follows each connection from the client through its entry node's two tables. */
+/** Finds each request's task in its entry node's connection tracking tables (host and ingress namespaces). */
 export function routesIn(tables: ReadonlyMap<string, ConnectionTables>, port: number): Routes {
   const tasks = new Map<string, string | undefined>();
   for (const [node, { own, ingress }] of tables) {

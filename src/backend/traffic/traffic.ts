@@ -36,7 +36,7 @@ export interface TrafficTarget {
 
 interface Uncounted extends FinishedRequest {
   readonly sentAt: number;
-  /** The counts that were current when the request was sent. */
+  /** The counters that this request's result goes to: those in use when it was sent. */
   readonly tally: Tally;
 }
 
@@ -152,7 +152,7 @@ export class RealTraffic implements TrafficSource {
     servers.update(target.screens(), nowUs());
     const tables = servers.isInMesh ? await target.connections().catch(() => undefined) : undefined;
     const routes = routesIn(tables ?? new Map(), servers.port);
-    // The page draws each request at the time in its path, so it gets the batch as a delayed replay.
+    // The page animates each request at its timestamp. Shift the timestamps so that the batch plays from now on.
     const delay = nowUs() - batch[0]!.finishedAt;
     for (const request of batch) {
       const { path, outcome } = servers.follow(request, routes);

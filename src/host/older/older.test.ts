@@ -35,7 +35,7 @@ const HOPS: readonly HopStep[] = [
   { step: 'answer', in: 'node1', to: '127.0.0.1', port: 80 },
 ];
 
-/** The sentences that release 752ef0b reports for `HOPS`, in the same order. */
+/** The text that release 752ef0b reports for each network hop in `HOPS`, in the same order. */
 const SENTENCES = [
   'web.1 asks 127.0.0.11 for db: 10.0.1.2, 10.0.1.3',
   'node1 asks 192.168.0.1 for example.com: no record',

@@ -1,6 +1,6 @@
 /**
- * For tests with workers: what threads load is built once, where each thread would read and translate the sources
- * anew, hundreds of files.
+ * Prebuilt worker scripts for tests. Without them, every worker thread would read and transpile hundreds of
+ * source files.
  */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { installWorkers } from '../node/worker-threads';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
-/** `started`: the files of workers, from the project's folder. Answers what takes the built ones away. */
+/** Builds the workers in `started` (paths relative to the project root). Returns a cleanup function. */
 export async function installBuiltWorkers(...started: readonly string[]): Promise<() => void> {
   mkdirSync(join(ROOT, '.cache'), { recursive: true });
   const folder = mkdtempSync(join(ROOT, '.cache/threads-'));

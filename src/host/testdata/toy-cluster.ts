@@ -1,4 +1,4 @@
-/** A conductor's worker whose machines are toys, for tests of the hosts. */
+/** A worker that runs the simulation loop with toy nodes (toy-machine.ts), for the tests in src/host. */
 import { serveCluster } from '../cluster-worker';
 import type { WorkerScope } from '../node-worker';
 import { WorkerFleet } from '../worker-fleet';

@@ -1,4 +1,4 @@
-/** A worker of toy machines, for tests of the hosts. */
+/** A worker that runs toy nodes (toy-machine.ts), for the tests in src/host. */
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { serveNodes, type WorkerScope } from '../node-worker';
 

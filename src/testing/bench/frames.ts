@@ -31,7 +31,7 @@ function framesPerSecond(page: Page): Promise<number> {
 
 /** Milliseconds from a key press until the terminal shows the character. */
 async function echoMs(page: Page): Promise<number> {
-  // Written as text, because tsx adds helper calls to named functions, which the page doesn't have.
+  // The script is a string because tsx would wrap its named functions in a helper that the page doesn't define.
   await page.evaluate(`window.echo = new Promise((resolve) =>
     addEventListener('keydown', ({ timeStamp }) => {
       const rows = document.querySelector('${ROWS}');

@@ -1,4 +1,4 @@
-/** Benchmark of what subscribers cost: CPU time of an idle 100-node swarm at normal speed. */
+/** Benchmark of the CPU time spent on updates to subscribers, for an idle 100-node swarm at normal speed. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SimulatedHost, Topic } from '../../host';
 import { createHost } from '../../host/create';

@@ -1,6 +1,6 @@
 /**
- * Watches a group of members from outside and checks, after every event, what Raft promises: the
- * safety properties of the paper's figure 3, votes kept, marks that never go back.
+ * A checker that observes a Raft group after every event. It verifies the safety properties in figure 3 of the
+ * Raft paper, that a member votes only once per term, and that its term never decreases.
  */
 import type { Entry, RaftId } from '../message';
 
@@ -10,7 +10,7 @@ export interface Observed {
   readonly term: number;
   readonly votedFor: RaftId;
   readonly committed: number;
-  /** Everything from index 1 on that the member still holds, or undefined where compacted. */
+  /** Returns the log entry at an index (starting at 1), or undefined if it has been compacted. */
   entry(index: number): Entry | undefined;
   readonly lastIndex: number;
   readonly firstIndex: number;
@@ -20,11 +20,11 @@ export interface Observed {
 export class Invariants {
   private readonly leaders = new Map<number, RaftId>();
   private readonly votes = new Map<string, RaftId>();
-  /** With the term in which a leader committed it, which may be later than the entry's own. */
+  /** Committed entries by index. `term` is when the entry was committed, which may be later than its own term. */
   private readonly committed = new Map<number, { readonly entry: Entry; readonly term: number }>();
   private readonly terms = new Map<RaftId, number>();
 
-  /** Throws with what is broken. */
+  /** Throws an error that describes the first violation. */
   check(members: readonly Observed[]): void {
     for (const m of members) {
       this.checkTerm(m);

@@ -1,4 +1,4 @@
-/** Compose files and Go templates as nobody would write them, for random tests of the client. */
+/** Generators of malformed Compose files and Go templates, for fuzzing the Docker CLI. */
 import { encodeUtf8, type RandomStream } from '../../../lib/base';
 
 const COMPOSE = [
@@ -96,7 +96,7 @@ const TEMPLATES = [
   ],
   ...['{{define "t"}}', '{{template "t" .}}', '{{end}}', '{{range .}}', '{{if .}}', 'table ', '\t'],
 ];
-/** A text with pieces put in, left out and doubled. */
+/** Randomly inserts, deletes and duplicates parts of the text. */
 function mutated(text: string, random: RandomStream): string {
   let out = text;
   for (let left = random.below(5); left >= 0; left--) {
@@ -109,7 +109,7 @@ function mutated(text: string, random: RandomStream): string {
   return out;
 }
 
-/** As some editor may save it. */
+/** Encodes the text in a random format: UTF-8 (plain, with CRLF, or with a byte order mark), UTF-16 or Latin-1. */
 function saved(text: string, random: RandomStream): Uint8Array {
   const way = random.below(8);
   if (way === 0) return encodeUtf8(text.replaceAll('\n', '\r\n'));
@@ -119,7 +119,7 @@ function saved(text: string, random: RandomStream): Uint8Array {
   return encodeUtf8(text);
 }
 
-/** Pieces of Go templates, put together anyhow. */
+/** Returns a random sequence of Go template fragments. */
 export function oddTemplate(random: RandomStream): string {
   let text = random.below(2) === 0 ? '{{' : '';
   for (let left = random.below(12); left >= 0; left--) text += random.pick(TEMPLATES);
@@ -132,7 +132,7 @@ function utf16(text: string): Uint8Array {
   );
 }
 
-/** A compose file with faults, in some encoding. */
+/** Returns a Compose file with random errors, in a random encoding. */
 export function oddComposeFile(random: RandomStream): Uint8Array {
   return saved(mutated(random.pick(COMPOSE), random), random);
 }

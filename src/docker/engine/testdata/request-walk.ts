@@ -1,7 +1,7 @@
 /**
- * Every route of the Engine API under requests that no client of ours would send. Routes, query parameters
- * and the types of bodies are learnt from the handlers as they ask for them, so that a new route is walked
- * without being named here.
+ * A fuzzer that sends malformed requests to every route of the Engine API. It discovers the routes, query
+ * parameters and body types by watching what the handlers read, so a new route is covered without being
+ * listed here.
  */
 import { NO_BYTES, decodeUtf8, encodeUtf8, takeFaults } from '../../../lib/base';
 import type { ApiRequest, Route } from '../../../api';
@@ -9,7 +9,7 @@ import type { Shape } from '../../../lib/go-compat';
 import { writeTar, type TarEntry } from '../../content';
 import { InlineCluster } from '../../../host/inline';
 
-/** What the handlers asked the contract for; `requests.test.ts` listens there. */
+/** The routes, query parameters and body type that the handlers used, as recorded by `requests.test.ts`. */
 export interface Asked {
   readonly routes: Map<string, Route<unknown>>;
   readonly parameters: Set<string>;
@@ -21,7 +21,7 @@ export interface Complaint {
   readonly why: string;
 }
 
-/** A long text, a name that every JavaScript object has, marks that split or end things elsewhere. */
+/** Awkward strings, such as a very long one, a property name of every JavaScript object, and delimiters. */
 const TEXTS = [
   '',
   'x',
@@ -49,7 +49,7 @@ const TEXTS = [
 const NUMBERS = [0, 1, -1, 1.5, 2 ** 31, 2 ** 53, -(2 ** 63), 1e30];
 const OTHERS: readonly unknown[] = [null, true, [], {}, [null], { '': null }, [[]], [{}]];
 
-/** One value after the other for a field of that type: fitting ones, strange ones, wrong ones. */
+/** Yields valid, unusual and invalid values for a field of this type. */
 function* valuesOf(shape: Shape): Generator<unknown> {
   yield* OTHERS;
   if (shape === 'any') yield* [...TEXTS, ...NUMBERS];
@@ -75,7 +75,7 @@ function firstOf(shape: Shape): unknown {
   return shape === 'string' || shape === 'strings' ? 'x' : shape === 'bool' ? true : 1;
 }
 
-/** `base` with the fields of `change` in it, also within what both have. */
+/** Merges `change` into `base` recursively. */
 function merged(base: unknown, change: unknown): unknown {
   const isRecord = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -85,7 +85,7 @@ function merged(base: unknown, change: unknown): unknown {
   return out;
 }
 
-/** What a request needs to get beyond its first check. */
+/** The minimal body that passes a route's initial validation, by route. */
 const BASES: Readonly<Record<string, unknown>> = {
   'POST /containers/create': { Image: 'alpine', Cmd: ['true'] },
   'POST /containers/{}/exec': { Cmd: ['true'] },
@@ -101,7 +101,7 @@ const BASES: Readonly<Record<string, unknown>> = {
   'POST /nodes/{}/update': { Role: 'manager', Availability: 'active' },
 };
 
-/** Things in every state that a reference can lead to. */
+/** Object names to put in request paths, by resource type. They cover objects in every state. */
 const NAMES: Readonly<Record<string, readonly string[]>> = {
   containers: ['running', 'created', 'failed', 'broken', 'exited', 'paused', 'again', 'a'],
   images: ['alpine', 'sha256:', 'nosuch'],
@@ -189,7 +189,7 @@ const FOLLOW: Readonly<Record<string, readonly (readonly [string, string, unknow
   ],
 };
 
-/** Routes that take an archive, and what they have to be told with it. */
+/** The routes that take a tar archive, each with the query string that it requires. */
 const ARCHIVES: Readonly<Record<string, string>> = {
   'PUT /containers/{}/archive': 'path=/',
   'POST /images/load': '',
@@ -216,7 +216,7 @@ const TARS: readonly (readonly TarEntry[])[] = [
   [{ ...own, name: 'index.json', type: 'file', data: encodeUtf8('{"manifests":[null]}') }],
 ];
 
-/** Parameters that hold JSON get these, too. */
+/** Additional values for query parameters, some of which hold JSON. */
 const JSON_TEXTS = [
   'null',
   '[]',
@@ -234,13 +234,13 @@ const JSON_TEXTS = [
 ];
 
 const ANSWER_US = 2_000_000;
-/** Words of the host's JavaScript, none of the engine's. */
+/** Matches JavaScript error text that has leaked into a response. A real engine never prints it. */
 const LEAKS =
   /is not a function|Cannot (read|convert|use)|call stack|\[object |"undefined"|undefined:|NaN|not iterable/;
 
 export class RequestWalk {
   readonly complaints: Complaint[] = [];
-  /** Answers below 300. */
+  /** The number of responses with a 2xx status. */
   accepted = 0;
   private readonly swarm: InlineCluster;
   private readonly alone: InlineCluster;
@@ -254,7 +254,7 @@ export class RequestWalk {
     for (const line of SETUP.trim().split('\n')) this.swarm.exec('node1', line);
     this.swarm.runFor(5_000_000);
     this.cluster = this.swarm.clone();
-    // All routers are asked for what none of them has.
+    // A request for an unknown path passes through every router, which records all routes in `asked.routes`.
     this.send(json('GET', '/nosuch'));
   }
 
@@ -262,7 +262,7 @@ export class RequestWalk {
     return [...this.asked.routes.keys()];
   }
 
-  /** All kinds of requests to one route; of the bodies one in `every`. */
+  /** Sends every kind of request to one route. `every` samples the generated bodies: 5 sends every fifth one. */
   route(line: string, every: number): void {
     const from = /swarm.(init|join)/.test(line) ? this.alone : this.swarm;
     const renew = () => void (this.cluster = from.clone());
@@ -291,7 +291,7 @@ export class RequestWalk {
     this.look(line);
   }
 
-  /** What an update needs: the version that the object has now. */
+  /** Adds the object's current version to the path if the route is a swarm update, which requires it. */
   private withVersion(line: string, path: string): string {
     if (!/^POST .(swarm|.*s.\{\}).update/.test(line) || line.includes('containers')) return path;
     this.cluster = this.swarm.clone();
@@ -307,14 +307,14 @@ export class RequestWalk {
       this.send({ method, path: full, headers, body });
       for (const length of [100, 600, body.length >> 1])
         this.send({ method, path: full, headers, body: body.slice(0, length) });
-      // One wrong byte in each field of the first header.
+      // Corrupt one byte in each field of the first tar header.
       for (const at of [0, 100, 108, 124, 136, 148, 156, 157, 257, 329, 345])
         for (const byte of [0, 255])
           this.send({ method, path: full, headers, body: body.with(at, byte) });
     }
   }
 
-  /** Cut short, twice at once, and without waiting for the answer. */
+  /** Sends the request with a truncated body, concurrently with another request, and with an early disconnect. */
   private impatient(request: ApiRequest): void {
     const { body } = request;
     for (const length of [1, body.length >> 1, body.length - 1])
@@ -324,7 +324,7 @@ export class RequestWalk {
     for (const afterUs of [0, 1_000, 50_000]) this.hangUp(request, afterUs);
   }
 
-  /** Sends a request and sees to it that it is answered, or may be kept waiting, without a fault. */
+  /** Sends a request and records any internal error. Returns the status, or 0 if there is no response in time. */
   private send(request: ApiRequest, first?: ApiRequest, after = ''): number {
     const shown = shownRequest(request) + after;
     return this.watch(shown, () => {
@@ -348,7 +348,7 @@ export class RequestWalk {
     });
   }
 
-  /** What was accepted is used. */
+  /** Sends a request and, if it succeeds, the follow-up requests that use the object it created or changed. */
   private follow(line: string, request: ApiRequest): void {
     const status = this.send(request);
     if (status < 200 || status > 299) return;
@@ -359,7 +359,7 @@ export class RequestWalk {
     }
   }
 
-  /** The page and lists show whatever was accepted. */
+  /** Checks that the node's screen and the list endpoints still work after the accepted requests. */
   private look(line: string): void {
     this.watch(`screen after ${line}`, () => {
       this.cluster.screen('node1');
@@ -391,7 +391,7 @@ function withQuery(path: string, name: string, value: string): string {
   return `${path}${path.includes('?') ? '&' : '?'}${name}=${encodeURIComponent(value)}`;
 }
 
-/** Each thing in each state, and odd names. */
+/** Returns the route's paths, with `{}` replaced by each object name and each awkward string. */
 function pathsOf(line: string): string[] {
   const path = line.split(' ')[1]!;
   if (!path.includes('{}')) return [path];

@@ -1,4 +1,4 @@
-/** For tests: one machine with an engine, and calls to its API that run until they are answered. */
+/** A test host with a Docker engine, and helpers that call its API and wait for the response. */
 import { BACKGROUND_PROGRAM, background } from '../background-program';
 import { guestPrograms } from '../../../guests';
 import { provideAll } from '../../../guests/whole';
@@ -90,7 +90,7 @@ export class TestMachine {
     this.engine.boot();
   }
 
-  /** Lets time pass. */
+  /** Advances virtual time by `us` microseconds. */
   run(us: number): void {
     const end = this.runtime.now + us;
     for (let at = this.runtime.nextAt(); at <= end; at = this.runtime.nextAt()) {
@@ -100,7 +100,7 @@ export class TestMachine {
     this.runtime.now = end;
   }
 
-  /** A body of bytes is an archive, any other is sent as JSON. */
+  /** Starts a request. A byte array body is sent as an archive, and any other body as JSON. */
   open(method: string, path: string, body?: unknown): Answer {
     const answer: Answer = { head: undefined, text: '', ended: false };
     const isArchive = body instanceof Uint8Array;
@@ -122,7 +122,7 @@ export class TestMachine {
     return answer;
   }
 
-  /** Waits up to a minute for the end of the answer. */
+  /** Sends a request and waits up to a minute of virtual time for the complete response. */
   call(method: string, path: string, body?: unknown): Answer {
     const answer = this.open(method, path, body);
     const limit = this.runtime.now + 60_000_000;
@@ -133,7 +133,7 @@ export class TestMachine {
     return answer;
   }
 
-  /** Status and JSON. */
+  /** Sends a request and returns the response's status and parsed JSON body. */
   json(method: string, path: string, body?: unknown): { status: number; value: unknown } {
     const answer = this.call(method, path, body);
     const value: unknown = answer.text.trim() === '' ? undefined : JSON.parse(answer.text);

@@ -42,7 +42,7 @@ export function unescapePattern(pattern: string): string {
   return pattern.replace(/\\([\s\S])/g, '$1');
 }
 
-/** `lastClose` is the index of the pattern's last `]`, so many unclosed `[` can be skipped quickly. */
+/** `lastClose` is the index of the pattern's last `]`. It avoids rescanning the pattern for every unclosed `[`. */
 function bracketEnd(pattern: string, at: number, lastClose: number): number | undefined {
   if (lastClose <= at) return undefined;
   let i = at + 1;

@@ -1,4 +1,4 @@
-/** A kernel with the tools of a Debian or an Alpine on it, for the tests of this folder. */
+/** A simulated kernel with Debian's or Alpine's tools installed, for the shell tests. */
 import { decodeUtf8, encodeUtf8, Runtime } from '../../../lib/base';
 import { Kernel, type ExitStatus, type OutputListener, type ProcessListener } from '../../kernel';
 import { busyboxApplets, debianTools, shellPrograms } from '../../tools/programs';
@@ -10,7 +10,7 @@ class Run implements OutputListener, ProcessListener {
     this.text += decodeUtf8(data);
   }
   onOutputEnd(): void {
-    // Only the exit counts.
+    // The tests wait for the process to exit, not for its output to end.
   }
   onExit(_pid: number, status: ExitStatus): void {
     this.exit = status;
@@ -19,7 +19,7 @@ class Run implements OutputListener, ProcessListener {
 
 const FOLDERS = ['/bin', '/tmp', '/usr/bin', '/usr/sbin'];
 
-/** What a shell prints, on both streams, and how it ends; `args` come after its name. */
+/** Runs a shell with `args`. Returns its combined stdout and stderr, and its exit status. */
 export function runShell(
   shell: 'bash' | 'dash' | 'ash' | 'sh',
   args: readonly string[],
@@ -61,7 +61,7 @@ export function runShell(
   return { text: listener.text, exit: listener.exit?.exitCode };
 }
 
-/** /bin is /usr/bin's other name on a Debian. */
+/** Returns each tool's path and contents. Debian's tools are also put in /bin, an alias of /usr/bin there. */
 function toolFiles(shell: string): [string, string][] {
   if (shell === 'ash')
     return [...busyboxApplets].map((name) => [`/bin/${name}`, '#!drydock busybox\n']);

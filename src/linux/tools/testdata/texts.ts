@@ -1,6 +1,6 @@
 /**
- * Command lines as nobody would type them: valid pieces of scripts, awk, sed and jq programs, regular
- * expressions and options with odd numbers, put together by chance, and bytes that are no UTF-8.
+ * A generator of unusual command lines, for fuzzing. It randomly combines valid fragments of shell, awk, sed
+ * and jq programs, regular expressions, options with extreme numbers, and bytes that aren't valid UTF-8.
  */
 import { RandomSource } from '../../../lib/base';
 import { TOOLS } from '../catalogue';
@@ -18,7 +18,7 @@ const PATTERNS = words(
 const NAMES = words(
   'a b ab f d/e /etc/passwd nofile / . .. - -- é 日本 \x01 \udcff % a=b +x l0 ""',
 );
-/** `N`, `P`, `W` and `E` stand for a number, a pattern, a word and a further piece of the same kind. */
+/** In fragments, `N`, `P`, `W` and `E` are placeholders for a number, a pattern, a word and a nested fragment. */
 const AWK = [
   ...[
     '1',
@@ -405,21 +405,21 @@ const EXPANSION = [
     '$SECONDS',
   ],
 ];
-/** What is in its own language, and its pieces. */
+/** The tools that have their own language, each with its program fragments. */
 const PROGRAMS: Readonly<Record<string, readonly string[]>> = { awk: AWK, sed: SED, jq: JQ };
-/** What ends the machine. */
+/** Commands that are excluded because they can shut down the node. */
 const LEFT_OUT = new Set(['reboot', 'poweroff', 'halt', 'chaos']);
 const TOOL_NAMES = TOOLS.map((tool) => tool.name).filter((name) => !LEFT_OUT.has(name));
 const INPUTS = ["printf 'a b\\n1 2\\n'|", `printf '[1,{"a":2}]'|`, "printf '\\377\\0x'|", ''];
 
-/** Options that a tool's own help names. */
+/** Returns the single-letter options in a tool's usage text. */
 function optionLetters(name: string): readonly string[] {
   const usage = TOOLS.find((tool) => tool.name === name)?.usage ?? '';
   const found = [...usage.matchAll(/-([A-Za-z0-9])\b/g)].map((match) => match[1]!);
   return found.length > 0 ? found : ['a', 'n', 'r', 'f'];
 }
 
-/** Makes the same lines of the same seed. */
+/** Generates command lines. The same seed always produces the same lines. */
 export class OddTexts {
   private readonly random;
 
@@ -431,7 +431,7 @@ export class OddTexts {
     return list[this.random.below(list.length)]!;
   }
 
-  /** A piece with all that stands for others filled in; deep within it only with the plainest. */
+  /** Picks a fragment and fills in its placeholders. From depth 4 on, it picks only the three simplest fragments. */
   private filled(pieces: readonly string[], depth = 0): string {
     const piece = this.pick(depth < 4 ? pieces : pieces.slice(0, 3));
     return piece.replace(/[ENPQTW]/g, (mark) => {
@@ -476,7 +476,7 @@ export class OddTexts {
     return `${this.pick(INPUTS)} timeout 2 ${name} ${rest.join(' ')}`;
   }
 
-  /** A line for a shell. */
+  /** Returns a random shell command line. */
   line(): string {
     return this.random.below(2) === 0 ? this.filled(SHELL) : this.tool();
   }

@@ -1,6 +1,6 @@
 /**
- * A small machine for tests of time, network and hosts: it greets a random peer after random delays,
- * answers greetings after a write to its disk, echoes what is typed, and runs three "programs".
+ * A minimal node for testing virtual time, the network and src/host. It greets random peers at random intervals,
+ * replies to a greeting after a disk write, echoes terminal input, and runs three "programs".
  */
 import { RandomStream, TimeQueue, deepClone, encodeUtf8 } from '../../../lib/base';
 import type { Input, Machine, MachineConfig, NodeScreen, Output } from '../../../api';
@@ -16,7 +16,7 @@ export class ToyMachine implements Machine {
   greetings = 0;
   answers = 0;
   resets: string[] = [];
-  /** Instants and kinds of all steps. */
+  /** The virtual time and input kind of each recent step. */
   readonly seen: string[] = [];
   private readonly random: RandomStream;
   private timers = new TimeQueue<ToyTimer>();

@@ -1,4 +1,4 @@
-/** Plays the recordings of one kind, each file as a test. */
+/** Test runner for the recordings in one folder of `e2e/recordings`. Each file becomes a test. */
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { sample } from '../../sample';
@@ -7,13 +7,13 @@ import { play, recordingsOf } from '../recordings';
 /** The largest file takes minutes on a busy machine. */
 const PATIENCE = { timeout: 1_800_000 };
 
-/** What plain `npm test` plays. */
+/** The sample of recordings that `npm test` plays without `--full`. */
 export interface Share {
-  /** One file in so many. */
+  /** The sampling interval for files: 4 plays one file in four. */
   readonly files?: number;
-  /** One case of each file in so many, for a kind that has few, long files. */
+  /** The sampling interval for the cases in each file, for folders with a few long files: 4 plays one case in four. */
   readonly cases?: number;
-  /** Replaces `cases` under `npm test -- --full`. Only for statistical runs. */
+  /** Replaces `cases` under `npm test -- --full`. Only for recordings that are compared over many seeds. */
   readonly casesInFull?: number;
 }
 

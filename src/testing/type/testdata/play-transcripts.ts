@@ -1,4 +1,4 @@
-/** Plays a part of the conversations in `e2e/transcripts`, each as a test. */
+/** Test runner for the transcript tests in `e2e/transcripts`. Each file becomes a test. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,10 +8,10 @@ import { playTranscript } from '../play';
 
 const FOLDER = join(import.meta.dirname, '../../../../e2e/transcripts');
 
-/** For busy machines; each takes some seconds. */
+/** A generous timeout for busy machines. A transcript normally takes a few seconds. */
 const PATIENCE = { timeout: 900_000 };
 
-/** Part 1 to `parts`: each lies in a test file of its own, so that they run side by side. */
+/** Runs one shard (`part`, from 1 to `parts`). Each shard has its own test file, so the shards run in parallel. */
 export function playTranscripts(part: number, parts: number): void {
   const names = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
   const pathOf = (name: string) => `e2e/transcripts/${name}`;
