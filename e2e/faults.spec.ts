@@ -6,7 +6,6 @@ import { enter, front, openPage, prompt, shows, type } from './terminal';
 import { chooseFromMenu } from './menu';
 import { inThird } from './thirds';
 import { openView } from './views';
-import { chooseFromMenu } from './menu';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;
