@@ -38,7 +38,7 @@ export interface Reach {
   command(program: readonly string[]): string[];
   /** Listens on a port on all addresses in the network namespace of process `pid`. */
   listen(pid: number, port: number): Promise<PortListener>;
-  /** Like `listen`, but for UDP. Present only if this process can own such a port. */
+  /** Like `listen`, but for UDP. Present only if the backend's own process can hold such a port. */
   receive?(pid: number, port: number): Promise<Socket>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The MessagePort between an embedded cluster and its host page. Any page may connect, because the cluster is new and
- * holds no user data.
+ * The MessagePort between an embedded cluster and its host page. Any page may connect, because the cluster is new
+ * and holds no user data.
  */
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';

@@ -1,5 +1,6 @@
 /**
- * Tips about services: constraints that no node meets, host-mode port conflicts, and updates without a health check.
+ * Tips about services: constraints that no node meets, host-mode port conflicts, and updates without a health
+ * check.
  */
 import type { Service } from '../../api';
 import { plural } from '../state/words';

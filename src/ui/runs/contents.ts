@@ -1,6 +1,6 @@
 /**
- * Deduplication of large inputs (files, archives, request bodies). Each is stored once, by digest, and replaced by a
- * reference.
+ * Deduplication of large inputs (files, archives, request bodies). Each is stored once, by digest, and replaced by
+ * a reference.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../../lib/base';

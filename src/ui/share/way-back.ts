@@ -1,7 +1,7 @@
 /**
- * Recovery from an unresponsive cluster. A program can block the simulator (with catastrophic regex backtracking, for
- * example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run (`runs/`),
- * or an in-memory copy if storage is unavailable.
+ * Recovery from an unresponsive cluster. A program can block the simulator (with catastrophic regex backtracking,
+ * for example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run
+ * (`runs/`), or an in-memory copy if storage is unavailable.
  */
 import { dropLastLine, currentRun } from '../runs/go-on';
 import { beforeLastLine } from '../runs/last-line';

@@ -1,6 +1,6 @@
 /**
- * A failure scenario on the stage. It is first played at full speed behind the title card. Runs are deterministic, so
- * the remote then only replays it from one action to the next.
+ * A failure scenario on the stage. It is first played at full speed behind the title card. Runs are deterministic,
+ * so the remote then only replays it from one action to the next.
  */
 import { SECOND_US } from '../../lib/base';
 import { parseRun, serialiseRun, type Demonstration } from '../../host';

@@ -1,6 +1,6 @@
 /**
- * Splits a lab into moments: one for each action in its solution, with the paragraph that introduces it, and one for
- * every other paragraph. A question is shown first without its answer.
+ * Splits a lab into moments: one for each action in its solution, with the paragraph that introduces it, and one
+ * for every other paragraph. A question is shown first without its answer.
  */
 import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../labs';
 import type { CaptionLine, ShowMoment } from './show';

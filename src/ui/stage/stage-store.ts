@@ -1,5 +1,6 @@
 /**
- * Stage state: the show, its current moment and the layout. Key presses are handled in order, however fast they come.
+ * Stage state: the show, its current moment and the layout. Key presses are handled in order, however fast they
+ * come.
  */
 import { create } from 'zustand';
 import { host } from '../state/cluster';

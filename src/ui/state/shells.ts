@@ -1,6 +1,6 @@
 /**
- * The terminal layout: which shells are visible side by side, and which is active. Each node has one permanent shell
- * and any number of extra ones.
+ * The terminal layout: which shells are visible side by side, and which is active. Each node has one permanent
+ * shell and any number of extra ones.
  */
 export interface Shell {
   readonly node: string;

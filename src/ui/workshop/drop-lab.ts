@@ -1,6 +1,6 @@
 /**
- * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and can
- * be shared.
+ * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and
+ * can be shared.
  */
 import {
   CATALOGUE_FILE,

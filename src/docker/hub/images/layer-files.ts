@@ -1,4 +1,4 @@
-/** The files of a recipe's layer, generated from the words on its line (recipe.ts). */
+/** Generator for the files in a simulated image's layer, from a list of their paths. recipe.ts defines the syntax. */
 import { type LayerBuilder, groupOf, passwdOf, type Distribution } from '../../content';
 
 /**

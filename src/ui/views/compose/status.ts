@@ -1,7 +1,7 @@
 /** The status of a Compose service, including why it hasn't started. */
 import type { ServiceNeed } from '../../../api';
 import { plural } from '../../state/words';
-import type { Tone } from '../host/types';
+import type { Tone } from '../host/host-objects';
 
 export interface Health {
   readonly status: string;

@@ -19,7 +19,7 @@ import {
   stateLabel,
   versionLabel,
 } from './sizes';
-import { isRemoved, type HostContainer } from './types';
+import { isRemoved, type HostContainer } from './host-objects';
 
 interface Props {
   readonly context: Context;

@@ -19,7 +19,7 @@ import { modelOf } from './model';
 import { GroupFrame, ImageStack, MountBox, NetworkLine, type Context } from './Objects';
 import { lastRequest, requestOf, type HostRequest } from './request';
 import { Client, Header, Port, Registry } from './Surroundings';
-import { NO_DETAILS } from './types';
+import { NO_DETAILS } from './host-objects';
 import { useDetails } from './use-details';
 import { WireLayer } from './WireLayer';
 

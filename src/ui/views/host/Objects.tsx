@@ -22,7 +22,7 @@ import {
   type HostMount,
   type HostNetwork,
   type Item,
-} from './types';
+} from './host-objects';
 
 export interface Context {
   readonly node: string;

@@ -7,7 +7,7 @@ import type { Layout } from './layout';
 import { styleOf, type Context } from './Objects';
 import type { HostRequest } from './request';
 import { LINE, codeWidth, fitText, isOneLine, shortName, textWidth } from './sizes';
-import { isRemoved, type HostPort } from './types';
+import { isRemoved, type HostPort } from './host-objects';
 
 interface RequestProps {
   readonly layout: Layout;

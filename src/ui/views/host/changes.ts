@@ -12,7 +12,7 @@ import type {
   Item,
   Motion,
   Transfer,
-} from './types';
+} from './host-objects';
 
 interface EventLine {
   readonly Type: string;

@@ -6,7 +6,7 @@ import { layOut, type Layout } from './layout';
 import { modelOf, stateOf } from './model';
 import { requestOf } from './request';
 import { isInside } from './router';
-import { NO_DETAILS } from './types';
+import { NO_DETAILS } from './host-objects';
 import { wiresOf } from './wires';
 
 const container = (name: string, more: object = {}) =>
@@ -266,3 +266,14 @@ test.each(SIZES.slice(0, 3))(
     expect(corners.filter((corner) => cards.some((card) => isInside(card, corner)))).toEqual([]);
   },
 );
+
+test('a request between containers on two networks uses the network of its address', () => {
+  const Networks = { bridge: { IPAddress: '172.17.0.3' }, back: { IPAddress: '172.18.0.3' } };
+  const containers = [container('worker'), container('site', { NetworkSettings: { Networks } })];
+  const hops = [{ step: 'connect', node: 'node1', in: 'worker', to: '172.18.0.3', port: 80 }];
+  const flow = { hops, outcome: 'answered' } as unknown as Flow;
+  expect(requestOf(flow, screen({ name: 'node1', containers }))).toMatchObject({
+    to: 'container:id-site',
+    network: 'back',
+  });
+});

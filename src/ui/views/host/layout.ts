@@ -17,7 +17,13 @@ import {
   type Detail,
   type Size,
 } from './sizes';
-import { isRemoved, type HostContainer, type HostGroup, type HostModel, type Item } from './types';
+import {
+  isRemoved,
+  type HostContainer,
+  type HostGroup,
+  type HostModel,
+  type Item,
+} from './host-objects';
 
 interface Level {
   readonly detail: Detail;

@@ -12,7 +12,7 @@ import type {
   HostMount,
   HostNetwork,
   HostPort,
-} from './types';
+} from './host-objects';
 
 export type Swarm = NodeScreen['cluster'];
 

@@ -7,7 +7,7 @@ import {
   type ProjectView,
   type ServiceView,
 } from '../compose/project-view';
-import type { Dependency, HostContainer } from './types';
+import type { Dependency, HostContainer } from './host-objects';
 
 /** A service's first container, or its outline. */
 const keyOf = ({ name, members: [first] }: ServiceView) =>

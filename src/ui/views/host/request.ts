@@ -18,6 +18,8 @@ export interface HostRequest {
   readonly publishedPort: number | undefined;
   /** The key of the container that the connection was for. */
   readonly to: string | undefined;
+  /** The name of the network that the destination address belongs to, if it is a container's. */
+  readonly network?: string | undefined;
   /** "DNS" or a closed port of the host, if the request failed there. */
   readonly deadEnd: string | undefined;
   readonly hasFailed: boolean;
@@ -92,12 +94,14 @@ export function requestOf(connection: Flow, screen: NodeScreen): HostRequest | u
     sender && receiver && publishedPort === undefined
       ? containerName(receiver.Names[0])
       : undefined;
+  const networks = Object.entries(receiver?.NetworkSettings.Networks ?? {});
   const hasFailed = outcome === 'refused' || outcome === 'no answer';
   const isForHost = (isLoopback || connect.to === screen.address) && publishedPort === undefined;
   return {
     ...{ ...origin, publishedPort, hasFailed, program: connect.program },
     target: `${first.step === 'dns' ? first.name : (peer ?? connect.to)}:${connect.port}`,
     to: receiver && containerKey(receiver.Id),
+    network: networks.find(([, { IPAddress }]) => IPAddress === connect.to)?.[0],
     deadEnd: hasFailed && isForHost && !receiver ? `${connect.port}` : undefined,
     outcome: OUTCOMES[outcome],
   };

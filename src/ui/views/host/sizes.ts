@@ -8,7 +8,7 @@ import {
   type HostMount,
   type HostPort,
   type Item,
-} from './types';
+} from './host-objects';
 
 export interface Size {
   readonly width: number;

@@ -7,7 +7,7 @@ import type { CommandRecord } from '../../state/command-store';
 import { PROJECT_LABEL } from '../compose/project-view';
 import { eventsIn } from './changes';
 import { listedImages } from './model';
-import { NO_DETAILS, type Details } from './types';
+import { NO_DETAILS, type Details } from './host-objects';
 import { readJson, readText, useReading } from './use-reading';
 
 /** The engine's events since the cluster's clock showed `since`, as JSON lines. */

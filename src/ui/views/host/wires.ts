@@ -3,7 +3,7 @@ import { networksOf, type Layout } from './layout';
 import type { HostRequest } from './request';
 import { isInside, route, type Connection, type Point } from './router';
 import { METRICS, chipSize, stackHeight, type Box } from './sizes';
-import { isRemoved, type Attachment } from './types';
+import { isRemoved, type Attachment } from './host-objects';
 
 export interface Wire {
   readonly key: string;
@@ -191,11 +191,16 @@ function toWall({ boxes }: Layout, to: string): Point[] | undefined {
   ];
 }
 
-/** Along the line of a network that both containers are on. */
-function alongNetwork(layout: Layout, from: string, to: string): Point[] | undefined {
+/** Along the line of the network that the request used. */
+function alongNetwork(
+  layout: Layout,
+  from: string,
+  to: string,
+  used: string | undefined,
+): Point[] | undefined {
   const { model, boxes, arrangement } = layout;
   const network = model.networks.find(
-    ({ members }) => members.includes(from) && members.includes(to),
+    ({ name, members }) => name === used && members.includes(from) && members.includes(to),
   );
   if (arrangement !== 'images' || !network) return undefined;
   const y = middleY(boxes.get(network.key)!);
@@ -241,7 +246,8 @@ export function wiresOf(
   const legs = stops.slice(1).map((to, i): Wire | Link => {
     const [from, kind] = [stops[i]!, 'request'] as const;
     const key = `${from} ${to}`;
-    const points = from === 'client' ? toWall(layout, to) : alongNetwork(layout, from, to);
+    const points =
+      from === 'client' ? toWall(layout, to) : alongNetwork(layout, from, to, request?.network);
     if (points) return { key, kind, points };
     return { key, kind, from: boxes.get(from)!, to: boxes.get(to)!, at: 0.3, bundle: from };
   });
