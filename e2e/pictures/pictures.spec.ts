@@ -10,6 +10,8 @@ import { openView, type VIEWS } from '../views';
 const FOLDER = new URL('../../docs/pictures/', import.meta.url);
 /** A palette makes the files several times smaller. */
 const COLORS = 128;
+/** The caption would quote the wrapper that `run` puts around a command. */
+const NO_CAPTION = '.canvas-foot { visibility: hidden }';
 
 /** Writes screenshots as one PNG file, which is animated if there are several. */
 function save(name: string, shots: readonly Buffer[], delaysMs: number[] = []): void {
@@ -27,7 +29,7 @@ async function picture(
   await openView(page, view);
   await page.mouse.move(0, 0);
   await page.waitForTimeout(2000);
-  save(name, [await page.locator('.canvas').screenshot()]);
+  save(name, [await page.locator('.canvas').screenshot({ style: NO_CAPTION })]);
 }
 
 test('one host', async ({ page }) => {
