@@ -1,6 +1,6 @@
 /**
- * Checks every import against the import rule, and looks for cycles. `--types` also lists the cycles that only type
- * imports close, which some modules still have.
+ * Checks every import against the layering rule in import-rule.ts, and looks for cycles. `--types` also lists
+ * the cycles that exist only through type imports, which some modules still have.
  */
 import { isTest, misplacement, violation } from './import-rule';
 import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers';

@@ -1,6 +1,6 @@
 /**
- * The layers of the source tree, defined once. The import check, the style test and the name of the simulator
- * build all read them here. ARCHITECTURE.md describes what each module does.
+ * The layers of the source tree. The import check, the style test and the script that names a simulator build
+ * all use this definition. ARCHITECTURE.md describes what each module does.
  */
 
 /** Folders of `src`, from the bottom up. Groups in the same layer don't import each other. */

@@ -1,7 +1,8 @@
 /**
- * `npm run test:browsers -- [BROWSER...] [--link FILE]`: opens one link in each browser and compares the screens
- * and the trace hash with Node's. Without `--link`, it makes a new link from a transcript of engine-dependent
- * operations. Exits with 1 if a browser differs, and with 2 on wrong usage or if a browser is missing.
+ * `npm run test:browsers -- [BROWSER...] [--link FILE]`: opens a saved run's link in each browser and
+ * compares the screens and the trace hash with Node's. Without `--link`, the run is created from a transcript
+ * of operations that could differ between JavaScript engines. Exits with 1 if a browser differs, and with 2
+ * on wrong usage or if a browser is missing.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -8,8 +8,8 @@ import { sys, type Sys } from '../kernel';
 const STEP_US = 1;
 const FIRST_SLICE = 500;
 /**
- * Maximum steps between two system calls that charge CPU time. Every call is recorded so that the process can
- * be cloned, so long-running programs make fewer of them.
+ * Maximum steps between two system calls that charge CPU time. Every system call is recorded so that the
+ * process can be cloned, so the interval grows to this limit to keep the recording short.
  */
 const LAST_SLICE = 20_000;
 /** The maximum number of execution steps between two measurements of a large program's memory use. */

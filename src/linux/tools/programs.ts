@@ -52,7 +52,7 @@ const folderOf = ({ folder }: Tool) => `/usr/${folder ?? 'bin'}`;
 
 export interface ToolFile {
   readonly path: string;
-  /** The program that the file names in its `#!drydock` line. */
+  /** The simulated program that runs when the file is executed, named in the file's `#!drydock` line. */
   readonly program: string;
 }
 

@@ -1,6 +1,7 @@
 /**
  * The tool framework: one implementation acts as either the GNU program or the BusyBox applet. The framework
- * catches its exceptions, because all tools in a family share exit codes and error messages.
+ * catches a tool's exceptions, because exit codes and error messages are uniform among GNU programs and among
+ * BusyBox applets.
  */
 import { concatBytes, EndlessMatch } from '../../lib/base';
 import {
@@ -453,8 +454,8 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // If the applet was invoked by its own name, real BusyBox has it, because only those applets are
-      // installed as links.
+      // Only real applets are installed as links to busybox, so a name that was invoked through a link exists
+      // in real BusyBox.
       const isReal = argv === start.argv;
       yield* sys.write(
         2,

@@ -16,8 +16,8 @@ const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;
 export const nameOf = (file: string) => basename(file, '.ts');
 
 /**
- * `started` lists the scripts that are launched through `new URL(...)`, such as workers; `folder` is the
- * bundle's directory.
+ * Creates the plugin that rewrites `import.meta.url` paths. `started` lists the scripts that are launched
+ * through `new URL(...)`, such as workers; `folder` is the bundle's directory.
  */
 export const keepPaths = (started: readonly string[], folder: string): Plugin => ({
   name: 'drydock-keep-places',

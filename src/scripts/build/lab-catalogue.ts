@@ -1,6 +1,6 @@
 /**
- * The catalog of the labs in `src/labs/content`, built from their settings. The page gets it before the lab
- * texts, so a new lab needs only its folder.
+ * The catalog of the labs in `src/labs/content`, which the page loads before any lab's text. It is generated
+ * from each lab's settings, so adding a lab takes only a new folder.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
-/** File name within the built page's folder. */
+/** The name of the license file in the built page's folder. */
 export const NOTICES = 'notices.txt';
 const LICENCE = /^(licen[cs]e|copying|notice|ofl)/i;
 const RULE = '-'.repeat(80);

@@ -1,4 +1,6 @@
-/** Starts the longest test files first, so that no worker is left alone with one of them at the end. */
+/**
+ * Starts the slowest test files first, so that the run doesn't end with one worker busy and the rest idle.
+ */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONG = /\/(recorded-[\w-]+|typed|play|examples|transcripts-\d|projects|\w+\.fuzz)\.test\.ts$/;

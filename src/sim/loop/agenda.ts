@@ -35,7 +35,7 @@ function compareDeliveries(a: Delivery, b: Delivery): number {
 
 export class Deliveries {
   private readonly queue = new TimeQueue<Delivery>();
-  /** Dropped messages; each is forgotten at the time it would have arrived. */
+  /** The IDs of dropped messages. Each ID is removed at the time its message would have arrived. */
   private readonly lost = new Set<number>();
 
   add(delivery: Delivery): void {

@@ -32,7 +32,7 @@ export function parseDelay(word: string): number | undefined {
   return match[1] === '-' ? -us : us;
 }
 
-/** "200ms", "1.5s", "50us" */
+/** Formats microseconds as a duration such as "200ms", "1.5s" or "50us". */
 export function formatDelay(us: number): string {
   const sign = us < 0 ? '-' : '';
   const size = Math.abs(us);
@@ -49,7 +49,7 @@ export function parseShare(word: string): number | undefined {
   return permille <= 1000 ? permille : undefined;
 }
 
-/** "10%", "2.5%" */
+/** Formats thousandths as a percentage such as "10%" or "2.5%". */
 export function formatShare(permille: number): string {
   return `${permille / 10}%`;
 }
@@ -63,7 +63,7 @@ export function parseRate(word: string): number | undefined {
   return rate > 0 ? rate : undefined;
 }
 
-/** "10mbit" */
+/** Formats bytes per second as a bit rate such as "10mbit". */
 export function formatRate(bytesPerSecond: number): string {
   const bits = bytesPerSecond * 8;
   if (bits >= 1_000_000_000) return `${bits / 1_000_000_000}gbit`;
@@ -120,7 +120,7 @@ export class Words {
     return [...new Set(found)];
   }
 
-  /** "A B" means both directions, "A -> B" and "A to B" one direction, "all" every link. */
+  /** Parses network links: "A B" is both directions, "A -> B" or "A to B" is one, "all" is every link. */
   direction(): [string, string][] {
     if (this.skip('all')) return this.everyPair();
     const from = this.node();

@@ -26,7 +26,7 @@ export class Disk {
     this.random = new RandomStream(seed, `disk/${node}`);
   }
 
-  /** Accepts a write at `now`. */
+  /** Queues a write that was issued at time `now`, and schedules its completion. */
   write(now: number, write: number, bytes: number, cause: number): void {
     const spreadUs = this.random.below(Math.floor(this.delayUs / 5) + 1);
     const done = now + this.delayUs + spreadUs + Math.floor(bytes / BYTES_PER_US);

@@ -161,7 +161,7 @@ class Printer {
   }
 }
 
-/** The command as a job shows it. */
+/** Formats a command as `jobs` shows it. */
 export function printNode(node: Node, layout: 'job' | 'ash'): string {
   return new Printer(layout).node(node, '');
 }

@@ -215,7 +215,7 @@ function* runDd(tool: Context): Sys<number> {
   const isSmall = block <= SMALL_BYTES && !/case|swab/.test(conversions.join());
   let counts: Counts = { fullIn: 0, partIn: 0, fullOut: 0, partOut: 0, bytes: 0 };
   if (block >= LARGE_BYTES && count > 0) yield* sys.memory(block);
-  /** Bytes done in the current block. A large block is copied in pieces. */
+  /** Bytes of the current block copied so far. A large block is copied in pieces. */
   let done = 0;
   for (let i = 0; i < count;) {
     ({ i, counts, done } = yield* sys.turn('dd', { i, counts, done }));

@@ -38,7 +38,7 @@ export interface Plan {
 
 /** A test that needs no system call. */
 function plainTest(test: (item: Item) => boolean): Test {
-  // eslint-disable-next-line require-yield -- nothing to ask for
+  // eslint-disable-next-line require-yield -- a Test must be a generator, even without system calls
   return function* (item) {
     return test(item);
   };
@@ -348,7 +348,7 @@ export class ExpressionReader {
           return false;
         };
       case '-quit':
-        // eslint-disable-next-line require-yield -- ends the walk
+        // eslint-disable-next-line require-yield -- -quit only sets a flag and makes no system call
         return function* () {
           plan.quit = true;
           return true;
@@ -374,7 +374,7 @@ export class ExpressionReader {
       if (word === '+' && argv.at(-1) === '{}') {
         const batch = { argv: argv.slice(0, -1), paths: [] as string[] };
         plan.batches.push(batch);
-        // eslint-disable-next-line require-yield -- runs at the end
+        // eslint-disable-next-line require-yield -- only collects paths; the command runs after the traversal
         return function* (item) {
           batch.paths.push(item.path);
           return true;
@@ -389,7 +389,7 @@ export class ExpressionReader {
   }
 }
 
-// eslint-disable-next-line require-yield -- a test that needs no call
+// eslint-disable-next-line require-yield -- a Test must be a generator, even without system calls
 const yes: Test = function* () {
   return true;
 };

@@ -13,7 +13,7 @@ interface Item {
   readonly path: string;
   readonly stat: FileStat;
   readonly target?: string;
-  /** True if a symlink points to a directory. Checked only where it matters. */
+  /** True if the entry is a symlink that points to a directory. */
   readonly leadsToDirectory: boolean;
 }
 
@@ -350,7 +350,7 @@ function* showDirectory(
   titled: boolean,
   first: boolean,
 ): Sys<void> {
-  // When ls lists its own descriptors, it sees the one it has open on the directory.
+  // A listing of /proc/self/fd includes the descriptor that ls has open on that directory.
   const isOwn = /^\/(proc\/self|dev)\/fd\/?$/.test(path);
   const held = isOwn ? yield* sys.attempt(sys.open(path, { read: true })) : undefined;
   yield* showEntries(tool, path, settings, titled, first);
@@ -439,7 +439,7 @@ function* settingsFor(tool: Context): Sys<{ settings: Settings; operands: readon
     flags.add({ size: 'S', time: 't', extension: 'X', version: 'v', none: 'U' }[sort] ?? 'sort');
   const style = parsed.values.get('style') ?? '';
   const long = ['l', 'n', 'g', 'o', 'full-time'].some((f) => flags.has(f));
-  // `ls -c` and `-u` without `-l` sort by that time.
+  // Without `-l`, `-c` sorts by change time and `-u` by access time.
   if (!long && (flags.has('c') || flags.has('u')) && !flags.has('S')) flags.add('t');
   const terminal = yield* sys.isatty(1);
   let columns: Settings['columns'] = terminal ? 'down' : 'one';

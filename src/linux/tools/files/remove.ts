@@ -50,7 +50,8 @@ function removal(tool: Context, path: string, { type, size }: FileStat): string 
 }
 
 /**
- * Removes a path recursively. Returns false if anything remains; the directory itself is then not attempted.
+ * Removes a path recursively. Returns false if anything remains. A directory is skipped if one of its entries
+ * could not be removed.
  */
 export function* removeTree(tool: Context, path: string, flags: ReadonlySet<string>): Sys<boolean> {
   const stat = yield* statOrNone(path, false);

@@ -1,6 +1,6 @@
 /**
- * shred. Models coreutils `src/shred.c` and BusyBox `coreutils/shred.c`, except for the order of its
- * patterns.
+ * shred. Models coreutils `src/shred.c` and BusyBox `coreutils/shred.c`, except for the order of the
+ * overwrite patterns.
  */
 import { wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';

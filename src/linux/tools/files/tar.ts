@@ -256,8 +256,8 @@ const LONG = {
 } as const;
 
 /**
- * In the old style, the first argument is a cluster of options without a dash, and their values follow in
- * order.
+ * Converts old-style arguments (`tar cf out.tar`) to options with dashes. In the old style, the first
+ * argument is a group of option letters, and their values follow in order.
  */
 function modernised(args: readonly string[]): string[] {
   const [first, ...rest] = args;

@@ -141,7 +141,7 @@ export function totalOf(counts: readonly Count[]): string {
   return ` ${counts.length} file${counts.length === 1 ? '' : 's'} changed${lines}\n`;
 }
 
-/** ` a | 3 ++-`, within 80 columns. */
+/** Formats the output of `--stat`, with lines such as ` a | 3 ++-` that fit in 80 columns. */
 export function statText(counts: readonly Count[], paint: Paint): string {
   if (counts.length === 0) return '';
   const sizes = counts.map(({ added, removed }) => added + removed);

@@ -348,7 +348,7 @@ export interface Restoring {
   readonly isStaged: boolean;
 }
 
-/** Restores files from the index or a commit and returns how many. */
+/** Restores files from the index or a commit, and returns the number of files restored. */
 export function* restorePaths(repo: Repository, what: Restoring): Sys<number> {
   const { index, from, paths, words, isHere, isStaged } = what;
   let count = 0;

@@ -309,7 +309,7 @@ const labs = (): LessonFiles => {
 const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   ['dockersamples/linux_tweet_app', tweetApp],
   ['dockersamples/example-voting-app', votingApp],
-  // The same repository under its other name, since it has moved.
+  // The voting app's repository has moved, so it is listed under both names.
   ['docker/example-voting-app', votingApp],
   ['allamand/example-voting-app', votingBehindProxy],
   ['golang/example', goExample],

@@ -82,7 +82,7 @@ export interface Merged {
   readonly told: readonly string[];
 }
 
-/** `names` label the two sides in conflict markers. */
+/** Three-way merge of two sets of files. `names` are the labels of the two sides in conflict markers. */
 export function* mergeFiles(
   repo: Repository,
   sides: readonly [Files, Files, Files],

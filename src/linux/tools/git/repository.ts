@@ -23,7 +23,7 @@ export function* error(tool: Context, text: string, status = 1): Sys<never> {
 
 const NO_REPOSITORY = 'not a git repository (or any of the parent directories): .git';
 
-/** Finds the repository in this directory or one of its parents. */
+/** Finds the repository in the directory `from` or one of its parents. */
 export function* findRepository(tool: Context, from: string): Sys<Repository | undefined> {
   for (let folder = from; ; folder = folder.slice(0, folder.lastIndexOf('/'))) {
     if (yield* sys.exists(`${folder}/.git/HEAD`))
@@ -48,7 +48,7 @@ export function* readLine(path: string): Sys<string | undefined> {
 
 // --- settings
 
-/** `section.key` or `section.name.key`, and its value. */
+/** A git config entry: its name (`section.key` or `section.name.key`) and its value. */
 export type Setting = readonly [string, string];
 
 export const configPath = (repo: Repository) => `${repo.gitDir}/config`;

@@ -54,7 +54,7 @@ export function* readOrFail(path: string, context: string): Sys<Uint8Array> {
 
 export class SystemBuild {
   private readonly archive = new SystemArchive();
-  /** Root directory by image. Containers of the same image share its files. */
+  /** The root filesystem directory of each image. Containers of the same image share that directory. */
   private readonly roots = new Map<string, string>();
 
   constructor(

@@ -177,7 +177,7 @@ export function appendConfig(first: Config, next: Config): Config {
   };
 }
 
-/** `context` prefixes the error message. */
+/** Throws if two services have the same name. `context` prefixes the error message. */
 export function refuseDuplicates({ services }: Config, context: string): void {
   const names = new Set<string>();
   for (const { name } of services)

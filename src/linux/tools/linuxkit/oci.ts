@@ -1,4 +1,7 @@
-/** The `config.json` for runc. The YAML file overrides the label, which overrides the image (ConfigToOCI). */
+/**
+ * The `config.json` for runc (linuxkit's ConfigToOCI). Settings in the YAML file override those in the
+ * image's `org.mobyproject.config` label, which override the image's own configuration.
+ */
 import { CAPABILITIES } from '../../kernel';
 import { BuildError, type Container, type Settings } from './config';
 import type { ImageConfig } from './images';

@@ -252,7 +252,7 @@ export class Variables {
     return '';
   }
 
-  /** Filenames matching the patterns, in the directories that the patterns name. */
+  /** Expands glob patterns to the names of existing files, as `$(wildcard ...)` does. */
   *wildcard(text: string): Sys<string> {
     const found: string[] = [];
     for (const pattern of split(text)) {

@@ -33,7 +33,7 @@ export interface Transfer {
   readonly silent: boolean;
   readonly verbose: boolean;
   readonly meter: boolean;
-  /** True if the body does not go to the same terminal as the messages. */
+  /** True if the response body goes to a file or a pipe instead of the terminal. */
   readonly apart: boolean;
   readonly startUs: number;
   readonly deadlineUs: number | undefined;
@@ -119,7 +119,7 @@ function* giveUp(t: Transfer): Sys<never> {
   throw new CurlFault(7, text);
 }
 
-/** `--unix-socket`: the URL's host is used only in the request. */
+/** Connects to the `--unix-socket` path. The URL's host is used only in the HTTP request. */
 function* connectUnix(t: Transfer, path: string): Sys<number> {
   const { host, port } = t.url;
   yield* note(t, `*   Trying ${path}:0...\n`);

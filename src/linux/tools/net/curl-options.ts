@@ -120,7 +120,7 @@ export function* parseOptions(tool: Context): Sys<Options> {
 
 export class UsageFault extends Error {}
 
-// eslint-disable-next-line require-yield -- thrown where generators are awaited
+// eslint-disable-next-line require-yield -- only throws, but callers need a generator for `yield*`
 function* badOption(text: string): Sys<never> {
   throw new UsageFault(text);
 }

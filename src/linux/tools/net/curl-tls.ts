@@ -38,7 +38,7 @@ function* rootsOf(t: Transfer): Sys<readonly Certificate[]> {
   throw new CurlFault(77, `error setting certificate file: ${file}`);
 }
 
-/** `--cert` with its `--key`, which may be in the same file. */
+/** Loads the client certificate (`--cert`) and checks it against its key (`--key`, or the same file). */
 function* ownCertificate(t: Transfer): Sys<string> {
   const file = t.options.values.get('E');
   if (file === undefined) return '';

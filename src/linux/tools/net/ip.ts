@@ -133,7 +133,6 @@ function* showInterfaces(
   return 0;
 }
 
-/** ip */
 export function* runIp(tool: Context): Sys<number> {
   const isOption = (word: string) => /^-(4|6|br|brief|c|o|oneline|s|d|color.*|h|a|n)$/.test(word);
   const options = tool.args.filter(isOption);

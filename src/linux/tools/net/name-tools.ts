@@ -46,7 +46,7 @@ function fromArpa(name: string): string | undefined {
   return match?.[1]!.split('.').slice(0, 4).reverse().join('.');
 }
 
-/** BusyBox sends one query per type and prints each answer. Returns undefined if the name does not exist. */
+/** Formats the answer to one DNS query as BusyBox nslookup does; undefined if the name does not exist. */
 function* answerTo(name: string, type: string): Sys<string | undefined> {
   const reverse = fromArpa(name) ?? (isNumeric(name) ? name : undefined);
   if (type === 'ptr' || reverse !== undefined) {

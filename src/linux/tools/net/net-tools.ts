@@ -27,7 +27,7 @@ export interface RouteRow {
   readonly device: string;
 }
 
-/** The default route comes first, as the kernel lists them. */
+/** The rows of the routing table. The default route comes first, as in the kernel's listing. */
 export function routeRows({ routes }: NetInfo, numeric: boolean): RouteRow[] {
   const isDefault = (destination: string) => destination === 'default';
   const sorted = [...routes].sort(

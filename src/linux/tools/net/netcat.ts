@@ -19,7 +19,7 @@ const SERVICES: Readonly<Record<number, string>> = {
   ...{ 3306: 'mysql', 5432: 'postgresql', 5672: 'amqp', 6379: 'redis', 8080: 'http-alt' },
 };
 
-/** "80" or "8000-8010". */
+/** Expands a port ("80") or a range ("8000-8010") to a list of ports; undefined if invalid. */
 function portsOf(text: string): number[] | undefined {
   const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? [];
   const [low, high] = [Number(from), Number(to)].sort((a, b) => a - b) as [number, number];

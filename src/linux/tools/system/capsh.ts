@@ -100,7 +100,7 @@ Guessed mode: HYBRID (4)
 `);
 }
 
-/** Formats the set in whichever notation is shorter (`cap_to_text`). */
+/** Formats capabilities as `cap_to_text` does: lists those held or those missing, whichever are fewer. */
 function current(effective: readonly string[]): string {
   if (effective.length === 0) return '=';
   const missing = NAMES.filter((name) => !effective.includes(name));

@@ -1,4 +1,4 @@
-/** nohup, timeout, time: programs that start another. Models coreutils and BusyBox. */
+/** nohup, timeout and time: tools that run another program. Models coreutils and BusyBox. */
 import { errnoText, sys, SysError, type Signal, type Sys, type WaitStatus } from '../../kernel';
 import { signalByName, statusOf } from '../../shell';
 import { statOrNone } from '../files/paths';

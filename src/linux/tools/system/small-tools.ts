@@ -1,14 +1,14 @@
-/** Small tools that print their arguments or a constant. Models coreutils' programs of these names. */
+/** Small tools that print their arguments or a constant. Models the coreutils programs. */
 import { encodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { echoText, formatPrintf, bytesOf, runTest, TestFault } from '../../shell';
 import { versionText, type Context, type Tool } from '../tool';
 
-// eslint-disable-next-line require-yield -- a program that calls nothing
+// eslint-disable-next-line require-yield -- this program makes no system calls
 function* succeed(): Sys<number> {
   return 0;
 }
-// eslint-disable-next-line require-yield -- a program that calls nothing
+// eslint-disable-next-line require-yield -- this program makes no system calls
 function* failPlainly(): Sys<number> {
   return 1;
 }

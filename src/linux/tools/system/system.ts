@@ -72,7 +72,7 @@ function* runWhich(tool: Context): Sys<number> {
   return status;
 }
 
-// eslint-disable-next-line require-yield -- nothing is held back here
+// eslint-disable-next-line require-yield -- the simulated sync has no buffered writes to flush
 function* runSync(): Sys<number> {
   return 0;
 }
@@ -82,7 +82,7 @@ function* runArch(tool: Context): Sys<number> {
   return 0;
 }
 
-/** The kernel's ring buffer; the simulated kernel writes nothing into it. */
+/** dmesg prints nothing, because the simulated kernel writes no messages to its ring buffer. */
 function* runDmesg(tool: Context): Sys<number> {
   yield* tool.options({ short: 'cCHLn:rs:Tw', long: { human: 'H', ctime: 'T', follow: 'w' } });
   return 0;

@@ -8,8 +8,8 @@ import { timeFields, UTC, type Zone } from '../../shell';
 const FORM = /^([A-Za-z]{3,}|<[^>]+>)([-+]?\d{1,2})(?::(\d\d))?(?::\d\d)?([A-Za-z]{3,}|<[^>]+>)?/;
 
 /**
- * A DST transition rule: month, week (5 is the last), day of the week, and the hour in the local time in
- * effect before it.
+ * A DST transition rule: month, week (5 is the last), day of the week, and hour. The hour is in the local
+ * time that applies before the transition.
  */
 const CHANGE = /,M(\d+)\.(\d)\.(\d)(?:\/(-?\d+))?/g;
 /** glibc's default DST rules if TZ has none: those of the United States. */

@@ -15,7 +15,7 @@ interface State {
 const DECORATION_US = 0.005;
 const OWN_BYTES = 900 << 10;
 
-/** Display form by byte value; undefined for a byte shown as is. */
+/** The `cat -v` notation for each byte value, such as `^A`; undefined for a byte that is printed as is. */
 const VISIBLE: readonly (string | undefined)[] = Array.from({ length: 256 }, (_, code) => {
   const low = code & 127;
   const shown = low < 32 ? `^${String.fromCharCode(low + 64)}` : low === 127 ? '^?' : undefined;

@@ -5,7 +5,7 @@ import type { Context, Options, Tool } from '../tool';
 
 type Range = readonly [number, number];
 
-/** Parses a list into ranges, or returns GNU's error message. */
+/** Parses a position list such as `1,3-5` into ranges, or returns GNU cut's error message. */
 function rangesOf(list: string, isField: boolean): readonly Range[] | string {
   const out: Range[] = [];
   for (const piece of list.split(/[, ]/)) {
@@ -154,7 +154,7 @@ function* runUniq(tool: Context): Sys<number> {
   return tool.status;
 }
 
-// eslint-disable-next-line require-yield -- stands in for the tool's own printing
+// eslint-disable-next-line require-yield -- replaces tool.print, so it must be a generator
 function* collect(out: string[], text: string): Sys<void> {
   out.push(text);
 }

@@ -105,7 +105,7 @@ function around(group: readonly Hunk[], a: Side, b: Side, context: number): Arou
   };
 }
 
-/** `heading` is the section text that follows the line numbers in a hunk header. */
+/** Formats hunks as a unified diff. `heading` gives the text after the line numbers in a hunk header. */
 export function unified(
   a: Side,
   b: Side,
@@ -165,7 +165,7 @@ function* header(c: Comparison, side: Side, mark: string, index: number): Sys<vo
 
 const isBinary = (bytes: Uint8Array) => bytes.subarray(0, 32_768).includes(0);
 
-/** 0 alike, 1 different, 2 trouble. */
+/** Compares two files and returns diff's exit code: 0 if identical, 1 if different, 2 on error. */
 function* compareFiles(c: Comparison, left: string, right: string, title: string): Sys<number> {
   const { tool, options } = c;
   const { flags } = options;

@@ -10,7 +10,7 @@ const hex = (value: number, width: number) => value.toString(16).padStart(width,
 const printable = (bytes: Uint8Array) =>
   Array.from(bytes, (b) => (b >= 32 && b < 127 ? String.fromCharCode(b) : '.')).join('');
 
-/** Parses a number as these tools do: decimal, 0x hexadecimal or 0 octal, with an optional unit. */
+/** Parses a byte count or offset: decimal, hexadecimal (`0x10`) or octal (`010`), with an optional unit. */
 function count(text: string): number {
   const match = /^(0[xX][0-9a-fA-F]+|\d+)([kKmMb]?)/.exec(text);
   if (!match) return 0;

@@ -71,7 +71,7 @@ const LONG = {
   'line-buffered': 'u',
 };
 
-// eslint-disable-next-line require-yield -- thrown where generators are awaited
+// eslint-disable-next-line require-yield -- only throws, but callers need a generator for `yield*`
 function* stop(status: number): Sys<never> {
   throw new ToolExit(status);
 }

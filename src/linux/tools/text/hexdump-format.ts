@@ -9,7 +9,7 @@ import { formatPrintf, checkedLength } from '../../shell';
 interface Piece {
   readonly kind: 'text' | 'number' | 'character' | 'string' | 'address' | 'end';
   readonly text: string;
-  /** The conversion letter, including one after `%_`. */
+  /** The conversion specifier, such as `x` or `_p`. For an address (`%_ax`), only the radix letter. */
   readonly letter: string;
   readonly bytes: number;
 }

@@ -22,10 +22,7 @@ class View {
   constructor(
     readonly lines: readonly string[],
     readonly name: string,
-    /**
-     * True for BusyBox less, which shows an empty line after the end of the text, and a line of its own below
-     * that.
-     */
+    /** True for BusyBox less, which can scroll one row further past the end of the text than GNU less. */
     readonly busybox: boolean,
   ) {}
 

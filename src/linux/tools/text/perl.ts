@@ -1,6 +1,7 @@
 /**
- * `perl` as a better sed: `-p`, `-n`, `-i`, `-0777` with statements that substitute, transliterate, select
- * and print lines, and `-e` that prints. Any other Perl program is explicitly rejected.
+ * `perl` for sed-style one-liners. Supports `-p`, `-n`, `-i` and `-0777` with statements that substitute,
+ * transliterate, select and print lines, and `-e` scripts that only print. Any other Perl program is
+ * explicitly rejected.
  */
 import { LinearRegExp } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
@@ -185,7 +186,7 @@ function translation(from: string, to: string, flags: string): Step {
   };
 }
 
-/** Compiles a trailing condition into a test for whether its statement runs. */
+/** Compiles a statement modifier (`if ...` or `unless ...`) into a predicate on the current line. */
 function condition(code: string): ((line: Line) => boolean) | undefined {
   const [, word = '', sign = '', rest = ''] =
     /^(if|unless)\s*\(?\s*(\$_\s*[=!]~\s*)?(.*?)\)?$/s.exec(code.trim()) ?? [];

@@ -72,7 +72,7 @@ const MOVES: Readonly<Record<string, (buffer: Buffer, count: number) => void>> =
   e: (b, n) => repeat(b, n, () => wordEnd(b)),
 });
 
-/** A count can be arbitrarily large, so repeating stops once nothing changes. */
+/** Runs `work` `count` times. The user can type a huge count, so the loop stops once nothing changes. */
 function repeat(buffer: Buffer, count: number, work: () => void): void {
   for (let i = 0; i < Math.max(1, count); i++) {
     const { row, col, line } = buffer;

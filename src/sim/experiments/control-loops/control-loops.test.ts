@@ -18,7 +18,7 @@ function stages(orchestrator: Orchestrator, failure: Failure, setting?: number) 
 }
 
 test('the replica on a dead node is replaced after the sum of the default timers', () => {
-  // On real swarms, the medians of these two times are 12.45 s and 18.23 s.
+  // On real swarms, the median is 12.45 s until the node is marked down, and 18.23 s until replacement.
   expect(stages(swarm, POWER)).toEqual({ lost: 12.5, replaced: 18 });
   expect(stages(kubernetes, POWER)).toEqual({ lost: 52.5, replaced: 353 });
   // Mesos declares the agent lost 75 s after the first unanswered ping.

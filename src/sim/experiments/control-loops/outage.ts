@@ -12,8 +12,8 @@ export interface Failure {
 }
 
 /**
- * `silent`: the failure occurs. `lost`: it is detected. `replaced`: a new replica runs. `stopped`: the old
- * one exits.
+ * The stages of an outage. `silent`: the node fails. `lost`: the failure is detected. `replaced`: a new
+ * replica runs. `stopped`: the old replica exits.
  */
 export type Stage = 'silent' | 'lost' | 'acts' | 'replaced' | 'back' | 'stopped';
 

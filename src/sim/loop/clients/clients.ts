@@ -28,7 +28,7 @@ const ROUTER = '192.168.0.1';
 const CLIENT_ADDRESS = '203.0.113.10';
 const FIRST_PORT = 32768;
 const PORTS = 28232;
-/** Prefixes of flow IDs. The flows of nodes start with the node's name. */
+/** Prefixes of the clients' connection (flow) IDs. A node's flow IDs start with the node's name instead. */
 const FLOWS = 'client/';
 const CHECKS = `${FLOWS}check/`;
 /** The sender number of the simulated clients, used to sort messages that arrive at the same time. */

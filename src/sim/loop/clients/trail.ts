@@ -50,7 +50,7 @@ export class Trail {
     return { at, entry, node, container: container?.name, failure };
   }
 
-  /** `status` is the HTTP status of a `5xx` failure. */
+  /** Describes where and why the request failed. `status` is the HTTP status of a `5xx` failure. */
   failure(at: number, reason: FailureReason, status = 0): RequestFailure {
     const { entry, container, task } = this;
     const where = this.isEntryDown ? entry : (container?.name ?? task?.node ?? entry);

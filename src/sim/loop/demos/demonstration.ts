@@ -6,7 +6,7 @@ export interface Demonstration {
   readonly watch: string;
   /** The view of the page that shows the demo best. */
   readonly view: 'topology' | 'raft' | 'services' | 'request';
-  /** The swarm that the demo needs; anything missing is created first. */
+  /** The numbers of managers and workers that the demo needs. Missing nodes are added before it starts. */
   readonly managers: number;
   readonly workers: number;
   /**

@@ -33,7 +33,7 @@ export type Step =
   | { readonly kind: 'say'; readonly text: string }
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'wait'; readonly us: number }
-  /** Adds a node with that Docker release to the cluster. */
+  /** Adds a node to the cluster. `engine` is the node's Docker version. */
   | { readonly kind: 'add'; readonly engine?: string }
   /** The phases of a demo's setup (prepare.ts), each of which expands into further steps. */
   | { readonly kind: 'mend' | 'form' | 'cast' };

@@ -165,7 +165,7 @@ export class Stage {
     return { act: { kind: 'add', engineVersion: versionNamed(engine) }, logged: true };
   }
 
-  /** Binds `{new}` to the added node. */
+  /** Makes the demo script's `{new}` placeholder refer to the node that was just added. */
   added(name: string): void {
     this.cast['new'] = name;
   }
@@ -234,7 +234,9 @@ export class Stage {
     this.end(1, `Demo failed: no such node: ${node}`);
   }
 
-  /** `text` is the terminal's version of the line, which may have more detail than the page gets. */
+  /**
+   * Outputs a demo line to the page and the terminal. `text`, the terminal's version, may have more detail.
+   */
   private say(line: DemoLine, text = line.kind === 'said' ? `# ${line.text}` : line.text): void {
     this.text += `${text}\n`;
     this.news.push(line);

@@ -10,7 +10,10 @@ export interface Arguments {
   readonly operands: readonly string[];
 }
 
-/** All options have a single dash. `flags` and `valued` are space-separated lists of names. */
+/**
+ * Parses an openssl command's options, which all have a single dash. `flags` lists the options without a
+ * value and `valued` those with one, separated by spaces.
+ */
 export function* readArguments(tool: Context, flags: string, valued: string): Sys<Arguments> {
   const [name = '', ...words] = tool.args;
   const given = new Set<string>();
@@ -34,14 +37,14 @@ function* complain(tool: Context, text: string): Sys<never> {
   throw new ToolExit(1);
 }
 
-/** An error that ends the command. */
+/** Prints an error message and exits the command. */
 export function* fail(tool: Context, text: string, status = 1): Sys<never> {
   yield* tool.flush();
   yield* tool.say(`${text}\n`);
   throw new ToolExit(status);
 }
 
-/** Reads a required file. `what` is as in "Could not open file ... for loading WHAT". */
+/** Reads a file or stdin, and exits on failure. `what` names the expected contents in the error message. */
 export function* loadText(tool: Context, path: string | undefined, what: string): Sys<string> {
   if (path === undefined) return decodeUtf8(yield* sys.readAll(0));
   const bytes = yield* sys.attempt(sys.readFile(path));

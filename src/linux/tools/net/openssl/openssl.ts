@@ -1,7 +1,7 @@
 /**
- * The parts of openssl 3.0 that create and show keys and certificates for a Docker engine, random strings and
- * checksums: genrsa, ecparam, req, x509, verify, rand, dgst, base64. Real OpenSSL can read its output, and
- * vice versa (pki/).
+ * A subset of openssl 3.0: genrsa, ecparam, req, x509, verify, rand, dgst and base64. These commands create
+ * and show a Docker engine's keys and certificates, and produce random strings and checksums. The key and
+ * certificate files (see pki/) are compatible with real OpenSSL.
  */
 import { wordTable } from '../../../../lib/base';
 import type { Sys } from '../../../kernel';

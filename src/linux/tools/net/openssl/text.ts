@@ -21,7 +21,7 @@ export function nameText(name: Name): string {
   return name.map(([key, value]) => `${key} = ${quote(value)}`).join(', ');
 }
 
-/** "Dec 17 05:59:20 2026 GMT" */
+/** Formats a time as openssl does, such as "Dec 17 05:59:20 2026 GMT". */
 export function timeText(ms: number): string {
   const at = new Date(ms);
   const day = String(at.getUTCDate()).padStart(2);

@@ -8,7 +8,7 @@ import { sha512Crypt } from '../../system/accounts/crypt';
 import type { SshRequest } from './frames';
 
 export const SSHD_CONFIG = '/etc/ssh/sshd_config';
-/** MaxAuthTries */
+/** Maximum authentication attempts per connection: the default of sshd's MaxAuthTries. */
 export const TRIES_MAX = 6;
 
 export interface Account {

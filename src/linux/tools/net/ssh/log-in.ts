@@ -11,7 +11,7 @@ const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
  * terminal instead.
  */
 const GIVEN_PASSWORD = 'SSHPASS_PASSWORD';
-/** NumberOfPasswordPrompts */
+/** Maximum number of password prompts: the default of ssh's NumberOfPasswordPrompts. */
 const PROMPTS = 3;
 
 /**

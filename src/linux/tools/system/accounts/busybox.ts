@@ -31,7 +31,7 @@ function* freeId(
   return yield* tool.fail('no uids left');
 }
 
-/** `USER GROUP`: adds a user to a group. */
+/** Adds an existing user to a group, as in `adduser USER GROUP`. */
 function* join(tool: Context, accounts: Accounts, name: string, into: string): Sys<number> {
   if (!accounts.user(name)) yield* tool.fail(`unknown user ${name}`);
   const group = accounts.groups.find((g) => g.name === into);

@@ -131,7 +131,7 @@ function* runUseradd(tool: Context): Sys<number> {
   return flags.has('m') && !flags.has('M') ? yield* createHome(tool, user, values.get('k')) : 0;
 }
 
-/** Uses the UID as the GID if it is free and in the right range. */
+/** Picks the GID of a user's own group: the UID if that number is free and in range, or else a new GID. */
 function ownGroupId(accounts: Accounts, uid: number, isSystem: boolean): number {
   const fits = isSystem ? uid >= 100 && uid <= 999 : uid >= 1000 && uid <= 60_000;
   const isFree = accounts.groups.every((group) => group.gid !== uid);

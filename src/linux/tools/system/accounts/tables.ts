@@ -187,7 +187,7 @@ export class Accounts {
     if (!isSystem) return largest(used, from - 1) + 1;
     let id = to;
     for (const taken of used) if (taken <= id) id = taken - 1;
-    // If that ID is below the allowed range, use the highest free ID instead.
+    // If the lowest system ID is already taken, use the highest free ID in the range instead.
     if (id < from) for (id = to; used.has(id); id--);
     return id;
   }

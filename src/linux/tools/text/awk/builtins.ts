@@ -113,8 +113,8 @@ const bitsOf = (value = 0): bigint =>
   BigInt.asUintN(64, BigInt(Number.isFinite(value) ? Math.trunc(value) : 0));
 
 /**
- * BusyBox's gensub(regex, text, "g" or which, target): returns the modified target and leaves the variable
- * unchanged.
+ * BusyBox's `gensub(regex, replacement, how, target)`, where `how` is "g" or the number of the match to
+ * replace. Returns the modified text and leaves `target` unchanged.
  */
 function* replacedCopy(
   m: AwkEvaluator,
@@ -180,8 +180,8 @@ function* length(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
 }
 
 /**
- * awk's substr. Positions start at 1. An earlier start does not shorten the result, and mawk even lengthens
- * it by the distance that the start is below 0.
+ * awk's substr. Positions start at 1. A `start` below 1 does not shorten the result, and in mawk a negative
+ * `start` even adds its absolute value to the length.
  */
 function substring(text: string, start: number, length: number | undefined, wide: boolean): string {
   if (!wide) {

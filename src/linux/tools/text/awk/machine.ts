@@ -173,7 +173,7 @@ export class AwkMachine extends AwkEvaluator {
 
   // --- the main input
 
-  /** The next record of the main input, through the files of ARGV. */
+  /** Reads the next record of the main input, opening the files in ARGV one after another. */
   protected *nextRecord(): Sys<string | undefined> {
     for (;;) {
       if (!this.reader && !(yield* this.openNext())) return undefined;

@@ -77,7 +77,7 @@ export class Streams {
 
   constructor(private readonly tool: Context) {}
 
-  /** The first use of a name overwrites the file; later prints continue writing to it. */
+  /** Returns the descriptor for an output redirection, which is opened on first use and then stays open. */
   *output(kind: '>' | '>>' | '|', name: string): Sys<number> {
     if (kind !== '|') {
       if (name === '/dev/stdout' || name === '-') return 1;

@@ -57,7 +57,7 @@ export function toText(value: Value, format: string, wide: boolean): string {
   if (value === undefined) return '';
   if (typeof value !== 'number') return value.text;
   if (Number.isInteger(value)) {
-    // mawk uses %d within 32 bits and the number format beyond that; BusyBox uses %lld.
+    // mawk uses %d for 32-bit integers and CONVFMT or OFMT for larger ones; BusyBox uses %lld.
     if (Math.abs(value) < (wide ? 2 ** 63 : 2 ** 31))
       return wide ? BigInt(value).toString() : String(value);
   }

@@ -324,7 +324,7 @@ function* pathFunction(key: string, of: Filter, scope: Scope, input: Result): Re
   }
 }
 
-/** Builtins that select some of the results, or test whether there are any. */
+/** Evaluates `limit`, `first` and `isempty`, which may stop reading a filter's results early. */
 function* partOf(key: string, args: readonly Filter[], scope: Scope, input: Result): Results {
   switch (key) {
     case 'limit/2':

@@ -165,7 +165,7 @@ export function unescapeJson(text: string): string {
   );
 }
 
-/** Numbers with 17 significant digits, as jq 1.6 prints them. */
+/** Formats a number as jq 1.6 does, with at most 17 significant digits. */
 export function numberText(value: number): string {
   if (Number.isNaN(value)) return 'null';
   if (!Number.isFinite(value))

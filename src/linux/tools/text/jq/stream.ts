@@ -54,7 +54,7 @@ export function* firstOf<T>(stream: Stream<T>): Waiting<T | undefined> {
   return undefined;
 }
 
-/** The final consumer of all results. */
+/** Drives the outermost stream of a jq program, and runs nested `Pull` requests on an explicit stack. */
 export class Outlet<T> {
   private readonly pulls: Pull<unknown>[] = [];
 

@@ -16,7 +16,7 @@ export function extend(path: Path | undefined, key: Json): Path | undefined {
 }
 
 export function* descend(input: Result): Results {
-  // eslint-disable-next-line require-yield -- nothing to wait for
+  // eslint-disable-next-line require-yield -- `follow` needs a generator, but this one never suspends
   yield* follow(input, function* (item) {
     return { shown: true, next: partsOf(item) };
   });
@@ -60,8 +60,8 @@ export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
       if (item instanceof Wait) yield item;
       else {
         checkItems(all.push(item), 16);
-        // Count a large value as many results for memory accounting, and also charge the steps needed to
-        // build it.
+        // For memory accounting, a large value counts as one extra result per 64 bytes. The steps needed to
+        // build the value are charged too.
         const more = ownBytes(item) >> 6;
         units += 1 + more;
         pace.gathered += 1 + more;

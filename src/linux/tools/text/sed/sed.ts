@@ -134,7 +134,7 @@ function* edit(
   const inPlace = flags.has('i');
   const isSeen = flags.has('u') || (yield* sys.isatty(1));
   let edited: string[] = [];
-  // eslint-disable-next-line require-yield -- stands in for the tool's own printing
+  // eslint-disable-next-line require-yield -- replaces tool.print, so it must be a generator
   const collect = function* (text: string): Sys<void> {
     edited.push(text);
   };
