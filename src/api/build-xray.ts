@@ -107,7 +107,7 @@ export type CacheMissCause =
       readonly before: string;
       readonly now: string;
     }
-  /** Copied files have changed. Lists the first few. */
+  /** Files that the step copies have changed. `files` lists the first few, and `total` counts them all. */
   | { readonly kind: 'files'; readonly files: readonly ChangedFile[]; readonly total: number };
 
 /** A changed file. Its digests cover the content and the other cache inputs (mode, owner, name). */

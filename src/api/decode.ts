@@ -17,9 +17,9 @@ import { MISFIT, NOT_JSON, READS_BODIES_ALIKE } from './versions';
 import type { ApiCall, ApiError } from './http';
 
 /**
- * The way an endpoint reads its body. `container`: a container config. `bare`: the other old endpoints.
- * `read-json`: endpoints that always used `httputils.ReadJSON`. `auth`: the one endpoint that still does its
- * own decoding.
+ * The way an endpoint reads its request body. `container`: the body is a container config. `bare`: any other
+ * endpoint that returns Go's unwrapped decoding error in Docker 20.10. `read-json`: endpoints that have
+ * always used `httputils.ReadJSON`. `auth`: the one endpoint that still does its own decoding.
  */
 export type BodyFamily = 'container' | 'bare' | 'read-json' | 'auth';
 
@@ -36,7 +36,10 @@ export function checkJsonType(call: ApiCall): ApiError | undefined {
   return { status: 400, message: call.inRelease(NOT_JSON)(type, flaw) };
 }
 
-/** Returns the body as a value of that shape (null if the client sent `null`), or the error to respond with. */
+/**
+ * Decodes a JSON request body and checks it against `shape`. Returns the value (null if the client sent
+ * `null`), or the error to respond with.
+ */
 export function decodeBody(
   call: ApiCall,
   shape: Shape,

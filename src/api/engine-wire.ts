@@ -93,7 +93,7 @@ export interface NetworkResource {
   Containers: Record<string, unknown>;
   Options: Labels | null;
   Labels: Labels | null;
-  /** Nodes that share an overlay network with this one, this one included. */
+  /** The nodes that take part in this overlay network, including the local node. */
   Peers?: { Name: string; IP: string }[];
 }
 /** The part of `GET /info` that the page shows. */

@@ -79,13 +79,16 @@ export function filterExact(filters: Filters, name: string, source: string): boo
   return values.length === 0 || values.includes(source);
 }
 
-/** Whether a value equals `source` or is a prefix of it, like moby's `FuzzyMatch`. */
+/** Whether the filter isn't set or one of its values is a prefix of `source`, like moby's `FuzzyMatch`. */
 export function filterPrefix(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.some((value) => source.startsWith(value));
 }
 
-/** Whether a value equals `source` or is a regular expression that matches within it, like moby's `Match`. */
+/**
+ * Whether the filter isn't set, or one of its values equals `source` or matches it as a regular expression,
+ * like moby's `Match`.
+ */
 export function filterPattern(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.some((value) => value === source || found(value, source));
@@ -99,7 +102,7 @@ function found(pattern: string, source: string): boolean {
   }
 }
 
-/** Whether every value (`key` or `key=value`) is among the labels, like moby's `MatchKVList`. */
+/** Whether `labels` matches all of the filter's values (`key` or `key=value`), like moby's `MatchKVList`. */
 export function filterLabels(
   filters: Filters,
   name: string,

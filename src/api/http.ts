@@ -146,7 +146,7 @@ export class ApiCall {
     return valueIn(releaseOf(this.engineVersion), difference);
   }
 
-  /** Whether the request uses that API version or a later one. */
+  /** Whether the request's API version is at least `version`. */
   speaks(version: string): boolean {
     return compareVersions(this.version, version) >= 0;
   }
@@ -206,8 +206,8 @@ export class ApiCall {
   }
 
   /**
-   * Turns the connection into a raw stream; `receiver` gets the incoming data. `framed` means that several
-   * streams are multiplexed over it, which later API versions announce.
+   * Turns the connection into a raw stream; `receiver` gets the incoming data. `framed` means that stdout and
+   * stderr are multiplexed over the stream. Since API 1.42, the Content-Type header says so.
    */
   hijack(receiver: ApiReceiver, engineHeaders: boolean, framed: boolean): void {
     if (this.state !== 'open') return;

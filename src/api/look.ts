@@ -21,7 +21,7 @@ export interface LookAnswer {
 }
 
 export type NamespaceName = 'mnt' | 'pid' | 'net' | 'uts' | 'ipc' | 'user' | 'cgroup';
-/** Inode numbers as in /proc/PID/ns. */
+/** A process's namespaces, identified by their inode numbers as in /proc/PID/ns. */
 export type NamespaceIds = Readonly<Record<NamespaceName, number>>;
 
 export interface XrayProcess {
@@ -31,7 +31,7 @@ export interface XrayProcess {
   /** The PID in the process's own PID namespace. */
   readonly innerPid: number;
   readonly uid: number;
-  /** R, S, D, T, Z. */
+  /** The process state as `ps` prints it: R, S, D, T or Z. */
   readonly state: string;
   readonly command: string;
   readonly memoryBytes: number;
@@ -179,8 +179,8 @@ export interface GossipXray {
       }
     | undefined;
   /**
-   * This engine's overlay networks, each with its other members and the number of entries that the engine
-   * knows.
+   * This engine's overlay networks, each with its other members and the number of gossip table entries that
+   * the engine has for the network.
    */
   readonly networks: readonly {
     readonly id: string;

@@ -11,8 +11,8 @@ import type { XrayRecord } from './xray';
 export type Channel = 'raft' | 'gossip' | 'dispatcher' | 'control' | 'request';
 
 /**
- * The purpose of a message, for those that the page draws differently from other messages on the same
- * channel.
+ * The purpose of a message. Only messages that the page draws differently from the rest of their channel have
+ * a kind.
  */
 export type MessageKind =
   | 'vote'
@@ -43,7 +43,7 @@ export interface MachineConfig {
   readonly seed: number;
   /** Hostname: node1, node2, ... */
   readonly name: string;
-  /** 192.168.0.11, ... */
+  /** The node's IP address on the LAN, such as 192.168.0.11. */
   readonly address: string;
   readonly cpus: number;
   readonly memoryBytes: number;
@@ -181,7 +181,7 @@ export interface Missing extends KeptAnswer {
 
 /** Asks the host to send requests to external package registries that the user named. The host may refuse. */
 export interface FetchJob {
-  /** Addresses. */
+  /** The URLs to request. */
   readonly fetch: readonly string[];
   /** Accepted media types, as in the HTTP header. */
   readonly accept: string;
@@ -213,7 +213,7 @@ export interface FetchedFile {
  */
 export type PacksAnswer = readonly Uint8Array[] | Missing;
 
-/** Outputs. */
+/** A node's outputs: the events and requests that it passes to the simulation loop. */
 export type Output =
   | { readonly kind: 'send'; readonly envelope: Envelope; readonly cause: number }
   | {
@@ -273,7 +273,7 @@ export type Output =
   | {
       readonly kind: 'edit';
       readonly terminal: string;
-      /** Absolute. */
+      /** The file's absolute path. */
       readonly path: string;
       readonly cause: number;
     }
@@ -313,13 +313,14 @@ export interface Machine {
    */
   crash?(now: number, message: string): Output[];
   /**
-   * The node's state as the page shows it. Read-only: it sends nothing, consumes no randomness and changes
-   * nothing. With `parts`, the fields of all other parts are empty.
+   * The node's state as the page shows it. This call sends nothing, consumes no randomness and changes
+   * nothing. If `parts` is given, only those parts of the state are filled in.
    */
   observe(parts?: readonly ScreenPart[]): NodeScreen;
   /**
-   * Values that are cheap to read and stay identical until this part of the screen changes. Undefined means that
-   * it may have changed. The engine's values miss changes that publish no Docker event, such as a container's uptime.
+   * Returns values that are cheap to read and stay identical until the given part of the node's displayed
+   * state changes. Undefined means that the part may have changed. For the 'engine' part, changes that emit
+   * no Docker event, such as a container's uptime, aren't detected.
    */
   revision?(part: ScreenPart): readonly unknown[] | undefined;
   /** Answers one query from the page synchronously, without changing the node's state. */

@@ -42,7 +42,7 @@ export interface RequestPath {
   readonly failure: FailureReason | undefined;
 }
 
-/** The counts are totals since the traffic started or was reset. */
+/** A report on the requests of `chaos traffic`. Counts are totals since the traffic started or was reset. */
 export interface RequestReport extends RequestCounts {
   readonly port: number;
   /** Requests per second; 0 after the traffic has stopped. */

@@ -55,7 +55,7 @@ export function notSimulated<Owner>(line: string, missing: string, since?: strin
   return Object.freeze({ ...made, missing, ...(since === undefined ? {} : { since }) });
 }
 
-/** Whether engines with that API version have the route. */
+/** Whether the route exists in an engine whose API version is `version`. */
 export function isKnown(
   { since, until }: Pick<Route<unknown>, 'since' | 'until'>,
   version: string,
@@ -108,8 +108,8 @@ export function decodePath(path: string): string {
 }
 
 /**
- * Handles the cases that come before routing: paths that mux cleans and redirects, OPTIONS, and the version
- * prefix of OPTIONS. Returns true if it responded to the call.
+ * Responds to the requests that never reach a route: OPTIONS requests, and non-canonical paths, which
+ * gorilla/mux redirects. Returns true if it responded to the call.
  */
 export function answerBeforeRoutes(call: ApiCall): boolean {
   const path = decodePath(call.path);

@@ -99,7 +99,7 @@ export interface NodeScreen {
   readonly gossip: GossipScreen | undefined;
 }
 
-/** The parts of a screen that can be read separately, with their fields. */
+/** The parts of a node's displayed state (`NodeScreen`) that can be read separately, with their fields. */
 export const SCREEN_FIELDS = {
   engine: ['info', 'containers', 'images', 'networks'],
   swarm: ['cluster'],

@@ -30,7 +30,7 @@ export interface SftpAnswer<Stat, Entry, Errno> {
   /** The target of a symbolic link. */
   readonly target?: string;
   readonly entries?: readonly Entry[];
-  /** Base 64. */
+  /** The file's contents, in Base64. */
   readonly data?: string;
 }
 

@@ -2,10 +2,10 @@
  * The protocol by which `serve` and a node sync files that are shared with the computer running the cluster
  * (`serve --writable`). Paths start at the node's root.
  *
- *   GET /xray/tree?path=P   the tree at P; 304 if `If-None-Match` has the last response's tag and nothing
- *   changed
- *   PUT /_drydock/files     a `SharingRequest` in the `X-Files` header, with the concatenated contents as the
- *   body
+ *   GET /xray/tree?path=P   the tree at P; 304 if `If-None-Match` has the last response's tag and
+ *                           nothing changed
+ *   PUT /_drydock/files     a `SharingRequest` in the `X-Files` header, with the concatenated contents
+ *                           as the body
  */
 interface SharedFile {
   readonly path: string;

@@ -1,6 +1,6 @@
 /**
- * Host limits that only a whole class would hit: what its clusters need, and the command that raises each
- * limit.
+ * Kernel limits of the host that matter only when a whole class of students runs clusters: the values that
+ * the clusters need, and the command that raises each limit.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
@@ -38,7 +38,7 @@ const THREADS_EACH = 150;
 /** Connections per node: enough for gossip, Raft, and two minutes of calling a service in a loop. */
 const CONNECTIONS_EACH = 500;
 const MEMORY_EACH = 100 * 2 ** 20;
-/** The allowance for the host's own processes, on top of what the nodes need. */
+/** The inotify instances and threads allowed for the host's own processes, on top of what the nodes need. */
 const WATCHERS_OWN = 64;
 const THREADS_OWN = 2000;
 

@@ -1,6 +1,6 @@
 /**
- * Real mode: the page with real clusters. Checks the host, cleans up what an earlier run left behind, builds
- * the nodes' disk if necessary, and starts the server.
+ * Real mode, which serves the web page with clusters of real Docker engines. Checks the host, cleans up what
+ * an earlier run left behind, builds the nodes' disk if necessary, and starts the server.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
@@ -205,7 +205,10 @@ function adviceFor({ sessions, 'on-interrupt': wanted }: Options): string {
   ].join('\n');
 }
 
-/** Runs until it is stopped. `calledAs` is the command that the user typed; `buildPage` runs after the host check. */
+/**
+ * Runs the backend until it is stopped. `calledAs` is the command that the user typed; `buildPage` runs after
+ * the host check.
+ */
 export async function real(
   args: readonly string[],
   calledAs: string,

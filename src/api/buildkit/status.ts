@@ -18,7 +18,7 @@ export interface BuildVertex {
   readonly error: string;
 }
 export interface VertexStatus {
-  /** The displayed label: "extracting sha256:...". */
+  /** The progress bar's label, such as "extracting sha256:...". */
   readonly id: string;
   readonly vertex: string;
   readonly current: number;
@@ -30,7 +30,7 @@ export interface VertexStatus {
 export interface VertexLog {
   readonly vertex: string;
   readonly timestamp: number;
-  /** 1 stdout, 2 stderr. */
+  /** The output stream: 1 is stdout, 2 is stderr. */
   readonly stream: number;
   readonly data: Uint8Array;
 }

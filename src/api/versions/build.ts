@@ -64,7 +64,10 @@ export const RUN_FAILED: ByRelease<(command: readonly string[], why: string) => 
     `process ${goQuote(command.join(' '))} did not complete successfully: ${why}`,
 };
 
-/** The error for a COPY path that isn't in its source. BuildKit identifies the source by `reference`. */
+/**
+ * The error for a COPY path that doesn't exist in the build context, stage or image being copied from.
+ * `reference` is BuildKit's ID for that source.
+ */
 export const NOT_IN_SOURCE: ByRelease<(why: string, reference: string) => string> = {
   '20.10': (why) => why,
   '28': (why, reference) =>

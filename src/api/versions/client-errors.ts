@@ -221,7 +221,7 @@ export const SERVICE_NEEDS_IMAGE: ByRelease<((service: string) => string) | unde
   '28': (service) => `invalid image reference for service ${service}: no image specified`,
 };
 
-/** The error for `docker context rm` of the current context, and for any other failure of that command. */
+/** The errors of `docker context rm`: one for removing the current context, and one for other failures. */
 export const CONTEXT_IN_USE: ByRelease<(name: string) => string> = {
   '20.10': () => 'context is in use, set -f flag to force remove',
   '28': (name) => `context "${name}" is in use, set -f flag to force remove`,

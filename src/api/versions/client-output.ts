@@ -192,7 +192,7 @@ export const DEFAULT_CONTEXT_COPY: ByRelease<{ readonly Description?: string }> 
   '28': { Description: 'Current DOCKER_HOST based configuration' },
 };
 
-/** Whether network, volume and container lists offer additional columns on request. */
+/** Whether network, volume and container lists support the `--format` columns added after Docker 20.10. */
 export const HAS_NEWER_COLUMNS: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Columns of `docker context ls` that exist only in some releases. */

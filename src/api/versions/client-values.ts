@@ -106,8 +106,8 @@ export const BAD_PUBLISH: ByRelease<{
 const PRETTY = 'annot supply extra formatting options to the pretty template';
 
 /**
- * The error for `docker node inspect --format prettyx`. Release 28 starts it in lowercase, except for
- * services.
+ * The error for `docker node inspect --format prettyx`. In Docker 28, the message starts with a lowercase
+ * letter, except for services.
  */
 export const NO_PRETTY_TEMPLATE: ByRelease<(noun: string) => string> = {
   '20.10': () => `C${PRETTY}`,

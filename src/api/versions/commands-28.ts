@@ -1,4 +1,4 @@
-/** Differences between the commands of 28 and 20.10, taken from their help output. */
+/** Differences between the CLI commands of Docker 28 and 20.10, taken from their help output. */
 import { wordTable } from '../../lib/base';
 import type { AddedFlag, CommandChange } from './command-change';
 import { CLUSTER_VOLUME_FLAGS } from './volumes-28';
@@ -60,7 +60,7 @@ const STOP_FLAGS: readonly AddedFlag[] = [
   },
 ];
 
-/** Deprecation for `stack` and all its subcommands. */
+/** The deprecation notice for the `--orchestrator` flag of `docker stack` and its subcommands. */
 const NO_ORCHESTRATOR = { orchestrator: 'option will be ignored' };
 
 /** Flag help for `swarm init` and `join`. */

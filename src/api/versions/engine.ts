@@ -154,13 +154,13 @@ export const NETWORK_ADDRESSES: ByRelease<{
 /** Whether a container can have a separate MAC address on each network. Otherwise it has just one. */
 export const MAC_IS_OF_ENDPOINT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** The fields that `inspect` shows for a container's layer in addition to its directories. */
+/** The fields that `docker inspect` shows in a container's `GraphDriver.Data`, besides the directories. */
 export const LAYER_OWNER: ByRelease<(container: string) => Readonly<Record<string, string>>> = {
   '20.10': () => ({}),
   '28': (container) => ({ ID: container }),
 };
 
-/** The fields that `network inspect` shows between the driver and IPv6. */
+/** The fields that `docker network inspect` shows between `Driver` and `EnableIPv6`. */
 export const NETWORK_FIELDS: ByRelease<Readonly<Record<string, unknown>>> = {
   '20.10': {},
   '28': { EnableIPv4: true },
@@ -176,9 +176,9 @@ export const HEALTH_START_INTERVAL_NS: ByRelease<number | undefined> = {
 };
 
 /**
- * The seconds from a new swarm node receiving its ingress address from a manager until it has
- * docker_gwbridge. Measured on 20.10: a fresh manager didn't have the bridge 1 s after init, and a worker had
- * it 1.8 s after joining.
+ * The delay in seconds between a new swarm node receiving its ingress address and creating docker_gwbridge.
+ * Measured on 20.10: a new manager didn't have the bridge 1 s after init, and a worker had it 1.8 s after
+ * joining.
  */
 export const INGRESS_SECONDS: ByRelease<number> = { '20.10': 1.2, '28': 0.1 };
 

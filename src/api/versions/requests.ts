@@ -40,8 +40,8 @@ export const MISFIT: ByRelease<(sentence: string) => string> = {
         const field = `field ${was.replace(/.*\./, '')}.`;
         return text.replace(was, is).replace(field, `field ${is.replace(/.*\./, '')}.`);
       }, sentence)
-      // The container's own settings are in the embedded struct `Config`, so the error includes that in the
-      // field's path.
+      // A container's own settings are in the embedded Go struct `Config`, so the field path in the error
+      // includes "Config".
       .replace(
         /(field CreateRequest\.)(?!HostConfig|NetworkingConfig)(.* of type )/,
         '$1Config.$2',
@@ -61,8 +61,8 @@ export const UNREAD_FILTERS: ByRelease<string | undefined> = {
 export const PUSH_NEEDS_AUTH: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /**
- * The `limit` of a search: the error for a non-numeric value, and the values that count as unset. A negative
- * limit is an error without a message, so the response is only a status.
+ * Handling of an image search's `limit` parameter: the error for a non-numeric value, and the values that
+ * count as unset. If a negative limit is rejected, the response has a status but no error message.
  */
 export const SEARCH_LIMIT: ByRelease<{
   readonly isUnsaid: (limit: number) => boolean;

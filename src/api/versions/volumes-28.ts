@@ -1,4 +1,4 @@
-/** The cluster volume options of `docker volume create` in 28. */
+/** The cluster volume options of `docker volume create` in Docker 28. */
 import type { AddedFlag } from './command-change';
 
 const flag = (name: string, type: AddedFlag['type'], help: string): AddedFlag => ({

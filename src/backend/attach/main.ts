@@ -1,4 +1,4 @@
-/** Entry point for `npm run real -- --attach HOST...`: the page on an existing swarm. */
+/** Entry point for `npm run real -- --attach HOST...`, which serves the web page for an existing swarm. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Options } from '../options';

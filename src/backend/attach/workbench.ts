@@ -1,7 +1,7 @@
 /**
- * Terminals for an attached swarm. The shell doesn't run on the swarm's nodes but next to the backend, in a
- * sandbox (bubblewrap) that has only a docker client and the proxy socket of one engine: no network, no host
- * files except programs, and no user that the host knows.
+ * Terminals for an attached swarm. The shell runs on the backend's host, not on the swarm's nodes, in a
+ * bubblewrap sandbox that has only a docker client and the proxy socket of one engine. The sandbox has no
+ * network and no host files except programs, and runs under a UID that has no account on the host.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -136,7 +136,7 @@ export class ManagedCluster {
   private leaving: readonly string[] = [];
   private hubState: HubState = 'up';
   private lastNumber = 0;
-  /** The number of nodes with a change in progress. */
+  /** The number of changes to the cluster's nodes that are in progress. */
   private changing = 0;
   /** Called when the data needed to resume the cluster (its `ClusterRecord`) changes. */
   onChange: (() => void) | undefined;

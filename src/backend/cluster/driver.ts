@@ -7,7 +7,7 @@ import type { ProcessMark } from './handover';
 import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
 
-/** The data that a later backend needs to find a node's implementation (`Body`) that it didn't create. */
+/** The data that a restarted backend needs to reattach to a node that an earlier backend process created. */
 export interface BodyRecord {
   /** The node's init process; absent while the node is powered off. */
   readonly process?: ProcessMark;

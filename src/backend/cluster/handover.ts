@@ -1,8 +1,8 @@
 /**
- * Handover from one backend to the next. Each cluster has a file next to its disks that describes it and is
- * rewritten on every change, so the cluster can be found again after a restart, a crash or a power failure.
- * Its processes may still be running by then. They count only if they are the same processes, not others that
- * reused their PIDs.
+ * Handover from one backend process to the next. Each cluster is described in a file next to its disks. The
+ * file is rewritten on every change, so the cluster can be found again after a restart, a crash or a power
+ * failure. The cluster's processes may still be running by then, and are told apart from unrelated processes
+ * that have reused their PIDs.
  */
 import {
   closeSync,
@@ -32,7 +32,7 @@ export const FORMAT = 1;
 export interface SessionRecord {
   readonly format: typeof FORMAT;
   readonly member: string;
-  /** The cluster's number among those of the same class of students. */
+  /** The cluster's serial number, which distinguishes it from the other clusters on this backend. */
   readonly number: number;
   readonly beganAt: number;
   /** When the cluster was powered off; absent while it is running. */

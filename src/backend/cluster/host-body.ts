@@ -124,8 +124,8 @@ export class HostBody implements Body {
       first.once('exit', () => clearTimeout(late));
       first.stdout.once('data', () => clearTimeout(late));
     });
-    // Find the node's init process. The chain of parent and child is: unshare, root.sh (which has exec'd
-    // unshare), boot.sh.
+    // The node's init process (boot.sh) is the grandchild of the `unshare` that was spawned above. The
+    // process between them is root.sh, which has exec'd a second `unshare`.
     this.pid = childOf(childOf(first.pid!));
   }
 

@@ -9,7 +9,7 @@ import type { ControlGroups } from './control-groups';
 import { Lan, type Reach } from './lan';
 
 const TRIES = 500;
-/** A script that opens a port in its own network namespace and passes it to its parent process. */
+/** A script that listens on a port in its network namespace and passes the socket to its parent process. */
 const OPEN_PORT =
   "const socket = require('node:net').createServer(); process.on('disconnect', () => process.exit()); " +
   "socket.listen(Number(process.argv[1]), '0.0.0.0', () => process.send('', socket, () => socket.close()));";

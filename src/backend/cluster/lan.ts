@@ -38,7 +38,10 @@ export interface Reach {
   command(program: readonly string[]): string[];
   /** Listens on a port on all addresses in the network namespace of process `pid`. */
   listen(pid: number, port: number): Promise<PortListener>;
-  /** Like `listen`, but for UDP. Present only if the backend's own process can hold such a port. */
+  /**
+   * Like `listen`, but for UDP. Absent if the socket can't be passed to the backend's process, as when the
+   * LAN is on a remote Docker host.
+   */
   receive?(pid: number, port: number): Promise<Socket>;
 }
 
@@ -116,7 +119,7 @@ export class Lan {
     return this.reach.command([...enter, this.reach.nodePath, '-e', script]);
   }
 
-  /** Listens on a port at the bridge's own address. This process serves the connections. */
+  /** Listens on a port at the bridge's IP address. The backend's process handles the connections. */
   listen(port: number): Promise<PortListener> {
     return this.reach.listen(this.pid, port);
   }

@@ -40,7 +40,10 @@ export function filterRules(broken: readonly BrokenLink[]): string {
   ].join('\n');
 }
 
-/** The `tc -batch` commands that make these nodes' ports apply exactly this traffic shaping. */
+/**
+ * The `tc -batch` commands that replace the traffic shaping on the bridge ports in `ports` with the link
+ * faults in `broken`.
+ */
 export function shapingLines(
   broken: readonly BrokenLink[],
   ports: readonly number[],

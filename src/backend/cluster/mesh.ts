@@ -1,9 +1,9 @@
 /**
  * The routing mesh. Engines load-balance a service's connections across its tasks with IPVS, which they
- * configure over netlink. No kernel allows that in a user namespace, so the backend does it for them in the
- * same place, the engine's sandbox for each overlay network. It uses IPVS if that works there, and the packet
- * filter otherwise. Each node uses what its own engine has learned about tasks through gossip, even while it
- * is cut off.
+ * configure over netlink. No kernel allows that in a user namespace, so the backend sets up the load
+ * balancing instead, in the engine's sandbox (network namespace) for each overlay network. The backend uses
+ * IPVS if it works there, and nftables otherwise. Each node's rules follow what its own engine has learned
+ * about tasks through gossip, even while the node is partitioned from the others.
  */
 import { readFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
@@ -25,7 +25,7 @@ export interface MeshNetwork {
 
 interface MeshService {
   readonly VIP: string;
-  /** "Target: 80, Publish: 8080" */
+  /** The service's published ports, each in the form "Target: 80, Publish: 8080". */
   readonly Ports: readonly string[] | null;
   readonly Tasks: readonly { readonly Name: string; readonly EndpointIP: string }[];
 }
@@ -73,13 +73,13 @@ export function sandboxOf({ Id, Ingress }: MeshNetwork): string {
 
 export type MeshWay = 'ipvs' | 'filter';
 
-/** The input to mesh.sh for one network. */
+/** One network's load-balancing configuration, which mesh.sh applies on the node. */
 export interface MeshOrder {
   readonly sandbox: string;
   readonly addresses: string;
   readonly ports: string;
   readonly rules: string;
-  /** The input to ipvs.pl. */
+  /** The IPVS services for ipvs.pl to configure, each in the form MARK=ADDRESS,ADDRESS. */
   readonly spread: string;
 }
 
@@ -99,7 +99,7 @@ export function meshOrder(
     const tasks = Tasks.map(({ EndpointIP }) => EndpointIP).toSorted();
     if (!isIPv4(VIP) || tasks.length === 0) continue;
     const targets = tasks.map((address, i) => `${i} : ${address}`).join(', ');
-    // A service's packets get its virtual IP, as a number, for their firewall mark.
+    // The firewall mark for a service's packets is the service's virtual IP as a 32-bit number.
     const mark = VIP.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
     const lead =
       way === 'ipvs'

@@ -16,8 +16,8 @@ const NODE_USERS = 65_536;
 const TRIES = 500;
 
 /**
- * Picks a free host UID for a cluster's root, given the ones that are taken. The first UID is used to build
- * the template disk (seed.ts).
+ * Picks a host UID that isn't in `taken` for a cluster's root user. NODE_ROOT itself is skipped, because it
+ * is used to build the template disk (seed.ts).
  */
 export function freeRoot(taken: ReadonlySet<number>): number {
   let root = NODE_ROOT + NODE_USERS;

@@ -44,7 +44,7 @@ export interface ContainerPlan {
   readonly image: string;
   readonly diskBytes: number;
   readonly container: string;
-  /** The flags that mark the container so that it can be found again. */
+  /** The `docker create` flags that label the container, so that the backend can find it again. */
   readonly flags: readonly string[];
   /**
    * Determines where the node runs. Called once: when the node is created, or when it is found again on the

@@ -43,8 +43,8 @@ export class Cables {
   constructor(private readonly plan: CablesPlan) {}
 
   /**
-   * Returns the means of linking the cluster's LAN to one Swarm node. The overlay network and its endpoints
-   * are created on first use.
+   * Returns a `Cable`, which creates tunnels from the cluster's LAN to the given Swarm node. The overlay
+   * network and its endpoints are created on first use.
    */
   to(node: string, host: DockerHost): Promise<Cable> {
     const way = this.ways.get(node) ?? this.open(node, host);

@@ -11,7 +11,7 @@ import type { PortListener } from '../cluster/lan';
 import type { DockerHost } from './docker-host';
 import { SETTINGS, asSocket } from './ports/ends.mjs';
 
-/** Retry delay for a program that failed to start. */
+/** The delay before restarting the tunnel program (ports/lines.mjs) after it exits or fails to start. */
 const AGAIN_MS = 1000;
 const program = (...words: readonly string[]) => ['/boot/node', '/boot/lines.mjs', ...words];
 
@@ -42,7 +42,7 @@ export class Caller {
   }
 }
 
-/** Listens on a port in a container's network. This process serves the connections. */
+/** Listens on a port in a container's network, and relays the connections to the backend's process. */
 export async function offerPort(
   host: DockerHost,
   container: string,

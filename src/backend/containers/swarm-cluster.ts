@@ -41,8 +41,8 @@ export class SwarmCluster {
   private readonly engines = new Map<string, DockerHost>();
   private centre: Centre | undefined;
   /**
-   * Whether the reservation for one node on the LAN's Swarm node, which was made when the LAN was placed, is
-   * still unused.
+   * Placing the cluster's LAN on a Swarm node also reserves capacity there for one of the cluster's nodes.
+   * True while that reservation is unused.
    */
   private isFirstFree = true;
 

@@ -36,8 +36,8 @@ export function openAtAnyEngine(
   handlers: ApiHandlers,
 ): ApiExchange {
   /**
-   * What the page did on this exchange before the engine responded, kept in case the request has to be
-   * retried.
+   * The calls that the page made on this exchange before the engine responded. They are replayed if the
+   * request has to be retried.
    */
   let early: ((exchange: ApiExchange) => void)[] | undefined = [];
   let refusal: { readonly head: ApiHead; readonly parts: Uint8Array[] } | undefined;

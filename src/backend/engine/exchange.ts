@@ -1,7 +1,7 @@
 /**
  * HTTP exchanges with a real engine over its Unix socket: buffered responses for the backend's own queries,
- * and two-way streams for the page's requests. The backend's own queries don't specify an API version,
- * because each engine then uses its newest, and Docker 29.0 rejects that of 20.10.
+ * and two-way streams for the page's requests. The backend's own queries omit the API version, so that each
+ * engine uses its newest one. Docker 29.0 would reject the API version of Docker 20.10.
  */
 import { request, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';

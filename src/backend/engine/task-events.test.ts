@@ -4,7 +4,10 @@ import { TaskEvents } from './task-events';
 
 const STATES = ['assigned', 'starting', 'running'];
 
-/** Returns one manager's screen per argument. The argument is the task's state there, as an index into `STATES`. */
+/**
+ * Returns the state reported by one manager per argument. Each argument is the task's state on that manager,
+ * as an index into `STATES`.
+ */
 const managers = (...versions: number[]) =>
   versions.map((Index, i) => {
     const Status = { State: STATES[Index], Message: 'ok' };

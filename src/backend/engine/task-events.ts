@@ -10,7 +10,7 @@ export class TaskEvents {
   since(screens: readonly NodeScreen[], at: number): XrayEvent[] {
     const before = this.known;
     const clusters = screens.flatMap(({ cluster }) => cluster ?? []);
-    // Keep what is known while no manager responds.
+    // If no manager responded, keep the previously known tasks and report no events.
     if (before && clusters.length === 0) return [];
     const latest = new Map<string, Task>();
     for (const task of clusters.flatMap(({ tasks }) => tasks)) {

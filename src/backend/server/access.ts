@@ -113,7 +113,10 @@ export class Access {
     return student ? Date.now() < student.terms.until : this.roster.open.isOpen;
   }
 
-  /** A cookie expires with the link that it was exchanged for. */
+  /**
+   * Signs a member's cookie. A student's signature covers the serial number of the join link, so revoking the
+   * link also invalidates the cookie.
+   */
   private signatureOf({ id, role }: Member): string {
     const student = this.roster.find(id);
     const mark = student ? ` own ${student.link}` : this.openMark;

@@ -44,7 +44,7 @@ export interface PageSocket {
 }
 
 const UPDATE_MS = 100;
-/** When nothing changes, the page still gets a clock update at this interval. */
+/** The page gets a clock update once in this many update intervals, even if nothing has changed. */
 const IDLE_UPDATES = 10;
 const TERMINALS_MAX = 40;
 const EXCHANGES_MAX = 200;

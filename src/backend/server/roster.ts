@@ -149,7 +149,7 @@ export class Roster {
       : { at: until, why: 'Your link has expired. Ask your teacher to extend it' };
   }
 
-  /** A change that can't be saved doesn't take effect. */
+  /** Saves a change to the roster and then applies it, so a change that can't be saved has no effect. */
   private change(parts: Partial<Book>): void {
     const book = { ...this.book, ...parts };
     this.write(book);

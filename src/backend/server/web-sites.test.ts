@@ -27,7 +27,7 @@ new WebSocketServer({ server: machine }).on('connection', (socket) => {
   socket.on('message', (text: Buffer) => socket.send(`heard ${text.toString()}`));
 });
 
-/** The raw response of a learner's own program, which can be anything. */
+/** A raw response for the fake node to send. A learner's own server may send anything, even invalid HTTP. */
 let odd = '';
 const oddMachine = createLine((line) => {
   line.on('error', () => undefined);

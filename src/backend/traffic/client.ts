@@ -12,7 +12,7 @@ const PROGRAM = readFileSync(fileURLToPath(new URL('sender.cjs', import.meta.url
 const PENDING_MAX = 100;
 
 export interface HttpResult {
-  /** Absent if the request was answered. */
+  /** The reason that the request failed; absent if it was answered. */
   readonly reason?: FailureReason;
   readonly status?: number;
   /** The client's TCP port, which identifies the connection in the nodes' connection tracking tables. */

@@ -64,7 +64,9 @@ export class Servers {
     return this.service !== undefined;
   }
 
-  /** `outcome` is the image that answered the request, or the reason why it failed. */
+  /**
+   * Traces a finished request's path. `outcome` is the image of the container that answered, or the failure.
+   */
   follow(
     request: FinishedRequest,
     routes: Routes,

@@ -1,6 +1,7 @@
 /**
- * `chaos traffic` on a real cluster. The command, the load balancer and the counts are the simulator's. Requests
- * go only to the addresses of the cluster's own nodes, from its LAN, which has no route out.
+ * `chaos traffic` on a real cluster. The command, the load balancer and the counters are shared with the
+ * simulator. Requests are sent from the cluster's LAN, which has no route out, and go only to the cluster's
+ * own nodes.
  */
 import { SECOND_US } from '../../lib/base';
 import type { NodeScreen, RequestReport } from '../../api';
@@ -17,7 +18,7 @@ import { logFault, logged } from '../faults';
 import { HttpClient, type HttpResult } from './client';
 import { Servers, routesIn, type FinishedRequest } from './servers';
 
-/** Requests per second. All students of a class share one host. */
+/** The maximum requests per second, kept low because all students of a class share one host. */
 const MAX_RATE = 20;
 /** Results are counted in batches, because tracing them runs a program on every node. */
 const COUNT_MS = 1000;

@@ -1,4 +1,4 @@
-/** Tests for third-party lessons, imported and typed on simulated nodes. */
+/** Tests that import third-party lessons and type their commands on simulated nodes. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { parseLab } from '../../labs/format/read-lab';

@@ -1,4 +1,4 @@
-/** A cluster on the current thread, as driven by lab verification. */
+/** An adapter that lets lab verification control a simulated cluster running on the current thread. */
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
 import type { Lab } from '../../labs/lab';
 import { verifyLab, type LabCluster, type StepResult } from '../../labs/verify';

@@ -152,7 +152,10 @@ function openRaw(
   });
 }
 
-/** A response that isn't a raw stream ends when its connection closes. */
+/**
+ * Formats the response head for an upgrade request. If the connection isn't upgraded, the head includes
+ * `Connection: close`, because closing the connection is what ends the body.
+ */
 function rawHead(head: ApiHead): string {
   if (head.status === 101 || head.hijacked) return hijackedHead(head);
   return answerHead(head, ['Connection: close']);

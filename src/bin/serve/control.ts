@@ -3,8 +3,8 @@
  *
  *   POST /_drydock/chaos   "crash node2"         or {"line": "crash node2"}
  *   POST /_drydock/exec    "docker node ls"      or {"command": "cat", "stdin": "text", "node": "node2"}
- *   POST /_drydock/wait    "service web 3/3"     or {"for": "service web 3/3", "node": "node2", "seconds":
- *   60}
+ *   POST /_drydock/wait    "service web 3/3"     or {"for": "service web 3/3", "node": "node2",
+ *                                                     "seconds": 60}
  *   POST /_drydock/wait    "10"                  or {"seconds": 10}
  *   POST /_drydock/clock   {"speed": 10}         0 pauses, "max" runs as fast as possible
  *   GET  /_drydock/clock
@@ -12,8 +12,8 @@
  *   GET  /_drydock/run     the run so far, for the page, `serve --run` and `npm run replay`
  *
  * By default a command runs on the node whose port received the request. A wait returns quickly, because it
- * advances time at full speed. So does a command while the clock is paused, which makes the same steps
- * produce the same cluster.
+ * advances time at full speed. While the clock is paused, commands also advance time at full speed, so
+ * repeating a sequence of requests always produces the same cluster state.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { SimulatedHost } from '../../host';
