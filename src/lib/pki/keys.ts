@@ -55,7 +55,7 @@ export function newKey(random: RandomStream, type: 'ec' | number): PrivateKey {
 const RSA_ALGORITHM = sequence(oid(OID.rsa), der(TAG.null));
 const EC_ALGORITHM = sequence(oid(OID.ec), oid(OID.p256));
 
-/** SubjectPublicKeyInfo. */
+/** Encodes the public key as a DER SubjectPublicKeyInfo structure (X.509). */
 export function publicInfo(key: PublicKey | PrivateKey): Uint8Array {
   if (key.kind === 'ec') return sequence(EC_ALGORITHM, bits(key.point));
   return sequence(RSA_ALGORITHM, bits(sequence(integer(key.n), integer(key.e))));
@@ -121,7 +121,7 @@ function ecBody(key: Extract<PrivateKey, { kind: 'ec' }>, withCurve: boolean): U
   );
 }
 
-/** PrivateKeyInfo. */
+/** Encodes a private key as a DER PrivateKeyInfo structure (PKCS #8). */
 function pkcs8(key: PrivateKey): Uint8Array {
   const [algorithm, body] =
     key.kind === 'ec' ? [EC_ALGORITHM, ecBody(key, false)] : [RSA_ALGORITHM, rsaBody(key)];

@@ -15,7 +15,7 @@ export interface CgroupLimits {
   /** The period that the CPU quota applies to; defaults to `CPU_PERIOD_US`. */
   readonly cpuPeriodUs?: number;
   readonly cpuShares?: number;
-  /** "0-1,3" */
+  /** The CPUs that the cgroup may use, such as "0-1,3". */
   readonly cpuSet?: string;
   readonly pids?: number;
 }
@@ -40,7 +40,7 @@ export class Cgroup {
     readonly parent: Cgroup | undefined,
   ) {}
 
-  /** "/" or "/docker/4f..." */
+  /** The cgroup's path in the hierarchy, such as "/" or "/docker/4f...". */
   get path(): string {
     if (!this.parent) return '/';
     const above = this.parent.path;
@@ -101,8 +101,8 @@ export class Cgroup {
     if (quota === undefined || quota <= 0) return at + costUs;
     if (at >= this.periodStart + period) {
       const start = at - (at % period);
-      // Usage beyond the quota carries over and is paid off by the periods that have elapsed since, because
-      // several processes share the quota.
+      // The cgroup's processes share one quota, so CPU time used beyond it carries over to later periods.
+      // Subtract one quota for each period that has elapsed.
       const paidUs = ((start - this.periodStart) / period) * quota;
       this.usedInPeriodUs = Math.max(0, this.usedInPeriodUs - Math.ceil(paidUs));
       this.periodStart = start;

@@ -51,7 +51,7 @@ function* nap(): Sys<number> {
   return bytes[1]! % 10;
 }
 
-/** Two ends of a pipe: a slow writer and a blocked reader. */
+/** A test program that connects two children with a pipe: a slow writer and a reader that blocks on it. */
 function* talk(): Sys<number> {
   const [read, write] = yield* sys.pipe();
   const env = {};

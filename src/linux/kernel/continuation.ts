@@ -28,7 +28,10 @@ interface JournalEntry {
    * loop's state.
    */
   readonly loop?: string | undefined;
-  /** The call's plain arguments, recorded only when tests have turned on trial replays. */
+  /**
+   * The system call and its arguments as text. Recorded only in tests, to verify that a replay of the program
+   * makes the same call.
+   */
   readonly asked?: string | undefined;
 }
 

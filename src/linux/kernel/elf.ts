@@ -1,7 +1,7 @@
 /**
- * Machine code in imported images (`fs/binfmt_elf.c`). It can't run here, so a simulated program with the
- * same name runs instead: busybox for busybox, whatever its links are called, and `python3` for `python3.11`.
- * A placeholder file can also name its program in its contents.
+ * ELF executables in imported images (`fs/binfmt_elf.c`). The simulator can't run machine code, so it runs
+ * the simulated program with the same name instead: `busybox` for any link to BusyBox, and `python3` for
+ * `python3.11`. A placeholder executable can also select its program with a `#!drydock NAME` line.
  */
 
 const MAGIC = [0x7f, 0x45, 0x4c, 0x46];

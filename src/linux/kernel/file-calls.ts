@@ -118,7 +118,7 @@ function openVfsPath(
   }
 }
 
-/** The terminal registry that a /dev/pts/N node refers to. */
+/** Returns the set of pseudo-terminals (the devpts instance) in which to look up a /dev/pts/N device. */
 function registryFor(kernel: Kernel, process: Process, fs: unknown): TerminalRegistry {
   if (fs instanceof DevPts) return fs.registry;
   return process.session.terminal?.registry ?? kernel.terminals;

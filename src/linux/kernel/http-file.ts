@@ -1,7 +1,8 @@
 /**
- * An Engine API exchange over a connection the process opened (TCP or a Unix socket). It writes the request,
- * reads the response head, then yields the body as an `ApiFile` does. Models the client side of Go's
- * `net/http`; it lives here so that programs see only one kind of exchange.
+ * An Engine API request and response over a connection that the process opened (TCP or a Unix socket). Writes
+ * the request, reads the response headers, then yields the body. Models the client side of Go's `net/http`.
+ * It is part of the kernel so that programs can use it in the same way as an `ApiFile`, the direct connection
+ * to the local daemon.
  */
 import { HttpReader, type ApiHead, type ApiRequest } from '../../api';
 import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';

@@ -59,7 +59,9 @@ export interface KernelOptions {
 export interface StartOptions {
   /** The executable file to run, as a path in the new process's own mount namespace. */
   readonly path?: string;
-  /** Instead of `path`: a program from the program table, with plain data (`image`) to pass to it. */
+  /**
+   * The name of a simulated program to run instead of the file at `path`. It receives `image` as its data.
+   */
   readonly program?: string;
   readonly image?: unknown;
   readonly argv: readonly string[];
@@ -102,7 +104,7 @@ export interface ProcessInfo {
   readonly comm: string;
   readonly program: string;
   readonly argv: readonly string[];
-  /** R, S, D, T, Z. */
+  /** The process state letter that `ps` shows: R, S, D, T or Z. */
   readonly state: string;
   readonly cpuUs: number;
   /** Start time, in virtual time. */

@@ -157,8 +157,8 @@ export class Kernel {
   // --- processes
 
   /**
-   * Starts a process from outside, in a new session, and returns its PID in the node's root PID namespace.
-   * Throws `SysError` with the error that exec or chdir would fail with.
+   * Starts a process in a new session on behalf of a caller that is not a process, such as the Docker daemon.
+   * Returns the PID in the node's root PID namespace. Throws `SysError` if exec or chdir would fail.
    */
   startProcess(options: StartOptions): number {
     const birth = this.birth(options);
@@ -254,7 +254,7 @@ export class Kernel {
     return [...namespace.processes.values()].map(processInfo);
   }
 
-  /** Sends a signal from outside, as if from an ancestor of all the node's PID namespaces. */
+  /** Sends a signal that has no sending process. It is treated as coming from an ancestor PID namespace. */
   signal(pid: number, signal: Signal): void {
     const process = this.process(pid);
     if (process) this.signalling.send(process, signal);
@@ -554,8 +554,8 @@ function isPendingCall(value: unknown): value is PendingCall<unknown> {
 }
 
 /**
- * Every cgroup above the victim counts the kill, because the daemon reads the count from the container's
- * cgroup.
+ * Counts an OOM kill in the victim's cgroup and its ancestors (except the root), because the daemon reads the
+ * count from the container's cgroup.
  */
 function countOomKill(victim: Process): void {
   victim.oomKilled = true;

@@ -32,7 +32,7 @@ export class LoadAverage {
     this.busyUs = 0;
   }
 
-  /** "0.00 0.01 0.05" */
+  /** Formats the three load averages as in /proc/loadavg, such as "0.00 0.01 0.05". */
   text(now: number): string {
     if (now >= this.sampledAt + SAMPLE_US) this.sample(now);
     return this.load.map((value) => value.toFixed(2)).join(' ');

@@ -14,7 +14,10 @@ import { BLOCKED } from './waiting';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
-/** Maximum virtual time that one batch covers, which bounds how early other processes can see its data. */
+/**
+ * Maximum virtual time that one batch of reads and writes may take. A batch transfers its data all at once,
+ * so other processes can see the data up to this much too early.
+ */
 const SLICE_US = 500;
 /**
  * Maximum number of bytes that are transferred at once. A writable pipe always has room for this much
@@ -81,8 +84,8 @@ export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unkn
 }
 
 /**
- * Reads up to and including the byte `last`, at the cost of one call per byte, as a process that shares its
- * input must. Returns less if no more is available.
+ * Reads up to and including the byte `last`, or less if no more data is available. Charges one system call
+ * per byte, because a real process that shares its input has to read one byte at a time.
  */
 export function readto(kernel: Kernel, process: Process, call: Call<'readto'>): unknown {
   const { fd, last } = call;

@@ -115,8 +115,8 @@ export function compute(kernel: Kernel, process: Process, call: Call<'compute'>)
 }
 
 /**
- * Opens a file in the page's editor; the terminal's tag identifies the caller's terminal. Container terminals
- * have no tag, because their files are not the node's.
+ * Opens a file in the web page's editor, next to the caller's terminal. Returns false for a container's
+ * terminal, because the editor can open only the node's files.
  */
 export function edit(kernel: Kernel, process: Process, call: Call<'edit'>): boolean {
   const tag = process.descriptors.get(1).file.terminal?.tag ?? '';
@@ -129,7 +129,10 @@ export function service(kernel: Kernel, process: Process, call: Call<'service'>)
   return answerTo(kernel, process, (token) => kernel.outside.service(call.request, token));
 }
 
-/** Sends a request to the outside on the system call's first attempt, then blocks until the reply arrives. */
+/**
+ * Sends a request to a component outside the kernel, then blocks until the reply arrives. The request is sent
+ * only once, even if the system call is retried.
+ */
 function answerTo(kernel: Kernel, process: Process, ask: (token: number) => void): unknown {
   if (process.progress.pending === undefined) {
     const { token } = kernel.ask();

@@ -154,7 +154,7 @@ export function readlink(_kernel: Kernel, process: Process, call: Call<'readlink
   return inode.fs.readlink(inode);
 }
 
-/** Only a file's owner and root may change its attributes. */
+/** Resolves a path whose attributes will be changed. The caller must own the file or have CAP_FOWNER. */
 function ownedVfsPath(process: Process, path: string, follow: boolean): VfsPath {
   const place = find(walkerOf(process), path, follow);
   const { uid } = process.credentials;

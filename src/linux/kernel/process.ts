@@ -120,8 +120,8 @@ export class Process implements Waiter {
   /** The process's pending SIGALRM: its due time and its timer. */
   alarm: { readonly at: number; readonly timer: TimerHandle } | undefined;
   /**
-   * Readers that this process woke by writing. They may still be waiting for it to stop writing before they
-   * run.
+   * The processes that this process woke by writing data for them to read. Each is delayed briefly, or until
+   * this process stops writing.
    */
   readers: Process[] = [];
   /** Number of system calls the process may make without virtual time passing, because the user just typed. */
@@ -166,7 +166,7 @@ export class Process implements Waiter {
   /** True while the process is stopped and waiting for its tracer to resume it. */
   isTraceStopped = false;
 
-  /** The process's file nodes in the procfs mounts that have been accessed. */
+  /** A cache of the inodes under /proc/PID for this process, across all procfs mounts. */
   readonly procNodes = new Map<string, unknown>();
 
   /** Start time, in virtual time. */
@@ -216,7 +216,7 @@ export class Process implements Waiter {
     return this.stopped || this.isTraceStopped || this.cgroup.isFrozen;
   }
 
-  /** R, S, T, Z as in /proc/PID/stat. */
+  /** The process state letter in /proc/PID/stat, such as R, S, T or Z. */
   get stateLetter(): string {
     if (!this.isAlive) return this.phase === 'zombie' ? 'Z' : 'X';
     if (this.stopped) return 'T';

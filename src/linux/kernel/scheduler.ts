@@ -58,8 +58,8 @@ const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
 
 export class Scheduler implements Wakeable {
   /**
-   * A fault in a process is not attributed to the request that started it, because the process may outlive
-   * that request.
+   * An internal error while running a process is not attributed to the request that started the process,
+   * because the process may outlive that request.
    */
   readonly answersForItself = true;
   /** Processes currently using CPU time for a system call or for startup. */

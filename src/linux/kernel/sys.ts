@@ -357,9 +357,9 @@ export const edit = (path: string) => call<boolean>({ call: 'edit', path });
 export const service = (request: T.ServiceRequest) =>
   call<T.ServiceState>({ call: 'service', request });
 /**
- * Clears the process's journal (the system call results that are replayed to clone it). A clone then restarts
- * the program with `start.resume = state`, which must be plain data. A server started through another program
- * passes `program`, a module-level function that clones start from then on.
+ * Saves `state`, which must be plain data, and clears the process's journal (the system call results that are
+ * replayed to clone it). A clone then restarts the program with `start.resume = state`. If `program` is
+ * given, clones run that module-level function instead, which a server launched by another program needs.
  */
 export const checkpoint = (state: unknown, program?: T.Program) =>
   call<void>({ call: 'checkpoint', state, program });

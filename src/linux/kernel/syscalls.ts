@@ -431,7 +431,7 @@ export interface JournalLine {
 /** The result of any system call. The helpers in sys.ts supply the specific type. */
 export type SyscallResult = unknown;
 
-/** A network namespace's state as shown by `ip`, `ss`, `iptables` and similar tools. */
+/** One entry of a network namespace's routing table, as shown by `ip route`. */
 export interface NetRoute {
   readonly destination: string;
   readonly gateway?: string;

@@ -1,6 +1,6 @@
 /**
- * Size limits for a program's strings. Real programs stop when `malloc` fails. JavaScript's maximum string
- * length differs between browsers, so this limit must be hit first.
+ * Size limits for a simulated program's strings and arrays, which model a failing `malloc`. The string limit
+ * is below every browser's maximum string length, so programs fail at the same size in all browsers.
  */
 const TEXT_MAX = 1 << 26;
 

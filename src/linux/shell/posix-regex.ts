@@ -18,7 +18,7 @@ interface Rules {
   readonly controls?: boolean;
   /** If true, an empty alternative, as in `a|`, is an error. */
   readonly needsMore?: boolean;
-  /** Reports `[:space:]` used without its outer brackets. */
+  /** If true, a character class without its outer brackets, such as `[:space:]`, is an error. */
   readonly hints?: boolean;
   /**
    * In this dialect, escapes such as `\w` and `\<` match literal characters, and a backslash is an escape
@@ -134,7 +134,7 @@ class Translator {
     this.edge(ch);
   }
 
-  /** A zero-width assertion cannot be repeated: `^*` is a literal `*` at the start. */
+  /** Emits a zero-width assertion such as `^`. A repetition operator that follows has nothing to repeat. */
   private edge(source: string): void {
     this.out += source;
     this.atom = undefined;

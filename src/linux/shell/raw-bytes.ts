@@ -12,8 +12,8 @@ export function rawByte(byte: number): string {
 }
 
 /**
- * The character with this code point. An invalid code point becomes its raw bytes in the original UTF-8
- * encoding.
+ * Returns the character with this code point. A surrogate or a value above U+10FFFF becomes raw bytes
+ * instead, encoded with the older form of UTF-8 that allows 31 bits.
  */
 export function characterOf(code: number): string {
   const isCharacter = code <= 0x10ffff && (code < 0xd800 || code > 0xdfff);
@@ -68,7 +68,7 @@ export function textOf(text: string): string {
 
 /** Converts non-ASCII characters to raw bytes, as a program without a locale sees them. */
 export function inBytes(text: string): string {
-  // eslint-disable-next-line no-control-regex -- all of ASCII
+  // eslint-disable-next-line no-control-regex -- the ASCII range includes control characters
   if (/^[\x00-\x7f]*$/.test(text)) return text;
   return Array.from(bytesOf(text), rawByte).join('');
 }

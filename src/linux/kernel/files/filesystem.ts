@@ -3,9 +3,9 @@
  * and `super_operations`. Implemented by the engine's union filesystem, the memory filesystem, procfs and
  * devpts.
  *
- * Callers handle permissions, mounts, symbolic links in paths and read-only mounts (walk.ts, calls); a
- * filesystem only maintains its tree. Names are single components, never '.' or '..'. All errors are thrown
- * as `SysError`.
+ * Path resolution (walk.ts) and the system call handlers deal with permissions, mounts, symbolic links in
+ * paths and read-only mounts; a filesystem only maintains its tree. Names are single components, never '.' or
+ * '..'. All errors are thrown as `SysError`.
  */
 import type { Description } from '../descriptors';
 import type { Process } from '../process';
@@ -57,16 +57,19 @@ export interface FileSystem {
   parentOf(dir: Inode): Inode | undefined;
   readlink(inode: Inode): string;
   /**
-   * Creates an inode. Throws EEXIST if the name is taken (the caller has already checked, but a symbolic link
-   * also takes a name).
+   * Creates an inode. Throws EEXIST if the directory already has an entry with that name, even a dangling
+   * symbolic link.
    */
   create(dir: Inode, name: string, made: NewInode): Inode;
   link(inode: Inode, dir: Inode, name: string): void;
   /** Unlinks anything but a directory. An inode without links survives while it is open. */
   unlink(dir: Inode, name: string): void;
-  /** ENOTEMPTY. */
+  /** Removes a directory. Throws ENOTEMPTY if it still has entries. */
   rmdir(dir: Inode, name: string): void;
-  /** Replaces an existing target, following the rules of rename(2): EISDIR, ENOTDIR, ENOTEMPTY, EXDEV. */
+  /**
+   * Moves an entry, replacing any existing target. Throws EISDIR, ENOTDIR, ENOTEMPTY or EXDEV as rename(2)
+   * does.
+   */
   rename(fromDir: Inode, fromName: string, toDir: Inode, toName: string): void;
   setAttributes(inode: Inode, attributes: Attributes): void;
   /**

@@ -11,7 +11,7 @@ export class Watches {
     return queue;
   }
 
-  /** Wakes the watchers of a file that was written. Pass every alias of the file. */
+  /** Wakes the watchers of a file that was written. Pass every object that the file may be watched under. */
   written(...files: readonly object[]): void {
     if (this.queues.size === 0) return;
     for (const file of files) {

@@ -260,7 +260,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   private refuse(track: Track): void {
     this.toward(track, false, { kind: 'reset', refused: true });
-    // Keep the conntrack entry for a local client, because the timer that notifies it still needs the entry.
+    // If the client is local, keep the conntrack entry: the timer that delivers the reset still needs it.
     if (track.client.kind === 'lan') this.tracks.delete(track.key);
   }
 
@@ -379,7 +379,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     }
   }
 
-  /** A packet from the LAN enters through the NIC or, once decapsulated, through a VXLAN device. */
+  /** Routes a packet from the LAN. It enters through the NIC or, if it has a VNI, through a VXLAN device. */
   walkArrived(packet: Packet, vni: number | undefined): Verdict {
     if (vni === undefined) {
       const { host } = this.on;

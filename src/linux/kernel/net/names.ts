@@ -1,7 +1,7 @@
 /**
- * Name resolution as in glibc and musl: /etc/hosts, then the name servers in /etc/resolv.conf. A namespace
- * may have its own server at 127.0.0.11 (Docker's embedded DNS). Any other server is the LAN's, which knows
- * only the names the node gives it.
+ * Name resolution as in glibc and musl: /etc/hosts, then the name servers in /etc/resolv.conf. A network
+ * namespace may have its own server at 127.0.0.11 (Docker's embedded DNS). Queries to any other server are
+ * answered from the list of simulated Internet hosts in internet.ts.
  */
 
 export type RecordType = 'A' | 'AAAA' | 'PTR';

@@ -170,7 +170,7 @@ export class NetNamespace implements NetworkNamespace {
     return found?.split('/')[0] ?? '';
   }
 
-  /** Allocates an ephemeral port: every other one from 32768 to 60999. */
+  /** Allocates an ephemeral port. Ports start at 32768, increase by 2, and wrap around after 60999. */
   takePort(): number {
     const port = this.nextPort;
     this.nextPort = port + 2 > 60999 ? 32768 : port + 2;

@@ -19,7 +19,7 @@ export const HOP_US = 12;
 const HOPS_MAX = 32;
 
 export type Verdict =
-  /** The packet reached its destination: `listener` takes the connection (never set for an echo). */
+  /** The packet reached its destination. `listener` accepts the connection, and is undefined for a ping. */
   | {
       readonly kind: 'deliver';
       readonly namespace: NetNamespace;

@@ -293,7 +293,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.timer = this.carrier.runtime.setTimer(delay, this, 'retransmit');
   }
 
-  /** The retransmission timer. */
+  /** Called when the retransmission timer fires. */
   wake(): void {
     this.timer = undefined;
     if (this.done) return;

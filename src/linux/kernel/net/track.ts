@@ -22,8 +22,8 @@ export type TrackEnd =
       readonly address: string;
       readonly vni: number | undefined;
       /**
-       * Number of LAN crossings between the client and the remote node. Part of the remote node's conntrack
-       * key.
+       * The number of times the connection has crossed the LAN when it reaches the remote node. The remote
+       * node includes this number in its conntrack key.
        */
       readonly leg: number;
     };

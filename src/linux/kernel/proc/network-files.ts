@@ -7,7 +7,7 @@ import { wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';
 import type { NetInfo, SocketAddress } from '../syscalls';
 
-/** RTF_UP, RTF_GATEWAY */
+/** Route flags in /proc/net/route (RTF_UP and RTF_GATEWAY). */
 const ROUTE_UP = 1;
 const ROUTE_GATEWAY = 2;
 const TCP_STATES = { LISTEN: '0A', ESTAB: '01' } as const;
@@ -30,7 +30,7 @@ export function networkText(kernel: Kernel, name: string): string {
 const hex = (value: number, digits: number) =>
   value.toString(16).toUpperCase().padStart(digits, '0');
 
-/** 172.17.0.1 as 010011AC */
+/** Formats an IPv4 address as little-endian hex: 172.17.0.1 becomes 010011AC. */
 function backwards(address: string): string {
   const parts = address.split('.').map((part) => hex(Number(part), 2));
   return parts.reverse().join('');

@@ -48,7 +48,7 @@ const PAGE_BYTES = 4096;
 /** Ratio of virtual size to resident size, roughly as in small C programs. */
 const VIRTUAL_FACTOR = 4;
 
-/** "net:[4026531992]" */
+/** The target of a symlink in /proc/PID/ns, such as "net:[4026531992]". */
 export function namespaceLink(process: Process, name: string): string {
   const ns = process.namespaces;
   const ids: Readonly<Record<string, number | undefined>> = {
@@ -119,7 +119,10 @@ function parentNumber(namespace: PidNamespace, process: Process): number {
   return process.parent ? process.parent.pid.in(namespace) : 0;
 }
 
-/** One line per hierarchy, newest first. Hierarchy 0 is cgroup v2, which only tracks membership. */
+/**
+ * The contents of /proc/PID/cgroup: one line per hierarchy, highest ID first. Hierarchy 0 is cgroup v2, which
+ * only tracks membership.
+ */
 function cgroups(kernel: Kernel, process: Process): string {
   const path = cgroupPath(kernel, process);
   const line = (name: string, i: number) =>

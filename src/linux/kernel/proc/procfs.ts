@@ -21,7 +21,7 @@ import { NAMESPACE_LINKS, PROCESS_FILES, namespaceLink, processText } from './pr
 type Owner = Process | undefined;
 type Node = TreeNode<Owner>;
 
-/** OOM_SCORE_ADJ_MAX */
+/** The maximum value of /proc/PID/oom_score_adj (OOM_SCORE_ADJ_MAX). */
 const OOM_SCORE_MAX = 1000;
 /** The size reported for a symlink in /proc/PID/fd. */
 const DESCRIPTOR_LINK_BYTES = 64;

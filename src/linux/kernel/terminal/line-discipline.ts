@@ -49,7 +49,10 @@ const NOTHING: Uint8Array = new Uint8Array(0);
 
 export class LineDiscipline {
   settings: Termios = COOKED;
-  /** Complete lines, or the input buffered when the mode changed. An empty entry means EOF. */
+  /**
+   * Input that is ready to read: complete lines, and any raw-mode input left unread at a switch to canonical
+   * mode. An empty entry means EOF.
+   */
   private lines: Uint8Array[] = [];
   /** The line that is being typed. */
   private editing: number[] = [];

@@ -86,7 +86,7 @@ function* compgen(sh: Shell, argv: readonly string[]): Sys<number> {
 }
 
 /** Builtins such as `complete` succeed but do nothing, because the line editor has its own completion rules. */
-// eslint-disable-next-line require-yield -- a builtin that calls nothing
+// eslint-disable-next-line require-yield -- this builtin makes no system calls
 function* complete(): Sys<number> {
   return 0;
 }

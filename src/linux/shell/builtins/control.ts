@@ -335,12 +335,12 @@ function* times(sh: Shell): Sys<number> {
   return 0;
 }
 
-// eslint-disable-next-line require-yield -- a builtin that calls nothing
+// eslint-disable-next-line require-yield -- this builtin makes no system calls
 function* succeed(): Sys<number> {
   return 0;
 }
 
-// eslint-disable-next-line require-yield -- a builtin that calls nothing
+// eslint-disable-next-line require-yield -- this builtin makes no system calls
 function* failPlainly(): Sys<number> {
   return 1;
 }

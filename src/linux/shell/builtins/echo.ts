@@ -3,7 +3,10 @@
 import { wordTable } from '../../../lib/base';
 import { rawByte, unicodeEscape } from '../raw-bytes';
 
-/** `bash`: -n -e -E, no escapes by default. `dash`: -n only, always escapes. `ash`: like bash. */
+/**
+ * The `echo` implementations. dash accepts only -n; the others accept -n, -e and -E. Only dash and `xpg`
+ * (bash with `shopt -s xpg_echo`) interpret backslash escapes by default.
+ */
 export type EchoStyle = 'bash' | 'xpg' | 'dash' | 'ash' | 'gnu';
 /** Contexts that interpret escapes: the echo styles, and `%b` in bash's printf. */
 type EscapeStyle = EchoStyle | 'printf';

@@ -240,7 +240,7 @@ function* waitOne(sh: Shell, arg: string): Sys<number> {
     return sh.isBash ? 1 : 2;
   } else job = sh.jobs.find((j) => j.pids.includes(Number(arg)));
   if (!job) {
-    // The ash family forgets a job that `jobs` has shown.
+    // Only bash keeps the exit status of a job that is no longer in the job table.
     const known = sh.isBash ? sh.finished.get(Number(arg)) : undefined;
     if (known !== undefined) return known;
     if (sh.isBash) yield* sh.complain(`pid ${arg} is not a child of this shell`);
@@ -415,7 +415,7 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
   }
   if (job?.state === 'stopped' && sh.isBash && (signal === 'TERM' || signal === 'HUP')) {
     yield* sys.kill(target, 'CONT');
-    // A job that was just continued counts as running.
+    // Report the job as stopped, unless an earlier `kill` has just signaled it.
     const stopped = sh.interactive && !sh.killedJobs.has(job.id);
     if (stopped) yield* sh.stderr(`\n${jobLine(sh, job)}\n`);
   }

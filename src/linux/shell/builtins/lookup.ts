@@ -54,7 +54,7 @@ function* meanings(sh: Shell, name: string, all: boolean, noFunctions = false): 
   return out;
 }
 
-/** Looks up a builtin through the shell, because the builtin table imports this file. */
+/** Looks up a builtin through the shell object. Importing the builtin table here would be circular. */
 function findBuiltin(sh: Shell, name: string): Builtin | undefined {
   return sh.lookupBuiltin(name);
 }

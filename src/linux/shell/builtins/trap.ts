@@ -51,7 +51,7 @@ function* trapBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
     );
   }
   let [action, ...signals] = rest as [string, ...string[]];
-  // A lone signal, or a number as the first argument, resets to the default action.
+  // `trap INT` (no action) and `trap 2 15` (a number first) reset the signals to their default action.
   if (signals.length === 0 || (/^[0-9]+$/.test(action) && trapName(sh, action) !== undefined)) {
     if (signals.length === 0 && trapName(sh, action) === undefined) {
       if (sh.isBash) yield* sh.stderr('trap: usage: trap [-lp] [[arg] signal_spec ...]\n');
@@ -95,7 +95,7 @@ export function* setTrap(sh: Shell, name: string, action: string): Sys<void> {
   yield* sys.sigaction(name as Signal, how);
 }
 
-/** bash runs its EXIT trap when a signal kills it, so it must catch those signals. */
+/** Starts or stops catching fatal signals, so that bash can run its EXIT trap before a signal kills it. */
 function* catchFatal(sh: Shell, on: boolean): Sys<void> {
   for (const signal of FATAL_SIGNALS) {
     if (!sh.traps.has(signal)) yield* sys.sigaction(signal, on ? 'catch' : 'default');

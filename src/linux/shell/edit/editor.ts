@@ -35,7 +35,7 @@ export class LineEditor {
   private lastArgument: { place: number; length: number } | undefined;
   /** Set by `stty -echo`: readline shows only its prompt and the final newline. */
   private isSilent = false;
-  /** Without a locale, each byte of a key counts as a separate character. */
+  /** True if each input byte counts as a separate character, as it does without a UTF-8 locale. */
   countsBytes = false;
   private lastWasKill = false;
   private lastTab: 'none' | 'changed' | 'same' = 'none';

@@ -14,7 +14,7 @@ export class HistorySearch {
   private text = '';
   private failed = false;
   private from: number;
-  /** The rightmost offset at which readline looks for a match in the history line where the search resumes. */
+  /** The search resumes at this offset in the current history line and moves left (readline only). */
   private limit = Infinity;
 
   constructor(

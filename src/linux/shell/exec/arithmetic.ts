@@ -110,7 +110,10 @@ class Evaluator {
     return { type: 'op', text: op, at };
   }
 
-  /** dash has no `++`, `--` or `**`. In the other shells `++` needs an adjacent name, or it is two signs. */
+  /**
+   * Returns the operator at the start of `rest`. dash has no `++`, `--` or `**`. In bash and ash, `++` and
+   * `--` are read as two signs unless they are next to a variable name.
+   */
   private operatorAt(rest: string): string | undefined {
     const op = TOKENS.find((t) => rest.startsWith(t));
     if (op !== '++' && op !== '--' && op !== '**') return op;

@@ -25,7 +25,10 @@ export function callStack(sh: Shell): readonly Call[] {
 
 export const isInFunction = (sh: Shell): boolean => sh.calls.some((call) => !call.isFile);
 
-/** The source file recorded for a function. bash has special names for sources that are not files. */
+/**
+ * The source file name to record for a function that is being defined. If the code doesn't come from a file,
+ * bash uses "environment" (for `-c`) or "main".
+ */
 export function definingFile(sh: Shell): string {
   if (sh.sourceName !== undefined) return sh.sourceName;
   return sh.commandString ? 'environment' : sh.named ? sh.name : 'main';

@@ -85,7 +85,7 @@ function takeWord(line: string, at: number): Typed {
 function behindBreak(sh: Shell, typed: Typed, line: string, at: number): Typed {
   const { start, text, quote } = typed;
   const cut = text.search(sh.isBash ? /[=:][^=:]*$/ : /=[^=]*$/) + 1;
-  // If the word has quotes or backslashes, offsets in the line and in the text differ.
+  // Don't split a word with quotes or backslashes: offsets in its unquoted text don't match the line.
   if (cut === 0 || quote !== '' || line.slice(start, at) !== text) return typed;
   return {
     ...typed,

@@ -1,6 +1,6 @@
 /**
- * Exceptions for leaving a construct early. Real shells longjmp (bash `top_level`, ash `raise_exception`);
- * here each of these is thrown, and caught in one place.
+ * Exceptions that implement `break`, `continue`, `return`, `exit` and aborted command lines. Real shells use
+ * longjmp for this (bash `top_level`, ash `raise_exception`).
  */
 
 /** Thrown by `break` and `continue`. */

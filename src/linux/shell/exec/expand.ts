@@ -57,7 +57,7 @@ export function* expandWords(sh: Shell, words: readonly (Word | Assign)[]): Sys<
   return out;
 }
 
-/** Bytes a shell expands per microsecond. It makes several passes over them. */
+/** The speed of word expansion, in bytes per microsecond. Real shells make several passes over the text. */
 const EXPANDED_PER_US = 200;
 
 function finished(sh: Shell, fields: Fields): Field[] {
@@ -306,7 +306,9 @@ export function* arithmeticText(sh: Shell, text: string, command: string): Sys<b
   }
 }
 
-/** An invalid expression. bash aborts the line; the other shells abort the script. */
+/**
+ * Thrown for an invalid arithmetic expression. bash aborts the command line; dash and ash abort the script.
+ */
 export class ArithmeticAbort extends Error {
   constructor(readonly status: number) {
     super('arithmetic');
@@ -357,7 +359,7 @@ function* substitute(sh: Shell, part: Extract<WordPart, { t: 'cmd' }>): Sys<stri
   return readBytes(bytes).replace(/\0/g, '').replace(/\n+$/, '');
 }
 
-/** Moves one of the shell's own descriptors out of the range that users use. */
+/** Moves a descriptor that the shell uses internally to 10 or above, leaving 0 to 9 free for scripts. */
 export function* moveHigh(fd: number): Sys<number> {
   if (fd >= 10) return fd;
   const high = yield* sys.dup(fd, 10);

@@ -81,8 +81,8 @@ function* runText(sh: Shell, text: string, line?: number): Sys<number> {
 }
 
 /**
- * True if the last command of `-c` can replace the shell (exec) instead of forking. dash and ash do this
- * wherever the command appears, bash only for a simple command.
+ * True if the last command of `-c` can replace the shell (exec) instead of forking. dash and ash allow this
+ * for any kind of foreground command, bash only for a simple command.
  */
 function endsInProcess(sh: Shell, list: ListNode): boolean {
   const last = list.items.at(-1);

@@ -122,7 +122,7 @@ export function jobLine(sh: Shell, job: Job, withPid = false): string {
 /** The column where ash prints a job's command text. */
 const ASH_COLUMN = 33;
 
-/** The text of each process of a job: one line of `jobs -l` for each. */
+/** Splits a job's command text into one part per process, for the lines of `jobs -l`. */
 function processTexts(job: Job, text: string): readonly string[] {
   const pieces = text.split(' | ');
   return pieces.length === job.pids.length ? pieces : [text];

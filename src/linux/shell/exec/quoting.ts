@@ -24,7 +24,7 @@ function ansiC(text: string, isWide: boolean): string {
 
 /** True if the text has control characters or, without a locale, non-ASCII characters. */
 function hasControls(text: string, isWide: boolean): boolean {
-  // eslint-disable-next-line no-control-regex -- that is what is looked for
+  // eslint-disable-next-line no-control-regex -- the regex is meant to match control characters
   return (isWide ? /[\x00-\x1f\x7f-\x9f\udc80-\udcff]/ : /[^\x20-\x7e]/).test(text);
 }
 

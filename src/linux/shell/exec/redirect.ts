@@ -9,8 +9,8 @@ import { expandQuoted, expandText, expandToFields, moveHigh } from './expand';
 import type { Shell } from './shell';
 
 /**
- * Prepared redirections: changes as [command's descriptor, shell's descriptor], and the descriptors to close
- * afterward.
+ * A command's prepared redirections. `changes` has [command's descriptor, shell's descriptor] pairs, and
+ * `opened` lists the descriptors to close afterward.
  */
 export interface Plan {
   readonly changes: FdMap;

@@ -17,7 +17,10 @@ const ROUND_US = 4;
 /** A loop body counts as short if it has at most this many commands, words or word parts. */
 const SHORT = 16;
 
-/** Charges extra CPU time for a long loop body. Otherwise `timeout` would never end such a loop. */
+/**
+ * Charges extra CPU time for a loop body with many steps. Otherwise virtual time would advance too slowly for
+ * `timeout` to end the loop.
+ */
 export function oweFor(sh: Shell, steps: readonly unknown[], eachUs: number): void {
   if (sh.loopDepth > 0 && steps.length > SHORT) sh.owedUs += Math.floor(steps.length * eachUs);
 }

@@ -1,6 +1,6 @@
 /**
  * Executes syntax trees: lists, pipelines, compound commands. Models bash `execute_cmd.c` and ash `eval.c`.
- * `set -e`, ERR traps and signals are checked at the same points as there.
+ * `set -e`, ERR traps and signals are checked at the same points as in those shells.
  */
 import { EndlessMatch } from '../../../lib/base';
 import { atDepth, sys, type Sys } from '../../kernel';
@@ -91,7 +91,7 @@ function* overflow(sh: Shell): Sys<never> {
   throw sh.fatal(1);
 }
 
-/** The DEBUG trap runs before a command; inside functions, only if it is inherited. */
+/** Runs the DEBUG trap, if one is set, before the command on the given line. */
 function* debugTrap(sh: Shell, line: number): Sys<void> {
   sh.line = line;
   yield* runPseudoTrap(sh, 'DEBUG');
@@ -118,7 +118,7 @@ function* guard(sh: Shell, work: Sys<number>): Sys<number> {
     }
     if (error instanceof ArithmeticAbort) throw sh.fatal(error.status);
     if (error instanceof RedirectFault) return 1;
-    // An arithmetic error outside any explicit expression: an integer variable was assigned a non-number.
+    // An arithmetic error outside `$((...))`, such as assigning an invalid value to an integer variable.
     if (error instanceof ArithmeticFault || error instanceof UnboundInArithmetic) {
       yield* sh.complain(error.message);
       throw sh.fatal(sh.isBash ? 1 : 2);

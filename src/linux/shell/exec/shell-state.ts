@@ -7,7 +7,7 @@ import type { Node } from '../syntax';
 import type { Call } from './call-stack';
 import type { Remembered } from './remembered';
 
-/** Options by long name. The single-letter flags of `$-` are in builtins/set. */
+/** The long names of the shell's options (`set -o`). Their single-letter flags are in builtins/options.ts. */
 export type OptionName =
   | 'allexport'
   | 'braceexpand'
@@ -45,7 +45,7 @@ export interface Job {
   /** The exit status of each of the job's processes; undefined for one that is still running. */
   readonly results: readonly (number | undefined)[];
   readonly state: 'running' | 'stopped' | 'done';
-  /** The signal that killed or stopped the last process, for the notification. */
+  /** The signal that killed or stopped the job's last process. It is shown in the job's status message. */
   readonly signal?: Signal;
   /** Set if ^C killed any of the job's processes, not just the last. Enclosing loops then end too. */
   readonly interrupted?: true;
@@ -91,7 +91,7 @@ export class ShellState {
   /** Exit statuses of background processes that have not been waited for. */
   finished = new Map<number, number>();
   line = 0;
-  /** The last line of the script read so far. ash cites it in expansion errors. */
+  /** The number of the last script line that was read. ash shows this number in expansion errors. */
   readLine = 1;
   /** The name of the running `eval` or sourced file, which dash and ash show in error messages. */
   commandName: string | undefined = undefined;

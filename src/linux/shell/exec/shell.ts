@@ -18,7 +18,7 @@ export interface Snapshot {
   readonly scopes: readonly Scope[];
 }
 
-/** The interpreter functions that builtins call. An interface, because the builtins are in a sibling module. */
+/** The interpreter functions that builtins call. Builtins use this interface to avoid a circular import. */
 export interface Interpreter {
   run(sh: Shell, node: Node): Sys<number>;
   runText(sh: Shell, text: string, line?: number): Sys<number>;
@@ -38,7 +38,7 @@ export class Shell extends ShellState {
   readonly vars: Variables;
   /** Current command nesting depth. */
   depth = 0;
-  /** The builtin named in the ash family's error messages. */
+  /** The name of the running builtin, for error messages. */
   builtin: string | undefined;
   loopDepth = 0;
   /** Exit status of a loop ended by `break 0`. */

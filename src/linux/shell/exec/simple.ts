@@ -231,7 +231,7 @@ function* runBuiltin(
   plan: Plan,
 ): Sys<number> {
   let saved: Saved | undefined;
-  // Trace output goes to the shell's own stderr.
+  // Apply the redirections only after tracing, so that `set -x` output goes to the shell's own stderr.
   const work = function* (): Sys<number> {
     if (plan.changes.length > 0) saved = yield* applyPlan(sh, plan);
     return yield* callBuiltin(sh, builtin, node, argv);
@@ -298,7 +298,7 @@ function* runExternal(
     env[item.name] = item.append ? (env[item.name] ?? '') + value : value;
     if (item.name === 'PATH') path = env[item.name];
     shown.push(`${item.name}=${value}`);
-    // Later assignments see earlier ones.
+    // Set the variable temporarily, so that later assignments can use it (`a=1 b=$a command`).
     if (assigns.length > 1 && !sh.vars.raw(item.name)?.readonly) {
       if (!before.has(item.name)) before.set(item.name, sh.vars.raw(item.name));
       sh.vars.replace(item.name, { value: env[item.name]!, exported: true });

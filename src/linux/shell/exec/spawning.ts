@@ -12,8 +12,8 @@ import type { Shell, SubshellImage } from './shell';
 /** A child's job control settings. */
 export interface Placement {
   /**
-   * The child's descriptors that differ from the shell's, as [child, shell] pairs. A shell descriptor of -1
-   * closes it.
+   * The child's descriptors that differ from the shell's, as [child, shell] pairs. The pair [fd, -1] means
+   * that `fd` is closed in the child.
    */
   readonly fds?: FdMap;
   readonly pgid?: number;

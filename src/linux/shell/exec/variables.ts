@@ -1,6 +1,6 @@
 /**
- * Variables with their attributes and the dynamic scope of functions. Models bash `variables.c` and
- * ash `var.c`. Records are replaced, never changed, so a snapshot shares them.
+ * Shell variables, their attributes, and the dynamic scope of function locals. Models bash `variables.c` and
+ * ash `var.c`. `Variable` objects are immutable, so copies of the shell's state can share them.
  */
 import type { Dialect } from '../syntax';
 import { largest } from '../lists';

@@ -1,6 +1,6 @@
 /**
- * Waiting for child processes and collecting their statuses. Models bash `jobs.c: waitchld` and ash `jobs.c:
- * dowait`: the status of any other child is saved for a later `wait`.
+ * Waiting for child processes and collecting their statuses. If a child other than the awaited one exits, its
+ * status is saved for a later `wait`. Models bash `jobs.c: waitchld` and ash `jobs.c: dowait`.
  */
 import {
   SIGNALS,
@@ -24,7 +24,7 @@ export function signalNameByNumber(number: number): string | undefined {
   return `RTMAX${number === 64 ? '' : `-${64 - number}`}`;
 }
 
-/** bash's table of all signals. */
+/** Formats the list of all signals as bash's `kill -l` prints it. */
 export function signalListText(): string {
   let text = '';
   let column = 0;
@@ -37,7 +37,7 @@ export function signalListText(): string {
   return `${text}\n`;
 }
 
-/** Signal by name (with or without SIG) or number; 0 is the test signal. */
+/** Parses a signal name (with or without SIG) or number. Signal 0 only checks that a process exists. */
 export function signalByName(text: string): Signal | 0 | undefined {
   return /^0+$/.test(text) ? 0 : signalOfText(text);
 }

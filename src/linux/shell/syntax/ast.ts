@@ -1,7 +1,7 @@
 /**
- * The shell's abstract syntax tree (AST). It is plain frozen data, so a subshell can receive its subtree as
- * the `image` of a spawned process and clones of a node can share it. Models the POSIX.1 grammar (2.10) with
- * bash's extensions. Words keep their quoting; expansion happens in exec/.
+ * The shell's abstract syntax tree (AST). It is plain frozen data, so it can be passed to a subshell process
+ * and shared between clones of a cluster node. Models the POSIX.1 grammar (2.10) with bash's extensions.
+ * Words keep their quoting; expansion happens in exec/.
  */
 
 /** The shell dialect, which determines the accepted syntax and the error messages. */
@@ -29,7 +29,9 @@ export type WordPart =
       readonly t: 'cmd';
       readonly body: ListNode;
       readonly source: string;
-      /** A syntax error that bash reports only when it runs this part. */
+      /**
+       * A syntax error inside the command substitution, which bash reports only when the substitution runs.
+       */
       readonly fault?: { readonly line: number; readonly lines: readonly string[] };
     }
   /** `$((...))`; the inside is expanded as in double quotes, then computed. */

@@ -90,7 +90,10 @@ export function readBraceParameter(
   return { part, end: i + 1 };
 }
 
-/** Reads a `#` (length) or `!` (indirection) prefix, unless it is the parameter itself. */
+/**
+ * Reads a `#` (length) or `!` (indirection) prefix. In `${#}` and `${!}`, the character is not a prefix but
+ * the parameter's name.
+ */
 function readPrefix(lexer: Lexer, at: number, part: Draft): number {
   const { src, dialect } = lexer;
   const ch = src[at];
