@@ -1,8 +1,9 @@
 /**
- * `docker __complete WORD...` (spf13/cobra completions.go): prints candidates for the last word with their
- * descriptions, one per line, followed by whether file names also apply. Commands and flags come from the
- * declarations, and names come from the engine.
- * Differs: offers the same candidates for all releases, and completes more flags than the real client.
+ * `docker __complete WORD...` (spf13/cobra completions.go): prints completion candidates for the last word
+ * with their descriptions, one per line. A final line tells the shell whether to complete file names too.
+ * Commands and flags come from the CLI's command tree, and object names come from the engine.
+ *
+ * Unlike the real client, this offers the same candidates in every release and completes more flags.
  */
 import { wordTable } from '../../lib/base';
 import type { ContainerSummary, ImageSummary, Node, Service, Task } from '../../api';

@@ -320,7 +320,10 @@ const OCI_CONFIG = {
 
 const OLD_SHAPES: Shapes = { ...BASE_SHAPES, ...HOST_CONFIG, ...MOUNT_SHAPES, ...OTHER_SHAPES };
 
-/** Extends a struct with fields inserted after `behind`. Fields it already has elsewhere are moved. */
+/**
+ * Returns the fields of the Go struct `name`, with `added` inserted after the field named `behind`. An added
+ * field that the struct already has is moved to the new position.
+ */
 function extended(name: string, behind: string, added: Readonly<Record<string, string>>) {
   const fields = Object.entries(OLD_SHAPES[name]!).filter(([field]) => !(field in added));
   const at = fields.findIndex(([field]) => field === behind) + 1;

@@ -97,7 +97,7 @@ const CHECKS: Readonly<Record<CheckName, (text: string) => string | void>> = {
   },
 };
 
-/** Returns the value to use. Throws a ValueError. */
+/** Validates a flag's value and returns it, possibly normalized. Throws a ValueError if it is invalid. */
 export function checkText(name: CheckName, text: string): string {
   return CHECKS[name](text) ?? text;
 }

@@ -9,7 +9,7 @@ import { checkText } from './flag-checks';
 import { ValueError, valueType, zeroValue } from './flag-values';
 import { inRelease } from './release';
 
-/** An invalid flag: exit code 125 and a pointer to the help. */
+/** The error for an invalid flag. The CLI prints it with a hint to use `--help`, and exits with code 125. */
 export class FlagError extends Error {
   override readonly name = 'FlagError';
   /** The flags parsed before the error. */

@@ -4,7 +4,7 @@ import type { Flag } from './command';
 import { inRelease } from './release';
 import { changedFlags } from './tree';
 
-/** `home` is the location the help shows for the client's config files. */
+/** Returns the global flags. `home` is the user's home directory, which appears in the default paths. */
 export function globalFlags(home: string): readonly Flag[] {
   const directory = `${home}/.docker`;
   const flags: readonly Flag[] = [

@@ -25,7 +25,7 @@ export interface Message {
   readonly stream?: string;
 }
 
-/** A line of a pull, push, build or load as the API sends it. */
+/** One JSON progress message that the API streams during a pull, push, build or load. */
 export interface WireMessage {
   readonly id?: string;
   readonly status?: string;

@@ -3,7 +3,7 @@ import { parseInstant } from '../../lib/go-compat';
 import { CliError } from './errors';
 import type { FlagSet } from './flags';
 
-/** Throws the client's error for an invalid time. */
+/** Converts a command-line time to an API timestamp. Throws a CliError if the time is invalid. */
 export function parseTime(text: string, nowSeconds: number): string {
   const instant = parseInstant(text, nowSeconds);
   if ('message' in instant) throw new CliError(instant.message);

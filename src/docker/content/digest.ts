@@ -71,7 +71,10 @@ export function hashHere(job: unknown): readonly Uint8Array[] {
   return (job as HashJob).contents.map(hashOfParts);
 }
 
-/** A layer's chain ID (image-spec `identity.ChainID`). Layers are keyed by it, since diff IDs may repeat. */
+/**
+ * Computes a layer's chain ID (image-spec `identity.ChainID`). Layers are keyed by chain ID, because the same
+ * diff ID can appear on top of different parent layers.
+ */
 export function chainIdOf(parent: string | undefined, diffId: string): string {
   return parent === undefined ? diffId : digestOf(`${parent} ${diffId}`);
 }

@@ -1,6 +1,6 @@
 /**
- * An image as the store keeps it: config, history and layers (image-spec `Image`, moby
- * `image.Image`). Frozen data.
+ * An image in the image store: an immutable record of its config, history and layers (image-spec `Image`,
+ * moby `image.Image`).
  */
 import type { HealthConfig, Labels } from '../../api';
 import type { LayerNode } from './layer';
@@ -43,7 +43,7 @@ export interface ContainerConfig {
 }
 
 export interface HistoryEntry {
-  /** RFC 3339. */
+  /** The creation time, in RFC 3339 format. */
   readonly created: string;
   readonly createdBy: string;
   readonly comment: string;
@@ -100,16 +100,13 @@ export function configIdOf({ id, configId }: Pick<Image, 'id' | 'configId'>): st
   return configId ?? id;
 }
 
-/** A registry's content for a tag or a digest. */
+/** An image manifest, as a registry serves it for a tag or a digest. */
 export interface Manifest {
   readonly digest: string;
   readonly size: number;
   readonly mediaType: string;
   readonly image: Image;
-  /**
-   * The text of the manifest list that contains this manifest as the entry for this host's platform, if there
-   * is such a list.
-   */
+  /** The text of the manifest list through which this manifest was found, for a multi-platform image. */
   readonly list?: string;
 }
 

@@ -1,4 +1,4 @@
-/** The only entry point of content/. */
+/** The public exports for image content: layers, blobs, digests and archives. */
 export { blobOf, layerFromBlob, statementOf, withStatement } from './blob';
 export { chainIdOf, digestOf, sha256Hex } from './digest';
 export { plainArchive } from './gunzip';

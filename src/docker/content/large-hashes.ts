@@ -63,8 +63,8 @@ class Noting implements Computed {
 }
 
 /**
- * Hashes those of `contents` that are large in advance, outside the simulation, so that their digests are
- * ready when needed.
+ * Precomputes the digests of the large buffers in `contents` outside the simulation, so that they are ready
+ * when needed.
  */
 export function hashSoon(
   kernel: Kernel,

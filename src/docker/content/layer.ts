@@ -59,12 +59,15 @@ export class LayerBuilder {
     return this.put(path, { type: 'file', mode, uid, gid, mtimeUs: this.mtimeUs, data });
   }
 
-  /** An executable that the simulator runs as the program of that name. */
+  /** Adds a stub executable at `path`. Running it starts the simulator's built-in program `name`. */
   program(path: string, name = path.slice(path.lastIndexOf('/') + 1), mode = 0o755): this {
     return this.file(path, `#!drydock ${name}\n`, mode);
   }
 
-  /** A placeholder server that has only a name and ports (guests/servers/unsimulated-server.ts). */
+  /**
+   * Adds an executable that stands in for a server that isn't simulated. The file records only the server's
+   * name and ports (guests/servers/unsimulated-server.ts).
+   */
   server(path: string, name: string, ports: readonly string[]): this {
     return this.file(path, `#!drydock unsimulated-server\n${[name, ...ports].join(' ')}\n`, 0o755);
   }

@@ -39,7 +39,7 @@ export type ConfigList = (typeof CONFIG_LISTS)[number];
 
 export interface ConfigOptions {
   readonly list?: ConfigList | undefined;
-  /** Services for `--hash`; "*" means all. */
+  /** The value of `--hash`: the services whose config hashes to print, or "*" for all of them. */
   readonly hash?: string;
   /** The value of `--format`; '' if the flag was not given. */
   readonly format: string;

@@ -352,7 +352,10 @@ export interface UlimitsConfig extends Extended {
 }
 
 export interface NetworkConfig extends Extended {
-  /** The name in the engine: `PROJECT_KEY` if the file gives none. */
+  /**
+   * The network's name in the engine. Defaults to the project name and the network's key in the Compose file,
+   * joined by an underscore.
+   */
   readonly name?: string;
   readonly driver?: string;
   readonly driver_opts?: Mapping;

@@ -156,8 +156,8 @@ export class TtyWriter {
 }
 
 /**
- * Width of the column that holds each line's ID and text. Every child line reduces the width found so far by
- * two.
+ * Returns the width of the column that holds each line's ID and text. This is the running maximum of the line
+ * widths, minus two after each child line.
  */
 function paddingOf(lines: readonly Line[]): number {
   let padding = 0;

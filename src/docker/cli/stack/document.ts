@@ -45,7 +45,10 @@ function parseOld(text: string): Dict {
   return oldPlain(value, '', '') as Dict;
 }
 
-/** Converts maps to records. A boolean key such as `no` is rejected (`convertToStringKeysRecursive`). */
+/**
+ * Converts a go-yaml v2 value to plain objects. Rejects a key that parses as a boolean, such as `no`, like
+ * docker/cli's `convertToStringKeysRecursive`.
+ */
 function oldPlain(value: YamlValue, path: string, parent: string): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (isNumber(value)) return numberOf(value.value, value.text, parent);
@@ -78,7 +81,10 @@ function parseNew(text: string): Dict {
   return plain;
 }
 
-/** `own` is the value's key, and `parent` is the key of the enclosing mapping. */
+/**
+ * Converts YAML data from the newer go-yaml to plain objects. `own` is the value's key, and `parent` is the
+ * key of the enclosing mapping.
+ */
 function newPlain(value: YamlData, own = '', parent = ''): unknown {
   if (typeof value === 'number' || typeof value === 'bigint' || value instanceof GoFloat)
     return numberOf(Number(value), String(value), parent);

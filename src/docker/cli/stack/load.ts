@@ -110,7 +110,7 @@ export function pairs(value: unknown, separator = '='): Record<string, string | 
   return out;
 }
 
-/** Converts labels; a missing value becomes ''. */
+/** Converts labels, given as a mapping or a `KEY=VALUE` list, to an object. A missing value becomes ''. */
 export function labelsOf(value: unknown): Record<string, string> {
   const out: Record<string, string> = {};
   for (const [key, item] of Object.entries(pairs(value))) out[key] = item ?? '';

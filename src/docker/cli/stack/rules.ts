@@ -1,7 +1,4 @@
-/**
- * The version 3 Compose file schema: docker/cli's JSON schemas (cli/compose/schema/data) as a table. A type
- * code precedes the keys: o mapping, l list, s string, i integer, n number, b boolean, z null.
- */
+/** The version 3 Compose file schema: docker/cli's JSON schemas (cli/compose/schema/data) as a table. */
 
 export interface Rule {
   /** JSON types, in the schema's order. */

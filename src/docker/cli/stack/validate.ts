@@ -45,7 +45,10 @@ function typeText(types: readonly string[]): string {
   return `must be a ${names.slice(0, -1).join(', ')} or ${names.at(-1)!}`;
 }
 
-/** gojsonschema's scoring, used to find the closest of several alternatives. An error costs two points. */
+/**
+ * gojsonschema's scores for a match and for an error. If a value matches none of a rule's alternatives, the
+ * errors of the highest-scoring alternative are reported.
+ */
 const FITS = 3;
 const PROBLEM = -2;
 const NAME = /^[a-zA-Z0-9._-]+$/;

@@ -1,4 +1,4 @@
-/** Tests against docker client 20.10.24's results for these files: environment variables and error messages. */
+/** Tests of YAML parsing in stack files. Expected values and errors come from docker client 20.10.24. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../lib/base';
 import { CliError } from '../errors';

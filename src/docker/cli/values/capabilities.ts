@@ -15,7 +15,10 @@ function sorted(names: ReadonlySet<string>): string[] {
   return names.has('ALL') ? ['ALL'] : [...names].toSorted(compareText);
 }
 
-/** Adding a dropped capability, or dropping an added one, only removes it from the list it was in. */
+/**
+ * Applies `--cap-add` and `--cap-drop`. Adding a capability that was previously dropped only removes it from
+ * the drop list, and vice versa.
+ */
 export function changeCapabilities(
   before: Capabilities,
   toAdd: readonly string[],

@@ -97,7 +97,7 @@ ping:x:999:
 nogroup:x:65533:
 nobody:x:65534:`;
 
-/** The version used for Docker Hub's `latest`, and for `edge`, whose version is a date. */
+/** The minor version of Alpine 3 to assume for the `latest` tag, and for `edge`, whose version is a date. */
 const DEFAULT_MINOR = 18;
 
 function entriesOf(table: string, version: string): string[] {

@@ -79,7 +79,7 @@ export function busyboxRoot(layer: LayerBuilder): LayerBuilder {
 /** Size of Debian's busybox-static. */
 const BUSYBOX_BYTES = 1982256;
 
-/** The placeholder images' root filesystem (BusyBox for everything). */
+/** Builds a minimal root filesystem for a placeholder image, in which BusyBox provides every command. */
 export function standInTree(name: string, osRelease: string, alpineRelease?: string): LayerBuilder {
   const mtimeUs = 1_686_700_800_000_000; // 2023-06-14 00:00:00 UTC
   const layer = new LayerBuilder(mtimeUs);

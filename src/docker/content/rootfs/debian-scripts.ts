@@ -30,7 +30,7 @@ case "$1" in
 esac
 `;
 
-/** tzdata is the only package that produces output. */
+/** A minimal `dpkg-reconfigure`. It does nothing for any package except tzdata. */
 const RECONFIGURE = `#!/bin/sh
 case " $* " in *" tzdata "*)
   zone=$(readlink /etc/localtime | sed 's,.*/zoneinfo/,,')

@@ -94,7 +94,7 @@ function aptSettings(layer: LayerBuilder): void {
   layer.file('/etc/apt/apt.conf.d/docker-no-languages', 'Acquire::Languages "none";\n');
 }
 
-/** CentOS, Fedora and similar. `id` is the ID from /etc/os-release. */
+/** Adds the root filesystem of CentOS, Fedora or a similar image. `id` is the ID from /etc/os-release. */
 export function redhatRoot(
   layer: LayerBuilder,
   id: string,

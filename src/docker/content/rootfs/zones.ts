@@ -1,7 +1,7 @@
 /**
  * /usr/share/zoneinfo: the inhabited zones of the tz database (public domain), each with its current rule in
- * POSIX format. Known difference: a file has only the magic word and the last line of a real one, which is
- * that rule, so it has no historical data.
+ * POSIX format. Unlike a real zone file, each file holds only the TZif magic number and that rule, so it has
+ * no historical data.
  */
 
 /**

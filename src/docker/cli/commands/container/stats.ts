@@ -129,7 +129,7 @@ export const containerStats: Command = {
   run: (c) => showStats(c),
 };
 
-/** `filters` select the containers when none is named. */
+/** Runs `docker stats`. If the command line names no containers, `filters` selects the ones to show. */
 export function* showStats(
   c: Invocation,
   filters: readonly (readonly [string, string])[] = [],

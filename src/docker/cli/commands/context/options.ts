@@ -79,7 +79,7 @@ export function checkOrchestrator(orchestrator: string): void {
     );
 }
 
-/** The value of `--docker`. */
+/** Parses the `--docker` flag into the context's Docker endpoint. */
 export function* dockerEndpoint(c: Invocation): Sys<GivenEndpoint> {
   try {
     return yield* readEndpoint(c);

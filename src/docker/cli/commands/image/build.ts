@@ -176,8 +176,8 @@ function* readForeign(path: string): Sys<Uint8Array> {
 }
 
 /**
- * Adds the Dockerfile under a generated name, which the builder is set to ignore, like docker/cli's
- * `AddDockerfileToBuildContext`.
+ * Adds the Dockerfile to the build context under a random name and lists that name in `.dockerignore`, like
+ * docker/cli's `AddDockerfileToBuildContext`.
  */
 function* withDockerfile(entries: readonly TarEntry[], data: Uint8Array): Sys<Context> {
   const name = `.dockerfile.${toHex(yield* sys.random(10))}`;

@@ -27,7 +27,7 @@ export const imageImport: Command = {
   completes: ['file'],
   *run({ args, flags }) {
     const [source = '', reference = ''] = args;
-    // The daemon downloads a URL itself.
+    // If the source is a URL, the daemon downloads it, so the client sends no archive.
     const isUrl = /^https?:\/\//.test(source);
     const readSource = source === '-' ? sys.readAll(0) : readUserBytes(source);
     const archive = isUrl ? NO_BYTES : yield* readSource;

@@ -102,8 +102,8 @@ function* environment(
   if (!given(flags, 'env') && !flags.changed('env-file')) return;
   const items = [...additions(flags, creating, 'env')];
   const lines = yield* readEnvironment(flags.list('env-file'), items, own);
-  // A variable that is both removed and added is kept, and so is a label. In the other lists, such an item is
-  // removed.
+  // If one update both removes and adds an environment variable or a label, the addition wins. For the other
+  // list flags, the removal wins.
   const kept = changeList(container.Env, [], removals(flags, 'env'), keyOf);
   const env = changeList(kept, lines, new Set(), keyOf);
   if (env) container.Env = env;

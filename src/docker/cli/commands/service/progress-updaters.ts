@@ -90,8 +90,8 @@ function taskLine(id: string, task: Task, rollback: boolean, steps = RUNNING): M
 }
 
 /**
- * Picks one task per key: the one with the lowest desired state, then the lowest state. The real client
- * visits tasks in Go map order, which is random; ours starts with the last task.
+ * Picks one task per key, preferring the earliest desired state in the task lifecycle, then the earliest
+ * current state. The result is in reverse order; the real client's order is random (Go map iteration).
  */
 function choose<K>(
   tasks: readonly Task[],

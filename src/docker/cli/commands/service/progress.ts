@@ -57,8 +57,8 @@ function* watch(id: string, screen: Screen, name: string): Sys<void> {
     convergedAtUs: undefined,
     monitorUs: MONITOR_DEFAULT_NS / 1000,
   };
-  // The loop's key includes the time, because `docker service scale` watches services one after another and
-  // may watch the same one twice.
+  // `sys.turn` checkpoints this loop under a key that must be unique. The key includes the time, because
+  // `docker service scale` may watch the same service twice in one run.
   const loop = `progress ${id} ${(yield* sys.clock()).monotonicUs}`;
   for (;;) {
     w = yield* sys.turn(loop, w);

@@ -60,7 +60,7 @@ export const serviceScale: Command = {
   },
 };
 
-/** Returns the ID of the service to wait for. */
+/** Sets a service's replica count and returns the service's ID. */
 function* scale(name: string, replicas: number): Sys<string> {
   const service = yield* inspectService(name);
   const { Mode } = service.Spec;

@@ -16,7 +16,7 @@ function withOrchestrator(command: Command): Command {
     ...command,
     *run(call) {
       if (inRelease(HAS_ORCHESTRATORS)) {
-        // The last flag on the command line wins.
+        // If `--orchestrator` is given both before and after the subcommand, the later one wins.
         const given =
           [call.flags, ...call.groups].find((flags) => flags.changed('orchestrator')) ?? call.flags;
         checkOrchestrator(given.text('orchestrator'));

@@ -64,7 +64,7 @@ export const swarmCa: Command = {
     for (const [name, file] of flags.pemFiles)
       texts.set(name, yield* readPemFile(path, name, file));
     const [cert, key] = [texts.get('ca-cert') ?? '', texts.get('ca-key') ?? ''];
-    // The real client reads these files while it parses the flags.
+    // Check the arguments only after reading the PEM files, which the real client reads during flag parsing.
     checkArguments(path, { ...swarmCa, args: noArgs }, args);
     const swarm = yield* get<SwarmInfo>('/swarm');
     if (!flags.bool('rotate')) {

@@ -35,7 +35,7 @@ export const swarmJoinToken: Command = {
       });
       if (!quiet) yield* out(`Successfully rotated ${role} join token.\n\n`);
     }
-    // Make this request in every case, so that any error message is the daemon's response to it.
+    // Request `/swarm` before `/info`, so that a node that isn't a manager gets the daemon's error message.
     const swarm = yield* get<SwarmInfo>('/swarm');
     if (quiet) {
       yield* line(worker ? swarm.JoinTokens.Worker : swarm.JoinTokens.Manager);

@@ -30,7 +30,7 @@ export function applySwarmFlags(spec: SwarmSpec, flags: FlagSet, caCert = ''): v
   applyCaFlags(spec, flags, caCert);
 }
 
-/** Applies the CA flags. External CAs get the root certificate they sign for. */
+/** Applies `--cert-expiry` and `--external-ca`. Each external CA gets `caCert` as its root certificate. */
 export function applyCaFlags(spec: SwarmSpec, flags: FlagSet, caCert: string): void {
   if (flags.changed('cert-expiry')) spec.CAConfig.NodeCertExpiry = flags.number('cert-expiry');
   if (flags.changed('external-ca'))

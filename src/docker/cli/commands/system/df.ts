@@ -28,7 +28,7 @@ interface UsageRow {
   readonly active: number;
   readonly size: number;
   readonly reclaimable: number;
-  /** Whether the percentage of the total size is shown too. */
+  /** Whether to also show the reclaimable space as a percentage of the total size. */
   readonly percent: boolean;
 }
 

@@ -28,7 +28,7 @@ import { serverInfoText, type Info } from './info-text';
 const LISTS = ['Warnings', 'DefaultAddressPools'];
 type ClientInfo = ReturnType<typeof clientInfo>;
 
-/** In versions that ship with plugins, the client also reports its build information. */
+/** The client's section of `docker info`. Releases that ship with CLI plugins also report build details. */
 function clientInfo(isDebug: boolean, context: string) {
   const Plugins = inRelease(CLIENT_PLUGINS);
   const { platform, client, clientCommit, clientBuilt, go } = inRelease(BUILDS);
@@ -46,7 +46,7 @@ function clientInfo(isDebug: boolean, context: string) {
   return { Debug: isDebug, ...own, Context: context, Plugins, Warnings: null };
 }
 
-/** The template context: the engine's fields, the client's fields, and the swarm as its Go type. */
+/** The data for a `docker info --format` template: the daemon's `/info` response plus the client's info. */
 class InfoObject implements GoObject {
   readonly isGoObject = true;
   readonly goType = inRelease(INFO_TYPE);

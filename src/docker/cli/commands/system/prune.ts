@@ -75,7 +75,7 @@ function warning(
     all ? 'all build cache' : words.cache,
   ];
   let text = `WARNING! This will remove:\n${items.map((item) => `  - ${item}\n`).join('')}\n`;
-  // The client lists only the filters it recognizes.
+  // The confirmation prompt lists only the filters that the client recognizes.
   const known = filters.filter(([key]) => ['label', 'label!', 'until'].includes(key));
   if (known.length > 0) {
     const asked = new Set(known.map(([key, value]) => `${key}=${value}`));

@@ -69,7 +69,7 @@ const finders = () => FINDERS.filter(([kind]) => kind !== 'config' || inRelease(
 const mayGoOn = (error: CliError) =>
   error.status === 404 || /not supported|invalid reference format/.test(error.message);
 
-/** Swarm objects are looked up only on a manager. */
+/** Whether this node is a swarm manager. Only a manager can look up swarm objects. */
 function* isManager(): Sys<boolean> {
   try {
     const info = yield* get<{ Swarm?: { ControlAvailable: boolean } }>('/info');

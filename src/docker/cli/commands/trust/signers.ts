@@ -1,4 +1,7 @@
-/** `docker trust signer` (docker/cli: cli/command/trust/signer_add.go, signer_remove.go): both need the notary server. */
+/**
+ * `docker trust signer add` and `remove` (docker/cli: cli/command/trust/signer_add.go, signer_remove.go).
+ * Both commands need a notary server.
+ */
 import { goQuote } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { notaryFailure, notaryReason } from '../../content-trust';

@@ -70,7 +70,10 @@ export function* buildServices(
   return yield* bake(session, project, options, targets, built, file);
 }
 
-/** The named services (or all), plus those whose images their builds use. */
+/**
+ * Returns the named services (all, if none are named), plus any service that one of them uses as an
+ * additional build context (`service:NAME`).
+ */
 function wantedOf({ services }: Project, named: readonly string[]): Set<string> {
   const all = new Set(named.length > 0 ? named : Object.keys(services));
   for (const name of all)

@@ -46,7 +46,7 @@ export function* projectContainers(project: string, wanted: Wanted): Sys<Contain
   return services.length > 1 ? found.filter(isOf(services)) : found;
 }
 
-/** The first container of a service, or the one with that number. */
+/** Returns a service's container number `wanted.index`, or by default its lowest-numbered container. */
 export function* oneContainer(project: string, service: string, wanted: Wanted): Sys<Container> {
   const found = yield* projectContainers(project, { ...wanted, services: [service] });
   if (found.length === 0) {

@@ -26,7 +26,7 @@ interface LogStream {
   readonly fd: number;
   readonly source: string;
   readonly tty: boolean;
-  /** The container's stderr also goes to stdout, as in `logs`. */
+  /** If true, the container's stderr is printed to stdout, as `docker compose logs` does. */
   readonly isLog: boolean;
   readonly frames: FrameReader;
   readonly out: LineSplitter;

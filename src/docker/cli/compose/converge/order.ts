@@ -87,7 +87,10 @@ export function* inOrder(session: Session, project: Project, visit: Visit): Sys<
   yield* visitAll(session, edgesOf(project), visit);
 }
 
-/** With `roots`, visits only those services and their dependents. */
+/**
+ * Visits services in reverse dependency order. If `roots` is given, visits only those services and their
+ * dependents.
+ */
 export function* inReverseOrder(
   session: Session,
   project: Project,

@@ -28,7 +28,10 @@ interface Inspected {
   };
 }
 
-/** `withRuns` includes `run` containers; `all` includes containers that are not running. */
+/**
+ * Returns the rows of `docker compose ps`. `withRuns` adds one-off containers from `docker compose run`, and
+ * `all` adds both one-off and stopped containers.
+ */
 export function* psRows(
   session: Session,
   project: string,

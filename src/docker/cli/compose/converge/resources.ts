@@ -1,6 +1,6 @@
 /**
- * Container resource limits, from the service itself and from `deploy.resources`, which applies here even
- * without a swarm.
+ * Container resource limits, from a service's own keys and from `deploy.resources`. Compose applies
+ * `deploy.resources` even without a swarm.
  */
 import type { DeviceRequest, ServiceConfig, ThrottleDevice } from '..';
 

@@ -19,7 +19,7 @@ export function* restartServices(
   const containers = yield* projectContainers(whole.name, { all: true });
   checkServices(whole, services);
   const chosen = noDeps ? onlyServices(whole, services) : whole;
-  // Keep only the dependencies that are set to restart the dependent service.
+  // Keep only the `depends_on` entries that have `restart: true`.
   const linked = mapServices(chosen, ({ depends_on = {}, ...service }) => ({
     ...service,
     depends_on: Object.fromEntries(Object.entries(depends_on).filter(([, { restart }]) => restart)),

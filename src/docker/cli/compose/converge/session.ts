@@ -84,7 +84,8 @@ export class Session {
   }
 
   /**
-   * `--remove-orphans` or its environment variable. Some commands read the variable before `.env` is loaded.
+   * Whether to remove orphan containers, according to `--remove-orphans` or its environment variable. Some
+   * commands pass their own `env`, because they read the variable before `.env` is loaded.
    */
   removesOrphans(env = this.env): boolean {
     const { flags } = this;

@@ -19,7 +19,7 @@ import { waitForAll, type Condition } from './wait';
 export interface StartOptions {
   /** Wait until all services are running or healthy. */
   readonly wait?: boolean;
-  /** Seconds. */
+  /** How long to wait for the services to be running or healthy, in seconds. */
   readonly waitTimeout?: number;
   readonly log?: HookLog | undefined;
 }

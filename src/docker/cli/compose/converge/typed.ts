@@ -1,4 +1,4 @@
-/** Invocation of another client command, as if its arguments had been typed. */
+/** A helper that lets a Compose command run another `docker` command from a list of arguments. */
 import type { Sys } from '../../../../linux/kernel';
 import type { Command } from '../../command';
 import { parseFlags } from '../../flags';

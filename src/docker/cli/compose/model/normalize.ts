@@ -26,7 +26,7 @@ function normalizeNetworks(dict: TreeDict): void {
   if (Object.keys(networks).length > 0) dict['networks'] = networks;
 }
 
-/** Fills in variables that have no value from the client's environment. */
+/** Looks up variables that are declared without a value in the client's environment, and fills them in. */
 function filled(value: Tree, lookup: Lookup, keepsEmpty: boolean): Tree {
   if (Array.isArray(value))
     return value.flatMap((entry): Tree[] => {

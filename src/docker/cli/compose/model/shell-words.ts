@@ -10,7 +10,7 @@ interface Quotes {
   '(': boolean;
 }
 
-/** A shell operator ends the command, and the rest is dropped. */
+/** Splits a command into words. Everything from the first shell operator, such as `;`, is dropped. */
 export function shellWords(line: string): string[] {
   const words: string[] = [];
   const open: Quotes = { '"': false, "'": false, '`': false, '(': false };

@@ -15,8 +15,8 @@ interface Step<T> {
 }
 
 /**
- * A path in a Compose tree, together with the item that a table of path patterns (see `placesOf`) holds for
- * it.
+ * A path to a value in a Compose file, such as `services.web.ports`. If the path matches a pattern that was
+ * passed to `placesOf`, it also carries the item for that pattern.
  */
 export class TreePath<T = unknown> {
   constructor(
@@ -55,7 +55,10 @@ export class TreePath<T = unknown> {
   }
 }
 
-/** Builds a table of entries for path patterns such as `services.*.ports`, and returns its root. */
+/**
+ * Builds a lookup tree from items keyed by path patterns such as `services.*.ports`. Returns the root path,
+ * from which a traversal of the Compose file starts.
+ */
 export function placesOf<T>(items: Readonly<Record<string, T>>): TreePath<T> {
   const top: Step<T> = { keys: new Map() };
   for (const [pattern, item] of Object.entries(items)) {

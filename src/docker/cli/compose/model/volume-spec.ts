@@ -1,4 +1,4 @@
-/** `SOURCE:TARGET:OPTIONS` (compose-go: format). */
+/** Parser for the short volume syntax, `SOURCE:TARGET:OPTIONS` (compose-go: format). */
 import { ValueError } from '../../value-error';
 import { dictOf, type TreeDict } from './tree';
 

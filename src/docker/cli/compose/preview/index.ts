@@ -1,4 +1,7 @@
-/** The UI's preview of a node's Compose projects: read-only programs that are run from outside the node. */
+/**
+ * The UI's preview of a node's Compose projects. The UI gets its data by running these read-only programs
+ * against the node.
+ */
 import type { ContainerStateRecord, ProjectLocation, ProjectsXray } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';

@@ -1,7 +1,7 @@
 /**
- * Build context files that changed since the image was built. Compose does not check this: `up` reuses the
- * existing image, which surprises everyone once. The check uses the time a file arrived or changed on this
- * host, because its own timestamp may come from an archive made with another clock.
+ * Build context files that changed since the image was built. Compose does not check for these: `up` reuses
+ * the existing image, which often surprises new users. The check uses the time a file arrived or changed on
+ * this host, because the file's modification time may come from an archive made on another host.
  */
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
 import { decodeUtf8 } from '../../../../lib/base';

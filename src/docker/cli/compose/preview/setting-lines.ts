@@ -188,7 +188,7 @@ export class SettingLines {
     return undefined;
   }
 
-  /** The variables used in a line, limited to those that a file sets. */
+  /** Returns the variables that a setting's value uses, if an env file defines them, with their locations. */
   *variablesIn(found: Found): Sys<{ readonly name: string; readonly place: FileLocation }[]> {
     const variables: { name: string; place: FileLocation }[] = [];
     for (const text of textsIn(found.node))

@@ -78,7 +78,7 @@ interface Struct extends Record<string, unknown> {
   readonly extensions?: TreeDict;
 }
 
-/** Converts the value of an `x-` extension for output as it was written, preserving its numbers. */
+/** Converts an untyped value, such as an `x-` extension, for output. Only the order of keys changes. */
 export function anyOutput(value: Tree, sort: typeof sortedAsYaml): GoOutput {
   if (Array.isArray(value)) return value.map((item) => anyOutput(item, sort));
   if (!isDict(value)) return value as GoOutput;

@@ -33,7 +33,10 @@ export function withServicesEnabled(project: Project, names: readonly string[]):
   return withProfiles(project, profiles);
 }
 
-/** The matching services and their dependencies, dependencies first. */
+/**
+ * Returns the services that match the glob patterns in `names`, plus their dependencies. Dependencies come
+ * before the services that need them.
+ */
 export function servicesInOrder({ services }: Project, names: readonly string[]): ServiceConfig[] {
   const found = new Map<string, ServiceConfig>();
   const open = new Set<string>();

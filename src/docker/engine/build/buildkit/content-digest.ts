@@ -12,7 +12,7 @@ import { digestOf, sha256Hex } from '../../../content';
 
 export interface HashedFiles {
   readonly fs: FileSystem;
-  /** Collects each file's digest. */
+  /** If given, this map is filled with the digest of each hashed file, by path. */
   readonly looked?: Map<string, string>;
   /** Directory modes to hash instead of the actual ones, keyed by path without the leading slash. */
   readonly modes: ReadonlyMap<string, number>;
@@ -47,7 +47,7 @@ export function hasWildcards(path: string): boolean {
   return false;
 }
 
-/** The matches, sorted by name. An invalid pattern matches nothing. */
+/** Returns the files that match a wildcard path, sorted by name. An invalid pattern matches nothing. */
 export function wildcardMatches(fs: FileSystem, path: string): Found[] {
   const pattern = shellPattern(cleanPath(joinPath('/', path)).slice(1));
   if (!pattern) return [];
@@ -79,8 +79,8 @@ function locate(fs: FileSystem, path: string, follow: boolean): Found {
 }
 
 /**
- * The error for a missing path. A missing directory fails during the walk; a missing file fails in the lookup
- * afterward.
+ * Returns BuildKit's error for a missing path: "failed to walk" if the parent directory is missing too, and
+ * "not found" otherwise.
  */
 function missing(fs: FileSystem, path: string): BuildFailure {
   const slash = path.lastIndexOf('/');

@@ -285,7 +285,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     }
   }
 
-  /** The error prefix that older releases add for image-based frontends. */
+  /** The error prefix that older Docker releases add when `# syntax=` selects the frontend. */
   private get gatewayWords(): string {
     return this.ways.definitionWords === '' ? '' : 'failed to solve with frontend gateway.v0: ';
   }

@@ -77,7 +77,7 @@ export function imageOf(spec: ImageSpec, layers: readonly Layer[], cache: string
   return deepFreeze(image);
 }
 
-/** An empty list is not serialized, so it reads back as null. */
+/** Replaces an empty `Cmd` or `Entrypoint` with null, because BuildKit omits empty lists from the JSON. */
 function noneForEmpty({ Cmd, Entrypoint }: ContainerConfig) {
   return {
     Cmd: Cmd && Cmd.length > 0 ? Cmd : null,

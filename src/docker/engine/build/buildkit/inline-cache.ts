@@ -1,8 +1,8 @@
 /**
- * Inline cache (`BUILDKIT_INLINE_CACHE=1`, `--cache-from`): the keys of the steps that produced an image's
- * layers, stored in its config under `moby.buildkit.cache.v0`.
+ * Inline cache (`BUILDKIT_INLINE_CACHE=1`, `--cache-from`): the cache keys of the steps that produced an
+ * image's layers, stored in the image's config under `moby.buildkit.cache.v0`.
  *
- * Differs: the keys are specific to this cache and mean nothing to another BuildKit.
+ * The keys are specific to the simulator, so real BuildKit cannot use them.
  */
 import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
 import type { Image } from '../../../content';

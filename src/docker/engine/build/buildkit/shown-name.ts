@@ -9,7 +9,7 @@ export interface NameWords {
   readonly raw?: boolean;
 }
 
-/** Returns `[stage 2/3] RUN ...` and increments the step counter. */
+/** Returns a step's display name, such as `[stage 2/3] RUN ...`, and increments the step counter. */
 export function shownName(state: StagePlan, original: string, words?: NameWords): string {
   const text = words
     ? upperFirst(showWord(original, words.env, words.escape, words.raw ?? false))

@@ -1,7 +1,7 @@
 /**
- * A snapshot of the files a step wrote, which later steps build on (moby/buildkit `cache.ImmutableRef`). It
- * gets an archive and a digest only when it becomes part of an image, which never happens for snapshots that
- * only earlier stages use.
+ * A snapshot of the files a step wrote, which later steps build on (moby/buildkit `cache.ImmutableRef`). A
+ * snapshot gets an archive and a digest only when it becomes a layer of an image, so the snapshots of an
+ * intermediate stage may never get them.
  */
 import type { Kernel } from '../../../../linux/kernel';
 import {

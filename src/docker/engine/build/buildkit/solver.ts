@@ -391,7 +391,10 @@ export class Solver implements StepHost {
   }
 }
 
-/** The key of an operation and its inputs, excluding inputs that are keyed by content. */
+/**
+ * Computes a step's cache key from its operation and its inputs' keys. Leaves out the inputs in `slow`, which
+ * are identified by a digest of their files instead.
+ */
 function baseKeyOf({ node, inputs }: Vertex, slow: ReadonlyMap<number, unknown>): string {
   const fixed = inputs.map((input, i) => (input && slow.has(i) ? '?' : (input?.key ?? '')));
   return digestOf([operationKey(node), ...fixed].join('\0'));

@@ -49,7 +49,7 @@ export class StagePlan {
 
   constructor(
     readonly stage: Stage,
-    /** Expanded. */
+    /** The image or stage name after FROM, with variables expanded. */
     readonly baseName: string,
     /**
      * The stage's position in the Dockerfile; undefined for an external image, which is not a stage of the
@@ -225,7 +225,7 @@ function tryExpand(value: string, env: readonly string[], escape: string): strin
   }
 }
 
-/** The last value for a name wins. */
+/** Converts build arguments to `NAME=VALUE` strings. If a name is repeated, its last value wins. */
 export function environmentOf(args: readonly BuildArg[]): string[] {
   const values = new Map<string, string>();
   for (const [name, value] of args) values.set(name, value ?? '');
@@ -305,7 +305,7 @@ function findSource(
   return image;
 }
 
-/** A stage's dependencies, with its base last because the daemon checks that last. */
+/** Returns a stage's dependencies in the order the daemon checks them for cycles: the base stage is last. */
 function madeFrom({ needs, base }: StagePlan): StagePlan[] {
   return base ? [...needs, base] : [...needs];
 }

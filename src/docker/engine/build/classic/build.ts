@@ -274,7 +274,7 @@ export class Build
     return image;
   }
 
-  /** Only one platform is simulated. An invalid platform is rejected. */
+  /** Expands the variables in the value of `FROM --platform`. Throws if the platform is invalid. */
   private platformOf(text: string, env: readonly string[]): string {
     const platform = wrapFailure(`failed to process arguments for platform ${text}`, () =>
       expandWord(text, env, this.escape),

@@ -13,7 +13,7 @@ export class CacheProbe {
 
   constructor(
     private readonly disabled: boolean,
-    /** The `--cache-from` images, whose steps are used instead of the local ones. */
+    /** The `--cache-from` images. If there are any, the builder searches them instead of the local cache. */
     private readonly sources: readonly string[],
   ) {}
 
@@ -85,7 +85,7 @@ function isBelow(store: ImageStore, image: Image, id: string): boolean {
   return false;
 }
 
-/** Whether the image was built from that parent, like moby's `isValidParent`. */
+/** Whether `image` was built on top of `parent`, like moby's `isValidParent`. */
 function continues(image: Image, parent: Image | undefined): boolean {
   if (image.history.length === 0) return false;
   if (!parent) return true;

@@ -12,7 +12,7 @@ import {
 import { copyConfig } from '../dockerfile/state';
 
 export interface ChildImage {
-  /** RFC 3339. */
+  /** The creation time, in RFC 3339 format. */
   readonly created: string;
   readonly author: string;
   readonly containerId: string;

@@ -257,7 +257,7 @@ function* copyTree(
 /** Copies of hard-linked files by source inode number, so that the links are preserved. */
 type Links = Map<number, Inode>;
 
-/** Copies one file or a whole directory to a name, replacing any existing entry. */
+/** Copies a file or a whole directory into `parent` as `name`, replacing any existing entry. */
 function* putNode(
   from: FileSystem,
   source: Inode,

@@ -11,7 +11,7 @@ import type { BuildFailure } from '../dockerfile/failure';
 
 export class BuildOutput {
   private begun = false;
-  /** Output buffered because of `q=1`. */
+  /** Output that is held back because the build is quiet (`q=1` in the request). */
   private held: unknown[] = [];
   private notes: readonly string[] = [];
 
@@ -40,7 +40,7 @@ export class BuildOutput {
     else this.send(value);
   }
 
-  /** Sends the final output for `q=1`. */
+  /** Ends the response to a successful build. For a quiet build, sends the image ID first. */
   finish(imageId: string): void {
     if (this.quiet) this.send({ stream: `${imageId}\n` });
     if (!this.begun) this.begin();

@@ -58,8 +58,8 @@ interface Commit {
 
 type Copy = Extract<Instruction, { kind: 'add' | 'copy' }>;
 /**
- * Something that a step must wait for. The build performs it, then calls the method that each case below
- * names.
+ * An asynchronous operation that a step must wait for. The build performs the operation, then resumes the
+ * step by calling the method named for each case below.
  */
 export type StepNeed =
   /** Asks the build to pull the image named by `COPY --from`, and then to call `sourcePulled`. */
