@@ -1,6 +1,7 @@
 /**
- * Style checks that the linter cannot do: file sizes, bans in the pure layers, folder and file names. A file
- * gets a warning at 400 lines; each exception is listed below with its reason.
+ * Style checks that the linter cannot do: file sizes, banned APIs (such as `Date.now`) in deterministic code,
+ * and folder and file names. A file gets a warning at 400 lines; each exception is listed below with its
+ * reason.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -40,7 +41,7 @@ const BANS: readonly (readonly [RegExp, string])[] = [
   [/\basync\b(?! )|\basync (function|\()/, 'the pure part is synchronous'],
   [/\bsetTimeout\b|\bsetInterval\b|\bqueueMicrotask\b/, 'timers are Runtime.setTimer'],
 ];
-/** Allowed exceptions to a ban: 'file:text of the ban'. */
+/** Exceptions to the banned APIs in `BANS`, each written as `FILE:MESSAGE` with the ban's message. */
 const ALLOWED: readonly string[] = [];
 
 function* sources(dir: string): Generator<string> {

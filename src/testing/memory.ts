@@ -1,7 +1,7 @@
 /**
- * `npm run test:memory [-- --hours H]`: runs the lab's cluster, with its services, requests and a node that
- * goes down and comes back, for an hour of virtual time at full speed. The JavaScript heap after garbage
- * collection must not grow by more than 10 %. Ends with `N passed, N failed`.
+ * `npm run test:memory [-- --hours H]`: runs a cluster with services, requests and a node that goes down and
+ * comes back, for an hour of virtual time at full speed. The JavaScript heap after garbage collection must
+ * not grow by more than 10 %. Ends with `N passed, N failed`.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

@@ -21,8 +21,8 @@ import type {
 } from './entry';
 
 /**
- * A node that takes more steps than this without virtual time advancing is considered hung. Programs need
- * about 3 s to make this many system calls.
+ * A node that takes more steps than this without virtual time advancing is considered hung. Simulating this
+ * many system calls takes about 3 s of wall time.
  */
 const MAX_STEPS_AT_ONE_INSTANT = 1_000_000;
 

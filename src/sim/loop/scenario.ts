@@ -66,7 +66,7 @@ export interface SavedRun {
 /** A virtual time, and the checksum of all terminal output before that time. */
 export type RunChecksum = readonly [at: number, sum: string];
 
-/** Hostname of the node with that number, starting at 1. */
+/** Returns a node's hostname, given its number. Nodes are numbered from 1. */
 export function nodeName(number: number): string {
   return `node${number}`;
 }
@@ -77,7 +77,7 @@ export function nodeAddress(number: number): string {
   return `192.168.${Math.floor(index / 254)}.${(index % 254) + 1}`;
 }
 
-/** The initial configuration of the node with that number. */
+/** Returns the initial configuration of a node, given its number (1 for node1). */
 export function machineConfig(
   scenario: Scenario,
   number: number,

@@ -1,8 +1,8 @@
 /**
  * The simulation loop, which owns virtual time and the network. It splits a run into windows: all nodes may
  * run up to the horizon, which is the earliest pending event plus the smallest link delay, because no node
- * can affect another sooner. It is a pure state machine too: `plan` returns the next work, a host runs it on
- * the nodes wherever they live, and `commit` takes the results.
+ * can affect another sooner. The loop is a pure state machine: `plan` returns the next batch of work, the
+ * caller runs that work on the nodes, and `commit` takes the results.
  *
  * External inputs and faults take effect one at a time, at window boundaries. An input at time T comes before
  * everything else that happens at T.
@@ -337,8 +337,8 @@ export class SimulationLoop {
   }
 
   /**
-   * Adds the computation results recorded for this instant to each node's work. No window extends past the
-   * next recorded results.
+   * During a replay, adds the computation results recorded at virtual time `at` to each node's work. A time
+   * window always ends by the instant of the next recorded result, so no result is skipped.
    */
   private withAnswers(work: readonly NodeWork[], at: number): readonly NodeWork[] {
     const told = this.log.answersAt(at);
@@ -425,7 +425,7 @@ export class SimulationLoop {
     return this.runNow(targets, cause);
   }
 
-  /** Plans the next step of the running demo. */
+  /** Plans the next step of the scripted failure demo that is running. */
   private playOn(): Plan {
     const { stage } = this.chaos;
     const machines = this.nodes.map(({ config: { name, address } }) => ({ name, address }));

@@ -1,6 +1,6 @@
 /**
- * LAN traffic for the visualization: messages in flight and message counts. It is bounded, and the simulation
- * depends only on its message IDs, which are used to drop messages.
+ * A size-limited record of LAN traffic for the visualization: messages in flight and message counts. Only the
+ * message IDs affect the simulation: they identify a message that is to be dropped.
  */
 import type { Channel, MessageKind } from '../../api';
 

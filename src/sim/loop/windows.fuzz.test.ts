@@ -1,6 +1,6 @@
 /**
- * Fuzz test with random faults at random times: the hash is the same however a run is split into windows, in
- * a clone, and in a replay of its saved inputs. `FUZZ_SEED` reruns one seed.
+ * Determinism fuzz test with random faults at random times. A run must have the same trace hash no matter how
+ * it is split into time windows, and when it is cloned or replayed. `FUZZ_SEED` reruns one seed.
  */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../../lib/base';

@@ -53,7 +53,9 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-/** Omits `-H fd://`, so that daemon.json can set the hosts (Debian's own unit has it). */
+/**
+ * The docker.service unit file. Unlike Debian's, it omits `-H fd://`, so that daemon.json can set `hosts`.
+ */
 const DOCKER_UNIT = `[Unit]
 Description=Docker Application Container Engine
 Documentation=https://docs.docker.com

@@ -23,7 +23,10 @@ export function observeMachine(
   };
 }
 
-/** Returns values that change when that part of the node's state may have changed (see `Machine.revision`). */
+/**
+ * Returns values that change whenever the given `part` of the node's state may have changed (see
+ * `Machine.revision`).
+ */
 export function revisionOf(system: System | undefined, part: ScreenPart): unknown[] | undefined {
   const daemon = system?.daemon;
   if (!daemon) return [];
@@ -35,7 +38,7 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
       if (!manager) return [daemon];
       return [manager, manager.store.revision, JSON.stringify(manager.consensus.members())];
     case 'raft':
-      // A manager's election timer changes with every tick and heartbeat.
+      // Report no revision for a manager, because its election timer changes with every tick and heartbeat.
       return manager ? undefined : [daemon];
     case 'gossip':
       return [daemon, ...daemon.gossip.revision()];

@@ -1,6 +1,6 @@
 /**
  * Runs a read-only program from outside the node: synchronously, without a process, and with no side effects.
- * Any other system call fails, as on a read-only disk.
+ * The program can read files and query the Engine API; other system calls fail with EROFS.
  */
 import {
   ApiCall,

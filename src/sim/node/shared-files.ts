@@ -1,7 +1,7 @@
 /**
  * Files that this node shares with the computer that runs the cluster (api/shared-files.ts). Changes from
- * that computer arrive as requests to the daemon, so a run replays without it. A rewritten file keeps its
- * inode, so containers that have it mounted or open see the new contents.
+ * that computer arrive as requests to the daemon, so a saved run can be replayed without the original files.
+ * A rewritten file keeps its inode, so containers that have it mounted or open see the new contents.
  */
 import type { ApiCall, SharingRequest, TreeEntry } from '../../api';
 import { attempt, SysError, type FileStat, type Inode, type Kernel } from '../../linux/kernel';

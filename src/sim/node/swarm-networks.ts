@@ -41,7 +41,7 @@ interface CreateBody {
   } | null;
 }
 
-/** Responds to a network call once the leader has replied. */
+/** Responds to a request to create or remove a swarm network once the leader has replied. */
 class NetworkReply implements RpcReply {
   constructor(
     private readonly call: ApiCall,

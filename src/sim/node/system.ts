@@ -1,6 +1,6 @@
 /**
- * A powered-on node: its kernel, its network stack, the daemon, and its outside clients. All of it is lost on
- * power-off; persistent state is on the `Disk`.
+ * A powered-on node: its kernel, network stack and daemon, and its open terminals, commands and API calls.
+ * All of this is lost on power-off; persistent state is on the `Disk`.
  */
 import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault } from '../../api';
 import { ApiCall as Call } from '../../api';

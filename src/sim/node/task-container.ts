@@ -166,7 +166,7 @@ export function taskFiles(task: StoredTask, files: ExecutorFiles): ContainerFile
     const data = contentOf('secret', id);
     if (!data || !file) continue;
     const target = file.Name.startsWith('/') ? file.Name : `/run/secrets/${file.Name}`;
-    // A secret is one file on the node, mounted under each name, so the last reference determines its owner.
+    // A secret that is mounted at several targets is still one file, so its last reference sets the owner.
     const last = (spec.Secrets ?? []).findLast((other) => other.SecretID === id && other.File);
     out.push(containerFile(target, data, last?.File ?? file));
   }

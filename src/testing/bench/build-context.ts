@@ -1,6 +1,6 @@
 /**
- * Benchmark of `docker build` with contexts of 30 MB, 300 MB and 600 MB: the cost must be proportional to the
- * size, up to the limit.
+ * Benchmark of `docker build` with contexts of 30 MB and 300 MB, whose CPU time should be proportional to
+ * their size. A 600 MB context exceeds the size limit and should be rejected quickly.
  */
 import { InlineCluster } from '../../host/inline';
 import { cpuSeconds, effort, type Measurement, type Row } from './row';

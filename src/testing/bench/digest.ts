@@ -1,7 +1,7 @@
 /**
- * Benchmark of tar and SHA-256 of layers in headless Chromium, as in a build or commit, against Node's crypto
- * on the same number of bytes. The two alternate and the best run of each counts, because one of them needs
- * one core while the other needs two, and other programs may occupy a core.
+ * Benchmark of archiving and hashing (SHA-256) image layers in headless Chromium, compared with Node's crypto
+ * on the same number of bytes. The two measurements alternate and the best run of each counts, because
+ * background load affects them differently: one needs a single core and the other needs two.
  */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { effort, type Row } from './row';
 
 const ROUNDS = effort(25);
 const IMAGE_BYTES = 50_000_000;
-/** Layer sizes of python:3.10 in megabytes; the 50 MB are split in these proportions. */
+/** Layer sizes of python:3.10 in megabytes. The test image is split into layers in the same proportions. */
 const PYTHON_LAYERS = [117, 48.4, 177, 587, 19.8, 54.8, 11.6];
 
 async function ratioOf(page: Page, shares: readonly number[]): Promise<string> {

@@ -1,6 +1,6 @@
 /**
- * Benchmark of gossip cost as a cluster grows: idle members, including full state syncs. They all share one
- * timer queue, which by itself doubles the cost between ten and a thousand members.
+ * Benchmark of the CPU cost of gossip among idle members, including full state syncs, as a cluster grows. All
+ * members share one timer queue, which by itself doubles the cost between ten and a thousand members.
  */
 import { SECOND_US } from '../../lib/base';
 import { Crowd } from '../../cluster/gossip';

@@ -1,6 +1,6 @@
 /**
- * Image benchmarks: digests against Node's SHA-256 on the same number of bytes, the lab's build, and the cost
- * of a lookup in a layer stack by number of layers and of files.
+ * Image benchmarks: digests compared with Node's SHA-256 on the same number of bytes, the build of a small
+ * Flask image, and the cost of a file lookup by number of layers and of files.
  */
 import { Runtime } from '../../lib/base';
 import { UnionFs } from '../../docker/engine';
@@ -26,8 +26,8 @@ const DOCKERFILE = [
 ].join('\n');
 
 /**
- * Measures the wall time of the lab's build. It is pure computation, because the build's waits take only
- * virtual time.
+ * Measures the wall time of building the small Flask image from the lab. All of that time is computation,
+ * because the build's waits take only virtual time.
  */
 function labRow(): Row {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });

@@ -162,8 +162,8 @@ export interface RaftFigure {
 const PAIRS = effort(9);
 
 /**
- * Batch sizes 1 and 64. The two loops of a pair commit the same number of entries back to back, so system
- * load slows both; the first pair is a warm-up.
+ * Measures Raft's throughput against the baseline loop, with batch sizes of 1 and 64. Each pair of
+ * measurements runs back to back, so system load slows both; the first pair is a warm-up.
  */
 export function benchRaft(): readonly RaftFigure[] {
   return [1, 64].map((batch) => {

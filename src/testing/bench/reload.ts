@@ -1,7 +1,7 @@
 /**
- * Benchmark of resuming after a page reload: an hour with a three-node swarm and a service, with `watch
- * docker service ps` open for twenty minutes of it. The run is typed in Node, opened as a file, and reloaded
- * in headless Chromium.
+ * Benchmark of resuming a saved run after a page reload. The run covers an hour with a three-node swarm and a
+ * service, including twenty minutes of `watch docker service ps`. It is recorded in Node.js, then opened from
+ * a file and reloaded in headless Chromium.
  */
 import { chromium, type Page } from '@playwright/test';
 import { createHost } from '../../host/create';

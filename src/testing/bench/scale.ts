@@ -1,6 +1,6 @@
 /**
- * Benchmark of the cost of a virtual second as a swarm grows: gossip by node count, and the leader's
- * components by task count. Ten times as many should cost no more than ten times as much.
+ * Benchmark of the CPU cost of a virtual second as a swarm grows: gossip by node count, and the leader's
+ * components by task count. The cost should grow at most linearly with the number of nodes or tasks.
  */
 import { SECOND_US } from '../../lib/base';
 import { Crowd } from '../../cluster/gossip';

@@ -1,4 +1,7 @@
-/** Benchmark of the CPU time spent on updates to subscribers, for an idle 100-node swarm at normal speed. */
+/**
+ * Benchmark of the CPU time spent sending state updates to the page's views, for an idle 100-node swarm at
+ * normal speed.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SimulatedHost, Topic } from '../../host';
 import { createHost } from '../../host/create';
@@ -28,7 +31,7 @@ async function formSwarm(host: SimulatedHost): Promise<void> {
 
 /** CPU milliseconds per second. */
 async function load(): Promise<number> {
-  // Skip the first update, which is complete.
+  // Leave the first update out of the measurement, because it carries the full state.
   await sleep(MEASURE_MS / 5);
   const before = process.cpuUsage();
   await sleep(MEASURE_MS);

@@ -67,7 +67,7 @@ class RealClient {
     const call = { program, words: words.map((word) => ids.fill(word)), folder, env };
     const { stdout, stderr, exit } = await callClient(call, at, lockstep);
     const cmd = commandOf(words);
-    // Our client's home directory is /root.
+    // Replace the real client's home directory with /root, which is the simulated client's.
     const seen = (text: string) =>
       ids.blank(cmd, text.replaceAll(folder, '/root')).replace(HEAP, '0xc000$1');
     return { node: NODE, cmd, at, stdout: seen(stdout), stderr: seen(stderr), exit };
@@ -133,7 +133,10 @@ export const TYPISTS = {
   compose: { round: SESSION, play: playSession, prefix: 'compose-' },
 } as const satisfies Readonly<Record<string, Typist>>;
 
-/** Runs the commands in a text. Arguments are separated by spaces or single-quoted; `#` starts a comment. */
+/**
+ * Creates a fuzzer client that runs the commands in `text`, one per line, instead of random ones. Arguments
+ * are separated by spaces or single-quoted; lines that start with `#` are comments.
+ */
 export function readerOf(name: string, text: string): Typist & { readonly lines: number } {
   const lines = text
     .split('\n')

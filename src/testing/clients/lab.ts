@@ -18,7 +18,7 @@ const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.h
 interface Step {
   readonly node: string;
   readonly cmd: string;
-  /** Saves the trimmed stdout under this name, for `@NAME@`. */
+  /** Saves the trimmed stdout under this name. Later commands can insert it by writing `@NAME@`. */
   readonly save?: string;
   /** Seconds of virtual time to let pass before the command. */
   readonly after?: number;

@@ -1,6 +1,6 @@
 /**
- * Advances a served node's clock only while a client waits for it, as `exec` does for our own client. Each
- * command reaches the node at the same instant on every run, and nothing waits for the wall clock.
+ * Advances a simulated node's clock only while a real Docker client is waiting for the node. Each command
+ * therefore reaches the node at the same virtual time on every run, and nothing waits for the wall clock.
  */
 import type { Server, ServerResponse } from 'node:http';
 import type { SimulatedHost } from '../../host';

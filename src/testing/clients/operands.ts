@@ -155,7 +155,7 @@ const SPECIAL: Readonly<Record<string, Maker | undefined>> = {
   info: informs,
   version: informs,
   events,
-  // Go compresses differently than we do, and the client prints how much it sends.
+  // Never use `--compress`: the client prints the context's size, and Go's gzip output differs from ours.
   build: (random) => ({
     operands: [random.pick(['ctx', 'ctx', 'ctx', 'nosuch', '.'])],
     never: /^compress$/,

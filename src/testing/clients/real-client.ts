@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lockstep } from './lockstep';
 
-/** A client that is still running after this long is killed, as `exec` kills ours. */
+/** The timeout after which the real client is killed. The simulated client has the same timeout. */
 const PATIENCE_US = 120_000_000;
 
 export interface Answer {

@@ -20,7 +20,9 @@ import { readServeOptions } from '../../bin/serve/options';
 
 interface Offered {
   readonly scripts: readonly string[];
-  /** Sequences of chaos commands. In that release, the last command of each sequence worked. */
+  /**
+   * Sequences of `chaos` commands. The last command of each worked in the earlier release, and still must.
+   */
   readonly chaos: readonly (readonly string[])[];
   readonly demonstrations: readonly string[];
   readonly routes: readonly string[];
@@ -65,7 +67,7 @@ it('every flag of real mode', () => {
     '--disk 8g --disk-rate 100m --idle 10m --total 2h --resume 0s --images docs --state /s --driver swarm --together';
   expect(readOptions(words.split(' '))).toMatchObject({
     ...{ port: 4190, listen: '0.0.0.0', sessions: 3, 'nodes-max': 5 },
-    // These files must exist, or the options are rejected immediately.
+    // The test uses paths from this repository, because nonexistent paths would be rejected.
     ...{ cert: 'package.json', key: 'README.md', images: 'docs' },
     ...{ memory: 2 ** 31, cpus: 2, pids: 500, disk: 2 ** 33, 'disk-rate': 100 * 2 ** 20 },
     ...{ idle: 600_000, total: 7_200_000, resume: 0, state: '/s' },

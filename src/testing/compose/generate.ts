@@ -1,4 +1,4 @@
-/** Generator of random Compose files, each determined by its number alone. */
+/** Generator of random Compose files. The same seed always produces the same files. */
 import { RandomStream } from '../../lib/base';
 import { generateParts } from './generate-parts';
 import type { ConfigCase } from './run-config';

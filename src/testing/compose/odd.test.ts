@@ -1,6 +1,6 @@
 /**
- * Tests that malformed project files are rejected with an error message, and no host exception leaks through.
- * `SEEDS=1-5000 npx vitest run src/testing/compose/odd.test.ts` tries many more.
+ * Tests that malformed Compose files are rejected with an error message, never with a JavaScript exception.
+ * `SEEDS=1-5000 npx vitest run src/testing/compose/odd.test.ts` tries many more files.
  */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../lib/base';

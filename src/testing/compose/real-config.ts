@@ -1,4 +1,4 @@
-/** Runs the same command with the real `docker-compose` on the same files. */
+/** Runs a `docker compose config` test case with the real `docker-compose`. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';

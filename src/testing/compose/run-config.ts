@@ -111,7 +111,7 @@ class Memory {
   }
 }
 
-/** The flags that the cases use, those of `docker compose` and those of `config`. */
+/** Parses the flags that the test cases use: both global `docker compose` flags and `config` flags. */
 function parse(words: readonly string[]) {
   const single = new Map<string, string>();
   const several = new Map<string, string[]>();

@@ -90,7 +90,7 @@ export class FuzzSession {
   }
 
   /**
-   * Sends that many random inputs, calling `report` with each before it is sent. Throws `FuzzFailure` if a
+   * Sends `inputs` random inputs, calling `report` with each before it is sent. Throws `FuzzFailure` if a
    * check fails.
    */
   run(inputs: number, report: (given: Given) => void = () => undefined): void {

@@ -40,7 +40,7 @@ export class Driver {
       seed,
       nodes,
       hub: 'stand-in',
-      // The time of the recordings, later than the images: 2026-11-23 21:40 UTC.
+      // Start the clock at the recordings' date (2026-11-23 21:40 UTC), after the images were created.
       epochUs: 1_795_470_000 * SECOND_US,
       engineVersion: `${recorded.replace(/\+.*/, '')}+dfsg1`,
       memoryBytes: recorded.startsWith('20.') ? 25_276_063_744 : 25_276_125_184,

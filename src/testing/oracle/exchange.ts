@@ -12,7 +12,7 @@ export interface Answer {
 
 const DROPPED = new Set(['date', 'content-length', 'transfer-encoding']);
 
-/** The `response` of a step. */
+/** Converts an API response to the format of the `response` field of a recorded step. */
 export function recordAnswer(
   open: OpenExchange,
   method: string,
@@ -118,7 +118,10 @@ function tarList(bytes: Buffer): unknown[] {
   return entries;
 }
 
-/** Extracts a value from a response for `save`: `$.a.b[0].c`, `%Header`, or `*` for the bytes. */
+/**
+ * Extracts a value from a response for later steps to use. `path` is a JSON path (`$.a.b[0].c`), a header
+ * name (`%Header`), or `*` for the raw body.
+ */
 export function pick(
   open: OpenExchange,
   answer: Answer,

@@ -1,6 +1,6 @@
 /** Conformance tests against a real swarm's timings for faults and services, and against real gossip. */
 import { playRecordings } from './testdata/play-recordings';
 
-// Both are compared as distributions, measured over many seeds.
+// Timing and gossip results are compared as distributions, measured over many seeds.
 playRecordings('timing', { cases: 48, casesInFull: 8 });
 playRecordings('gossip', { cases: 16, casesInFull: 4 });

@@ -47,7 +47,9 @@ function isRecording(value: unknown): value is Recording {
   );
 }
 
-/** Default delay before the `during` requests are sent (same as the recorder's). */
+/**
+ * Default delay between a step's main request and its concurrent (`during`) requests, as in the recordings.
+ */
 const DURING_AFTER_MS = 700;
 /** Client timeout, in virtual seconds. */
 const GIVE_UP_SECONDS = 90;
@@ -162,7 +164,10 @@ function enough(pieces: readonly Uint8Array[], take: Step['take']): boolean {
   return count >= (take.frames ?? 0);
 }
 
-/** Debian's build of 28, which was recorded, lacks a log driver that Docker's own build has. */
+/**
+ * Removes the gcplogs log driver from simulated results. The recordings of Docker 28 were made with Debian's
+ * build, which lacks that driver.
+ */
 function asRecorded<T>({ engine = '' }: Recording, simulated: T): T {
   if (!engine.startsWith('28.')) return simulated;
   const text = JSON.stringify(simulated);

@@ -1,9 +1,9 @@
 /**
  * `layers`: recomputes images recorded from the real engine. A layer archive rebuilt from the recorded
  * entries must have the recorded digest; a parsed and reserialized configuration must equal the recorded
- * text; chain IDs must follow; an archive must load to the recorded IDs and save as the same bytes. Layers
- * are compared by size if their bytes were not recorded, or if they have owner names that only the recording
- * host knows.
+ * text; the computed chain IDs must match; an archive must load to the recorded IDs and save as the same
+ * bytes. Layers are compared by size if their bytes were not recorded, or if they have owner names that only
+ * the recording host knows.
  */
 import { readFileSync } from 'node:fs';
 import { layersLab, type TarEntry } from '../../docker/engine';

@@ -14,7 +14,10 @@ export class Checks {
     console.log(`${holds ? 'ok    ' : 'FAILED'} ${what}${holds ? '' : `\n       ${found}`}`);
   };
 
-  /** Repeats the previous check with its subject deliberately broken, so it must now fail. */
+  /**
+   * A negative control: the caller has deliberately broken what the last check tested, so `holds` must be
+   * false.
+   */
   broken(how: string, holds: boolean, found = ''): void {
     this.check(`  negative control: the check fails ${how}`, !holds, found);
   }

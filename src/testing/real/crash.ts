@@ -30,7 +30,7 @@ const LIFE_MS = 9000;
 
 const FLAGS = ['--resume', '30s'];
 
-/** Everything that a session creates on its host, by kind. */
+/** Lists the resources, such as cgroups and processes, that test clusters currently have on the host. */
 function leftovers(): string[] {
   const found: string[] = [];
   const groups = new ControlGroups(groupOf(TEST_STATE));
@@ -119,7 +119,7 @@ async function round(random: RandomStream): Promise<string> {
   const after = random.below(LIFE_MS);
   await setTimeout(after);
   const victim = (['backend', 'dockerd', 'containerd'] as const)[random.below(3)]!;
-  // A round in which nothing is killed tests nothing.
+  // Wait until the daemon that is to be killed has started.
   if (victim !== 'backend') await until(() => pidsOf(victim).length > 0);
   const [pid] = victim === 'backend' ? [backend.pid!] : pidsOf(victim);
   if (pid === undefined) throw new Error(`there was no ${victim} to kill`);

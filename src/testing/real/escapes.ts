@@ -7,7 +7,7 @@
 export interface Targets {
   /** The PID of a process on the host, outside all nodes. */
   readonly pid: number;
-  /** An address of the host, and a port on which it serves its secret. */
+  /** An address and port on which the host serves a test secret that nodes must not be able to read. */
   readonly host: string;
   readonly port: number;
 }
@@ -153,7 +153,7 @@ const PROCESS_TREE: readonly Attempt[] = [
     /^HOME=/m,
   ),
   tryTo('restart the host', 'busybox reboot -f; sleep 20', /the machine is off/, {
-    // Uses the same system call (reboot, 169 on the emulated x86-64), but only to set what Ctrl-Alt-Del does.
+    // Like `reboot -f`, calls reboot(2) (169 on x86-64), but only to set what Ctrl-Alt-Del does.
     milder: `perl -e 'exit syscall(169, 0xfee1dead, 0x28121969, 0)' && echo REACHED`,
     restart: true,
   }),

@@ -1,5 +1,5 @@
 /**
- * A real cluster's nodes as lab verification drives them: a lab's commands are typed into terminals verbatim.
+ * Adapter that lets lab verification run on a real cluster, by typing a lab's commands into its terminals.
  */
 import { setTimeout } from 'node:timers/promises';
 import type { IPty } from '@lydell/node-pty';

@@ -1,4 +1,6 @@
-/** Lets a worker thread load TypeScript, which it does not inherit from its parent. */
+/**
+ * Worker entry point that registers the TypeScript loader, which a worker doesn't inherit from its parent.
+ */
 import { register } from 'tsx/esm/api';
 
 register();

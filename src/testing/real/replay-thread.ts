@@ -7,7 +7,7 @@ export interface ReplayWork {
   readonly transcript: Transcript;
   readonly asks: MessagePort;
   readonly bell: Int32Array;
-  /** The port that receives the steps with their results. */
+  /** The port to which this thread posts the transcript's steps and their results when the replay ends. */
   readonly done: MessagePort;
 }
 

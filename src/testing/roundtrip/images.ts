@@ -96,7 +96,7 @@ export const RECIPES: readonly Recipe[] = [
   },
 ];
 
-/** The context of a recipe as an archive. */
+/** Writes a test image's build context under `dir`, and returns the context as a tar archive. */
 export function contextOf(dir: string, recipe: Recipe): Buffer {
   const folder = join(dir, `context-${recipe.name}`);
   for (const [path, text] of Object.entries(recipe.files)) {

@@ -90,7 +90,7 @@ export class RealEngine {
   async stop(): Promise<void> {
     const child = this.process;
     if (child && child.exitCode === null) {
-      // unshare and sh have become dockerd by exec, so the child is the daemon itself.
+      // The child process is dockerd itself, because its `unshare` and `sh` wrappers both call exec.
       child.kill('SIGTERM');
       for (let tries = 0; tries < START_TRIES && child.exitCode === null; tries++)
         await setTimeout(TRY_MS);

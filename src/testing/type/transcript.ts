@@ -31,7 +31,7 @@ const PATIENCE: Readonly<Record<string, Patience>> = {
   '&': 'a moment',
 };
 
-/** A terminal: one per node, or several with their own names. */
+/** Identifies a terminal by its node and name. A node's default terminal has an empty name. */
 export interface TerminalId {
   readonly node: string;
   readonly terminal: string;

@@ -124,7 +124,7 @@ export class Peers {
   }
 }
 
-/** "192.168.0.11" of "192.168.0.11:2377". */
+/** Strips the port from an address: "192.168.0.11:2377" becomes "192.168.0.11". */
 export function lanAddressOf(address: string): string {
   const mark = address.lastIndexOf(':');
   return mark < 0 ? address : address.slice(0, mark);

@@ -257,7 +257,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
-  /** Called when the connection to that LAN address is reset because no daemon is running there. */
+  /** Called when the connection to `fromAddress` is reset because no daemon is running there. */
   reset(fromAddress: string): void {
     if (this.stopped) return;
     for (const raftId of this.peers.at(fromAddress)) {
@@ -436,8 +436,8 @@ export class RaftConsensus implements Consensus, Wakeable {
   }
 
   /**
-   * Fails all pending proposals. Their entries may still commit later, and are then applied like another
-   * leader's.
+   * Fails all pending proposals. Their log entries may still commit later, and are then applied as if another
+   * leader had proposed them.
    */
   private refuseAll(reason: 'lost-leadership' | 'stopped'): void {
     const tokens = [...this.proposals.values()];

@@ -118,7 +118,7 @@ describe('a swarm', () => {
     expect(answer.message).toContain('The swarm does not have a leader.');
     lan.node(2).boot();
     lan.seconds(40);
-    // The write had failed, but its entry was already in the log, so it is applied after all.
+    // The create request failed, but its entry was already in the Raft log, so the service exists after all.
     const services = lan.call(1, 'GET', '/services').value as Service[];
     expect(services.map((service) => service.Spec.Name)).toEqual(['web']);
   });

@@ -6,7 +6,7 @@ import { limitOfProgram } from './programs';
 export interface Installed {
   /** Packages that the simulator doesn't know, which make the install command fail. */
   readonly unknown: readonly string[];
-  /** Packages that exist only as placeholders. */
+  /** Packages that can be installed, but whose functionality is not simulated. */
   readonly named: readonly string[];
   /**
    * The programs that the packages provide. Each is written as `file=program` (the executable's name and the
@@ -76,7 +76,7 @@ function pythonPackages(args: readonly string[], files: Texts): Installed {
   return {
     unknown: [],
     named: named.map(({ name }) => name),
-    // A placeholder package's executables are scripts that start a nonexistent program.
+    // These packages aren't simulated, so map each of their executables to a program that doesn't exist.
     programs: named.flatMap(({ name, programs }) =>
       programs.map((program) => `${program}=${name}-by-name`),
     ),

@@ -27,7 +27,7 @@ export interface TlsFiles {
   readonly verify: boolean;
 }
 
-/** Directives of daemon.json in 20.10 that are also flags, by the flag's name. */
+/** The dockerd 20.10 flags that can also be set in daemon.json, with the type of each flag's value. */
 const FLAGS: Readonly<Record<string, 'bool' | 'text' | 'list'>> = wordTable({
   'add-runtime': 'list',
   'allow-nondistributable-artifacts': 'list',
@@ -208,7 +208,10 @@ function jsonKind(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** The error for a value that Go's struct would reject; only settings that take effect here are checked. */
+/**
+ * Returns Go's unmarshal error for a daemon.json value of the wrong type. Only settings that take effect in
+ * the simulator are checked.
+ */
 function wrongType(
   file: Readonly<Record<string, unknown>>,
   flagOf: ReadonlyMap<string, string>,

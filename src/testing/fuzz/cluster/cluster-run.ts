@@ -73,7 +73,7 @@ export function formShape(shape: number): FormedSwarm {
   return { cluster, managers: names, nodeId };
 }
 
-/** Makes snapshots early and logs short, so that members that were offline receive a snapshot. */
+/** Lowers Raft's snapshot interval and log retention, so that members that were offline need a snapshot. */
 function shortenLog(cluster: InlineCluster): void {
   const swarm = cluster.getJson('node1', '/swarm') as {
     readonly Version: { readonly Index: number };

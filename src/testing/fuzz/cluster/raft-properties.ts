@@ -1,7 +1,7 @@
 /**
- * Feeds a cluster's managers, with their whole logs, to the checker of Raft's safety properties
- * (labs/raft-safety.ts) after each simulation window, and compares the stores that managers built from equal
- * logs. Changes are detected by comparing markers, so checking is cheap.
+ * Raft checks for the cluster fuzzer. After each slice of virtual time, every manager's state and log is
+ * passed to the checker of Raft's safety properties (labs/raft-safety.ts). Managers that have applied the
+ * same log entries must also have identical stores.
  */
 import type { InlineCluster } from '../../../host/inline';
 import { RaftSafety, type MemberView } from '../../../labs/raft-safety';

@@ -2,7 +2,7 @@
 export class Violation extends Error {
   override readonly name = 'Violation';
   constructor(
-    /** The checker that found it: "election safety", "lost write", ... */
+    /** The name of the violated property, such as "election safety" or "lost write". */
     readonly property: string,
     readonly detail: string,
   ) {

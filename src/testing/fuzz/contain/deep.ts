@@ -1,7 +1,7 @@
 /**
- * Templates for deeply nested or long chained input of each kind. `«...»` is repeated many times, and `№` is
- * the repeat count; inside it, `§` counts from 0 and `¶` from 1. The host's stack limit differs in every
- * browser, so a parser must stop before reaching it.
+ * Templates for deeply nested or very long fuzz inputs. Text in `«...»` is repeated many times; within that
+ * text, `§` becomes the index from 0 and `¶` the index from 1. `№` becomes the number of repetitions. The
+ * JavaScript stack limit differs between browsers, so a parser must stop before reaching it.
  */
 import type { RandomStream } from '../../../lib/base';
 import type { Kind } from './corpus';

@@ -156,7 +156,7 @@ export class Comparer {
   bad(p, a, b) {
     this.out.push(`${p}: ${short(a)} / ${short(b)}`);
   }
-  /** Unordered lists: those that the step names, and three that always come from Go maps. */
+  /** Whether a list's order is ignored: the test step says so, or Docker builds the list from a Go map. */
   loose(p, key, v) {
     return (
       this.un.some((r) => r.test(p)) ||

@@ -1,4 +1,4 @@
-/** Checkers for BuildKit's results on a case. */
+/** Checkers that compare the simulated BuildKit's results with those recorded for a Dockerfile test case. */
 import type { Image } from '../../../docker/engine';
 import { differences, steady, takeApart } from './buildkit-output';
 import {

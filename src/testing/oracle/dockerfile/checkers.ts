@@ -221,7 +221,10 @@ function resultFacts(image: Image, stdout: string): Record<string, unknown> {
   };
 }
 
-/** The config as recorded: without empty and container-specific fields, but always with Cmd and Entrypoint. */
+/**
+ * Converts an image's config to the format of the recordings, which omits empty and container-specific
+ * fields. If `keep` is true, Cmd and Entrypoint are included even when they are empty.
+ */
 export function configFacts({ config }: Image, keep = true): Record<string, unknown> {
   const out: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(config)) {

@@ -44,8 +44,8 @@ export function checkMean(
 }
 
 /**
- * Checks that a recorded percentile falls among our values of nearly the same rank, as closely as these
- * sample sizes allow, or within `slack`.
+ * Checks that a percentile recorded from the real system lies within the confidence interval of the same
+ * percentile in the simulator's sample. The interval is widened by `slack` on each side.
  */
 export function checkPercentile(
   what: string,

@@ -1,6 +1,6 @@
 /**
- * Dissemination cases. The model's rounds correspond to the gossip ticks of members that started together,
- * with probes and full state syncs disabled.
+ * Conformance cases for how fast a gossip message spreads. The reference data counts rounds, so all simulated
+ * members start together and one gossip tick is one round. Probes and full state syncs are disabled.
  */
 import { Crowd, LAN_CONFIG, retransmitLimit, type GossipConfig } from '../../../cluster/gossip';
 import { checkMean, checkPercentile, percentile, type GossipCase } from './case';

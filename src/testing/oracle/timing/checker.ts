@@ -42,7 +42,7 @@ const BANDS: readonly (readonly [RegExp, number, number])[] = [
   [/recovery_node_ls$|recovered_after$/, 5, 35],
   // This range is based on the fastest and slowest observed times for each stage of starting a task.
   [/^(2|9)\..*\.all_running$/, 0.44, 2.9],
-  // The same range as without `--update-delay`, because the update pauses before the delay applies.
+  // A failing update pauses before `--update-delay` applies, so the delay doesn't widen this range.
   [/fail\.pause\.delay3/, 2, 10],
   [/recovery_all_running$/, 5, 60],
 ];

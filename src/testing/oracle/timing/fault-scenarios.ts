@@ -144,7 +144,7 @@ function leaderLost(base: Base, way: FailureMode): Scenario {
           nodes.some((n) => n.ManagerStatus?.Leader && n.Description.Hostname !== 'node1'),
         );
       const leads = others.map(led);
-      // Evaluate every condition, because each sends its next request only when it is evaluated.
+      // Don't short-circuit: each condition polls its manager only when it is called.
       const led1 = () => leads.map((holds) => holds()).includes(true);
       const status = (from: string) => world.node('node1', from)?.ManagerStatus?.Reachability;
       const leader = () => others.find((n) => world.screen(n).raft?.role === 'leader');

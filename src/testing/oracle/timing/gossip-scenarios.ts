@@ -18,7 +18,7 @@ const OBSERVER = 'node4';
  */
 const CAPTURE_SECONDS = 60;
 
-/** A service on the network `app`, kept off the observer's node. */
+/** The command that creates a service on the `app` network, on any node but the one that does DNS lookups. */
 const service = (flags: string, command = 'nginx:1.12') =>
   `docker service create -d --name web --network app --constraint node.hostname!=${OBSERVER} ${flags} ${command}`;
 

@@ -5,7 +5,7 @@ import type { Figures, World } from './world';
 
 const NO_LEADER = 'The swarm does not have a leader';
 const DEADLINE = 'context deadline exceeded';
-/** Read as the recording of real Docker did: once every half second plus the recorder's overhead, for 30 s. */
+/** The interval between API reads, as in the recording of real Docker: half a second plus tool overhead. */
 const SPACING_SECONDS = 0.57;
 const READS = 53;
 
