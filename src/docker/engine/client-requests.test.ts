@@ -1,4 +1,4 @@
-/** Tests of the optional things that real clients send, and how the daemon handles them. */
+/** Tests of how the daemon handles the optional request settings that real clients send. */
 import { describe, expect, it } from 'vitest';
 import { sys, type Program } from '../../linux/kernel';
 import { TestMachine } from './testdata/test-machine';

@@ -79,7 +79,7 @@ export class EngineDisk {
   readonly hub = new HubContents();
 }
 
-/** The swarm's contribution to the engine's API responses. The node/ module provides it. */
+/** The swarm status that the engine includes in its API responses. Implemented in sim/node. */
 export interface SwarmFace {
   /** The `Swarm` field of the `GET /info` response. */
   status(): SystemInfo['Swarm'];

@@ -111,7 +111,10 @@ export class Engine implements EngineParts, Wakeable {
     };
   }
 
-  /** Values that change when `observe` has something new to show, apart from the passing of time. */
+  /**
+   * Returns values that the caller compares between calls to detect a change in the state that `observe`
+   * reports. They don't change merely because time has passed.
+   */
   revision(): unknown[] {
     const { events, disk, swarm } = this.core;
     return [

@@ -29,7 +29,7 @@ export interface CatalogueStep {
   readonly layer?: {
     /** Unpacked size, as `docker history` shows it. */
     readonly size: number;
-    /** Compressed. */
+    /** The layer's compressed size in bytes. */
     readonly blobSize: number;
     readonly tree: () => LayerNode;
   };

@@ -1,4 +1,4 @@
-/** Lookup of the programs that an image's files would run, without creating a container. */
+/** Lookup of the simulated program that a command would run in an image, without creating a container. */
 import { decodeUtf8 } from '../../../lib/base';
 import type { ContainerConfig, Image } from '../../content';
 import { ELF_HEADER_BYTES, elfKind, programNames, type Kernel } from '../../../linux/kernel';
@@ -23,7 +23,10 @@ export class ImagePrograms {
     this.fs = new UnionFs(NO_DEVICE, trees, wallClock, disk);
   }
 
-  /** Candidate names for a command's simulated program, best first; none for scripts and unknown files. */
+  /**
+   * Returns the names of the simulated programs that could implement a command, best match first. The list is
+   * empty for scripts and unknown files.
+   */
   namesOf(command: string): readonly string[] {
     const path =
       (this.config.Env ?? []).findLast((line) => line.startsWith('PATH=')) ?? DEFAULT_PATH;

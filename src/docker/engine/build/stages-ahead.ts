@@ -12,7 +12,7 @@ import { ImagePrograms } from './image-programs';
 
 export interface StageAhead {
   readonly lines: readonly [number, number];
-  /** Expanded. */
+  /** The image or stage name after FROM, with variables expanded. */
   readonly baseName: string;
   /** Index of this stage's base stage in the list of stages; undefined if it is not based on another stage. */
   readonly base: number | undefined;

@@ -63,8 +63,9 @@ function walkerIn(core: EngineCore, container: Container): Walker {
 }
 
 /**
- * The daemon's view of a container's files, whether it is running or not: its layers, with volumes and the
- * three /etc files mounted for the copy (moby `mountVolumes`). It has no tmpfs and no /proc.
+ * The daemon's view of a container's files, whether it is running or not: its layers, with its volumes,
+ * /etc/hostname, /etc/hosts and /etc/resolv.conf mounted on top (moby `mountVolumes`). There is no tmpfs and
+ * no /proc.
  */
 function copyNamespace(core: EngineCore, container: Container): MountNamespace {
   const { kernel } = core;

@@ -11,7 +11,7 @@ import type { UnionInode, UpperNode } from '../files/union-inode';
 
 export interface Change {
   readonly Path: string;
-  /** 0 changed, 1 added, 2 deleted. */
+  /** The kind of change to the path: 0 for modified, 1 for added, 2 for deleted. */
   readonly Kind: 0 | 1 | 2;
 }
 

@@ -18,7 +18,7 @@ import type { StreamReader } from './attach';
 import type { HostConfig } from './host-config';
 import type { ContainerLog } from './log';
 
-/** A container's mount: the API's record and its backing source. */
+/** A container's mount: the `MountPoint` that the API reports, and the source of the mounted files. */
 export interface ContainerMount {
   readonly point: MountPoint;
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
@@ -78,7 +78,7 @@ export interface RunningPart {
   readonly startedAt: number;
 }
 
-/** The container's view of a `docker exec` (`exec.ts`). */
+/** The part of a `docker exec` process that its container needs. Implemented in `exec.ts`. */
 export interface ContainerExec {
   readonly id: string;
   readonly running: boolean;
@@ -149,7 +149,7 @@ export class Container {
   restartTimer: TimerHandle | undefined;
   /** The secrets and configs that are mounted into the container. */
   files: readonly ContainerFile[] = [];
-  /** Ports of the current or most recent run. */
+  /** The host ports that the container published during its current or most recent run. */
   hostPorts: readonly HostPort[] = [];
   /** Whether removing the container also removes its anonymous volumes. */
   removeVolumes = false;

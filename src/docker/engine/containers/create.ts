@@ -397,8 +397,8 @@ function makeMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiError
 }
 
 /**
- * Creates an image mount. The mount owns its files, so the container keeps them whatever happens to the
- * image.
+ * Creates a `type=image` mount. The mount references the image's layers directly, so the container keeps the
+ * files even if the image is removed.
  */
 function imageMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiError {
   const image = core.disk.images.find(spec.source);

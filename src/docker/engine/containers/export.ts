@@ -1,4 +1,4 @@
-/** A frozen tree of a directory's visible contents on any filesystem, for `docker export` and `docker cp`. */
+/** Conversion of a directory's visible contents to an immutable tree, for `docker export` and `docker cp`. */
 import { descend, down, type Descent } from '../../../lib/base';
 import type { Inode } from '../../../linux/kernel';
 import { namer, type LayerNode, layerEntries, writeTar } from '../../content';

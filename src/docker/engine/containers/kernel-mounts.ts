@@ -82,7 +82,7 @@ function mountDev(kernel: Kernel, namespace: MountNamespace, host: HostConfig): 
   return terminals;
 }
 
-/** Mounts message queues and shared memory. Containers in the same IPC namespace share the latter. */
+/** Mounts /dev/mqueue and /dev/shm. Containers in the same IPC namespace share /dev/shm. */
 function mountIpc(
   kernel: Kernel,
   namespace: MountNamespace,

@@ -92,7 +92,7 @@ export function networkFailure(core: EngineCore, { status, message }: ApiError):
   return { status, message: core.inRelease(NETWORKING_FAILED) + message };
 }
 
-/** Connects the networks once the process is ready, in releases that do not connect them earlier. */
+/** Connects the container to its networks, in Docker releases that do so only once its process is ready. */
 function joinNetworks(core: EngineCore, container: Container): LaunchFailure | undefined {
   const mode = container.networkMode;
   const hasOwn = mode !== 'host' && !mode.startsWith('container:');

@@ -1,8 +1,8 @@
 /**
- * The file at `docker inspect -f '{{.LogPath}}'`: one JSON object per line, rotated according to `max-size`
- * and `max-file` (moby `daemon/logger/jsonfilelog`, `loggerutils/logfile.go`). Differs: without `max-size`,
- * the file is truncated after 8 MiB (less if there are many containers), because the page's memory is
- * limited.
+ * A container's log file (`LogPath` in `docker inspect`): one JSON object per line, rotated according to
+ * `max-size` and `max-file` (moby `daemon/logger/jsonfilelog`, `loggerutils/logfile.go`). Difference from
+ * Docker: without `max-size`, the file is truncated after 8 MiB (less if there are many containers), because
+ * memory in the browser is limited.
  */
 import { isApiError, type ApiError, type Labels } from '../../../api';
 import type { Wakeable } from '../../../lib/base';

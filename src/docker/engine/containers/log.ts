@@ -24,8 +24,8 @@ const STDERR_LATER_US = 15;
 /** Size limit for one container's log. The oldest lines are dropped first. */
 const LOG_BYTES_MAX = 4 * 1024 * 1024;
 /**
- * Total size limit for a node's logs, divided equally when it has many containers. The page also keeps a
- * dozen snapshots of the cluster for rewinding.
+ * Total size limit for a node's logs, divided equally when it has many containers. The limit is low because
+ * the browser also keeps a dozen snapshots of the cluster in memory for rewinding.
  */
 const LOGS_BYTES_MAX = 16 * 1024 * 1024;
 
@@ -69,7 +69,7 @@ export class ContainerLog {
     return [missingLines(entries[0]?.at ?? 0), ...entries];
   }
 
-  /** The daemon keeps a copy for drivers whose logs cannot be read back. */
+  /** Whether `docker logs` works. It does for every driver but `none`, because the daemon keeps a copy. */
   get readable(): boolean {
     return this.driver !== 'none';
   }

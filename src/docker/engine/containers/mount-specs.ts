@@ -132,8 +132,8 @@ function isLocalPath(path: string): boolean {
 }
 
 /**
- * Parses one entry of `HostConfig.Mounts`. The caller checks that a bind's source exists. An engine without
- * volume subpaths does not support image mounts either.
+ * Parses one entry of `HostConfig.Mounts`. The caller checks that a bind's source exists. `knowsParts` is
+ * false for Docker releases that support neither volume subpaths nor image mounts.
  */
 export function parseMount(mount: Mount, knowsParts = true): MountSpec | ApiError {
   const type = mount.Type ?? '';

@@ -83,7 +83,7 @@ const NAMED = new Map(
   ),
 );
 
-/** `name=TITLE` sets a custom title, which extends to the end of the word. */
+/** Parses the column list of `ps -o`, in which `name=TITLE` gives a column a custom title. */
 function formatOf(words: readonly string[]): readonly PsColumn[] | string {
   const columns: PsColumn[] = [];
   for (const word of words.join(',').split(',')) {

@@ -1,6 +1,6 @@
 /**
- * A container's mount namespace, as runc sets it up from Docker's default spec: the union filesystem, proc,
- * dev, sys, the three /etc files, then the container's own mounts.
+ * A container's mount namespace, as runc sets it up from Docker's default spec: the union filesystem, /proc,
+ * /dev, /sys, /etc/resolv.conf, /etc/hostname and /etc/hosts, then the container's own mounts.
  */
 import { isApiError } from '../../../api';
 import { SECOND_US, descend, down, type Descent } from '../../../lib/base';
@@ -145,8 +145,8 @@ function makeFileIn(kernel: Kernel, namespace: MountNamespace, path: string): vo
 }
 
 /**
- * Bind-mounts the three files that the daemon writes for a container. They do not exist if the start failed
- * early.
+ * Bind-mounts the container's /etc/resolv.conf, /etc/hostname and /etc/hosts. The daemon has not written
+ * these files if the container's start failed early.
  */
 export function bindOwnFiles(
   kernel: Kernel,

@@ -118,7 +118,7 @@ function keepOrigin({ core }: EngineParts, { origin }: ApiCall, container: Conta
   if (!isApiError(before)) container.settingsBefore = before.settings;
 }
 
-/** A body this short cannot hold settings. Old clients send "null" or "{}". */
+/** The longest body that a start request may have, in bytes. Old clients send "null" or "{}". */
 const START_BODY_MAX = 7;
 
 function start(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams): void {

@@ -70,7 +70,7 @@ class StatsStream implements Wakeable, ApiReceiver {
     const cpu = cpuStats(core, container);
     const read = this.readTime();
     const stats = statsOf(core, container, cpu, before.cpu);
-    // In later releases, one-shot stats have no name.
+    // Newer Docker releases omit a running container's name and ID from one-shot stats.
     const isNamed = !this.oneShot || !container.isRunning || !core.inRelease(FOLLOWS_CLIENT);
     const value = { read, preread: before.read, ...stats, ...(isNamed ? {} : NAMELESS) };
     this.call.write(`${JSON.stringify(value)}\n`);

@@ -201,7 +201,7 @@ function createExec(engine: EngineParts, call: ApiCall, { name = '' }: RoutePara
   call.json(201, { Id: exec.id });
 }
 
-/** Later releases validate the user before they create the exec. */
+/** Returns an error if an exec's user is invalid. Only newer Docker releases check this at exec creation. */
 function refuseUser(call: ApiCall, container: Container, text: string): ApiError | undefined {
   if (text === '' || !container.isRunning || !call.inRelease(FOLLOWS_CLIENT)) return undefined;
   const user = resolveUser(container.fs, text);
@@ -276,8 +276,8 @@ function startExec(engine: EngineParts, call: ApiCall, { id = '' }: RouteParams)
     return engine.execs.start(exec);
   }
   const { config } = exec;
-  // The create request gives the process its TTY, and with it the detach keys. The start request decides the
-  // framing, and a raw stream has no writer for stderr (moby `postContainerExecStart`).
+  // Detach keys apply only if the exec was created with a TTY. `Tty` in the start request makes the stream
+  // raw instead of multiplexed, and a raw stream omits stderr (moby `postContainerExecStart`).
   const keys = config.tty ? (parseDetachKeys(config.detachKeys) ?? []) : [];
   const raw = body.Tty === true;
   const streams = { stdin: config.stdin, stdout: config.stdout, stderr: config.stderr && !raw };

@@ -119,7 +119,7 @@ function validateOptions(host: Partial<HostConfig>): ApiError | undefined {
   return undefined;
 }
 
-/** Error messages from `daemon/daemon_unix.go: parseSecurityOpt`. */
+/** Returns the error message for an invalid `--security-opt` (moby's `parseSecurityOpt`). */
 function securityFlaw(option: string): string | undefined {
   if (option === 'no-new-privileges' || option === 'disable') return undefined;
   const match = /^([^=:]*)[=:](.*)$/s.exec(option);

@@ -4,8 +4,8 @@ import { sha256Hex } from '../../content';
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
 /**
- * 26 characters, like those of `overlayutils.GenerateID`, but derived from the directory's name instead of
- * random.
+ * Returns a directory's 26-character link name. Docker generates a random one (`overlayutils.GenerateID`);
+ * ours is derived from the directory's name.
  */
 export function shortLink(folder: string): string {
   const pairs = sha256Hex(folder).match(/../g)!.slice(0, 26);

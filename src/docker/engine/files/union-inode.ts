@@ -97,7 +97,7 @@ export class UnionInode implements Inode {
     return this.upper ?? this.lowers[0]!;
   }
 
-  /** True if it merges more than one directory (`OVL_TYPE_MERGE`). */
+  /** True for a directory that merges directories from several layers (`OVL_TYPE_MERGE`). */
   get isMerged(): boolean {
     return this.upper ? this.lowers.length > 0 : this.lowers.length > 1;
   }

@@ -26,7 +26,7 @@ export class ArchiveFiles {
 
   constructor(
     bytes: Uint8Array,
-    /** The nine digits in the name of the engine's temporary directory. */
+    /** The nine-digit suffix of the temporary directory that the engine names in its error messages. */
     private readonly place: string,
   ) {
     for (const entry of processing(() => readTar(plainArchive(bytes)))) {

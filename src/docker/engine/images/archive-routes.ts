@@ -46,7 +46,7 @@ function save(core: EngineCore, call: ApiCall, texts: readonly string[]): void {
   call.end();
 }
 
-/** A repository without a tag means all of its tags. */
+/** Expands a repository name without a tag to all of its local tags. Other references stay as they are. */
 function namesOf(core: EngineCore, text: string): readonly string[] {
   const reference = parseReference(text);
   if (isReferenceError(reference) || reference.tag !== undefined || reference.digest !== undefined)
@@ -142,7 +142,7 @@ function newLayers(loaded: readonly LoadedImage[], known: ReadonlyMap<string, La
   return [...added.values()];
 }
 
-/** Progress lines for a layer: one for the first read and one for the last. */
+/** Returns two `docker load` progress lines for a layer: after its first chunk is read, and at 100%. */
 function progressOf(layer: Layer): object[] {
   const total = Math.max(layer.size, layerTar(layer).length);
   return [Math.min(total, READ_BYTES), total].map((current) => ({

@@ -59,7 +59,7 @@ function imageOf(tree: LayerNode): Image {
 }
 
 export const hostileLab = {
-  /** Parses a Dockerfile with both builders, up to the build definition. */
+  /** Parses a Dockerfile and converts it to a BuildKit build graph (LLB), without running the build. */
   dockerfile(text: string, buildArgs: ReadonlyMap<string, string>, heredocs: boolean): boolean {
     return accepted(() => {
       const { lines, escape } = parseDockerfile(text, { heredocs });

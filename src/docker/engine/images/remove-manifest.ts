@@ -1,7 +1,7 @@
 /**
  * `docker rmi` for the containerd image store (moby `daemon/containerd/image_delete.go`). Removing one of
- * several names only untags the image; removing the last name deletes it. Containers can block both.
- * Difference from Docker: images have no other platforms.
+ * several names only untags the image; removing the last name deletes it. A container that uses the image can
+ * block either operation. Difference from Docker: each image has only one platform.
  */
 import {
   familiarName,

@@ -30,7 +30,7 @@ export function ambiguousName(reference: ImageReference): string | undefined {
   return 'refusing to create an ambiguous tag using digest algorithm as name';
 }
 
-/** BuildKit's output besides the manifest: the index that identifies the image, and the attestation in it. */
+/** The sizes of an image index that BuildKit created and of the attestation that the index lists. */
 export interface ImageList {
   readonly bytes: number;
   readonly attestation: { readonly digest: string; readonly bytes: number };

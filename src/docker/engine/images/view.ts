@@ -39,7 +39,7 @@ export function digestsOf(
     .map((name) => `${familiarName(name)}@${name.digest!}`);
 }
 
-/** Filters accepted by `docker images` and by the list that prune uses. */
+/** The filters that `docker images` accepts in every Docker release. */
 export const IMAGE_FILTERS = ['dangling', 'label', 'before', 'since', 'reference'] as const;
 
 export interface ListedImage {
@@ -47,7 +47,7 @@ export interface ListedImage {
   readonly created: string;
 }
 
-/** `daemon/images/images.go: Images`; newest first. */
+/** Lists the images that match the filters, newest first (moby `daemon/images/images.go: Images`). */
 export function listImages(
   store: ImageStore,
   filters: Filters,
@@ -168,7 +168,7 @@ export function layerFolder(chain: string): string {
   return `/var/lib/docker/overlay2/${sha256Hex(`overlay2 ${chain}`)}`;
 }
 
-/** containerd doesn't report where it stores the layers. */
+/** The `GraphDriver` field with the containerd image store, which doesn't report the layers' paths. */
 export const SNAPSHOT_DRIVER = Object.freeze({ Data: null, Name: 'overlayfs' });
 
 export function graphDriver(

@@ -26,7 +26,7 @@ export interface ConnectHost extends SandboxHost {
   event(action: string, network: NetworkRecord, container?: string): void;
   refreshFiles(state: ContainerState): void;
   readonly swarm: SwarmNetworks | undefined;
-  /** Whether a standalone container needs an attachment from the swarm before it can join this network. */
+  /** Whether a standalone container needs an address from a swarm manager before it can join this network. */
   isOfSwarm(state: ContainerState, reference: string): boolean;
 }
 

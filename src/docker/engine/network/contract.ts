@@ -78,8 +78,8 @@ export interface AttachEnd {
 }
 
 /**
- * Gossiped tables as libnetwork uses them (`networkdb`); node/ wires them to gossip/. Changes from other
- * nodes arrive through `NetworkController.onRecord`.
+ * The tables that nodes share through gossip (libnetwork `networkdb`). The code in sim/node connects this
+ * interface to the gossip module. Changes from other nodes arrive through `NetworkController.onRecord`.
  */
 export interface EndpointTables {
   joinNetwork(networkId: string): void;

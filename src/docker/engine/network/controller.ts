@@ -158,7 +158,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     for (const network of this.networks.values()) if (network.pool) removeBridge(this, network);
   }
 
-  /** Generates an ID for a network that is rejected after it has been assigned one. */
+  /** Generates an ID to show in the error message for a network that could not be created. */
   nextNetworkId(): string {
     return newId(this.runtime.random('networks'));
   }
@@ -469,7 +469,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     this.detachNetworks(state);
   }
 
-  /** Releases addresses back to the swarm. */
+  /** Releases the overlay network addresses that the swarm assigned to this container. */
   private detachNetworks(state: ContainerState): void {
     for (const attachment of state.attachments.values()) {
       if (!attachment.granted) continue;

@@ -94,7 +94,7 @@ export class Engine implements ContainerDirectory, NetworkEventSink, EndpointTab
     this.events.push(action);
   }
 
-  // tables
+  // The `EndpointTables` interface: the tables that real nodes share through gossip.
   joinNetwork(networkId: string): void {
     this.joined.add(networkId);
     for (const entry of this.lab.entries.values())

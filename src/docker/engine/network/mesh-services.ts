@@ -1,7 +1,7 @@
 /**
  * Services on this node's networks: DNS names and IPVS destinations (libnetwork `service_common.go`,
- * `service_linux.go`, `agent.go`). The endpoint table carries records of this node's tasks out and records of
- * other nodes' tasks in. `linux/kernel/net/path.ts` routes requests through these rules.
+ * `service_linux.go`, `agent.go`). Each node publishes its own tasks in the gossiped endpoint table, and
+ * learns about other nodes' tasks from it. `linux/kernel/net/path.ts` routes requests by the resulting rules.
  */
 import type { PortConfig } from '../../../api';
 import {
@@ -29,7 +29,7 @@ interface Balancer {
   readonly virtualIp: string;
   readonly ports: readonly PortConfig[];
   readonly service: IpvsService;
-  /** Keyed by endpoint ID. */
+  /** The IP addresses of the service's tasks, keyed by endpoint ID. */
   readonly backends: Map<string, string>;
   programmed: boolean;
 }

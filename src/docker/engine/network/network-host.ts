@@ -14,7 +14,7 @@ export interface NetworkHost extends ConnectHost, PruneHost {
   event(action: string, network: NetworkRecord, container?: string): void;
   /** Creates a local network and persists it. */
   addNetwork(configuration: NetworkConfiguration): NetworkRecord | ApiError;
-  /** Generates an ID for a network that is rejected after it has been assigned one. */
+  /** Generates an ID to show in the error message for a network that could not be created. */
   nextNetworkId(): string;
   /** The network with its containers and, for an overlay, its peer nodes. */
   view(network: NetworkRecord): NetworkResource;

@@ -13,7 +13,7 @@ import {
 import type { ProxyProcesses } from './contract';
 import type { PortMapping } from './records';
 
-/** net.ipv4.ip_local_port_range */
+/** The ephemeral port range: Linux's default `net.ipv4.ip_local_port_range`. */
 const EPHEMERAL_FIRST = 32768;
 const EPHEMERAL_LAST = 60999;
 /** The maximum number of attempts to allocate a host port (libnetwork's `maxAllocatePortAttempts`). */
@@ -21,7 +21,7 @@ const ATTEMPTS_MAX = 10;
 
 /** One requested binding of one container port. */
 export interface PortRequest {
-  /** "80/tcp" */
+  /** The container port and protocol, such as "80/tcp". */
   readonly key: string;
   readonly protocol: TransportProtocol;
   readonly privatePort: number;
@@ -38,7 +38,7 @@ export interface PortTarget {
 }
 
 export class PortBook {
-  /** "tcp/0.0.0.0/80" */
+  /** The host ports in use, each as protocol, address and port: "tcp/0.0.0.0/80". */
   private readonly taken = new Set<string>();
   /** The last ephemeral port allocated, keyed like "tcp/0.0.0.0". */
   private readonly last = new Map<string, number>();
@@ -219,7 +219,7 @@ export function portRequests(
   return options.sort((a, b) => b.first - a.first || a.privatePort - b.privatePort);
 }
 
-/** An invalid address means all addresses, as a result of Go's ParseIP. */
+/** Returns '' (all addresses) for an invalid host IP, as Docker does because Go's `ParseIP` returns nil. */
 function validHostIp(text: string): string {
   return /^\d+\.\d+\.\d+\.\d+$/.test(text) ? text : '';
 }

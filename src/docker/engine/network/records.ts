@@ -66,7 +66,7 @@ export interface OverlayState {
 export interface EndpointState {
   readonly id: string;
   readonly networkId: string;
-  /** Key in the network's `Containers`: a container's id, "ingress-sbox", "lb-app". */
+  /** The endpoint's key in the network's `Containers` map: a container ID, "ingress-sbox" or "lb-NETWORK". */
   readonly owner: string;
   name: string;
   readonly address: string;
@@ -81,7 +81,7 @@ export interface EndpointState {
 
 /** One published port of a running container. */
 export interface PortMapping {
-  /** "80/tcp" */
+  /** The container port and protocol, such as "80/tcp". */
   readonly key: string;
   readonly protocol: 'tcp' | 'udp';
   readonly privatePort: number;

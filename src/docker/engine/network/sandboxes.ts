@@ -325,7 +325,7 @@ function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | u
       overlays++;
       if (network.internal) internalOverlays++;
     } else if (isNamed(network)) {
-      // An internal network reaches only the host itself.
+      // Prefer a network that is not internal, because an internal one reaches only the host itself.
       const isBetter = !best || rankOf(network) < rankOf(best.network);
       if (isBetter) best = { network, endpoint };
     }

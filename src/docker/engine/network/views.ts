@@ -21,7 +21,7 @@ interface EndpointResource {
   IPv6Address: string;
 }
 
-/** `GET /networks` (without containers) and `GET /networks/{id}`. */
+/** Describes a network for `GET /networks/{id}` or, without its containers, for `GET /networks`. */
 export function networkView(
   network: NetworkRecord,
   withContainers: boolean,

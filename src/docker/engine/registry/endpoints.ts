@@ -1,7 +1,7 @@
 /**
  * Registry endpoint selection (moby registry/config.go, service_v2.go): TLS first, then plain HTTP if that
- * fails and the registry is insecure. Insecure registries are loopback addresses, the nodes' own network
- * (which the daemon is started with), and those listed in daemon.json when the daemon starts.
+ * fails and the registry is insecure. A registry counts as insecure if it is on a loopback address or the
+ * nodes' LAN (192.168.0.0/24), or if daemon.json listed it when the daemon started.
  */
 import type { Kernel } from '../../../linux/kernel';
 import { readHostFile } from './host-file';

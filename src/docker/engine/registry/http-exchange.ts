@@ -209,7 +209,7 @@ export class HttpExchange implements Waiter, Wakeable {
       )?.[1];
       return `dial tcp: lookup ${name} on ${server ?? '127.0.0.1'}:53: no such host`;
     }
-    // For localhost, Go also tries the first address, ::1, and names that one in the error.
+    // Go tries ::1 first when it connects to localhost, so its error message names that address.
     const shown = name === 'localhost' ? '[::1]' : this.address;
     const peer = `${shown}:${port}`;
     if (this.socket) return `read tcp ${peer}: read: connection reset by peer`;

@@ -1,6 +1,6 @@
 /**
- * User content on the simulated Hub: accounts and the images in their repositories. Every change is broadcast
- * to all nodes from outside them, so each node has a full copy.
+ * User content on the simulated Hub: accounts and the images in their repositories. The simulator broadcasts
+ * every change to all nodes, so each node has a full copy.
  *
  * Known differences: the first login with an unused name creates an account; all repositories are public.
  */

@@ -252,7 +252,7 @@ function auth(core: EngineCore, call: ApiCall): void {
   core.runtime.setTimer(HUB_LOGIN_US, new HubLogin(core, call, credentials), 'answer');
 }
 
-/** Round trips to the Hub and its token server. */
+/** Time that a Docker Hub login takes, for the round trips to the Hub and its token server. */
 const HUB_LOGIN_US = 340 * MILLISECOND_US;
 
 class HubLogin implements Wakeable {

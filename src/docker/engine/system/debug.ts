@@ -96,8 +96,8 @@ function vars(core: EngineCore, call: ApiCall): void {
 }
 
 /**
- * The API version from which these routes are always served. Older engines serve them only when configured
- * to.
+ * The first API version in which the `/debug` routes are always served. Older engines serve them only if they
+ * are configured to do so.
  */
 const SINCE = '1.42';
 

@@ -39,7 +39,10 @@ export function infoFor(call: ApiCall, info: Readonly<Fields>): Fields {
   return sortedDeeply({ ...shown, BridgeNfIptables: false, BridgeNfIp6tables: false }) as Fields;
 }
 
-/** In these API versions, security options were plain names and execution drivers were still reported. */
+/**
+ * Adapts `GET /info` to API versions before 1.25, which list security options as plain names. Older Docker
+ * releases also add the `ExecutionDriver` field.
+ */
 function beforeFields(call: ApiCall, info: Readonly<Fields>): Fields {
   const options = info['SecurityOptions'] as readonly string[];
   const names = options.map((option) => /name=([^,]+)/.exec(option)?.[1] ?? option);

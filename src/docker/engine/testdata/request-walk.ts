@@ -359,7 +359,7 @@ export class RequestWalk {
     }
   }
 
-  /** Checks that the node's screen and the list endpoints still work after the accepted requests. */
+  /** Checks that the node's UI state and the list endpoints can still be read after a route's requests. */
   private look(line: string): void {
     this.watch(`screen after ${line}`, () => {
       this.cluster.screen('node1');

@@ -1,4 +1,4 @@
-/** The Hub's base images, which other images build on. Each is one root filesystem archive and a shell. */
+/** The Hub's base images, which other images build on. Each has one layer and a shell as its command. */
 import { alpineRoot, busyboxRoot, debianRoot, redhatRoot } from '../../content';
 import type { Values } from './layer-files';
 import type { Family, Flavour } from './recipe';

@@ -1,9 +1,10 @@
 /**
- * Images from the official release tables (hub/official) that no recipe's own table lists. Each is modeled on
- * the nearest explicitly listed release of the same variant, on the base that its tag names.
+ * Generated images for official releases (listed in hub/official) that have no hand-written definition. Each
+ * one uses the nearest hand-written release of the same variant as a template, and the base image that its
+ * own tag names.
  *
- * Known differences: such an image has the size and tools of that release, and also its base if the tag names
- * none. Releases newer than the nodes' clocks are dated to the last day before those clocks start.
+ * Known differences: a generated image has the size and tools of its template, and also the template's base
+ * image if the tag names none. A release dated after the start of simulated time is backdated to `LAST_DAY`.
  */
 import type { CatalogueImage } from '../catalogue';
 import type { OfficialImage } from '../official';
@@ -84,7 +85,8 @@ class OfficialOffer implements Offered {
 }
 
 /**
- * The official table's images, without the tags in `written`, which the recipes' own tables already provide.
+ * Creates the Hub's entries for the releases of an official image. Skips the tags in `written`, which already
+ * have hand-written definitions.
  */
 export function officialOffers(
   images: readonly OfficialImage[],

@@ -166,7 +166,7 @@ const mysql: Family = {
  */
 const HEALTH_CHECK = '#!/bin/sh\nexec mariadb-admin ping > /dev/null 2>&1\n';
 
-/** The MySQL command names were removed in version 11. */
+/** Adds the MySQL command names as symlinks to MariaDB's commands. MariaDB 11 removed these names. */
 function oldNames(layer: LayerBuilder, { V = '' }: Values): void {
   if (Number.parseInt(V, 10) > 10) return;
   layer.symlink('/usr/sbin/mysqld', 'mariadbd').symlink('/usr/bin/mysql', 'mariadb');
@@ -284,7 +284,7 @@ CMD ["mongod"]`,
 `,
 };
 
-/** The legacy shell was removed in version 6. */
+/** Adds the MongoDB shells: the legacy `mongo` before version 6, and `mongosh` from version 5. */
 function mongoShell(layer: LayerBuilder, { V = '' }: Values): void {
   if (Number.parseInt(V, 10) < 6) layer.program('/usr/bin/mongo');
   if (Number.parseInt(V, 10) > 4) layer.program('/usr/bin/mongosh');

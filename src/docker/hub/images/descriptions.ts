@@ -173,7 +173,7 @@ export interface Described {
   readonly description: string;
 }
 
-/** Repositories without an owner are official. Most of the smaller ones have no description. */
+/** Lists the repositories for `docker search`. Those missing from `TABLE` get one star and no description. */
 export function describedRepositories(): Described[] {
   const described = linesOf(TABLE).map((line) => {
     const [name = '', stars = '0', ...words] = line.split(' ');

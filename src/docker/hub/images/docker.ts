@@ -1,6 +1,6 @@
 /**
- * The `docker` image: the CLI, for containers that mount the host's socket. Its own daemon (Docker in Docker)
- * is not simulated and reports that.
+ * The `docker` image: the CLI, for containers that mount the host's socket. Docker in Docker is not
+ * simulated, so the image's own daemon only prints a message that says so.
  */
 import type { Family } from './recipe';
 

@@ -43,7 +43,7 @@ export function makesLayer(instruction: string, classic: string | undefined): bo
 export function dockerfileImage(image: DockerfileImage): CatalogueImage {
   const { repository, tags, created, base, classic } = image;
   const config: Partial<ContainerConfig> = { ...base.config };
-  // Cap the base image's dates at this image's, because the base in our table may have been rebuilt later.
+  // Don't date the base image's steps later than this image. Our catalog may hold a newer build of the base.
   const baseCreated = (step: CatalogueStep) => {
     const own = step.created ?? base.created;
     return own < created ? own : created;
@@ -165,7 +165,10 @@ function apply(config: Partial<ContainerConfig>, word: string, rest: string): vo
 
 const beforeSign = (setting: string) => setting.slice(0, setting.indexOf('='));
 
-/** `A=1 B=2` is two settings; a value with spaces gets an instruction of its own. */
+/**
+ * Splits an instruction's arguments into `NAME=value` pairs. If any word is not a pair, the whole text is one
+ * pair whose value contains spaces.
+ */
 function settingsIn(rest: string): string[] {
   const words = rest.split(' ');
   return words.every((word) => /^\w+=/.test(word)) ? words : [rest];

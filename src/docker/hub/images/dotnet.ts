@@ -105,7 +105,7 @@ const microsofts = (
   releases: releases(table, sizes),
 });
 
-/** The names used on the Hub until 2019, where the variant is the tag's suffix. */
+/** Defines `microsoft/dotnet` images, as Docker Hub named them until 2019. `kind` is the tag's suffix. */
 const hubs = (kind: string, recipe: string, lines: string): Family => ({
   name: 'microsoft/dotnet',
   flavours: {

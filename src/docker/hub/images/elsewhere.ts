@@ -169,7 +169,7 @@ function withRanges(line: string): string {
   );
 }
 
-/** Applications from a book whose chapters build on each other: name, runtime, port. */
+/** Sample images from "Docker in a Month of Lunches". Each line has a name, base image, program and port. */
 const DIAMOL = `
 ch02-hello-diamol alpine:3.9 /bin/sh
 ch02-hello-diamol-web httpd:2.4-alpine /usr/local/bin/httpd-foreground=httpd 80

@@ -4,7 +4,7 @@
  * own.
  */
 
-/** Modules in file order; those marked with a plus are loaded. */
+/** The Apache modules in the order of httpd.conf. A `+` marks those that are loaded by default. */
 const MODULES = `
 +mpm_event mpm_prefork mpm_worker +authn_file authn_dbm authn_anon authn_dbd authn_socache
 +authn_core +authz_host +authz_groupfile +authz_user authz_dbm authz_owner authz_dbd +authz_core
@@ -27,7 +27,7 @@ speling userdir +alias rewrite
 
 const nameOf = (module: string) => module.replace('+', '');
 
-/** Module files, except for the Windows-only module. */
+/** The file names of Apache's modules, except for `mod_isapi`, which exists only on Windows. */
 export const MODULE_FILES: readonly string[] = MODULES.map(nameOf)
   .filter((name) => name !== 'isapi')
   .map((name) => `mod_${name}.so`);

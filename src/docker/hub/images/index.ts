@@ -101,7 +101,7 @@ export function offersByRule(repository: string): readonly Offered[] {
   return offers;
 }
 
-/** Repositories that have a derived image for each image of another repository. */
+/** Maps a repository to the one that it is derived from. It has one image for each image of the original. */
 const FOLLOWED: Readonly<Record<string, string>> = wordTable({
   'nginxinc/nginx-unprivileged': 'library/nginx',
 });

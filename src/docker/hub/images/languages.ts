@@ -1,4 +1,4 @@
-/** Compilers and runtimes other than python and node: golang, openjdk and its successor, ruby, php, rust. */
+/** Images for languages other than Python and Node.js: Go, Java, Ruby, PHP and Rust. */
 import { wordTable } from '../../../lib/base';
 import { onAlpine, type Family, type Flavour } from './recipe';
 
@@ -54,7 +54,7 @@ RUN apk add --no-cache ca-certificates
 `,
 };
 
-/** The compilers are placeholders that report that they are not simulated. */
+/** Defines the JDK images. Their compilers are placeholders that report that they are not simulated. */
 export function jdk(name: string, releases: string): Family {
   const recipe = `
 ENV JAVA_HOME=/opt/java/openjdk
@@ -90,7 +90,7 @@ CMD ["jshell"]`;
   };
 }
 
-/** An interpreter that consists of one program and its library. */
+/** Defines the images for an interpreted language, in full, slim and Alpine variants. */
 function interpreter(
   name: string,
   program: string,

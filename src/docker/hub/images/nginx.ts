@@ -6,7 +6,7 @@ import { onAlpine, onDebian, type Family } from './recipe';
 
 const MAINTAINER = 'LABEL maintainer=NGINX Docker Maintainers <docker-maint@nginx.com>';
 
-/** The final instructions of both flavors. Entrypoint scripts were added in 1.19. */
+/** The final Dockerfile instructions of the Debian and Alpine images. nginx 1.19 added entrypoint scripts. */
 const ENDING = `
 until 1.18: RUN ln -sf /dev/stdout /var/log/nginx/access.log \t&& ln -sf /dev/stderr \
 /var/log/nginx/error.log
@@ -188,7 +188,7 @@ types {
     application/zip                                  zip;
 }
 `;
-/** Parameters passed to upstreams that use other protocols: name and value. */
+/** The parameters that nginx passes to FastCGI, SCGI and uwsgi servers, one name and value per line. */
 const PARAMS = `
 QUERY_STRING $query_string
 REQUEST_METHOD $request_method
@@ -232,7 +232,7 @@ function paramsFile(protocol: string): string {
   return text.join('\n').replaceAll('\n\n\n', '\n\n') + (protocol === 'fastcgi' ? php : '');
 }
 
-/** The package's default site. */
+/** The default site configuration that nginx's package installs as /etc/nginx/conf.d/default.conf. */
 export const PACKAGED_SITE = `server {
     listen       80;
     server_name  localhost;
@@ -255,7 +255,10 @@ export const PACKAGED_SITE = `server {
 }
 `;
 
-/** From 1.21 on, the page follows the browser's color scheme and nginx detects the number of CPUs. */
+/**
+ * True from nginx 1.21 on, whose welcome page follows the browser's color scheme and whose default
+ * configuration detects the number of CPUs.
+ */
 function isNewer({ MINOR = '' }: Values): boolean {
   return Number(MINOR.split('.')[1]) >= 21;
 }

@@ -121,8 +121,8 @@ export function familyOf(line: string): Family {
   const [program = '', ...words] = run.split(' ');
   const open = ports.split(' ').filter((port) => /^\d+$/.test(port));
   const isServer = open.length > 0 && !TOOLS.includes(name) && SIMULATED[name] === undefined;
-  // Don't select a simulated program by its name alone: a tool may have the same name and be a different
-  // program.
+  // By default, give the executable a placeholder implementation. Otherwise it would run any simulated
+  // program that happens to have the same name.
   const real = name === 'traefik' ? program : SIMULATED[name];
   const own = real ?? `${program}=${name.replace(/.*\//, '')}-image`;
   const isShell = SHELLS.test(program) && !isServer;
@@ -144,8 +144,8 @@ export function familyOf(line: string): Family {
 }
 
 /**
- * For each image: the dates of the first and last listed release, then the last patch of every series.
- * Earlier patches of a series exist too.
+ * Version lists. Each entry has a repository, its tag prefix, the dates of its first and last release, and
+ * the last patch release of every minor version. The earlier patch releases get tags too.
  */
 const SERIES = `
 prom/prometheus v 2016-07-18 2024-10-22 1.0.2 1.1.3 1.2.3 1.3.1 1.4.1 1.5.3 1.6.3 1.7.2 1.8.2 \

@@ -152,7 +152,7 @@ function installer(layer: LayerBuilder, { MINOR: short = '', PIP = '', SETUPTOOL
   if (SETUPTOOLS !== undefined) distribution(layer, folder, 'setuptools', SETUPTOOLS);
 }
 
-/** An installed package, as `pip list` finds it. */
+/** Adds a Python package to a layer, with the metadata that `pip list` reads. */
 function distribution(layer: LayerBuilder, folder: string, name: string, version: string): void {
   const info = `${folder}/${name}-${version}.dist-info`;
   layer
@@ -231,7 +231,7 @@ RUN addgroup -g 1000 node     && adduser -u 1000 -G node -s /bin/sh -D node     
 `,
 };
 
-/** node, npm and npx, which the simulator implements as named programs. */
+/** Adds the simulator's implementations of node, npm and npx to a layer. */
 function nodeRuntime(layer: LayerBuilder, { NPM = '', V = '' }: Values): void {
   const modules = '/usr/local/lib/node_modules';
   layer

@@ -1,7 +1,7 @@
 /**
- * Archive extraction for ADD, entry by entry into the image (docker `pkg/archive.Unpack` in its own root).
- * Names cannot escape the target, and links are hard links. A directory without an entry is created if
- * missing and otherwise left unchanged.
+ * Archive extraction for ADD (docker `pkg/archive.Unpack`, which runs in a chroot). Entry names cannot escape
+ * the target directory. A parent directory that has no entry in the archive is created if it is missing, and
+ * is otherwise left unchanged.
  */
 import { SECOND_US } from '../../../../lib/base';
 import { deviceNumber, removeTree, type FileSystem, type Inode } from '../../../../linux/kernel';

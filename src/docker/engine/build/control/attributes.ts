@@ -1,6 +1,7 @@
 /**
- * Conversion of a solve request to the query of `POST /build`. buildx sends as Dockerfile frontend attributes
- * (`frontend/dockerui/config.go`) what older clients put in that query.
+ * Conversion of a BuildKit build request (`Solve`) to the query parameters of `POST /build`. Older clients
+ * put the build options in that query, whereas buildx sends them as attributes of the Dockerfile frontend
+ * (`frontend/dockerui/config.go`).
  */
 import { wordTable } from '../../../../lib/base';
 import { CLIENT_SESSION } from '../buildkit/request';
@@ -18,7 +19,7 @@ const SAME: Readonly<Record<string, string>> = wordTable({
   'cgroup-parent': 'cgroupparent',
 });
 
-/** The reason the solve cannot be built, or undefined. */
+/** Returns an error message if the build request (BuildKit's `Solve` call) is unsupported. */
 export function refuseSolve(message: SolveMessage): string | undefined {
   const { attributes, frontend, hasDefinition, exporters } = message;
   if (hasDefinition || frontend === '')
@@ -88,7 +89,7 @@ function withPrefix(
   return Object.fromEntries(found.map(([key, value]) => [key.slice(prefix.length), value]));
 }
 
-/** "nofile=1024:2048,nproc=10" */
+/** Parses a list of ulimits, such as "nofile=1024:2048,nproc=10". */
 function ulimits(text: string | undefined): { Name: string; Soft: number; Hard: number }[] {
   return listed(text).map((part) => {
     const [name = '', values = ''] = part.split('=');

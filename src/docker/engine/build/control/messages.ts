@@ -118,7 +118,10 @@ export function writeSolved(answer: ReadonlyMap<string, string>): Uint8Array {
   return writer.finish();
 }
 
-/** The gateway's response to a solve: a result reference, or the result of a subrequest. */
+/**
+ * Encodes the response to the gateway service's `Solve` call. It holds the ID of a build result, or the
+ * answer to a subrequest (a query about the Dockerfile).
+ */
 export function writeGatewayResult(id: string, answer?: ReadonlyMap<string, string>): Uint8Array {
   const result = new ProtoWriter();
   if (id !== '') result.text(1, id);

@@ -39,7 +39,7 @@ export interface Builder {
 export interface BuildOutcome {
   /** The Dockerfile location of the build's error. */
   readonly failedAt: SourceLocation | undefined;
-  /** The result of a subrequest about the Dockerfile. */
+  /** The result of a BuildKit subrequest, which queries the Dockerfile instead of building it. */
   readonly answered: Answer | undefined;
 }
 
@@ -60,7 +60,7 @@ export class Solve implements ApiSink, UploadTaker {
   private part: GatewayPart | undefined;
   /** True once the client has finished its gateway calls by sending `Return`. */
   private isReturned = false;
-  /** The call waiting for a subrequest's result. */
+  /** The client call that is waiting for the result of a subrequest (a query about the Dockerfile). */
   private asked: OpenAnswer | undefined;
   private answer: OpenAnswer | undefined;
   private readonly watchers: OpenAnswer[] = [];

@@ -1,4 +1,7 @@
-/** `docker buildx du` and `prune`: the build cache as messages (`UsageRecord` of the control service). */
+/**
+ * Protobuf messages for `docker buildx du` and `docker buildx prune`, which report each build cache entry as
+ * a BuildKit `UsageRecord`.
+ */
 import { ProtoWriter, readProto, textOf } from '../../../../api';
 import { parseRfc3339 } from '../../../../lib/go-compat';
 import { timestamp } from './messages';

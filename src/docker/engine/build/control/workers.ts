@@ -5,7 +5,7 @@
 import { ProtoWriter } from '../../../../api';
 import { writeEntry } from './messages';
 
-/** `--add-host NAME:host-gateway` resolves to the default bridge. */
+/** The BuildKit worker's labels. `--add-host NAME:host-gateway` resolves to the default bridge's address. */
 const LABELS = { 'org.mobyproject.buildkit.worker.moby.host-gateway-ip': '172.17.0.1' };
 
 /** The platforms that this host's CPU can run. */

@@ -1,4 +1,7 @@
-/** Build arguments: given, declared, used (moby `builder/dockerfile/buildargs.go`). */
+/**
+ * Build arguments: the values passed with `--build-arg`, the names declared with ARG, and which of the passed
+ * values were used (moby `builder/dockerfile/buildargs.go`).
+ */
 
 /** Arguments that are allowed without an ARG and are never part of the cache key. */
 const PREDEFINED = [

@@ -20,7 +20,10 @@ interface OpenDir {
   readonly children: Map<string, OpenDir | LayerNode>;
 }
 
-/** The archive in a file that ADD unpacks; undefined if the file is not one (`archive.isArchivePath`). */
+/**
+ * Returns a file's contents as an uncompressed tar archive for ADD to unpack, or undefined if the file is not
+ * an archive (moby's `archive.isArchivePath`).
+ */
 export function archiveIn(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const plain = plainArchive(bytes);

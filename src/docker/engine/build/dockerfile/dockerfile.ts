@@ -130,7 +130,7 @@ function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   return { raw, tooLong: long >= 0 };
 }
 
-/** An empty comment line separates the comments below it from those above. */
+/** Adds a comment line to the comments collected so far. An empty comment line discards those comments. */
 function withComment(comments: string[], line: string): string[] {
   if (!isComment(line)) return comments;
   const text = trimSpace(trimLeft(line).slice(1));

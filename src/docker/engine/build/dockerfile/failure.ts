@@ -6,7 +6,7 @@ export class BuildFailure extends Error {
   override readonly name = 'BuildFailure';
   constructor(
     message: string,
-    /** Exit code of the RUN, in `errorDetail`. */
+    /** The exit code of the failed RUN instruction, which the API reports in `errorDetail`. */
     readonly code?: number,
     /** The HTTP status to use if the response has not started yet. */
     readonly status = 500,

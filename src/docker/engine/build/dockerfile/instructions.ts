@@ -70,7 +70,7 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
 export interface Stage {
   readonly original: string;
   readonly lines?: LineRange;
-  /** The description from the preceding comment: "NAME what it is". */
+  /** The stage's description, from a comment of the form `# STAGE_NAME description` above its FROM. */
   readonly description?: string;
   readonly base: string;
   readonly platform: string;

@@ -43,7 +43,7 @@ export interface BuildOptions {
 
 /** Options that `POST /build` has no parameters for. */
 export interface FrontendOptions {
-  /** The subrequest to run against the Dockerfile instead of a build. */
+  /** The BuildKit subrequest (a query about the Dockerfile) to run instead of a build. */
   readonly request: RequestName | undefined;
   /** Additional contexts, by name: "docker-image://alpine:3.20", "local:NAME". */
   readonly contexts: ReadonlyMap<string, string>;

@@ -1,6 +1,7 @@
 /**
- * Savings from reordering a Dockerfile. Looks for a step that missed the cache because of a file or an
- * argument, followed by steps that missed only as a result and do not mention that file or argument.
+ * Hints for reordering a Dockerfile to get more cache hits. Looks for a step that missed the cache because a
+ * file or build argument changed, followed by steps that don't mention that file or argument and missed the
+ * cache only because they come later.
  */
 import type { BuildStage, BuildStepPlan, CacheMissCause, ReorderHint } from '../../../../api';
 

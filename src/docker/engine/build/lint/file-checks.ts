@@ -48,7 +48,7 @@ function checkNames(linter: Linter, stages: readonly Stage[]): void {
   }
 }
 
-/** Checks that each instruction uses the same case as the majority. */
+/** Checks that instruction keywords are all uppercase or all lowercase, whichever is more common. */
 function checkCasing(linter: Linter, stages: readonly Stage[]): void {
   const all = stages.flatMap((stage) => [stage, ...stage.instructions]);
   const words = all.map(commandOf);
