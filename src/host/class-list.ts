@@ -54,6 +54,9 @@ export interface ClassRoster {
   readonly pupils: readonly ListedStudent[];
   /** The token of the class's shared link, which anyone can use; '' while that link is disabled. */
   readonly openToken: string;
-  /** Limits for any cluster; the disk limit is absent if disk usage is not tracked. */
+  /**
+   * The backend's per-cluster limits on nodes and disk space. `diskBytes` is absent if disk usage is not
+   * tracked.
+   */
   readonly most: { readonly machines: number; readonly diskBytes?: number };
 }

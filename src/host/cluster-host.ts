@@ -15,7 +15,7 @@ import type {
 } from '../api';
 import type { Fault, SavedRun } from '../sim/loop';
 
-/** The features that this kind of cluster supports. The page explains why the others are unavailable. */
+/** The features that a cluster supports. If a feature is unsupported, the page tells the user why. */
 export interface Capabilities {
   /** Pausing, single-stepping and speed control. */
   readonly pacing: boolean;

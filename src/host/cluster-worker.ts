@@ -1,7 +1,7 @@
 /**
- * The simulation loop's worker. It runs the driver, reached over two ports that the page sends first: one for
- * control (comlink) and one for streams (raw batches). The ports must be separate because comlink listens to
- * every message on its port.
+ * The Web Worker that runs the simulation loop. The page first sends it two message ports: one for control
+ * calls (through Comlink) and one for batches of streamed messages. The ports must be separate because
+ * Comlink listens to every message on its port.
  */
 import { expose, transfer } from 'comlink';
 import type { ApiRequest, LookAnswer } from '../api';

@@ -15,8 +15,8 @@ import type { OpenSocket } from './socket-connection';
 import { connectWorker } from './worker-connection';
 
 /**
- * Where a cluster runs. With `shared`, one worker runs the clusters of all frames on a page that use this
- * kind.
+ * Where a simulated cluster runs: on the page's thread (`inline`), in one worker, in a pool of workers, or in
+ * a worker that is `shared` with the clusters of the page's other frames.
  */
 export type HostKind = 'inline' | 'worker' | 'pool' | 'shared';
 
@@ -54,7 +54,10 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
   return new MessageHost(plan, connectTo(machines), undefined, connectTo);
 }
 
-/** Connects to the current build immediately, because page startup time matters. */
+/**
+ * Chooses how to connect to the simulator build named `machines`. Only older builds need a dynamic import, so
+ * the current build doesn't delay page startup.
+ */
 function connectionTo(machines: string, kind: HostKind): Connect {
   if (machines === TODAYS) return connectionOf(kind);
   return async (receive, broke) => {

@@ -32,8 +32,8 @@ export class ClusterDriver implements ClusterControl {
   private readonly seeker: Seeker;
   private begun = false;
   /**
-   * The number of messages received from the page, and the number of the last one to ignore because it
-   * arrived before a run finished loading.
+   * `received` counts the messages from the page. Messages numbered up to `outdated` are ignored, because
+   * they arrived before a saved run finished loading.
    */
   private received = 0;
   private outdated = 0;

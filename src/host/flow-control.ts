@@ -30,7 +30,7 @@ export class FlowControl {
 
   drawn(terminal: string, length: number): void {
     const rest = (this.characters.get(terminal) ?? 0) - length;
-    // The count can go negative, because output sent before a seek may be drawn after it.
+    // `rest` can be negative: a seek resets the count, but the page may still draw earlier output.
     if (rest > 0) this.characters.set(terminal, rest);
     else this.characters.delete(terminal);
   }

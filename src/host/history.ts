@@ -1,7 +1,7 @@
 /**
  * Run history for seeking back. A run consists of its seed and its inputs, so any point can be reached by
  * replaying from the start. Snapshots, which are copies of the whole cluster, shorten the replay. A snapshot
- * is valid for every run with the same prefix, so it also serves abandoned branches.
+ * is valid for every run that has the same inputs up to the snapshot's time, including abandoned branches.
  */
 import { deepClone } from '../lib/base';
 import type { SimulationLoop, SavedRun } from '../sim/loop';

@@ -3,7 +3,7 @@
  * always shows the same output (docs/saved-runs.md).
  */
 
-/** The build for runs that name none, because they predate build names. */
+/** The simulator build for the oldest saved runs, which don't record the name of their build. */
 export const FIRST = '752ef0b';
 
 /** The name of the simulator build, injected at build time (vite.config.ts). */

@@ -63,7 +63,7 @@ export class MessageHost implements SimulatedHost {
     private plan: ClusterPlan,
     private readonly connect: Connect,
     public can: Capabilities = SIMULATED,
-    /** Connects to another release's simulator build, if such builds may be available. */
+    /** Connects to another release's simulator build. Undefined if this host can't switch builds. */
     private readonly connectTo?: (machines: string) => Connect,
   ) {}
 
@@ -157,7 +157,8 @@ export class MessageHost implements SimulatedHost {
   }
 
   openTerminal(node: string, cols: number, rows: number, handlers: TerminalHandlers): HostTerminal {
-    // Name terminals by node and position, so that a saved run can find its terminals in another page.
+    // A terminal's ID is its node and lowest free number (`node1.2`), so that the IDs in a saved run match
+    // those in any page that loads the run.
     let number = 1;
     while (this.terminals.has(`${node}.${number}`)) number++;
     const terminal = `${node}.${number}`;
@@ -276,7 +277,8 @@ export class MessageHost implements SimulatedHost {
     } catch (error) {
       if (!(error instanceof NoMachines)) throw error;
       for (const { noMachines } of this.seekHandlers) noMachines?.(error.machines, run, at);
-      // Load an empty run, so that nodes that were waiting for this one start without it.
+      // The nodes may be waiting for a saved run before they boot. Load an empty one, so that they start
+      // anyway.
       return this.control.load('');
     }
     return this.control.load(run, at);

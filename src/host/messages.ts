@@ -64,8 +64,8 @@ export type ToCluster =
     }
   | { readonly kind: 'api-close-input'; readonly node: string; readonly call: string }
   /**
-   * The response to a `fetch` message. It is not itself an input of the run, but the requesting node records
-   * it there.
+   * The response to a `fetch` message. The message itself isn't logged as an input; instead, the node that
+   * made the request records the response in the run.
    */
   | {
       readonly kind: 'fetched';
@@ -89,8 +89,8 @@ export type FromCluster =
   | { readonly kind: 'terminal'; readonly terminal: string; readonly data: string }
   | { readonly kind: 'terminal-closed'; readonly terminal: string }
   /**
-   * Asks the page to open a file in the editor. Sent when `edit FILE` runs in this terminal after the page's
-   * own user pressed Return.
+   * Asks the page to open a file in the editor. Sent when `edit FILE` runs in this terminal, but only if the
+   * page's user entered the command, not if a saved run is being replayed.
    */
   | {
       readonly kind: 'edit';
@@ -229,7 +229,7 @@ export type ToNodes =
 export type FromNodes =
   | { readonly kind: 'results'; readonly results: readonly NodeResult[] }
   | { readonly kind: 'digest'; readonly digest: string }
-  /** A node needs external data before the worker can send the actual response. */
+  /** A node needs external data. The worker responds to its pending request only after that data arrives. */
   | { readonly kind: 'fetch'; readonly fetch: number; readonly job: Question }
   | { readonly kind: 'screens'; readonly patches: readonly ScreenPatch[] }
   | { readonly kind: 'look'; readonly answer: LookAnswer }

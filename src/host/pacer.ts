@@ -90,7 +90,7 @@ export class Pacer {
     return Math.max(nowUs, dueUs);
   }
 
-  /** Milliseconds of wall time until that virtual time is due. */
+  /** Returns the wall time, in milliseconds, until the virtual time `atUs` is due. */
   waitMs(atUs: number, nowMs: number): number {
     if (!this.running || atUs === Infinity) return Infinity;
     if (this.speed === Infinity) return 0;

@@ -7,11 +7,14 @@ import type { NodeEntry } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { Observation, ScreenPatch } from './screens';
 
-/** Wall time between two exact reads. Larger clusters wait longer, so that the cost stays the same. */
+/**
+ * Wall time between two `exact` reads of the nodes' state, which also reread each Docker engine. Larger
+ * clusters wait longer, so that the total cost stays constant.
+ */
 const EXACT_MS = 1000;
 const EXACT_MS_PER_NODE = 50;
 
-/** A node's step count at its last read, by node index. */
+/** The number of simulation steps that each node had run when its state was last read, by node index. */
 type Steps = Map<number, number>;
 
 export class ScreenSchedule {
@@ -28,7 +31,10 @@ export class ScreenSchedule {
     return this.parts.length > 0 && nodes.some(ranSince(this.lastRead));
   }
 
-  /** A paused cluster is always read exactly, because no later read would correct it. */
+  /**
+   * Chooses between a `quick` read of the nodes' state, which may miss changes, and an `exact` one. A paused
+   * cluster always gets an exact read, because no later read would pick up the missed changes.
+   */
   depthAt(nowMs: number, nodes: number, isPaused: boolean): Observation['depth'] {
     const isDue = nowMs - this.exactMs >= Math.max(EXACT_MS, nodes * EXACT_MS_PER_NODE);
     if (!isDue && !isPaused) return 'quick';

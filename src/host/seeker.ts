@@ -7,7 +7,7 @@ import { TerminalLog } from './terminal-log';
 import { UpdateMaker } from './update-maker';
 
 export class Seeker {
-  /** True if a seek paused the cluster, in which case it resumes on new input. */
+  /** True if the cluster was running when a seek paused it. New input then resumes the cluster. */
   resumesOnInput = false;
 
   constructor(private readonly runner: Runner) {}

@@ -13,7 +13,7 @@ export interface SimulatedHost extends ClusterHost {
   exec(request: ExecRequest): Promise<ExecAnswer>;
   /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
-  /** Runs to that virtual time at full speed, regardless of the set speed. */
+  /** Runs the simulation to virtual time `at` as fast as possible, regardless of the speed setting. */
   runTo(at: number): Promise<void>;
   /** Sends subscribers a complete state update now, without waiting for the next periodic one. */
   refresh(): Promise<void>;

@@ -1,4 +1,7 @@
-/** Tests that subscribers get the topics they ask for, and that a node is read only if such a topic changed. */
+/**
+ * Tests that subscribers get the topics they ask for, and that a node's state is read only if a subscribed
+ * topic changed.
+ */
 import { afterEach, expect, it, vi } from 'vitest';
 import { SCREEN_PARTS, type NodeScreen } from '../api';
 import { SECOND_US } from '../lib/base';
@@ -61,7 +64,8 @@ it('misses no change by skipping the parts whose revision is the same', async ()
   const stale: string[] = [];
   const seen = new Map<string, { revision: readonly unknown[] | undefined; text: string }>();
   const { step } = Object.getOwnPropertyDescriptors(NodeMachine.prototype);
-  // Compare after every step. Skip the engine, whose revision misses some changes (see `Machine.revision`).
+  // After every simulation step, check that each part of the node's state changes only if its revision does.
+  // Skip the engine, whose revision misses some changes (see `Machine.revision`).
   vi.spyOn(NodeMachine.prototype, 'step').mockImplementation(function (
     this: NodeMachine,
     ...input

@@ -1,7 +1,7 @@
 /**
  * Hashing for simulated nodes, done outside the simulation with WebCrypto. WebCrypto uses native CPU
- * instructions but returns a promise, which a node can't await. From the second job with several inputs
- * onward, a worker does part of the hashing.
+ * instructions but returns a promise, which a node can't await. The first job with several inputs starts a
+ * worker, and later jobs split their inputs between that worker and the current thread.
  */
 import type { HashJob } from '../api';
 import type { WorkerScope } from './node-worker';

@@ -1,6 +1,6 @@
 /**
- * Lab checks that use the same conditions as `swarm.wait` and transcript tests: `service web 3/3`, `node
- * node2 Down`. Those two evaluate a condition by running docker commands (bin/serve/conditions.ts). A lab
+ * Lab checks written as wait conditions, such as `service web 3/3` or `node node2 Down`. `swarm.wait` and
+ * transcript tests evaluate these conditions by running docker commands (bin/serve/conditions.ts). A lab
  * check only reads the nodes' state, so it leaves no trace in the run. A condition about containers applies
  * to node1, unless it starts with the name of another node.
  */

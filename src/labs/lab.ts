@@ -44,7 +44,7 @@ export interface LabCommand extends LabShell {
 /** A file that the guide offers to write, or that the learner types in the editor. */
 export interface LabFile {
   readonly node: string;
-  /** Absolute. */
+  /** The file's absolute path on the node. */
   readonly path: string;
   readonly text: string;
 }
@@ -155,7 +155,7 @@ export interface Lab extends LabSettings {
   readonly intro: string;
   /** Actions that run before the first step. */
   readonly setup: readonly LabAct[];
-  /** The contents of the saved run. */
+  /** The contents of the saved run that the lab starts from, if any. */
   readonly run?: string;
   readonly steps: readonly LabStep[];
 }

@@ -1,4 +1,6 @@
-/** Linearizability tests with well-known histories and with random ones from a real register. */
+/**
+ * Linearizability tests with well-known histories, and with random histories of a correct atomic register.
+ */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../lib/base';
 import { ANY, checkHistory, explain, type Cell, type Operation } from './linearizable';

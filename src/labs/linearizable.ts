@@ -13,7 +13,7 @@ export interface Effect {
   readonly kind: 'read' | 'swap';
   /** The register's value before the operation; 'any' if it is unknown. */
   readonly before: Cell | { readonly any: true };
-  /** For a swap: the register's value afterward. */
+  /** The register's value after a compare-and-swap operation. Ignored for reads. */
   readonly after: Cell;
 }
 

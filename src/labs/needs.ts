@@ -143,7 +143,10 @@ function withoutHeredocs(text: string): string {
   return lines.join('\n');
 }
 
-/** The first words of commands that run on the node itself, excluding here-document text. */
+/**
+ * Returns the programs that a script runs on the node itself: the first word of each command that is outside
+ * containers and here-documents.
+ */
 function programsOf(text: string): string[] {
   let isInside = false;
   const own = withoutHeredocs(text)

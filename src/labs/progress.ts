@@ -73,7 +73,9 @@ export function evaluateStep(
   return changed ? { ...progress, results } : progress;
 }
 
-/** Whether all of the step's tasks are done. A purely informational step is done immediately. */
+/**
+ * Whether a lab step's checks have passed and its questions are answered. A step with neither is always done.
+ */
 export function stepDone({ parts }: LabStep, { results, answered }: LabProgress): boolean {
   const isOpen = (part: LabPart, i: number) => 'question' in part && !answered.includes(i);
   return results.every(({ done }) => done) && !parts.some(isOpen);
@@ -89,8 +91,8 @@ export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
 }
 
 /**
- * Indexes of the step's parts that would give away the answer to an unanswered prediction: the text that
- * follows its command.
+ * Returns the indexes of a step's content blocks that would give away the answer to a prediction question
+ * that the learner hasn't answered yet. For each question, that is the prose right after its command.
  */
 export function spoilers({ parts }: LabStep, { answered }: LabProgress): number[] {
   let isAsked = false;

@@ -1,6 +1,7 @@
 /**
- * The step at which each built-in lab stops working on real engines, and why. The guide shows this before the
- * first step. `npm run real:labs` verifies that all earlier steps pass and that this one fails.
+ * The step at which each built-in lab stops working on real Docker engines, and why. The lab panel shows this
+ * notice before the first step. `npm run real:labs` verifies that the listed step fails and that all earlier
+ * steps pass.
  */
 
 export interface RealLimit {

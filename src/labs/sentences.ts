@@ -72,7 +72,10 @@ const AVAILABILITY: Readonly<Record<string, string>> = {
   drained: 'drain',
 };
 
-/** Each entry is an example, a pattern and an evaluator, which receives the pattern's groups. */
+/**
+ * The supported check sentences. Each has an example, a regular expression, and a function that receives the
+ * captured groups and evaluates the check.
+ */
 export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'the swarm has 3 nodes',
@@ -270,8 +273,8 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const own = all?.find(({ Names }) => Names.includes(`/${name}`));
       if (how === 'gone') return yes(all !== undefined && !own);
       const result = yes(own?.State === how || (own?.Status.includes(`(${how})`) ?? false));
-      // Even a container that exits immediately is running for a few milliseconds, so the result needs
-      // confirming.
+      // Even a container that exits immediately runs for a few milliseconds, so require the check to pass
+      // twice in a row.
       if (how === 'running' && result.done) return { ...result, isUnsure: true };
       return own?.State === 'exited' && !result.done
         ? { ...result, progress: 'it has exited' }

@@ -74,7 +74,7 @@ export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator
   }
 }
 
-/** Simulates a learner at a cluster's terminals, with the guide open. */
+/** Simulates a learner who works through a lab by typing into the cluster's terminals. */
 class Player {
   /** Open terminals, keyed by shell name. */
   private readonly terminals = new Map<string, { node: string; terminal: LabTerminal }>();

@@ -1,6 +1,7 @@
 /**
- * The placeholder catalog: the exact images, including IDs, that the conformance recordings were made with.
- * Each is busybox disguised as the real image, with the recorded scripts.
+ * Catalog of the placeholder images, with their exact IDs, that were used to record real Docker's behavior
+ * for the conformance tests. Each image is busybox under a real image's name, plus the scripts that it had
+ * during the recording.
  */
 import {
   sha256Hex,

@@ -1,4 +1,4 @@
-/** Cloning a node while these programs run: both copies must continue identically. */
+/** Tests that a cluster cloned while programs are running on it continues exactly like the original. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from './inline-cluster';
 

@@ -1,4 +1,4 @@
-/** Cloning a node while Compose is running on it, both in threads and in the log-following loop. */
+/** Tests that a cluster cloned while Compose is starting services or following logs matches the original. */
 import { expect, it } from 'vitest';
 import { InlineCluster } from '.';
 

@@ -35,7 +35,9 @@ function clusterWithFault(nodes = 1): InlineCluster {
   return cluster;
 }
 
-/** Makes a method throw, on all instances, whenever `isHere` accepts its first argument. */
+/**
+ * Injects a bug: makes the method `name` throw whenever `isHere` returns true for the call's first argument.
+ */
 function plant<T extends object>(
   owner: T,
   name: keyof T,

@@ -1,4 +1,4 @@
-/** `chaos traffic` on whole clusters. */
+/** Tests of the `chaos traffic` load generator against simulated clusters. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
@@ -8,7 +8,10 @@ const SLOW_START = `--args "sh -c 'sleep 3; exec nginx -g \\"daemon off;\\"'"`;
 const HEALTH_CHECK =
   '--health-cmd "test -s /var/run/nginx.pid" --health-interval 1s --health-start-period 10s';
 
-/** Three nodes, each with one task of a service on port 80. Tests use clones. */
+/**
+ * A three-node swarm with one task of a service on each node, published on port 80. Tests run on clones of
+ * it.
+ */
 let swarm: InlineCluster;
 
 function run(cluster: InlineCluster, command: string, node = 'node1'): string {

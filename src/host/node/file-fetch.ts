@@ -1,4 +1,7 @@
-/** `fetch` for files under Node. A browser worker can load them relative to its script URL, but Node can't. */
+/**
+ * Support for `file:` URLs in Node.js's `fetch`. Workers fetch files relative to their script's URL, which
+ * works in a browser but not in plain Node.js.
+ */
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { PAGE } from './page-folder';
@@ -10,8 +13,8 @@ export function fetchFiles(): void {
 }
 
 /**
- * Reads a file URL. When running unbundled, package archives (packs) are found in the page's directory
- * instead.
+ * Reads a `file:` URL. If the file is missing, tries `packs/` among the page's static files, which is where
+ * package archives are when the code runs unbundled.
  */
 async function answer(file: URL): Promise<Response> {
   for (const place of [file, new URL(`packs/${basename(file.pathname)}`, PAGE)]) {

@@ -20,7 +20,7 @@ Object.defineProperty(globalThis, 'onmessage', {
   get: () => handler,
   set: (value: typeof handler) => {
     handler = value;
-    // A handler may replace itself, as in a browser.
+    // Read `handler` again for each queued message, because a handler may assign a new `onmessage`.
     for (const data of early.splice(0)) handler?.({ data });
   },
 });

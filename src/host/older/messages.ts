@@ -12,7 +12,10 @@ import { parseRun } from '../../sim/loop';
 import { hopStep } from './hops';
 import { withPrintedEdits } from './printed-edit';
 
-/** Wraps a connection to a build that uses this message format. */
+/**
+ * Wraps a connection to a simulator build whose message format has the version `form`, so that the page can
+ * use the current format.
+ */
 export function inTodaysWords(connect: Connect, form: number): Connect {
   return form < 2 ? fromFirst(connect) : connect;
 }
@@ -148,7 +151,10 @@ function demoLine(line: string): DemoLine {
   return { kind: 'typed', node: typed[2]!, text, until: typed[1] ? comment : '' };
 }
 
-/** comlink's proxy responds to any property name, so delegate to it instead of copying it. */
+/**
+ * Adapts the control calls of a build that uses message format 1. `control` is a Comlink proxy, which
+ * responds to any property name, so the adapter delegates to it instead of copying it.
+ */
 function controlOfFirst(control: Connection['control'], sizes: Sizes): Connection['control'] {
   const look: typeof control.look = async (node, request) => {
     const answer = await control.look(node, request);

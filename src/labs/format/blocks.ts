@@ -1,4 +1,6 @@
-/** Parser for a lab's blocks, each with its target node. */
+/**
+ * Parsers for a lab's fenced blocks, such as commands, files and checks, and for the node that each targets.
+ */
 import { parseCheck, plainSentence, similarSentence } from '../check';
 import type { Check, LabAct, LabCommand, LabFile } from '../lab';
 import { commandCheck } from '../script';
@@ -83,7 +85,8 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
 
 function adviseOnScript({ line, lines }: Block, problems: Problems): void {
   adviseOnCharacters(lines, line + 1, problems);
-  // Check only the first command for a pasted prompt: further down, such a line may be here-document text.
+  // Warn about a pasted `$` prompt only on the first command. A later line that starts with `$` may be part
+  // of a here-document.
   const first = lines.findIndex((text) => text.trim() !== '' && !text.trimStart().startsWith('#'));
   const prompt = /^\s*((?:node\d+)?\$) /.exec(lines[first] ?? '')?.[1];
   if (prompt !== undefined)

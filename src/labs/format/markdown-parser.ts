@@ -66,7 +66,10 @@ function limits(state: StateBlock, line: number, _end: number, isProbe: boolean)
   return false;
 }
 
-/** From `<!--` to the line with `-->`. The token's content is the rest of that line. */
+/**
+ * The markdown-it block rule for HTML comments. It consumes the lines from `<!--` through `-->`. The token's
+ * content is the text after `-->` on the last line.
+ */
 function comment(state: StateBlock, start: number, end: number, isProbe: boolean): boolean {
   const { src, eMarks } = state;
   const env: Parsing = state.env;

@@ -1,6 +1,6 @@
 /**
- * Text syntax for pictures. Each line is a row of boxes, `name (note): this, that`, separated by ` | `, ` ->
- * ` or ` -word-> `.
+ * Parser for the diagrams in labs. Each line is a row of boxes, written as `name (note): item, item`.
+ * Boxes are separated by ` | `, by an arrow (` -> `), or by a labeled arrow (` -label-> `).
  */
 import type { PictureBox } from '../lab';
 import type { Block } from './pieces';

@@ -3,7 +3,7 @@
 export interface LabProblem {
   /** The file with the problem: 'lab.md' or 'solution.txt'. Always 'lab.md' for a single-file lab. */
   readonly file: string;
-  /** From 1. */
+  /** One-based line number. */
   readonly line: number;
   readonly text: string;
   /** True if the problem makes the lab unusable; otherwise it is only a warning. */

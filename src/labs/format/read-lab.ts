@@ -94,7 +94,7 @@ export function parseLab(id: string, source: string, beside?: LabFiles): Lab {
   return lab;
 }
 
-/** A long list would overflow the stack as the arguments of `push`. */
+/** Appends items one at a time, because `list.push(...more)` would overflow the stack for a long list. */
 function append<T>(list: T[], more: readonly T[]): void {
   for (const each of more) list.push(each);
 }
@@ -189,7 +189,7 @@ function withWritesCounted(lines: readonly SolutionLine[]): SolutionLine[] {
   });
 }
 
-/** The default solution of a step: do everything that it shows. */
+/** Builds a step's default solution, which runs every command and writes every file that the step shows. */
 function shownSolution({ title, parts }: Pick<LabStep, 'title' | 'parts'>): SolutionLine[] {
   return parts.flatMap((part): SolutionLine[] => {
     if (part.kind === 'command') return [{ kind: 'command', command: part.command }];

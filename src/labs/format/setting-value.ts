@@ -22,8 +22,9 @@ const QUOTED: readonly (readonly [RegExp, (inside: string) => string])[] = [
 const VALUE_MAX = 100_000;
 
 /**
- * The kind of value, which determines when a `#` is literal text rather than a comment. In a sentence, any
- * `#` may be literal; in a name, only one like that in "Week #3"; in a word, none.
+ * The kind of a setting's value, which determines how an unquoted `#` after a space is read. In a `word`, it
+ * always starts a comment. In a `name` or a `sentence`, "Week #3" stays literal text. A comment in a
+ * `sentence` also gets a warning, because the author may have meant it as text.
  */
 export type ValueKind = 'sentence' | 'name' | 'word';
 

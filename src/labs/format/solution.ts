@@ -17,7 +17,10 @@ export interface Placed {
   readonly value: SolutionLine;
 }
 
-/** `step`: the title of the step that the solution starts in; headings in the text move on from there. */
+/**
+ * Parses the lines of a lab's solution. Lines belong to the step titled `step` until a heading names another
+ * step.
+ */
 export function readSolution(
   lines: readonly string[],
   first: number,

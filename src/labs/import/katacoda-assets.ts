@@ -39,8 +39,9 @@ export function takeAssets(
 }
 
 /**
- * The path below the target. A glob keeps the full path of each match; a file or directory keeps only its own
- * name.
+ * Returns the path of the file `name` relative to an asset's target directory, or undefined if the asset
+ * `file` doesn't include it. A glob keeps each match's full path; a file or directory loses its parent
+ * directories.
  */
 function placeOf(file: string, name: string): string | undefined {
   if (file.includes('*')) return matches(file.split('/'), name.split('/')) ? name : undefined;

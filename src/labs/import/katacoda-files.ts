@@ -65,7 +65,10 @@ function namedFile(lab: LabText, named: string, text: string, asked: string) {
   return { path, text: isAnnotated ? text.replace(/(?<=\S) +# .*/g, '') : text };
 }
 
-/** Finds the only existing file with that name when the directory named in the text doesn't have one. */
+/**
+ * Corrects a path whose directory the lesson got wrong. If `named` doesn't exist, returns the known file with
+ * the same name, provided that there is only one.
+ */
 function sameFile(lab: LabText, named: string): string | undefined {
   if (!named.includes('/') || lab.files.has(lab.pathOf(named))) return undefined;
   const ending = (end: string) => [...lab.files.keys()].filter((path) => path.endsWith(end));

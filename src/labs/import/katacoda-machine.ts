@@ -54,7 +54,7 @@ export function takeMachine(
   const each = (script: string) => {
     for (let i = 1; i <= nodes; i++) lab.block(`setup node${i}`, script);
   };
-  // Katacoda's terminals started in that directory. Ours start in /root, so link one to the other.
+  // Katacoda's terminals started in /home/scrapbook/tutorial. Ours start in /root, so add a symlink to /root.
   if (all.includes(HOME)) first(`mkdir -p /home/scrapbook && ln -s /root ${HOME}`);
   if (/\bhost0[12]\b/.test(all))
     each("printf '192.168.0.11 host01\\n192.168.0.12 host02\\n' >> /etc/hosts");

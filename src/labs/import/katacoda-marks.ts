@@ -92,7 +92,7 @@ const unescaped = (html: string): string =>
     .replace(/&quot;/g, '"')
     .replace(/&amp;/g, '&');
 
-/** Replaces placeholders for a host's port with its URL in the cluster. */
+/** Replaces Katacoda's URL placeholders, such as `[[HOST_SUBDOMAIN]]`, with URLs like `http://node1:80`. */
 function withPlaces(text: string): string {
   return text
     .replace(
@@ -146,8 +146,8 @@ function takeLines(lab: LabText, text: string, layout: Layout): void {
 }
 
 /**
- * Imports a marked command; `rest` holds the marker's remaining options. Our labs have no clickable
- * keystrokes, so the reader is asked to press those keys.
+ * Imports a command that has a Katacoda marker such as `{{execute}}`; `rest` holds the marker's options. A
+ * marker that sends a keystroke becomes an instruction to press the key, since labs have no button for that.
  */
 function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): void {
   const node = shellOf(rest, layout);

@@ -15,7 +15,9 @@ const SWARMS = /swarm/;
 const KILLERCODAS_ADDRESS = '172.30.1.2';
 const DOCKERS = /^(docker|ubuntu|debian|swarm|alpine|dind)/;
 
-/** Returns the contents of a file that the index references. A missing file is listed as omitted. */
+/**
+ * Returns the contents of a file that `index.json` references. A missing file is reported as not imported.
+ */
 type TextOf = (name: string | undefined) => string | undefined;
 
 /** Imports a scenario. Throws an error with a readable message if the index can't be parsed. */

@@ -23,7 +23,7 @@ const BEFORE_STEPS = /^(setup|file|chaos)\b/;
 
 const BEGINS_FILE = /(?:^|&&|;|\n)\s*(?:sudo )?(?:touch|vim?|nano) +([\w./~-]+)$/;
 
-/** Uses a fence that is longer than any fence in the text. */
+/** Wraps text in a Markdown code block whose fence is longer than any fence in the text. */
 function fenced(head: string, text: string): string[] {
   const fence = fenceFor(text);
   return [fence + head, text, fence, ''];
@@ -35,7 +35,7 @@ export class LabText {
   readonly left = new Set<string>();
   /** Descriptions of the changes made to the original. */
   readonly changes = new Set<string>();
-  /** The latest contents of the files that exist or were offered so far, by absolute path. */
+  /** The latest contents of each file that the lesson has provided or asked for so far, by absolute path. */
   readonly files = new Map<string, string>();
   steps = 0;
   private letters = 0;

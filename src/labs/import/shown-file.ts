@@ -38,6 +38,6 @@ const isOnlyShown = (text: string): boolean =>
 export const suits = (name: string, text: string): boolean =>
   /Dockerfile/i.test(name) === DOCKERFILE.test(text);
 
-/** The conventional file name implied by the type of content. Such content is a whole file, not a fragment. */
+/** Returns the conventional file name if the text looks like a whole Dockerfile or Compose file. */
 export const conventionalName = (text: string): string | undefined =>
   DOCKERFILE.test(text) ? 'Dockerfile' : COMPOSE.test(text) ? 'docker-compose.yml' : undefined;

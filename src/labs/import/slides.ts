@@ -1,6 +1,6 @@
 /**
- * Importer for container.training chapters: slides with exercises in `.lab[ ]`. Comments there script the
- * keystrokes on a presenter's machine, and become the solution.
+ * Importer for container.training chapters, which are slides with exercises in `.lab[ ]` sections. HTML
+ * comments in those sections script the presenter's keystrokes, and are imported as the lab's solution.
  */
 import { takeEarlierChapters } from './earlier-chapters';
 import { enclosed, replaceEnclosed, splitEnclosed } from './enclosed';

@@ -9,7 +9,7 @@ export const TEXT_LENGTH_MAX = 2 ** 28;
 const BUFFER_BYTES_MAX = 2 ** 29;
 /** Maximum array length. V8 stores longer arrays as hash tables. */
 export const ITEMS_MAX = 2 ** 25;
-/** Maximum number of map entries, or of items that are separate objects. Each takes about 100 bytes. */
+/** Maximum number of keys or separately allocated objects in one collection. Each takes about 100 bytes. */
 const ENTRIES_MAX = 2 ** 22;
 
 export class OverLimit extends Error {

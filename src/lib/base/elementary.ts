@@ -1,13 +1,14 @@
 /**
- * Deterministic elementary functions built from basic arithmetic, for awk, jq and Python. JavaScript's own
- * can differ in the last digit between browsers, and a run must not.
+ * Deterministic elementary functions built from basic arithmetic, for awk, jq and Python. JavaScript's `Math`
+ * functions can differ in the last digit between browsers, but a simulation must give the same results in
+ * all.
  */
 const LN2 = 0.6931471805599453;
 const HALF_PI = 1.5707963267948966;
 
 export function squareRoot(x: number): number {
   if (!(x > 0) || x === Infinity) return x === 0 || x === Infinity ? x : NaN;
-  // Scale by powers of four to near 1, where Newton's method converges quickly.
+  // Scale the argument by powers of four until it is near 1, where Newton's method converges quickly.
   let scale = 1;
   let y = x;
   while (y >= 4) {

@@ -1,7 +1,7 @@
 /**
- * Contained faults in our own code: one program, request or node was terminated, and the rest kept running.
- * No fault is hidden. The page gets a record, and code that runs clusters in this process (tests, recordings,
- * fuzzers) can collect all faults here and must fail if there are any.
+ * Reporting of internal simulator errors (faults). A fault terminates one program, request or node, and the
+ * rest keeps running. Every fault is reported to the page. Code that runs clusters in this process (tests,
+ * recordings, fuzzers) can collect all faults here and must fail if there are any.
  */
 import type { Runtime } from './runtime';
 

@@ -69,7 +69,7 @@ export class TimeQueue<T> {
     return top;
   }
 
-  /** Removes and returns the earliest item, for callers that have its time from `nextAt`. */
+  /** Removes and returns the earliest item without its time. Call `nextAt` first if the time is needed. */
   take(): T | undefined {
     const first = this.items[0];
     const at = this.times.pop();

@@ -33,9 +33,9 @@ export class Nesting {
 }
 
 /**
- * Rejects values nested more than `limit` deep; a list held in a field doesn't count as a level. A sum of ten
- * thousand terms is a deep tree rooted at its last operator: parsing it needs no recursion, but every later
- * pass would.
+ * Rejects trees nested more than `limit` deep; a list held in a field doesn't count as a level. A parser's
+ * own depth limit is not enough: `a + b + ...` with ten thousand terms is parsed in a loop, but produces a
+ * tree that would overflow the stack in any later recursive pass.
  */
 export function refuseDeepTree(tree: object, limit: number, refusal: () => Error): void {
   let level: object[] = [tree];

@@ -64,7 +64,9 @@ export class Runtime {
    * Outputs and timers inherit the ID.
    */
   cause = 0;
-  /** The current error boundary. Timers inherit it as long as its request has no response. */
+  /**
+   * The current error boundary. New timers inherit it while the request that it guards is still unanswered.
+   */
   private guard: Guard | undefined;
   private readonly timers = new TimeQueue<Timer>();
   private readonly randomSource: RandomSource;

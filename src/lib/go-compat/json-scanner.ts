@@ -147,7 +147,9 @@ class Scanner {
     return OPENED;
   }
 
-  /** Parses what follows an entry; returns false if it was the last one. */
+  /**
+   * Consumes the comma or closing bracket after an array or object entry; returns false if no entry follows.
+   */
   private goesOn(holder: Holder): boolean {
     this.blank();
     const ch = this.peek();

@@ -1,4 +1,6 @@
-/** Input for Go's encoders: plain values, and mappings in struct field order. */
+/**
+ * Values for the Go-compatible JSON and YAML encoders. A `Map` represents a struct, with its fields in order.
+ */
 import { compareText } from './strings';
 import { escapeHtml, goJsonString } from './json-text';
 import { GoDate, GoFloat } from './yaml/resolve';

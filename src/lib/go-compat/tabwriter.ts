@@ -22,7 +22,9 @@ export function tabulate(text: string, minWidth = 10, padding = 3, tabWidth = 0)
   const lines = text.split('\n').map((item) => item.split('\t'));
   const out: string[] = Array.from({ length: lines.length }, () => '');
 
-  /** Formats lines [from, to), whose columns before `depth` have `widths`. */
+  /**
+   * Formats the lines in [from, to). `widths` holds the widths of the leading columns that are already sized.
+   */
   function* block(from: number, to: number, widths: number[]): Descent<void> {
     const column = widths.length;
     let start = from;

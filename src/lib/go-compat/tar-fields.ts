@@ -50,7 +50,7 @@ export function octalOf(block: Uint8Array, at: number, length: number): number |
   return value;
 }
 
-/** Octal digits or, with the top bit set, base 256. */
+/** Parses a numeric tar header field, which is octal, or base 256 if the top bit of its first byte is set. */
 export function numberOf(block: Uint8Array, at: number, length: number): number {
   const first = block[at]!;
   let value = (first & 0x3f) - (first & 0x40);

@@ -25,12 +25,15 @@ export interface TarEntry {
   readonly data?: Uint8Array;
   readonly major?: number;
   readonly minor?: number;
-  /** `SCHILY.xattr.` records, with one byte per character. */
+  /**
+   * Extended attributes, written as `SCHILY.xattr.NAME` PAX records. Each character of a value is one byte.
+   */
   readonly xattrs?: ReadonlyMap<string, string>;
   /** A comment, which extractors ignore. */
   readonly comment?: string;
   /**
-   * LinuxKit's PAX records, by full key. They say which part of the system description the entry comes from.
+   * Extra PAX records, by full key. LinuxKit uses them to record which part of its YAML configuration an
+   * entry comes from.
    */
   readonly records?: ReadonlyMap<string, string>;
 }
@@ -150,7 +153,7 @@ function putOctal(block: Uint8Array, at: number, length: FieldLength, value: num
   block[at + length - 1] = 0;
 }
 
-/** A GNU header: raw bytes, and base 256 for numbers that don't fit in octal. */
+/** Builds a GNU tar header. Text is written as UTF-8, and numbers that don't fit in octal use base 256. */
 function gnuHeader(entry: TarEntry, flag = TYPE_FLAGS[entry.type]): Uint8Array {
   const block = emptyBlock();
   const text = (at: number, length: number, value = '') =>
@@ -287,7 +290,7 @@ function asciiOf(text: string): string {
   return [...text].filter((ch) => ch.codePointAt(0)! < 128).join('');
 }
 
-/** `LENGTH KEY=VALUE\n`, where the length includes its own digits. */
+/** Encodes a PAX record as `LENGTH KEY=VALUE\n`, where the length includes its own digits. */
 function record(key: string, value: Uint8Array): Uint8Array {
   const rest = encodeUtf8(` ${key}=`);
   const bare = rest.length + value.length + 1;

@@ -34,7 +34,10 @@ export function parseRfc3339(text: string): number | undefined {
   return ms * 1000 + Number((match[2] ?? '').padEnd(6, '0').slice(0, 6));
 }
 
-/** `seconds[.nanoseconds]` (moby `timetypes.ParseTimestamps`), or Go's error. */
+/**
+ * Parses `seconds[.nanoseconds]` to Unix microseconds, like moby's `timetypes.ParseTimestamps`. Returns Go's
+ * error for invalid input.
+ */
 export function parseUnixTime(text: string): number | { readonly message: string } {
   const [seconds, fraction] = text.split('.') as [string, string | undefined];
   const whole = parseInteger(seconds, 10);

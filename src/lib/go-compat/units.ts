@@ -13,7 +13,7 @@ function scaled(size: number, base: number, units: readonly string[], precision:
   return formatSignificant(size, precision) + units[unit]!;
 }
 
-/** Decimal units, four significant digits: `1.984MB`. */
+/** Formats a size in decimal units, such as `1.984MB`. `precision` is the number of significant digits. */
 export function humanSize(bytes: number, precision = 4): string {
   return scaled(bytes, 1000, DECIMAL, precision);
 }
@@ -34,7 +34,10 @@ function sizeOf(text: string, base: number): number | undefined {
   return Math.trunc(size);
 }
 
-/** `64m`, `1.5GiB`, `1024` with binary units; undefined where go-units says "invalid size". */
+/**
+ * Parses a size such as `64m`, `1.5GiB` or `1024` to bytes, using binary units. Returns undefined if go-units
+ * would report "invalid size".
+ */
 export function parseRamSize(text: string): number | undefined {
   return sizeOf(text, 1024);
 }
@@ -58,7 +61,7 @@ export function readRamSize(text: string): number | { readonly message: string }
   return Math.trunc(size * 1024 ** power);
 }
 
-/** "About a minute", "3 weeks": go-units' HumanDuration of a number of seconds. */
+/** Formats a number of seconds like go-units' `HumanDuration`, such as "About a minute" or "3 weeks". */
 export function humanDuration(seconds: number): string {
   const whole = Math.trunc(seconds);
   if (whole < 1) return 'Less than a second';

@@ -50,7 +50,7 @@ class Records {
 // --- server side
 
 export interface ServerTls {
-  /** PEM. */
+  /** The server's certificate, in PEM format. */
   readonly certificate: string;
   /** If set, clients must present a certificate issued by one of these CAs. */
   readonly clientRoots: readonly Certificate[] | undefined;

@@ -115,7 +115,7 @@ export const TUTORIALS: readonly Family[] = [
       `1.10.1 latest v1.10.1 v1.10; 2023-04-12T14:13:41Z; on: 6.62/2.9`,
     ),
   ),
-  // Each Testcontainers library requests a different release.
+  // Ryuk has many tags because the Testcontainers library for each language pins a different version.
   plain(
     'testcontainers/ryuk',
     'scratch',

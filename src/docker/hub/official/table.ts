@@ -119,7 +119,7 @@ function versionAt(head: string, step: number, date: string): string {
   return step === 0 ? head : head.replace(/\d+$/, (last) => String(Number(last) + step));
 }
 
-/** The aliases of each version. */
+/** Parses a version table's alias lines, such as `@lts/18.12.0..18.20.8`. Returns each version's aliases. */
 function wordsIn(lines: readonly string[], versions: readonly string[]): Map<string, string[]> {
   const words = new Map<string, string[]>();
   for (const line of lines) {

@@ -29,7 +29,7 @@ export class Growing {
     this.length += bytes.length;
   }
 
-  /** Copies earlier output from the given distance back. */
+  /** Appends `count` bytes copied from `distance` bytes before the end of the buffer (an LZ77 match). */
   repeat(distance: number, count: number): void {
     this.reserve(count);
     const { data } = this;

@@ -1,7 +1,7 @@
 /**
- * The LZMA model: its symbols and the probability of each bit. Encoder and decoder run the same steps: the
- * encoder's coder writes the values that it is given, and the decoder's reads them from its input and returns
- * them.
+ * The LZMA probability model, shared by the encoder and the decoder. Both run the same code with a different
+ * `BitCoder`: the encoder's writes the value passed to it, and the decoder's returns a value read from the
+ * compressed input.
  */
 
 export interface BitCoder {
@@ -79,7 +79,9 @@ export interface LzmaSettings {
 }
 
 export class LzmaModel {
-  /** State that summarizes the last steps: 0 to 6 after a literal, higher after a match. */
+  /**
+   * The LZMA state, which summarizes the most recent symbols: 0 to 6 after a literal, higher after a match.
+   */
   state = 0;
   /** The most recent match distances, each minus one, latest first. */
   distances: [number, number, number, number] = [0, 0, 0, 0];
@@ -134,8 +136,8 @@ export class LzmaModel {
   }
 
   /**
-   * Codes a match: returns its length and leaves its distance in `distances[0]`. An encoder passes the index
-   * of a recent distance, or -1 and the new distance.
+   * Encodes or decodes a match. Returns its length and stores its distance in `distances[0]`. When encoding,
+   * `known` is the index of a recently used distance, or -1 to encode `distance` as a new one.
    */
   repetition(coder: BitCoder, at: number, known: number, distance: number, length: number): number {
     const { state, distances: last } = this;

@@ -1,6 +1,6 @@
 /**
- * Range coder: the less likely a bit is, the more it costs. Probabilities are out of 2048 and adapt after
- * each bit.
+ * LZMA's range coder, an arithmetic coder in which likely bits take less space than unlikely ones.
+ * Probabilities are out of 2048 and adapt after each bit.
  */
 import type { BitCoder } from './lzma-model';
 import { Growing } from './growing';

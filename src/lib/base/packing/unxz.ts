@@ -65,7 +65,10 @@ class ByteReader {
   }
 }
 
-/** Decodes one compressed chunk, up to `end` bytes of output. Positions are relative to `begin`. */
+/**
+ * Decodes one LZMA2 chunk until `out` has `end` bytes. `begin` is the offset in `out` at which the current
+ * dictionary starts.
+ */
 function readPacked(
   coder: RangeReader,
   model: LzmaModel,

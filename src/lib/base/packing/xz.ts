@@ -23,7 +23,10 @@ const SETTINGS_BYTE = (SETTINGS.position * 5 + SETTINGS.letterPosition) * 9 + SE
 /** Dictionary size, the maximum match distance: 8 MiB, encoded as the byte 0x16. */
 const WINDOW = 1 << 23;
 const WINDOW_BYTE = 0x16;
-/** Size limit of an LZMA2 chunk, with a margin because the last step may add a few bytes. */
+/**
+ * Maximum compressed size of an LZMA2 chunk, less a margin for the last match or literal, which may
+ * overshoot.
+ */
 const PIECE_PACKED = 65536 - 64;
 const PIECE_PLAIN = 2 ** 21 - LENGTH_MAX;
 /** Maximum number of earlier positions to try when searching for a match. */
@@ -141,7 +144,8 @@ function lzma2(data: Uint8Array): Uint8Array {
     const [length, size] = [plain.length - 1, packed.length - 1];
     at = end;
     if (size >= length) {
-      // The chunk didn't shrink, so store it uncompressed. The decoder never sees its probability updates.
+      // The chunk didn't shrink, so store it uncompressed. Then reset the model, because the decoder never
+      // sees the probability updates from the discarded attempt.
       const control = forget === FORGET_ALL ? PLAIN_AND_FORGET : PLAIN;
       parts.push(Uint8Array.of(control, length >> 8, length & 0xff), plain);
       model = new LzmaModel(SETTINGS);

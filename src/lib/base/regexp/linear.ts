@@ -12,7 +12,7 @@ import { SyntaxReader, portable, type Node } from './syntax';
 /** JavaScript's built-in RegExp is used only if the estimated number of backtracking paths is at most this. */
 const PATHS_MAX = 10_000;
 
-/** Analysis of a pattern, shared by its copies. */
+/** The parsed and analyzed form of a pattern, shared by all copies of the regular expression. */
 interface Plan {
   readonly tree: Node;
   readonly names: readonly string[];
@@ -46,7 +46,7 @@ export class LinearRegExp extends RegExp {
   }
 
   override test(text: string): boolean {
-    // Which of several matches is chosen matters only if its end position is stored in `lastIndex`.
+    // Without the `g` or `y` flag, `lastIndex` isn't updated, so any match will do, not only the longest.
     if (!this.global && !this.sticky && this.isQuick(text)) return super.exec(text) !== null;
     return this.exec(text) !== null;
   }

@@ -50,8 +50,8 @@ export interface Program {
   readonly forks: number;
   readonly slots: number;
   /**
-   * Whether results can be memoized. With backreferences they can't, because the outcome at a position
-   * depends on the path there.
+   * Whether the matcher can memoize results. With backreferences it can't, because the outcome at a text
+   * position also depends on what earlier groups captured.
    */
   readonly remembers: boolean;
 }

@@ -8,7 +8,10 @@ import type { Program, Step } from './program';
 
 /** Maximum number of backtracking branches that one search may try, which takes about one second. */
 const EFFORT_MAX = 1 << 26;
-/** Maximum forks per search when memoization is impossible, a case in which real matchers are slow too. */
+/**
+ * Maximum number of backtracking branches for a pattern that can't be memoized. Real regex engines are slow
+ * on these patterns too.
+ */
 const BLIND_EFFORT_MAX = 1 << 23;
 
 /** State shared by one search and all of its lookarounds. */

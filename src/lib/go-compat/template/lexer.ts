@@ -55,7 +55,7 @@ const NUMBER = new RegExp(
 const isSpace = (ch: string | undefined) => ch !== undefined && SPACE.includes(ch);
 const isWord = (ch: string | undefined) => ch !== undefined && /[\p{L}\p{Nd}_]/u.test(ch);
 
-/** Go's `%#U`. */
+/** Formats a character like Go's `%#U`, such as `U+0041 'A'`. */
 function codePoint(ch: string): string {
   return `U+${ch.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')} '${ch}'`;
 }

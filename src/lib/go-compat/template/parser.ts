@@ -368,7 +368,9 @@ function shown(token: Token): string {
   return text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text);
 }
 
-/** Parses, or throws a TemplateError. `functions` are the names that may be called. */
+/**
+ * Parses a template, or throws a TemplateError. `functions` names the functions that the template may call.
+ */
 export function parseTree(
   text: string,
   functions: ReadonlySet<string>,

@@ -110,7 +110,7 @@ export function printValue(value: unknown): string {
   return '<nil>';
 }
 
-/** Formats a value nested in another. */
+/** Formats an element of a slice, map or struct. As in Go, a nested pointer prints as its address. */
 function printInside(value: unknown): string {
   const pointer = isGoObject(value) && value.text === undefined && value.address;
   return pointer ? pointer : printValue(value);
@@ -123,8 +123,8 @@ export function printArgument(value: unknown): string {
 }
 
 /**
- * Integers and numbers from JSON keep their digits; very large and very small ones get an exponent, as with
- * `%v`.
+ * Formats a number in plain decimal notation. Very large and very small numbers get an exponent instead, as
+ * with Go's `%v`.
  */
 export function printNumber(value: number): string {
   const size = Math.abs(value);

@@ -61,7 +61,7 @@ export class NodeDecoder {
     });
   }
 
-  /** Decodes the string under one key and ignores the rest; '' if the key is missing. */
+  /** Returns the string under the key `name` in a mapping, or '' if the key is missing. */
   field(node: YamlNode, name: string, type: string): string {
     if (node.tag === '!!null') return '';
     if (node.kind !== 'mapping') {

@@ -20,7 +20,7 @@ export interface YamlNode {
   /** A scalar's text, or an alias's name. */
   readonly value: string;
   readonly style: ScalarStyle;
-  /** From 1 on. */
+  /** One-based line number. */
   readonly line: number;
   /** For mappings, alternating keys and values. Consumers of the tree may remove entries. */
   content: YamlNode[];

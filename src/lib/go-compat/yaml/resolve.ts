@@ -17,7 +17,7 @@ export class GoFloat {
 /** A date, which a plain scalar can resolve to. */
 export class GoDate {
   constructor(
-    /** RFC 3339 */
+    /** The date and time in RFC 3339 format. */
     readonly text: string,
   ) {}
 
