@@ -1,6 +1,6 @@
 /**
- * `drydock site`: writes the page as static files for an existing web server, or as a single file that needs
- * none.
+ * `drydock site`: writes Drydock's web app as static files for an existing web server, or as a single file
+ * that works without a server.
  */
 import { cpSync, existsSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -58,7 +58,7 @@ function writeFolder(path: string): void {
   );
 }
 
-/** Removes an earlier page, including files that the new one no longer has. Unrelated files are kept. */
+/** Removes the assets of a previously written Drydock site. Throws if a nonempty folder isn't such a site. */
 function clear(folder: string): void {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return;
   const page = join(folder, 'index.html');

@@ -14,7 +14,10 @@ import { MountedFolder } from './mounted-folder';
 
 const OF_THE_MACHINE =
   /^\/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr|var\/(lib|log|run))(\/|$)/;
-/** The interval between scans for local changes, and the limit on the share of time that scanning may take. */
+/**
+ * The pause between scans for local changes lasts at least `PAUSE_MS`, and at least `PAUSES` times as long as
+ * the last scan took.
+ */
 const PAUSE_MS = 250;
 const PAUSES = 20;
 
@@ -62,7 +65,7 @@ export class Folders {
     await this.exchange(true);
     if (!isService && !isVolume && path !== '/containers/create') return undefined;
     for (const source of sourcesOf(request.body)) {
-      // A path that may not be shared refers to a folder on the node instead, as with any remote engine.
+      // If remote clients may not mount this local path, treat it as a path on the node's own disk.
       if (!this.lendsAll && !this.isWritable(resolvePath(source))) continue;
       const folder = this.folderOf(source);
       folder.isVolume ||= isVolume;
@@ -141,8 +144,8 @@ export class Folders {
   }
 
   /**
-   * Whether an existing container, running or not, mounts the folder. Syncing unused folders would only add
-   * inputs to the saved run.
+   * Whether an existing container, running or not, mounts the folder. Unused folders aren't synced, because
+   * every synced change is recorded and would enlarge the saved simulation run.
    */
   private async isMounted(folder: MountedFolder): Promise<boolean> {
     if (folder.isVolume) return true;

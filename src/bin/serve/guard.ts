@@ -55,7 +55,7 @@ function isNearby(host: string): boolean {
   return /^(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+\]|[\w-]+)(:\d{1,5})?$/i.test(host);
 }
 
-/** "localhost:2375", "127.0.0.1", "[::1]:80" */
+/** Whether the host is a loopback name or address, such as "localhost:2375", "127.0.0.1" or "[::1]:80". */
 function isLoopback(host: string): boolean {
   return /^(localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|\[::1\])(:\d{1,5})?$/i.test(host);
 }

@@ -1,6 +1,7 @@
 /**
- * A simulated cluster without a page. Each node serves the Engine API on its own port, so a real docker
- * client can be pointed at it. The first node's port opens last: once it responds, everything is ready.
+ * `drydock serve`: a simulated cluster without the web UI. Each node serves the Engine API on its own port,
+ * so a real docker client can be pointed at it. The first node's port opens last: once it responds,
+ * everything is ready.
  */
 import type { AddressInfo } from 'node:net';
 import { reachableName } from '../../backend/reachable-name';
@@ -10,7 +11,7 @@ import { listen } from './listen';
 import { readServeOptions, usageOf, type ServeOptions } from './options';
 import { ThisComputer } from './this-computer';
 
-/** Runs until it is stopped. `calledAs` is the command that the user typed. */
+/** Serves a cluster until the process is stopped. `calledAs` is the command name shown in the usage text. */
 export async function serve(args: readonly string[], calledAs: string): Promise<void> {
   if (args.includes('--help') || args.includes('-h')) return console.log(usageOf(calledAs));
   let options: ServeOptions;

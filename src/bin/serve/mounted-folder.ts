@@ -1,8 +1,8 @@
 /**
  * Sync between a local folder and the disks of the nodes that mount it. Local changes are sent to the nodes
- * as inputs of the run. Containers' changes are written back if that was requested; otherwise the local
- * version replaces them when the next container mounts the folder. If both sides have changed a file, the
- * local version wins.
+ * and recorded as simulation inputs. Containers' changes are written back if the folder is `--writable`;
+ * otherwise the local version replaces them when the next container mounts the folder. If both sides have
+ * changed a file, the local version wins.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -194,7 +194,7 @@ export class MountedFolder {
     }
   }
 
-  /** Sends the node the files that it lacks, and deletes those that were removed here. */
+  /** Sends new and changed local files to the node, and deletes its copies of locally deleted files. */
   private async give(node: string, here: ReadonlyMap<string, LocalFile>): Promise<void> {
     const { pairs } = this.copies.get(node)!;
     const gone = [...pairs].flatMap(([path, { ours }]) =>

@@ -21,7 +21,9 @@ export interface ServeOptions {
   readonly writable: readonly string[];
   /** Origins of the package registries that nodes may contact. */
   readonly registries: readonly string[];
-  /** The number of managers in the swarm that all nodes form; 0 for no swarm. */
+  /**
+   * If greater than 0, the nodes start out as a swarm with this many managers. With 0, no swarm is created.
+   */
   readonly managers: number;
   /** The start time of the cluster's clock. Defaults to the current time. */
   readonly epochUs: number | undefined;

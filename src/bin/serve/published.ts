@@ -1,6 +1,6 @@
 /**
- * Forwarding of published ports, which respond on the cluster's listen address as those of a real engine do.
- * If several nodes publish the same port, the first node wins.
+ * Port forwarding from this computer to the simulated nodes' published ports. Each port opens on the address
+ * that `serve` listens on. If several nodes publish the same port, the first node wins.
  */
 import { createServer, type Server, type Socket } from 'node:net';
 import { publishedPorts, type ContainerSummary, type NodeScreen } from '../../api';
@@ -9,7 +9,7 @@ import type { SimulatedHost } from '../../host';
 import type { Folders } from './folders';
 import { portObjection } from './guard';
 
-/** No browser sends a request head longer than this. */
+/** The maximum size of the request line and headers to inspect, in bytes. No browser sends more. */
 const MAX_HEAD = 64 * 1024;
 const REQUEST_LINE = /^[A-Z]{3,10} \S+ HTTP\/1\.[01]\r?\n/;
 
@@ -49,7 +49,10 @@ export class PublishedPorts {
     );
   }
 
-  /** Call when a container has just started, because its client may try its ports immediately. */
+  /**
+   * Opens the node's published ports now, without waiting for its next state update. Call this right after a
+   * container starts, because clients may connect immediately.
+   */
   async refresh(node: string): Promise<void> {
     const path = '/containers/json';
     const answer = await this.host.look(node, { method: 'GET', path, headers: {}, body: NO_BYTES });

@@ -8,7 +8,7 @@ import type { Check } from '../../labs';
 import { parseSentence, plainSentence } from '../../labs/check';
 import { waiting } from './conditions';
 
-/** The exit code of `timeout`. */
+/** The exit code reported for a command that didn't finish, the same as that of the `timeout` utility. */
 const TIMED_OUT = 124;
 const CHECK_EVERY_US = 250_000;
 
@@ -17,7 +17,7 @@ export interface Wait {
   /** The node that runs the commands of a wait condition. */
   readonly node: string;
   readonly seconds: number;
-  /** Output of each node's last command, for `printed` checks. */
+  /** The output of each node's last command, for lab checks that test what a command printed. */
   readonly printed: Readonly<Record<string, string>>;
 }
 

@@ -38,7 +38,7 @@ const write = (path: string, text: string) => fs.writeFileSync(join(top, path), 
 const read = (path: string) => fs.readFileSync(join(top, path), 'utf8');
 
 /**
- * Runs a container with that folder mounted on /app. Returns the command's output once everything has synced.
+ * Runs `command` in a container with `folder` mounted on /app. Returns the output once all files have synced.
  */
 async function run(folder: string, command: string): Promise<string> {
   const body = JSON.stringify({ HostConfig: { Binds: [`${join(top, folder)}:/app`] } });

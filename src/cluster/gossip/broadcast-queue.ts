@@ -15,7 +15,7 @@ interface Item<M> {
 }
 
 export class BroadcastQueue<M> {
-  /** Items by transmit count. Each list has the largest first, then the newest. */
+  /** Queued items, grouped by transmit count. Each group is sorted largest first, then newest first. */
   private readonly tiers: Item<M>[][] = [];
   private readonly subjects = new Map<string, Item<M>>();
   private nextId = 1;

@@ -11,7 +11,7 @@ export interface GossipConfig {
   readonly retransmitMult: number;
   readonly suspicionMult: number;
   readonly suspicionMaxMult: number;
-  /** The local health score ranges from 0 to one less than this. */
+  /** The exclusive upper limit of Lifeguard's local health score, which starts at 0 (healthy). */
   readonly awarenessMax: number;
   readonly pushPullIntervalUs: number;
   readonly gossipIntervalUs: number;

@@ -1,6 +1,7 @@
 /**
- * Many gossiping members on one simplified LAN, without nodes around them. Used by figures, tests and the
- * page's experiments. The members are the full implementation (`memberlist.ts`); only the LAN is simplified.
+ * A standalone gossip simulation: many memberlist instances on a simplified LAN, without simulated hosts or
+ * Docker engines. Used by diagrams, tests and the web UI's experiments. Each member runs the full
+ * implementation (`memberlist.ts`).
  */
 import { RandomStream, Runtime, type Wakeable } from '../../lib/base';
 import { LAN_CONFIG, type GossipConfig } from './config';
@@ -72,7 +73,7 @@ export class CrowdMember implements GossipTransport, MemberDelegate {
 export class Crowd implements Wakeable {
   readonly members: CrowdMember[] = [];
   readonly events: CrowdEvent[] = [];
-  /** Message counts by label since the start, including lost ones, and the counts of those that arrived. */
+  /** Message counts by label. `sent` includes lost messages, and `arrived` counts only delivered ones. */
   readonly sent = new Map<string, number>();
   readonly arrived = new Map<string, number>();
   private readonly runtime: Runtime;
@@ -154,7 +155,10 @@ export class Crowd implements Wakeable {
     }
   }
 
-  /** Starts an update at one member, by making it refute a suspicion about itself. */
+  /**
+   * Makes the member at `index` start gossiping an update, by having it refute a suspicion about itself.
+   * Returns its new incarnation number.
+   */
   startRumor(index: number): number {
     const { list } = this.members[index]!;
     const { name } = list;

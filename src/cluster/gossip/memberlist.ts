@@ -1,10 +1,10 @@
 /**
  * Membership and failure detection: SWIM with suspicion and Lifeguard, as in hashicorp/memberlist
- * (`state.go`). A pure core: messages arrive through `receive` and leave through the transport, and time
- * advances through timers.
+ * (`state.go`). This module does no I/O: messages arrive through `receive` and leave through the transport,
+ * and time advances through timers.
  *
- * Differs: one message represents a TCP exchange, there are no versions or metadata, and the 200 ms gossip
- * timer runs only while there are updates to send.
+ * Differences from memberlist: a TCP exchange is modeled as one message, there are no protocol versions or
+ * node metadata, and the 200 ms gossip timer runs only while there are updates to send.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import { BroadcastQueue } from './broadcast-queue';

@@ -44,7 +44,7 @@ export type ClusterNews =
 export interface EntryNews {
   readonly news: 'entry';
   readonly op: 'create' | 'update' | 'delete';
-  /** Owner. */
+  /** The name of the node that owns the entry. */
   readonly node: string;
   readonly networkId: string;
   readonly table: string;
@@ -101,7 +101,7 @@ export type GossipMessage =
       readonly time: number;
     };
 
-/** The outgoing transport. Its owner puts the messages on the LAN. */
+/** The interface through which a member sends gossip messages over the LAN. */
 export interface GossipTransport {
   send(to: string, label: string, bytes: number, message: GossipMessage): void;
 }

@@ -1,10 +1,11 @@
 /**
  * Tables shared by the nodes on a network: libnetwork's networkdb (`networkdb.go`, `delegate.go`,
- * `broadcast.go`, `cluster.go`, `event_delegate.go`) on top of memberlist. There are two Lamport clocks. Each
- * entry has one owner and is known only to the nodes on its network.
+ * `broadcast.go`, `cluster.go`, `event_delegate.go`) on top of memberlist. One Lamport clock orders joins and
+ * leaves, and another orders table changes. Each entry has one owner and is known only to the nodes on its
+ * network.
  *
- * Differs: the caller chooses the node's name, and tombstones are reaped by a single timer set for the
- * earliest one.
+ * Differences from networkdb: the caller chooses the node's name, and tombstones are reaped by a single timer
+ * set for the earliest one.
  */
 import { SECOND_US } from '../../lib/base';
 import type { RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base';
@@ -191,7 +192,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.tellNetwork({ news: 'network-leave', node, networkId, time });
     for (const [path, entry] of [...this.entries]) {
       if (entry.networkId !== networkId) continue;
-      // This node's own entries remain as tombstones, for nodes that haven't heard yet.
+      // Keep this node's own entries as tombstones, for peers that don't yet know that it left the network.
       if (entry.owner === this.name) this.bury(path, entry, entry.time + 1);
       else this.entries.delete(path);
     }

@@ -50,7 +50,7 @@ export class Prober implements Wakeable {
   current: Probe | undefined;
   /** The probe in progress, or else the most recent one. */
   latest: Probe | undefined;
-  /** The local health score; 0 is healthy. Each point gives other members one more interval to respond. */
+  /** The local health score; 0 is healthy. Each point extends a probe's deadline by one probe interval. */
   awareness = 0;
   /** The number of probes since the start. */
   probes = 0;
@@ -184,7 +184,10 @@ export class Prober implements Wakeable {
     if (this.current?.seq === seq) this.current.nacks++;
   }
 
-  /** A TCP response counts only at the end of the probe, because a regular ack is preferred. */
+  /**
+   * Records that the fallback TCP ping was answered. The probe keeps waiting for a UDP ack until its
+   * deadline.
+   */
   onConnection(seq: number): void {
     if (this.current?.seq === seq) this.current.connected = true;
   }

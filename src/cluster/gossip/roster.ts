@@ -6,8 +6,8 @@ import type { RandomStream } from '../../lib/base';
 import type { MemberRecord } from './messages';
 
 /**
- * A node's view of one member. It is immutable, so a thousand nodes with the same view can share one record.
- * A million separate records wouldn't fit in the CPU cache.
+ * A node's view of one member. It is immutable, so nodes with the same view can share one record. Otherwise,
+ * a cluster of 1,000 nodes would need a million records, which wouldn't fit in the CPU cache.
  */
 export interface Member extends MemberRecord {
   /** This member's state in the form that is sent in a push/pull exchange. */
@@ -73,8 +73,8 @@ export class Roster {
   /**
    * Filters the member records received from another node. It keeps those that differ from this node's
    * records, and those that report a suspicion, since each such report counts as another confirmation.
-   * Long-time peers hold the same records in nearly the same order, so walking both lists together saves a
-   * thousand lookups.
+   * Long-time peers hold the same records in nearly the same order, so walking both lists together avoids a
+   * map lookup per member.
    */
   newsIn(records: readonly MemberRecord[]): MemberRecord[] {
     const own = this.records();

@@ -63,7 +63,10 @@ export class RaftLog {
     return this.entries[index - this.offset - 1];
   }
 
-  /** Entries starting at `from`, until `maxBytes` is exceeded, and at least one. */
+  /**
+   * Returns as many entries from index `from` on as fit in `maxBytes`. The first entry is included even if it
+   * exceeds the limit.
+   */
   from(from: number, maxBytes: number): readonly Entry[] {
     const start = from - this.offset - 1;
     if (start >= this.entries.length) return NO_ENTRIES;

@@ -90,7 +90,10 @@ export class Progress {
     return true;
   }
 
-  /** Records that the member rejected an append after `rejected`. Returns false if the rejection is stale. */
+  /**
+   * Moves `next` back after the member rejected an append. `rejected` is the index of the entry that preceded
+   * the append. Returns false if the rejection is stale.
+   */
   maybeDecrease(rejected: number, hint: number): boolean {
     if (this.state === 'replicate') {
       if (rejected <= this.match) return false;

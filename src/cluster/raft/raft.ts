@@ -577,7 +577,7 @@ export class Raft {
     for (const { request, index } of this.reads.advance(m.context)) this.answerRead(request, index);
   }
 
-  /** Reports that an append to that member was lost. */
+  /** Reports that an append message to member `id` was lost. The leader then stops pipelining to it. */
   reportUnreachable(id: RaftId): void {
     const progress = this.progress.get(id);
     if (this.role === 'leader' && progress?.state === 'replicate') progress.becomeProbe();

@@ -21,7 +21,10 @@ export class ReadOnly {
     this.queue.push(request.context);
   }
 
-  /** Returns the members that have acknowledged the read with that context, including the leader. */
+  /**
+   * Records `from`'s acknowledgment of the read request identified by `context`. Returns all members that
+   * have acknowledged the request, including the leader.
+   */
   acknowledge(from: RaftId, context: string): ReadonlySet<RaftId> {
     const read = this.pending.get(context);
     if (!read) return new Set();

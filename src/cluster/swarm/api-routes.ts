@@ -1,4 +1,4 @@
-/** All swarm routes of the API, for the table in the docs. */
+/** All of the Engine API's swarm routes, collected for the documentation's table of endpoints. */
 import { LOCAL_ROUTES } from './cluster/local-routes';
 import { LOG_ROUTES } from './cluster/log-routes';
 import { SECRET_ROUTES } from './control/secret-routes';

@@ -24,7 +24,7 @@ export interface AgentRoute {
 /** A manager as the agents know it (swarmkit `api.Peer`). */
 export interface Remote {
   readonly nodeId: string;
-  /** "192.168.0.11:2377" */
+  /** The manager's address and port, such as "192.168.0.11:2377". */
   readonly address: string;
 }
 
@@ -164,10 +164,7 @@ export interface AgentOwner {
  */
 export interface NodeAgent extends ExecutorListener {
   start(): void;
-  /**
-   * Stops the agent, gracefully or not; it sends nothing afterward. Containers keep running unless `leave`
-   * was requested.
-   */
+  /** Stops the agent, which sends nothing afterward. Its tasks' containers keep running. */
   stop(): void;
   /** Handles a message from the dispatcher, forwarded by the manager at that LAN address. */
   receive(fromAddress: string, message: unknown): void;

@@ -142,7 +142,7 @@ export interface SwarmTransport {
 export interface ConsensusMember {
   readonly raftId: string;
   readonly nodeId: string;
-  /** "192.168.0.11:2377" */
+  /** The member's address and port, such as "192.168.0.11:2377". */
   readonly address: string;
 }
 export interface ConsensusMemberState extends ConsensusMember {

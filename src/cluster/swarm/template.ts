@@ -72,7 +72,7 @@ function contextOf(task: StoredTask, node: TemplateNode): Fields {
   });
 }
 
-/** Runs `work` and prefixes any TemplateError with swarmkit's wording. */
+/** Runs `work`. If it throws a TemplateError, rethrows the error with `what` as a prefix. */
 function within<T>(what: string, work: () => T): T {
   try {
     return work();

@@ -1,6 +1,6 @@
 /**
- * Client-side archive helpers: detecting and reading archives, and omitting the trailer as the real client
- * does.
+ * Client-side tar helpers: detecting and reading archives, and stripping the end-of-archive marker, which the
+ * real client omits in some requests.
  */
 import { ArchiveError, isTar, readTar, type ReadEntry } from '../../lib/go-compat';
 import { CliError } from './errors';

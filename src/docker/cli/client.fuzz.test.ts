@@ -1,7 +1,8 @@
 /**
  * Fuzz test: any invalid `docker` command line or input file must produce an error message, never an internal
- * error.
- * `SEEDS=1-500 npx vitest run src/docker/cli/client.fuzz.test.ts` tries many more.
+ * error. To try more random seeds, run:
+ *
+ * `SEEDS=1-500 npx vitest run src/docker/cli/client.fuzz.test.ts`
  */
 import { expect, test } from 'vitest';
 import { RandomStream, SECOND_US, takeFaults } from '../../lib/base';
@@ -34,7 +35,7 @@ test('docker rejects bad input with an error message', () => {
     expect(cluster.exec('node1', `docker ${line}`).exitCode).toBe(0);
   cluster.writeFile('node1', '/root/e.env', 'A=1\nB\n');
   takeFaults();
-  /** One failure of each kind, with the input that caused it. */
+  /** One report per distinct internal error: its stack trace and the input that caused it. */
   const found = new Map<string, string>();
   const tried = (given: string) => {
     for (const { where, stack } of takeFaults().faults)

@@ -1,6 +1,6 @@
 /**
- * The Engine API client (moby: client/), on top of the kernel's `api` call: paths, queries, filters, and the
- * real client's wording for daemon errors.
+ * The Engine API client (moby: client/), built on the simulated kernel's `api` system call. It encodes paths,
+ * queries and filters, and words daemon errors as the real client does.
  */
 import { MISSING_OBJECT_WORDING, API, BUILDS } from '../../api/versions';
 import { joinPath } from '../../lib/go-compat';
@@ -250,7 +250,7 @@ export class JsonStream {
   }
 }
 
-/** Reads a whole file, which may be fairly large, or stdin for "-". */
+/** Reads a whole file, or all of stdin if the name is "-". */
 export function* readInput(name: string): Sys<Uint8Array> {
   return name === '-' ? yield* sys.readAll(0) : yield* sys.readFile(name);
 }

@@ -37,7 +37,7 @@ export interface Flag {
   readonly isExperiment?: true;
 }
 
-/** The allowed number of arguments. `max` is Infinity for "at least". */
+/** The allowed number of positional arguments. `max` is Infinity if there is no upper limit. */
 export interface ArgsRule {
   readonly min: number;
   readonly max: number;

@@ -293,8 +293,8 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
   }
 
   /**
-   * Closes the dispatcher session and the log subscription stream. Not called after a failure, because the
-   * side that broke off the session has nothing left to close.
+   * Tells the manager that the agent is closing its dispatcher session and its log subscription stream. Not
+   * needed after the session has failed.
    */
   private hangUp(): void {
     const { state, session } = this;

@@ -16,7 +16,7 @@ const RETRY_US = SECOND_US;
 
 type TaskEvent = Exclude<ExecutorEvent, { kind: 'log' | 'log-end' | 'removed' }>;
 
-/** The owner that receives a task's state changes and has the secrets that the task needs. */
+/** Callbacks through which a task manager reports status changes and gets its task's secrets and configs. */
 export interface TaskOwner {
   taskStatusChanged(task: StoredTask): void;
   filesFor(task: StoredTask): ExecutorFiles;

@@ -1,8 +1,8 @@
 /**
  * The network allocator. It assigns subnets to networks, virtual IPs and ports to services, and addresses to
  * nodes and tasks, and moves tasks from New to Pending (swarmkit `manager/allocator/{allocator,network}.go`).
- * swarmkit allocates first and then merges into the changed record; this allocator does both in the
- * transaction. Within one commit, the order is networks, services, nodes, tasks.
+ * swarmkit allocates first and merges the result into the stored object afterward; this allocator does both
+ * in one store transaction. After each commit, it handles networks, then services, nodes and tasks.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { NetworkAttachment } from '../../../api';

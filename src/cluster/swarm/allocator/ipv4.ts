@@ -42,7 +42,7 @@ export function formatSubnet(subnet: Subnet): string {
   return `${formatAddress(subnet.base)}/${subnet.bits}`;
 }
 
-/** The number of addresses in a prefix of that length. */
+/** The number of addresses in a subnet whose prefix length is `bits`. */
 export function subnetSize(bits: number): number {
   return 2 ** (32 - bits);
 }

@@ -1,8 +1,8 @@
 /**
- * The allocator for services' published ports: 30000 to 32767 for ports without a number, with one port space
- * per protocol (swarmkit `manager/allocator/cnmallocator/portallocator.go`). A port without a number keeps
- * its assigned one as long as its name, protocol and target don't change. Host-mode ports are handled by the
- * node and are only copied.
+ * The allocator for services' published ports, with one port space per protocol (swarmkit
+ * `manager/allocator/cnmallocator/portallocator.go`). If the spec gives no published port number, one is
+ * assigned from 30000 to 32767, and kept as long as the port's name, protocol and target don't change.
+ * Host-mode ports are allocated by the node, so they are copied from the spec unchanged.
  */
 import type { PortConfig, PortProtocol } from '../../../api';
 import { SerialIds } from './serial-ids';
@@ -100,7 +100,9 @@ export function portsAllocated(
   return true;
 }
 
-/** True if the spec has a numbered host-mode port that isn't among the current ports. */
+/**
+ * True if the spec has a host-mode port with an explicit published port that the service doesn't have yet.
+ */
 export function hostPortsNeedUpdate(
   spec: readonly PortConfig[],
   current: readonly PortConfig[],
@@ -140,8 +142,8 @@ class PortStates {
   }
 
   /**
-   * Removes and returns the stored port that has the same published port number. If `port` specifies none,
-   * any stored port that has one matches.
+   * Removes and returns the stored port with the same name, protocol, target and published port as `port`. If
+   * `port` specifies no published port, any assigned number matches.
    */
   take(port: PortConfig): PortConfig | undefined {
     const list = this.byKey.get(portKey(port)) ?? [];

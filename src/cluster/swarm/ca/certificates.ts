@@ -32,7 +32,7 @@ const YEAR_MS = 365 * 24 * HOUR_MS;
 /** cfssl backdates a root by this much. swarmkit backdates a node's certificate by an hour (`CertBackdate`). */
 const ROOT_BACKDATE_MS = 5 * MINUTE_MS;
 
-/** The signing CA, as text in the form that the cluster object stores. */
+/** The signing CA's certificate and private key, as PEM text. */
 export interface Signer {
   readonly CACert: string;
   readonly CAKey: string;

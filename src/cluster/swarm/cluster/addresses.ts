@@ -3,7 +3,7 @@ import type { ApiError } from '../../../api';
 
 export interface NetworkInterface {
   readonly name: string;
-  /** "192.168.0.11" */
+  /** The interface's IP address, such as "192.168.0.11". */
   readonly address: string;
 }
 

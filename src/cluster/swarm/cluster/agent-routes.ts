@@ -27,7 +27,7 @@ export type AgentWire =
   /** The session through this manager has ended. */
   | { readonly way: 'lost'; readonly origin: string; readonly reason: string };
 
-/** Whether a message on the channel is a node's heartbeat. */
+/** Whether a message on the 'dispatcher' channel is an agent's heartbeat. */
 export function isHeartbeat(message: unknown): boolean {
   const wire = message as AgentWire;
   if (wire.way !== 'up') return false;

@@ -1,6 +1,7 @@
 /**
- * The objects that a new leader ensures exist before its components start (swarmkit `manager.go`
- * becomeLeader): the cluster object, its own node object and, in a new cluster, the networks.
+ * Store initialization by a new leader (swarmkit `manager.go` becomeLeader). Before its components start, the
+ * leader creates any missing objects: the cluster object, its own node object and, in a new cluster, the
+ * default networks.
  */
 import type { NodeAvailability } from '../../../api';
 import { newNode, newRootCa } from '../ca';

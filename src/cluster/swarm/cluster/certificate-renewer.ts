@@ -89,7 +89,7 @@ export class CertificateRenewer implements Wakeable {
     );
   }
 
-  /** Sets the timers for the current certificate. */
+  /** Sets the renewal and expiry timers for the node's current certificate. */
   watch(): void {
     this.stop();
     const { runtime, clock, identity } = this.owner;

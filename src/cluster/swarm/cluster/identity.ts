@@ -33,7 +33,7 @@ export interface NodeIdentity {
   unlockKey: string;
 }
 
-/** The swarm's part of the node's disk. */
+/** The swarm state that a node keeps on disk: its identity and its assigned tasks. */
 export class SwarmDisk implements TaskStorage {
   identity: NodeIdentity | undefined;
   /** The agent's tasks (swarmkit `agent/storage.go`). */

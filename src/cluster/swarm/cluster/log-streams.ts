@@ -37,7 +37,7 @@ export interface LogStreamsOwner {
 const LEADER_GONE = 'rpc error: code = Unavailable desc = transport is closing';
 
 export class LogStreams {
-  /** Our subscriptions on a remote leader. */
+  /** Log subscriptions that this manager has opened on the leader, when the leader is another manager. */
   private readonly remote = new Map<string, { sink: LogSink; leader: string }>();
   /**
    * Log subscriptions that other managers opened on this one. Maps "address/id" to the subscription's ID in

@@ -274,7 +274,7 @@ export class Manager
     this.sendAgentWire(to, 'lost', { way: 'lost', origin: wire.origin, reason });
   }
 
-  /** Called when the Docker daemon at that address is down, so that connections to it are reset. */
+  /** Handles a connection reset from `fromAddress`, where the Docker daemon is no longer running. */
   reset(fromAddress: string): void {
     this.consensus.reset(fromAddress);
     const leader = this.consensus.leader();

@@ -115,8 +115,8 @@ export class RoleChanges implements Wakeable {
     this.renewal = undefined;
     const { role } = issued;
     this.owner.certificateIssued(issued);
-    // The node was removed from Raft but still has the manager role. Wait until this can be treated as a new
-    // promotion.
+    // The node was removed from Raft, but its new certificate still says manager. Wait for the role change
+    // timeout, after which the node assumes that it was promoted again.
     if (role === 'manager' && this.removed) return;
     this.removed = false;
     this.owner.runtime.cancelTimer(this.waiting);

@@ -45,7 +45,7 @@ export const ERR_INVALID_TOKEN: ApiError = Object.freeze({
   message: 'invalid join token',
 });
 
-/** swarmkit `raft.go` errLostQuorum. */
+/** The error for a swarm that has lost its quorum (`errLostQuorum` in swarmkit's `raft.go`). */
 export const ERR_NO_LEADER: RpcError = rpcError(
   'Unknown',
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more " +

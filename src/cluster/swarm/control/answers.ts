@@ -135,7 +135,7 @@ export function taskAnswer(task: StoredTask): Task {
   };
 }
 
-/** A task's spec omits the runtime if it is a container. */
+/** Converts a task spec for an API response, omitting `Runtime` if it is the default, "container". */
 function taskSpecAnswer(spec: TaskSpec): TaskSpec {
   if (spec.Runtime !== 'container') return spec;
   const { Runtime: _container, ...rest } = spec;

@@ -20,7 +20,10 @@ export interface ControlContext {
   readonly consensus: Pick<Consensus, 'members' | 'canRemoveMember'>;
 }
 
-/** A control API method. Defined at module level, so that cloned simulations share it. */
+/**
+ * A control API method. It must be a module-level function, because closures can't be copied when the
+ * simulation's state is cloned.
+ */
 export type ControlMethod = (
   context: ControlContext,
   params: never,

@@ -61,8 +61,8 @@ function withTaskDefaults(task: TaskSpec): TaskSpec {
 type Container = NonNullable<TaskSpec['ContainerSpec']>;
 
 /**
- * The keys that Go prints after `StopGracePeriod` and after `DNSConfig`, the two defaults that may be
- * inserted.
+ * The container spec keys that follow `StopGracePeriod` and `DNSConfig` in Docker's JSON output. They are
+ * used to insert those two defaults at the right positions.
  */
 const AFTER_GRACE: readonly (keyof Container)[] = ['Healthcheck', 'Hosts'];
 const AFTER_DNS: readonly (keyof Container)[] = [

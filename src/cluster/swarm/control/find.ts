@@ -44,7 +44,7 @@ export function nameOf<T extends Findable>(table: T, record: Tables[T]): string 
   return (record as { Spec: { Name?: string } }).Spec.Name ?? '';
 }
 
-/** swarmkit `naming.Task`: service, slot or node, ID. */
+/** A task's name: SERVICE.SLOT.TASK_ID, with the node ID if there is no slot (swarmkit `naming.Task`). */
 export function taskName(task: StoredTask): string {
   const slot = task.Slot ? String(task.Slot) : (task.NodeID ?? '');
   return `${task.ServiceAnnotations.Name}.${slot}.${task.ID}`;

@@ -23,7 +23,9 @@ export interface ControlFrontend {
   controlCall(request: ControlRequest, reply: RpcReply): void;
   /** Generates a name for an unnamed service. */
   newName(): string;
-  /** The kind of the engine's own network with that name, if it has one. */
+  /**
+   * Whether the engine's non-swarm network `name` is predefined or user-created; undefined if there is none.
+   */
   localNetwork(name: string): 'predefined' | 'local' | undefined;
   subscribeLogs(request: LogRequest, sink: LogSink): LogStream;
 }
@@ -31,7 +33,10 @@ export interface LogStream {
   close(): void;
 }
 
-/** Writes the leader's response to the API client. `finish` is a module-level function. */
+/**
+ * Passes the leader's response to `finish`, which writes it to the API client. `finish` must be a
+ * module-level function, because closures can't be copied when the simulation's state is cloned.
+ */
 export class AnswerReply implements RpcReply {
   constructor(
     private readonly call: ApiCall,

@@ -1,4 +1,4 @@
-/** Nodes (swarmkit `manager/controlapi/node.go`, moby `daemon/cluster/nodes.go`). */
+/** Control API methods for nodes (swarmkit `manager/controlapi/node.go`, moby `daemon/cluster/nodes.go`). */
 import { wordTable } from '../../../lib/base';
 import type { NodeAvailability, NodeSpec } from '../../../api';
 import { rpcError, type StoredNode, type WriteView } from '../store';
@@ -13,7 +13,7 @@ export interface NodeFilters {
   readonly labels: readonly string[];
   readonly nodeLabels: readonly string[];
   readonly roles: readonly string[];
-  /** 'accepted' or 'pending'; every node in the store is accepted. */
+  /** Values of the `membership` filter: 'accepted' or 'pending'. Every node in the store is accepted. */
   readonly memberships: readonly string[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Secrets and configs (swarmkit `manager/controlapi/secret.go`, `config.go`). They are identical except for
- * their wording.
+ * Control API methods for secrets and configs (swarmkit `manager/controlapi/secret.go`, `config.go`). Both
+ * kinds of object share one implementation.
  */
 import type { ConfigSpec, SecretSpec } from '../../../api';
 import { fromBase64, wordTable } from '../../../lib/base';

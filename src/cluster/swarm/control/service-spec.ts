@@ -250,7 +250,7 @@ function containerSpec(sent: ContainerSpec, privileges: object): ContainerSpec {
       Sysctls: nonEmptyMap(sent.Sysctls),
       CapabilityAdd: sent.CapabilityAdd,
       CapabilityDrop: sent.CapabilityDrop,
-      // Clients omit zero values.
+      // Clients omit a soft or hard limit of 0, so fill it in.
       Ulimits: sent.Ulimits?.map(({ Name, Soft, Hard }) => ({
         Name,
         Hard: Hard || 0,
@@ -279,7 +279,7 @@ function mount(sent: Mount): Mount {
     reject(`invalid MountPropagation: ${JSON.stringify(bind?.Propagation)}`);
   const { VolumeOptions, TmpfsOptions } = sent;
   return {
-    // A mount without a type gets the enum's first value.
+    // The default mount type is bind, the first value of swarmkit's enum.
     Type: (type || 'bind') as Mount['Type'],
     ...(sent.Source ? { Source: sent.Source } : {}),
     ...(sent.Target ? { Target: sent.Target } : {}),

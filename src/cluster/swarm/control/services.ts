@@ -1,4 +1,7 @@
-/** Services (swarmkit `manager/controlapi/service.go`, moby `daemon/cluster/services.go`). */
+/**
+ * Control API methods for services (swarmkit `manager/controlapi/service.go`, moby
+ * `daemon/cluster/services.go`).
+ */
 import { wordTable } from '../../../lib/base';
 import type { ApiError, NetworkAttachmentConfig, Service, ServiceSpec } from '../../../api';
 import {

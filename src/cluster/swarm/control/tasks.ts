@@ -1,4 +1,4 @@
-/** Tasks (swarmkit `manager/controlapi/task.go`, moby `daemon/cluster/tasks.go`). */
+/** Control API methods for tasks (swarmkit `manager/controlapi/task.go`, moby `daemon/cluster/tasks.go`). */
 import { wordTable } from '../../../lib/base';
 import type { TaskState } from '../../../api';
 import { isTaskDirty } from '../orchestrator';

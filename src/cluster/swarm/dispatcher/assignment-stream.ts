@@ -1,6 +1,7 @@
 /**
- * The assignment stream to one agent (swarmkit `manager/dispatcher/dispatcher.go`, Assignments): first the
- * complete set, then incremental changes, sent 100 ms after the last change or once there are 100.
+ * The assignment stream to one agent (swarmkit `manager/dispatcher/dispatcher.go`, Assignments). The complete
+ * set is sent first. Later changes are sent in batches, 100 ms after the last change or as soon as 100
+ * changes are pending.
  */
 import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { AgentRoute, ManagerContext } from '../leader';

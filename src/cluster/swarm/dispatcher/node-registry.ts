@@ -112,7 +112,7 @@ export class NodeRegistry implements Wakeable {
   }
 
   wake(tag: string, data: unknown): void {
-    // No external input triggers a timeout, so don't attribute it to the input behind the last heartbeat.
+    // Clear the traced cause, so that the timeout isn't attributed to whatever caused the last heartbeat.
     this.context.runtime.cause = 0;
     this.listener.nodeExpired(data as string, tag === 'unknown');
   }

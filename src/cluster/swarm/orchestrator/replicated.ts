@@ -64,8 +64,8 @@ export class ReplicatedOrchestrator
       } else if (event.table === 'service') this.onServiceEvent(event);
     }
     this.tick();
-    // Do this after the restarts, so that an update that rolls back sees the replacements of its failed
-    // tasks.
+    // Pass task updates to the updater only after the restarts, so that a service update that rolls back sees
+    // the replacements of its failed tasks.
     for (const event of events)
       if (event.table === 'task' && event.op === 'update') this.updates.onTaskUpdate(event.object);
   }

@@ -114,7 +114,7 @@ export class RestartSupervisor implements Wakeable, Writer {
     }
   }
 
-  /** Within a transaction: starts a waiting task now. */
+  /** Starts a task immediately, skipping any restart delay, by advancing its desired state in `tx`. */
   startNow(tx: WriteView, taskId: string): RpcError | undefined {
     const task = tx.get('task', taskId);
     if (!task || stateRank(task.DesiredState) >= RUNNING) return undefined;

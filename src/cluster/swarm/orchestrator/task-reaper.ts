@@ -18,7 +18,7 @@ import { byTimestamp, serviceKind } from './tasks';
 import { OwnedBatch, type BatchWriter } from './writing';
 
 const BATCHING_INTERVAL_US = 250 * MILLISECOND_US;
-/** With more dirty slots and tasks than this, the reaper runs without waiting. */
+/** The reaper skips its batching delay once more than this many slots and tasks are waiting for cleanup. */
 const MAX_DIRTY = 1_000;
 const DEFAULT_HISTORY = 5;
 

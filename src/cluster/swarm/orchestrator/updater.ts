@@ -287,8 +287,8 @@ export class Updater implements DelayListener, Wakeable, Writer {
       this.stopped = true;
       this.writeStatus({ kind: 'pause', serviceId, message: `update paused ${because}` });
     } else if (isRollback(this.service)) {
-      // A rollback is never rolled back. As in swarmkit, this does not count as stopped, so the monitor
-      // period ends in "completed". (Only the API can set this failure action on a rollback.)
+      // A failed rollback is paused, not rolled back. As in swarmkit, `stopped` stays false, so the status
+      // still becomes "completed" later. (Only the API can give a rollback the failure action "rollback".)
       this.writeStatus({ kind: 'pause', serviceId, message: `rollback paused ${because}` });
     } else {
       this.stopped = true;

@@ -82,7 +82,7 @@ function property(lowerKey: string, key: string, node: ConstraintNode): string |
   return undefined;
 }
 
-/** Label names are case-sensitive, unlike everything else here. */
+/** Returns a label's value, or '' if it isn't set. Unlike other constraint keys, names are case-sensitive. */
 export function label(labels: Readonly<Record<string, string>> | undefined, name: string): string {
   return labels !== undefined && Object.hasOwn(labels, name) ? labels[name]! : '';
 }

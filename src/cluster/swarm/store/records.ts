@@ -66,7 +66,7 @@ export type StoredConfig = Api.Config;
 export interface EncryptionKey {
   readonly Subsystem: string;
   readonly LamportTime: number;
-  /** Base64. */
+  /** The key's bytes, base64-encoded. */
   readonly Key: string;
 }
 

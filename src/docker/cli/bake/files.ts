@@ -1,4 +1,4 @@
-/** Bake file discovery and reading, reported as a build step. */
+/** Bake file discovery and reading, shown in the progress output as "load local bake definitions". */
 import type { VertexStatus } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';

@@ -1,4 +1,4 @@
-/** `docker buildx bake`: builds described by files. */
+/** `docker buildx bake`, which builds the targets defined in HCL, JSON or Compose files. */
 export { choose, type Baking } from './config';
 export { checkRights, parseAllowed } from './entitlements';
 export { readBakeFiles, readConfig } from './files';

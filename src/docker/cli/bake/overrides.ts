@@ -21,7 +21,7 @@ interface Override {
 }
 export type Overrides = ReadonlyMap<string, readonly Override[]>;
 
-/** Override names that differ from the field names in files. */
+/** Maps the keys of `--set` to the bake file's field names, where the two differ. */
 const RENAMED: Readonly<Record<string, FieldName>> = wordTable({
   secrets: 'secret',
   platform: 'platforms',

@@ -139,7 +139,7 @@ export function parseEntries(name: FieldName, text: string): Entry[] {
   return [entry];
 }
 
-/** Formats an entry as the value of a `docker buildx build` flag. */
+/** Formats key-value pairs as the value of a `docker buildx build` flag, such as `type=local,dest=out`. */
 export function entryText(name: FieldName, entry: Entry): string {
   if (name === 'ssh')
     return [entry.get('id'), entry.get('paths')].filter((part) => part !== undefined).join('=');

@@ -156,7 +156,7 @@ function logsOf(traced: TracedVertex): string {
     const part = more ? line.slice(traced.shownOffset) : line;
     text += more ? part : `#${index} ${part}`;
     if (i !== logs.length - 1 || !partial) text += '\n';
-    // When a partial line is continued, the new text replaces its beginning in the list of recent log lines.
+    // In `lastLogs`, the continuation of a partial line replaces the part that was printed earlier.
     if (more) lastLogs.pop();
     lastLogs.push(part);
   });

@@ -3,7 +3,7 @@ import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace';
 
 const TERM_HEIGHT = 6;
 const TERM_PAD = 10;
-/** Colors of a finished line. */
+/** ANSI colors for finished build steps. `RUN` is the color of a step that succeeded. */
 const RUN = '\u001b[34m';
 const CANCELED = '\u001b[33m';
 const FAILED = '\u001b[31m';

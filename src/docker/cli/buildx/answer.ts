@@ -9,7 +9,7 @@ import { line, out } from '../invocation';
 import { readJson } from '../json';
 
 export interface Call {
-  /** '' builds. */
+  /** The query to run, such as `check` or `outline`; '' for a regular build. */
   readonly name: string;
   readonly isJson: boolean;
   readonly ignoresStatus: boolean;

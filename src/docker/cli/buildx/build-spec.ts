@@ -128,7 +128,7 @@ function refuse({ cacheTo, attests, outputs, tags, platforms }: BuildSpec): void
     throw unsupported('Multi-platform build', 'build-multi-platform');
 }
 
-/** Returns the tag as given; the daemon normalizes the name. */
+/** Validates a `--tag` value and returns it unchanged, because the daemon normalizes image names. */
 function nameOf(tag: string): string {
   const reference = parseReference(tag);
   if (!isReferenceError(reference)) return tag;

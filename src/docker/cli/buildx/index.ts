@@ -1,4 +1,4 @@
-/** The buildx plugin's way of running builds, through BuildKit's gRPC services. */
+/** The buildx plugin's build client, which runs builds through BuildKit's gRPC services. */
 export * from './answer';
 export { NO_SPEC, isRemoteContext, type BuildSpec } from './build-spec';
 export { BuildxDisplay, displayOptions, isDisplayMode } from './display';

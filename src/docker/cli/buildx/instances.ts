@@ -1,8 +1,8 @@
 /**
- * A user's builder instances (docker/buildx `store`, `builder`): the context's engine, and those recorded by
- * `docker buildx create`.
+ * A user's builder instances (docker/buildx `store`, `builder`): the Docker context's built-in builder, and
+ * those recorded by `docker buildx create`.
  *
- * Differs: only the engine itself builds here; created builders stay inactive.
+ * Unlike in real buildx, only the built-in builder can run builds. Created builders stay inactive.
  */
 import { encodeUtf8 } from '../../../lib/base';
 import { goQuote } from '../../../lib/go-compat';
@@ -67,7 +67,7 @@ export class Instances {
     if ((yield* this.current()) === name) yield* this.use('');
   }
 
-  /** Name of the current builder; '' for the context's engine. */
+  /** The name of the current builder; '' for the Docker context's built-in builder. */
   *current(): Sys<string> {
     const text = yield* sys.attempt(sys.readText(`${this.root}/current`), 'ENOENT');
     if (text instanceof SysError) return '';

@@ -158,9 +158,7 @@ export const buildxBuild = buildxCommand({
   },
 });
 
-/**
- * Prints the parts of this Dockerfile that the simulator does not support, in addition to BuildKit's checks.
- */
+/** Prints the Dockerfile features in this build that the simulator does not support. */
 function* tellLimits(spec: BuildSpec, shownFile: string): Sys<void> {
   if (spec.context === '-' || isRemoteContext(spec.context) || spec.dockerfile === '-') return;
   const text = limitsText((yield* askBuildLimits(spec)) ?? [], shownFile);

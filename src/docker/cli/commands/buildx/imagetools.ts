@@ -116,7 +116,7 @@ const create = buildxCommand({
   },
 });
 
-/** Each file contains a descriptor or an image name. */
+/** Reads the source image names from the `--file` arguments. JSON descriptors are not simulated. */
 function* readSources(files: readonly string[]): Sys<string[]> {
   const names: string[] = [];
   for (const file of files) {

@@ -1,4 +1,7 @@
-/** `docker compose bridge`, whose converters are separate images. */
+/**
+ * `docker compose bridge`. In real Compose, it runs transformer images that convert a Compose file to other
+ * formats, such as Kubernetes manifests.
+ */
 import type { ImageSummary } from '../../../../api';
 import { humanSize } from '../../../../lib/go-compat';
 import { shortId } from '../../format/text';

@@ -65,7 +65,7 @@ interface Row {
   readonly image: Inspected;
 }
 
-/** An image that has only an ID has no repository or tag. */
+/** Splits an image name into repository and tag. Both are '' if the image is given by ID. */
 function splitName(image: string): Pick<Row, 'repository' | 'tag'> {
   const reference = /^(sha256:)?[0-9a-f]{12,64}$/.test(image) ? undefined : parseReference(image);
   if (!reference || isReferenceError(reference)) return { repository: '', tag: '' };

@@ -203,7 +203,7 @@ function* prepare(session: Session, whole: Project, name: string, hasTty: boolea
   return created.Id;
 }
 
-/** Applies the flags to the service. */
+/** Returns the service's configuration with the flags of `compose run` applied. */
 function* changedService(
   session: Session,
   project: Project,

@@ -190,7 +190,10 @@ function checkFlags(session: Session): boolean {
   return isDetached;
 }
 
-/** The services whose logs are shown: the named ones, except those that opt out. */
+/**
+ * The services whose logs `up` shows: those given by `--attach`, or by default the requested services that
+ * don't set `attach: false`.
+ */
 function attachTo(
   { flags, args }: Session,
   services: readonly { readonly name: string; readonly attach?: boolean }[],

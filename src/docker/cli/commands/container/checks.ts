@@ -1,6 +1,6 @@
 /**
  * Client-side validation of the flags of `run` and `create`, with the client's error messages (docker/cli:
- * cli/command/container/opts.go: parse). The engine never sees these requests.
+ * cli/command/container/opts.go: parse). If a check fails, no request is sent to the engine.
  */
 import { BAD_PULL } from '../../../../api/versions';
 import { goQuote, decodeWholeJson, isJsonFailure } from '../../../../lib/go-compat';

@@ -105,8 +105,8 @@ const MACHINES =
   /^(386|i386|amd64|x86_64|x86-64|amd64p32|arm|armhf|armel|armbe|arm64|aarch64|arm64be|ppc|ppc64|ppc64le|loong64|mips\w*|riscv|riscv64|s390|s390x|sparc|sparc64|wasm)$/;
 
 /**
- * A single word must be an OS or an architecture; anything with slashes is accepted (containerd's
- * platforms.Parse).
+ * Validates a `--platform` value. A single word must be an OS or an architecture; anything with slashes is
+ * accepted (containerd's platforms.Parse).
  */
 function isPlatform(text: string): boolean {
   const word = text.toLowerCase();

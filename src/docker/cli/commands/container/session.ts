@@ -1,7 +1,7 @@
 /**
- * A hijacked connection to a container's or an exec's streams (docker/cli:
- * container/hijack.go): stdin to the connection, output to stdout and stderr, raw terminal and
- * its size, detach keys, forwarded signals.
+ * A hijacked connection to the streams of a container or an exec (docker/cli: container/hijack.go). It copies
+ * stdin to the connection and the output to stdout and stderr. It also handles raw terminal mode, terminal
+ * resizing, detach keys and signal forwarding.
  */
 import { readJson } from '../../json';
 import { SysError, sys, type Signal, type Sys, type Termios } from '../../../../linux/kernel';
@@ -139,7 +139,7 @@ export class Session {
           if (!(error instanceof CliError)) throw error;
         }
       }
-      // PID 1 may ignore these signals. The client then gives up, and the container keeps running.
+      // The container's PID 1 may ignore SIGINT and SIGTERM, so the client exits after the third one.
       if ((signal === 'INT' || signal === 'TERM') && ++this.stops === 3)
         throw new CliError('\ngot 3 SIGTERM/SIGINTs, forcefully exiting');
     }
