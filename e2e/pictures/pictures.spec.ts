@@ -60,6 +60,8 @@ test('a swarm', async ({ page }) => {
 
 test('the animation', async ({ page }) => {
   await SCENES['swarm-3'](page);
+  const health = '--health-cmd true --health-interval 1s --update-parallelism 3';
+  await run(page, `docker service update -q ${health} web`);
   await run(page, 'docker service rm gpu db && chaos traffic 80 10 && sleep 4');
   await chooseFromMenu(page, 'Hide the guide');
   await page.locator('.terminal-screen').first().click();
@@ -75,11 +77,7 @@ test('the animation', async ({ page }) => {
       delays.push(Math.round((Date.now() - start) / speed));
     }
   };
-  await record(
-    'clear; docker service update -d --image nginx:1.27 --update-parallelism 2 web',
-    15,
-    3,
-  );
+  await record('docker service update -d --image nginx:1.27 web', 18, 3);
   await record('chaos crash node3', 28, 4);
   save('overview', shots, delays);
 });
