@@ -6,7 +6,6 @@ import { lazyPart } from '../faults/lazy-part';
 import '../views/view.css';
 import { COMPONENTS } from '../views/components';
 import { VIEW_KEYS } from '../views/names';
-import { VIEWS } from '../views/table';
 import { RemarkNote } from '../remarks/place';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
