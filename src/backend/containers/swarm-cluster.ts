@@ -49,7 +49,7 @@ export class SwarmCluster {
   constructor(
     private readonly session: string,
     private readonly target: SwarmTarget,
-    /** The Swarm nodes on which this or an earlier backend left parts of the cluster behind. */
+    /** The real hosts that still have this cluster's containers or volumes, for example after a restart. */
     private readonly left: readonly string[] = [],
   ) {}
 
