@@ -65,6 +65,8 @@ test('the animation', async ({ page }) => {
   await run(page, 'docker service rm gpu db && chaos traffic 80 10 && sleep 4');
   await chooseFromMenu(page, 'Hide the guide');
   await page.locator('.terminal-screen').first().click();
+  await enter(page, 'clear');
+  await page.waitForTimeout(1000);
   const shots: Buffer[] = [];
   const delays: number[] = [];
   /** Records for `seconds`, and plays back `speed` times as fast. */

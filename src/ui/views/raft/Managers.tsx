@@ -141,6 +141,7 @@ function Panel({ partition, box }: { readonly partition: Partition; readonly box
       data-quorum={hasQuorum}
       data-wide={isWide}
       role="img"
+      tabIndex={0}
       aria-label={`${joinNames(names)}, ${text}`}
       style={styleOf(box)}
     >
