@@ -65,7 +65,7 @@ export class LayerBuilder {
   }
 
   /**
-   * Adds an executable that stands in for a server that isn't simulated. The file records only the server's
+   * Adds a placeholder executable for a server that isn't simulated. The file records only the server's
    * name and ports (guests/servers/unsimulated-server.ts).
    */
   server(path: string, name: string, ports: readonly string[]): this {

@@ -155,13 +155,13 @@ function afterFault(run: RunRecord, since: number): string[] {
   const events = run.story.filter((event) => event.at >= since);
   const latest = (kind: string) => events.findLast((event) => event.kind === kind);
   const reported = [
-    latest('wins') ?? latest('stands'),
+    latest('wins') ?? latest('campaigns'),
     latest('steps-down'),
     ...events.filter(({ kind }) => kind === 'down' || kind === 'back').slice(-2),
   ].filter((event) => event !== undefined);
   if (reported.length === 0) return [outlookOf(run)];
   return reported.map(({ at, node, kind, text }) => {
-    const what = kind === 'stands' ? 'starts an election' : text;
+    const what = kind === 'campaigns' ? 'starts an election' : text;
     return `${((at - since) / 1_000_000).toFixed(1)} s later, ${node} ${what}`;
   });
 }

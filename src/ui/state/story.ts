@@ -7,7 +7,7 @@ import type { NodeScreen, RaftScreen } from '../../api';
 export interface StoryEvent {
   readonly at: number;
   readonly node: string;
-  readonly kind: 'stands' | 'votes' | 'wins' | 'steps-down' | 'commits' | 'down' | 'back';
+  readonly kind: 'campaigns' | 'votes' | 'wins' | 'steps-down' | 'commits' | 'down' | 'back';
   readonly text: string;
   /** The candidate that gets the vote. */
   readonly candidate?: string;
@@ -85,9 +85,9 @@ function changes(
 
 function electionStart(was: RaftScreen | undefined, term: number): Change {
   const text = `starts an election for term ${term}`;
-  if (!was?.electionTimeout) return { kind: 'stands', text };
+  if (!was?.electionTimeout) return { kind: 'campaigns', text };
   const why = `no leader for ${was.electionTimeout} s`;
-  return { kind: 'stands', text: `${text} (${why})`, why };
+  return { kind: 'campaigns', text: `${text} (${why})`, why };
 }
 
 function namesOf(screens: Screens, raft: RaftScreen): (raftId: string) => string {
