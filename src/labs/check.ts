@@ -1,5 +1,5 @@
 /** Parser for checks: short, natural English sentences about the cluster. */
-import { commandCondition, CONDITIONS, OK_CONDITION } from './conditions';
+import { commandCondition, CONDITIONS, OK_CONDITION, volumeCheck } from './conditions';
 import type { Check } from './lab';
 import { SENTENCES } from './sentences';
 
@@ -8,7 +8,12 @@ const SENTENCE_MAX = 4000;
 
 /** Parses a check sentence or a wait condition; undefined if the text is neither. */
 export function parseCheck(text: string): Check | undefined {
-  return parseSentence(text) ?? parseWith(CONDITIONS, text) ?? commandCondition(text);
+  return (
+    parseSentence(text) ??
+    parseWith(CONDITIONS, text) ??
+    commandCondition(text) ??
+    volumeCheck(text)
+  );
 }
 
 export const parseSentence = (text: string): Check | undefined => parseWith(SENTENCES, text);

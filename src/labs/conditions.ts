@@ -102,3 +102,13 @@ export function commandCondition(sentence: string): Check | undefined {
   const [, node = FIRST_NODE, text] = OK_CONDITION.exec(sentence) ?? [];
   return text === undefined ? undefined : commandCheck({ node, text }, sentence);
 }
+
+/** A node's screen doesn't list its volumes, so this sentence asks the engine. */
+export function volumeCheck(sentence: string): Check | undefined {
+  const [, name, how, node = FIRST_NODE] =
+    /^volume ([\w.-]+) (exists|is gone) (?:on|from) (\w+)$/.exec(sentence) ?? [];
+  if (name === undefined) return undefined;
+  const inspect = `docker volume inspect ${name}`;
+  const text = how === 'exists' ? inspect : `docker volume ls && ! ${inspect}`;
+  return { ...commandCheck({ node, text }, sentence), goal: `V${sentence.slice(1)}` };
+}

@@ -8,3 +8,4 @@ export * from './view';
 export { distance, nearest } from './format/near';
 export { explain, type Operation } from './linearizable';
 export * from './raft-safety';
+export * from './screen-names';

@@ -6,11 +6,21 @@ import type { CheckResult, LabView } from './view';
 
 export interface Check {
   readonly sentence: string;
+  /** What the learner reads instead of the sentence: "nginx answered your request". */
+  readonly goal?: string;
   /** Line number in the lab's text. */
   readonly line?: number;
   /** The check passes once this script exits with code 0 on its node. */
   readonly script?: LabScript;
   evaluate(view: LabView): CheckResult;
+}
+
+/** The text that the guide shows for a check. */
+export function goalOf({ goal, sentence, script }: Check): string {
+  if (goal !== undefined || script) return goal ?? sentence;
+  return sentence
+    .replace(/^(\w+) printed (?=")/, 'the terminal on $1 shows ')
+    .replace(/^(?!(node|manager|worker)\d)[a-z]/, (first) => first.toUpperCase());
 }
 
 export interface LabScript {
@@ -48,15 +58,25 @@ export interface LabFile {
   readonly path: string;
   readonly text: string;
 }
+export interface LabChoice {
+  readonly text: string;
+  readonly isRight: boolean;
+  /** Feedback for a learner who picks this choice. */
+  readonly why?: string;
+}
 export interface LabQuestion {
   /** The question's text. It is Markdown, as are the choices and the explanation shown after the answer. */
   readonly ask: string;
-  readonly choices: readonly { readonly text: string; readonly isRight: boolean }[];
+  readonly choices: readonly LabChoice[];
   /** Accepted typed answers for a question without choices, normalized by `plainAnswer`. */
   readonly answers: readonly string[];
   /** A command whose output is the correct answer. */
   readonly asks?: { readonly node: string; readonly text: string };
   readonly after: string;
+  /** For a prediction: what is true once its command has run as the lab intends. */
+  readonly expect?: Check;
+  /** The step of a built-in lab that teaches the answer, by lab ID and step title. */
+  readonly see?: { readonly lab: string; readonly step: string };
 }
 /** A box in a picture, such as a node, service or port. */
 export interface PictureBox {
@@ -73,6 +93,8 @@ export interface PictureBox {
  */
 export type LabPart =
   | { readonly kind: 'prose'; readonly markdown: string }
+  /** A goal for which the learner has to find the command. */
+  | { readonly kind: 'task'; readonly markdown: string }
   | { readonly kind: 'command'; readonly command: LabCommand }
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'picture'; readonly rows: readonly (readonly PictureBox[])[] }
@@ -119,10 +141,25 @@ export interface LabWrite {
   readonly earlier?: number;
 }
 
+/** What a step puts on the screen. The guide chooses whatever the step leaves out. */
+export interface LabShow {
+  /** Line number of the block in the lab's text. */
+  readonly line: number;
+  /** One of `VIEW_NAMES`. */
+  readonly view?: string;
+  /** Which pane gets most of the height. */
+  readonly split?: 'picture' | 'even' | 'terminal';
+  /** The node that the Overview shows from inside. */
+  readonly inside?: string;
+  /** Objects in the picture, as `KIND:NAME`. */
+  readonly highlight: readonly string[];
+}
+
 export interface LabStep {
   readonly title: string;
   /** Line number of the step's heading in the lab's text. */
   readonly line: number;
+  readonly show?: LabShow;
   readonly setup: readonly LabAct[];
   readonly parts: readonly LabPart[];
   readonly checks: readonly Check[];
@@ -147,6 +184,17 @@ export interface LabSettings {
   readonly path?: string;
   /** File name of a saved run; the lab starts from the end of that run. */
   readonly start?: string;
+  /** One line that describes the lab in a catalog. */
+  readonly summary?: string;
+  readonly keywords?: readonly string[];
+  /** IDs of the labs to take first. */
+  readonly requires?: readonly string[];
+  /** The views that the lab offers, from `VIEW_NAMES`. By default, those that it names. */
+  readonly views?: readonly string[];
+  /** The controls that the lab offers, from `CONTROL_NAMES`. By default, those that it needs. */
+  readonly controls?: readonly string[];
+  /** For each step of the lab's first edition, the number of the step that replaced it, counted from 1. */
+  readonly renumbered?: readonly number[];
 }
 
 export interface Lab extends LabSettings {
@@ -157,6 +205,8 @@ export interface Lab extends LabSettings {
   readonly setup: readonly LabAct[];
   /** The contents of the saved run that the lab starts from, if any. */
   readonly run?: string;
+  /** Markdown that is shown after the last step, to sum up the lab's commands. */
+  readonly recap?: string;
   readonly steps: readonly LabStep[];
 }
 

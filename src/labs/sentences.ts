@@ -8,6 +8,9 @@ import { clusterOf, type CheckResult, type LabView } from './view';
 export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
 
 export const yes = (done: boolean): CheckResult => ({ done, progress: '', begun: done });
+/** Passes if `done`, and otherwise says what is `missing`. */
+const unless = (done: boolean, missing: string): CheckResult =>
+  done ? yes(true) : { done, progress: missing, begun: false };
 export const count = (have: number, want: number): CheckResult => ({
   done: have === want,
   progress: have === want ? '' : have > want ? `${have} now` : `${have} of ${want} so far`,
@@ -24,6 +27,9 @@ function leaders(view: LabView): readonly string[] {
   const on = Object.entries(view.screens).filter(([, screen]) => screen.power === 'on');
   return on.flatMap(([name, screen]) => (screen.raft?.role === 'leader' ? [name] : []));
 }
+
+const whoLeads = (view: LabView): string =>
+  clusterOf(view) ? `${leaders(view).at(0) ?? 'no manager'} is the leader` : 'there is no swarm';
 
 export function nodeNamed(view: LabView, name: string): Node | undefined {
   const nodes = (clusterOf(view)?.nodes ?? []).filter((n) => n.Description.Hostname === name);
@@ -66,6 +72,33 @@ function imageNamed(view: LabView, node: string, name: string): ImageSummary | u
   return view.screens[node]?.images.find((image) => image.RepoTags?.includes(tag));
 }
 
+/** Evaluates a sentence about an object, or says that there is no such object. */
+const about =
+  <T>(find: (words: readonly string[], view: LabView) => T | undefined, absent: string) =>
+  (evaluate: (found: T, words: readonly string[], view: LabView) => CheckResult): Evaluate =>
+  (words, view) => {
+    const found = find(words, view);
+    return found
+      ? evaluate(found, words, view)
+      : unless(
+          false,
+          absent.replace('NAME', () => words[0]!),
+        );
+  };
+
+/** The container's name is the sentence's first word, and its node is the last. */
+const containerIn = (words: readonly string[], { screens }: LabView) =>
+  screens[words.at(-1)!]?.containers.find(({ Names }) => Names.includes(`/${words[0]}`));
+
+const aboutContainer = about(containerIn, 'no container is named NAME');
+const aboutNode = about(([name], view) => nodeNamed(view, name!), "NAME isn't in the swarm");
+const aboutService = about(([name], view) => serviceNamed(view, name!), 'no service is named NAME');
+
+function publishes(ports: readonly (number | undefined)[], wanted: string): CheckResult {
+  const own = [...new Set(ports.filter((port) => port !== undefined))];
+  return unless(own.includes(Number(wanted)), `it publishes ${own.join(', ') || 'no port'}`);
+}
+
 const AVAILABILITY: Readonly<Record<string, string>> = {
   active: 'active',
   paused: 'pause',
@@ -101,35 +134,40 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'node1 is the leader',
     /^(\w+) is the leader$/,
-    ([name], view) => yes(view.screens[name!]?.raft?.role === 'leader'),
+    ([name], view) => unless(view.screens[name!]?.raft?.role === 'leader', whoLeads(view)),
   ],
   [
     'a manager other than node1 leads',
     /^a manager other than (\w+) leads$/,
-    ([name], view) => yes(leaders(view).some((leader) => leader !== name)),
+    ([name], view) =>
+      unless(
+        leaders(view).some((leader) => leader !== name),
+        whoLeads(view),
+      ),
   ],
   [
     'no manager leads',
     /^no manager leads$/,
-    (_, view) => yes(leaders(view).length === 0 && clusterOf(view) !== undefined),
+    (_, view) =>
+      unless(leaders(view).length === 0 && clusterOf(view) !== undefined, whoLeads(view)),
   ],
   [
     'node2 is a worker',
     /^(\w+) is a (manager|worker)$/,
-    ([name, role], view) => yes(nodeNamed(view, name!)?.Spec.Role === role),
+    aboutNode(({ Spec }, [, role]) => unless(Spec.Role === role, `it's a ${Spec.Role}`)),
   ],
   [
     'node3 is down',
     /^(\w+) is (down|ready|unknown)$/,
-    ([name, state], view) => yes(nodeNamed(view, name!)?.Status.State === state),
+    aboutNode(({ Status }, [, state]) => unless(Status.State === state, `it's ${Status.State}`)),
   ],
   [
     'node3 has Docker 28',
     /^(\w+) has Docker (\d+(?:\.\d+)*)$/,
-    ([name, version], view) => {
-      const engine = nodeNamed(view, name!)?.Description.Engine.EngineVersion ?? '';
-      return yes(`${engine}.`.startsWith(`${version}.`));
-    },
+    aboutNode(({ Description }, [, version]) => {
+      const engine = Description.Engine.EngineVersion;
+      return unless(`${engine}.`.startsWith(`${version}.`), `it has Docker ${engine}`);
+    }),
   ],
   [
     'service web has 5 running tasks',
@@ -155,10 +193,25 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'service web publishes port 80',
     /^service (\S+) publishes port (\d+)$/,
-    ([name, port], view) => {
-      const ports = serviceNamed(view, name!)?.Endpoint.Ports ?? [];
-      return yes(ports.some((p) => p.PublishedPort === Number(port)));
-    },
+    aboutService(({ Endpoint: { Ports = [] } }, [, port]) =>
+      publishes(
+        Ports.map((each) => each.PublishedPort),
+        port!,
+      ),
+    ),
+  ],
+  [
+    'service web is in network back',
+    /^service (\S+) is (not )?in network (\S+)$/,
+    aboutService(({ Spec }, [, not, name], view) => {
+      const id = clusterOf(view)?.networks.find((network) => network.Spec.Name === name)?.ID;
+      if (id === undefined) return unless(not !== undefined, `no network is named ${name}`);
+      const isIn = (Spec.TaskTemplate.Networks ?? []).some(({ Target }) => Target === id);
+      return unless(
+        isIn === (not === undefined),
+        isIn ? "it's still attached" : "it isn't attached",
+      );
+    }),
   ],
   [
     'service web exists',
@@ -190,8 +243,9 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   ],
   [
     'image app:1 exists on node1',
-    /^image (\S+) exists on (\w+)$/,
-    ([name, node], view) => yes(imageNamed(view, node!, name!) !== undefined),
+    /^image (\S+) (?:exists on|(is gone from)) (\w+)$/,
+    ([name, gone, node], view) =>
+      yes(node! in view.screens && !imageNamed(view, node!, name!) === (gone !== undefined)),
   ],
   [
     'image localhost:5000/app:1 has been pushed from node1',
@@ -199,7 +253,13 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     ([name, node], view) => {
       const repository = name!.replace(/:[^/]*$/, '');
       const digests = imageNamed(view, node!, name!)?.RepoDigests ?? [];
-      return yes(digests.some((digest) => digest.startsWith(`${repository}@`)));
+      const missing = imageNamed(view, node!, name!)
+        ? "it isn't pushed yet"
+        : 'no image has that name';
+      return unless(
+        digests.some((digest) => digest.startsWith(`${repository}@`)),
+        missing,
+      );
     },
   ],
   [
@@ -253,12 +313,18 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'node2 is drained',
     /^(\w+) is (active|paused|drained)$/,
-    ([name, how], view) => yes(nodeNamed(view, name!)?.Spec.Availability === AVAILABILITY[how!]),
+    aboutNode(({ Spec: { Availability } }, [, how]) =>
+      unless(Availability === AVAILABILITY[how!], `its availability is ${Availability}`),
+    ),
   ],
   [
     'node2 has the label zone=a',
     /^(\w+) has the label ([^\s=]+)=(\S*)$/,
-    ([name, key, value], view) => yes(nodeNamed(view, name!)?.Spec.Labels[key!] === value),
+    aboutNode(({ Spec: { Labels } }, [, key, value]) =>
+      Object.hasOwn(Labels, key!)
+        ? unless(Labels[key!] === value, `its label is ${key}=${Labels[key!]}`)
+        : unless(false, `it has no label ${key}`),
+    ),
   ],
   [
     'node2 is switched off',
@@ -268,54 +334,77 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'container web is running on node1',
     /^container (\S+) is (running|paused|exited|created|healthy|unhealthy|gone) (?:on|from) (\w+)$/,
-    ([name, how, node], view) => {
-      const all = view.screens[node!]?.containers;
-      const own = all?.find(({ Names }) => Names.includes(`/${name}`));
-      if (how === 'gone') return yes(all !== undefined && !own);
-      const result = yes(own?.State === how || (own?.Status.includes(`(${how})`) ?? false));
+    (words, view) => {
+      const [name, how, node] = words;
+      const own = containerIn(words, view);
+      if (how === 'gone') return unless(node! in view.screens && !own, "it's still there");
+      if (!own) return unless(false, `no container is named ${name}`);
+      const health = /\((?:health: )?(starting|\w*healthy)\)/.exec(own.Status)?.[1];
+      const state = how!.endsWith('healthy') && own.State === 'running' ? health : own.State;
+      const missing =
+        state === 'exited' ? 'it has exited' : state ? `it's ${state}` : 'it has no health check';
+      const result = unless(state === how, missing);
       // Even a container that exits immediately runs for a few milliseconds, so require the check to pass
       // twice in a row.
-      if (how === 'running' && result.done) return { ...result, isUnsure: true };
-      return own?.State === 'exited' && !result.done
-        ? { ...result, progress: 'it has exited' }
-        : result;
+      return how === 'running' && result.done ? { ...result, isUnsure: true } : result;
     },
   ],
   [
     'container web publishes port 8080 on node1',
     /^container (\S+) publishes port (\d+) on (\w+)$/,
-    ([name, port, node], view) => {
-      const own = view.screens[node!]?.containers.find(({ Names }) => Names.includes(`/${name}`));
-      return yes(own?.Ports.some((each) => each.PublicPort === Number(port)) ?? false);
-    },
+    aboutContainer(({ Ports }, [, port]) =>
+      publishes(
+        Ports.map((each) => each.PublicPort),
+        port!,
+      ),
+    ),
   ],
   [
     'container web is in network front on node1',
-    /^container (\S+) is in network (\S+) on (\w+)$/,
-    ([name, network, node], view) => {
-      const own = view.screens[node!]?.containers.find(({ Names }) => Names.includes(`/${name}`));
-      return yes(Object.hasOwn(own?.NetworkSettings.Networks ?? {}, network!));
-    },
+    /^container (\S+) is (not )?in network (\S+) on (\w+)$/,
+    aboutContainer(({ NetworkSettings }, [, not, network]) => {
+      const own = Object.keys(NetworkSettings.Networks ?? {});
+      const missing = `it's in ${own.join(', ') || 'no network'}`;
+      return unless(own.includes(network!) === (not === undefined), missing);
+    }),
+  ],
+  [
+    'container db mounts volume data at /var/lib/db on node1',
+    /^container (\S+) mounts (?:volume (\S+)|(\/\S*))(?: at (\S+))? on (\w+)$/,
+    aboutContainer(({ Mounts }, [, volume, path, target]) => {
+      const own = Mounts.filter(({ Type, Name, Source }) =>
+        volume === undefined ? Type === 'bind' && Source === path : Name === volume,
+      );
+      if (own.length === 0) return unless(false, `it doesn't mount ${volume ?? path}`);
+      const targets = own.map(({ Destination }) => Destination);
+      return unless(
+        target === undefined || targets.includes(target),
+        `it's mounted at ${targets[0]}`,
+      );
+    }),
   ],
   [
     'network front exists on node1',
-    /^network (\S+) exists on (\w+)$/,
-    ([name, node], view) =>
-      yes(view.screens[node!]?.networks.some((network) => network.Name === name) ?? false),
+    /^network (\S+) (?:exists on|(is gone from)) (\w+)$/,
+    ([name, gone, node], view) =>
+      yes(view.screens[node!]?.networks.some(({ Name }) => Name === name) === (gone === undefined)),
   ],
   [
     'secret password exists',
-    /^(secret|config) (\S+) exists$/,
-    ([kind, name], view) => {
+    /^(secret|config) (\S+) (?:exists|(is gone))$/,
+    ([kind, name, gone], view) => {
       const cluster = clusterOf(view);
       const all = kind === 'secret' ? cluster?.secrets : cluster?.configs;
-      return yes(all?.some(({ Spec }) => Spec.Name === name) ?? false);
+      return yes(all?.some(({ Spec }) => Spec.Name === name) === (gone === undefined));
     },
   ],
   [
     'traffic is flowing to port 80',
     /^traffic is flowing to port (\d+)$/,
-    ([port], { requests }) => yes(requests?.port === Number(port) && requests.rate > 0),
+    ([port], { requests }) =>
+      requests && requests.rate > 0
+        ? unless(requests.port === Number(port), `it's going to port ${requests.port}`)
+        : unless(false, 'no traffic is being sent'),
   ],
   [
     'at least 50 requests were answered by nginx:1.25',

@@ -43,3 +43,45 @@ test('faults occur on schedule, and questions have answers', async () => {
     ),
   ).toEqual([['One', '4: the answer command failed or printed nothing: node1$ ls /nowhere']]);
 });
+
+test('reports a highlighted object that never exists, and an expectation that never comes true', async () => {
+  expect(
+    await prove(
+      '## One\n```show\nhighlight: container:web, image:alpine, container:db\n```',
+      '```predict\nWell?\n- [x] yes\nexpect: node1 printed "refused"\n```',
+      '```run\ndocker create --name web alpine\n```',
+    ),
+  ).toEqual([
+    [
+      'One',
+      "5: container:db is highlighted, but doesn't exist during this step",
+      '11: the prediction expects "node1 printed "refused"", which never happens',
+    ],
+  ]);
+});
+
+test('checks for volumes, mounts and networks', async () => {
+  const step = (command: string, ...checks: string[]) =>
+    `## Step\n\`\`\`run\n${command}\n\`\`\`\n\`\`\`check\n${checks.join('\n')}\n\`\`\``;
+  const results = await prove(
+    step(
+      'docker network create n; docker run -d --name c --network n -v v:/v -v /root:/r alpine sleep infinity',
+      'volume v exists on node1',
+      'container c mounts volume v at /v on node1',
+      'container c mounts /root on node1',
+      'container c is not in network bridge on node1',
+    ),
+    step(
+      'docker rm -f c; docker volume rm v; docker network rm n; docker rmi alpine',
+      'volume v is gone from node1',
+      'network n is gone from node1',
+      'image alpine is gone from node1',
+    ),
+    step(
+      'docker swarm init --advertise-addr eth0; docker network create -d overlay o; docker service create -d --name s --network o nginx',
+      'service s is in network o',
+    ),
+    step('docker service update -d --network-rm o s', 'service s is not in network o'),
+  );
+  expect(results).toEqual([['Step'], ['Step'], ['Step'], ['Step']]);
+});

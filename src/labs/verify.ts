@@ -5,8 +5,10 @@
 import type { NodeScreen, RequestReport } from '../api';
 import { fileOf, shellName } from './lab';
 import type { Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
+import { hasObject } from './objects';
 import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
+import type { LabView } from './view';
 
 /** A cluster, on this thread or in a worker, whose virtual time advances only through this interface. */
 export interface LabCluster {
@@ -74,6 +76,30 @@ export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator
   }
 }
 
+/** Something that a step relies on, which must be true at some point during the step. */
+interface Assumption {
+  readonly line: number;
+  readonly failure: string;
+  holds(view: LabView): boolean;
+}
+
+function assumptionsOf({ show, parts, line }: LabStep): Assumption[] {
+  const objects = (show?.highlight ?? []).map((object) => ({
+    line: show!.line,
+    failure: `${object} is highlighted, but doesn't exist during this step`,
+    holds: (view: LabView) => hasObject(view, object) !== false,
+  }));
+  const expected = parts.flatMap((part) => ('question' in part && part.question.expect) || []);
+  return [
+    ...objects,
+    ...expected.map((check) => ({
+      line: check.line ?? line,
+      failure: `the prediction expects "${check.sentence}", which never happens`,
+      holds: (view: LabView) => check.evaluate(view).done,
+    })),
+  ];
+}
+
 /** Simulates a learner who works through a lab by typing into the cluster's terminals. */
 class Player {
   /** Open terminals, keyed by shell name. */
@@ -83,6 +109,7 @@ class Player {
   /** Faults scheduled by the lab. */
   private faults: { readonly at: number; readonly line: string }[] = [];
   private failures: VerifyFailure[] = [];
+  private unproven: Assumption[] = [];
   private lastShell: LabShell | undefined;
 
   constructor(
@@ -101,6 +128,7 @@ class Player {
 
   async playStep(step: LabStep): Promise<readonly VerifyFailure[]> {
     await this.prepare(step.setup, step.line);
+    this.unproven = assumptionsOf(step);
     await this.look(true);
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
       if (this.progress.results[i]?.done)
@@ -209,7 +237,8 @@ class Player {
    */
   private async settle(step: LabStep): Promise<void> {
     const end = this.machines.now + PATIENCE_US;
-    const isDone = () => this.progress.results.every(({ done }) => done);
+    const isDone = () =>
+      this.unproven.length === 0 && this.progress.results.every(({ done }) => done);
     for (;;) {
       await this.look(true);
       if (isDone() || this.machines.now >= end) break;
@@ -219,6 +248,7 @@ class Player {
       if (!this.progress.results[i]!.done)
         this.fail(line, `"${sentence}" still fails after the solution has run`);
     }
+    for (const { line, failure } of this.unproven) this.fail(line, failure);
     await this.askQuestions(step);
   }
 
@@ -251,7 +281,9 @@ class Player {
       this.progress = way.notePrinted(this.progress, node, terminal.text.slice(from));
       this.seen.set(name, terminal.text.length);
     }
-    const { screens, requests } = this.view();
+    const view = this.view();
+    const { screens, requests } = view;
+    this.unproven = this.unproven.filter((each) => !each.holds(view));
     const scripts = withScripts ? await this.runScripts() : {};
     this.progress = way.evaluateStep(this.lab, this.progress, screens, scripts, requests);
   }

@@ -44,14 +44,14 @@ tar -C "$root" -c . | docker import --change 'CMD ["/bin/sh"]' \
   --change 'LABEL drydock.stand-in="made from busybox, without apk"' - alpine:3.18
 docker tag alpine:3.18 alpine:latest
 
-for version in 1.12 1.13 1.14 1.15 1.16 1.24 1.25; do
+for version in 1.12 1.13 1.14 1.15 1.16 1.24 1.25 1.27 1.28 1.29; do
   docker build -q --build-arg "VERSION=$version" -t "nginx:$version" nginx
 done
 docker tag nginx:1.13 nginx:latest
 docker tag nginx:1.25 nginx:alpine
 rm -rf "$root"
 echo "The local Docker Hub serves these images, built from this host's programs:" >&3
-tell "busybox:1.35, alpine:3.18, and nginx (1.12 to 1.16, 1.24, 1.25, alpine) are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
+tell "busybox:1.35, alpine:3.18, and nginx (1.12 to 1.16, 1.24, 1.25, 1.27 to 1.29, alpine) are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
 
 site=/usr/lib/python3/dist-packages
 make_python() {

@@ -36,6 +36,7 @@ const NODE_NAMES: Partial<Record<Block['block'], RegExp>> = {
   check: /(?<=^[^"]{0,200})\bnode(\d+)\b/gi,
   chaos: /(?<=^[^#]{0,200})\bnode(\d+)\b/gi,
   solution: /(?:^|(?<=^(?:chaos|wait) [^"]{0,200}))\bnode(\d+)\b/gi,
+  show: /^\s*inside: *node(\d+)\b/gi,
   question: /^\s*=\s*node(\d+)\$/gi,
   predict: /^\s*=\s*node(\d+)\$/gi,
 };
@@ -123,6 +124,9 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
  */
 const SUGGESTIONS_MAX = 100;
 
+/** `[nginx answered your request] node1 printed "Welcome"` */
+const GOAL = /^\s*(?:[-*+] +)?\[([^\]]{2,})\]([^]*)$/;
+
 /**
  * Parses a lab's `check` block. It holds conditions written as sentences or, if it names a node, a script
  * that exits with code 0 once the check passes.
@@ -146,11 +150,12 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     return [{ ...commandCheck({ node: place.node, text: script }, sentence), line: block.line }];
   }
   return block.lines.flatMap((written, i) => {
-    const sentence = plainSentence(written);
-    if (sentence === '') return [];
+    const [, goal, rest = written] = GOAL.exec(written) ?? [];
+    const sentence = plainSentence(rest);
+    if (sentence === '' && goal === undefined) return [];
     const line = block.line + 1 + i;
     const check = parseCheck(sentence);
-    if (check) return [{ ...check, line }];
+    if (check) return [{ ...check, ...(goal === undefined ? {} : { goal: goal.trim() }), line }];
     const similar = problems.all.length < SUGGESTIONS_MAX ? similarSentence(sentence) : undefined;
     const like = similar === undefined ? '' : `. A similar valid check: ${similar}`;
     problems.error(line, `unknown check: ${written.trim()}${like}`);

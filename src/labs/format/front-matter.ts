@@ -1,11 +1,13 @@
 /** A lab's front matter: the settings between two `---` lines at the top. All are optional. */
 import { versionNamed } from '../../api/versions';
 import type { LabSettings } from '../lab';
+import { CONTROL_NAMES, VIEW_NAMES } from '../screen-names';
 import { nearest } from './near';
 import type { Problems } from './problems';
 import { settingValue, type ValueKind } from './setting-value';
+import { listOf, unknownWord, viewNamed } from './show';
 
-const FIELDS = [
+export const FIELDS = [
   'title',
   'minutes',
   'machines',
@@ -16,12 +18,20 @@ const FIELDS = [
   'view',
   'path',
   'start',
+  'summary',
+  'keywords',
+  'requires',
+  'views',
+  'controls',
+  'renumbered',
 ] as const;
 type Field = (typeof FIELDS)[number];
 
 const KINDS: Partial<Record<Field, ValueKind>> = {
   title: 'sentence',
   ending: 'sentence',
+  summary: 'sentence',
+  keywords: 'name',
   path: 'name',
   start: 'name',
 };
@@ -52,7 +62,10 @@ export function readSettings(lines: readonly string[], problems: Problems) {
       values.get('engine')!.line,
       'engine must be a Docker version, such as 20.10 or 28',
     );
-  const optional = { engine, view: word('view'), path: word('path'), start: word('start') };
+  const optional = {
+    ...{ engine, view: word('view'), path: word('path'), start: word('start') },
+    ...{ summary: word('summary'), ...readLists(values, problems) },
+  };
   const settings: Omit<LabSettings, 'title'> = {
     ending: word('ending') ?? '',
     minutes: whole('minutes', 1, 10_000) ?? DEFAULT_MINUTES,
@@ -61,6 +74,38 @@ export function readSettings(lines: readonly string[], problems: Problems) {
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),
   };
   return { settings, title: word('title'), length, startLine: values.get('start')?.line ?? 1 };
+}
+
+/** The settings whose values are comma-separated lists. */
+function readLists(values: ReadonlyMap<Field, Value>, problems: Problems) {
+  const list = <T>(name: Field, read: (item: string) => T | undefined, why = (_: string) => '') => {
+    const { text, line = 1 } = values.get(name) ?? {};
+    if (text === undefined) return undefined;
+    const items = text.toLowerCase() === 'none' ? [] : listOf(text);
+    return items.flatMap((item) => read(item) ?? (problems.error(line, why(item)), []));
+  };
+  // One view has a comma in its name, so it arrives as two items.
+  const orchestrators = VIEW_NAMES.find((name) => name.includes(','))!;
+  const views = list(
+    'views',
+    (item) => viewNamed(/^(swarm|kubernetes and mesos)$/i.test(item) ? orchestrators : item),
+    (item) => unknownWord('view', item, VIEW_NAMES),
+  );
+  return {
+    keywords: list('keywords', String),
+    requires: list('requires', String),
+    views: views && [...new Set(views)],
+    controls: list(
+      'controls',
+      (item) => CONTROL_NAMES.find((name) => name === item.toLowerCase()),
+      (item) => unknownWord('control', item, CONTROL_NAMES),
+    ),
+    renumbered: list(
+      'renumbered',
+      (item) => (/^[1-9]\d*$/.test(item) ? Number(item) : undefined),
+      (item) => `"${item}" is not a step number`,
+    ),
+  };
 }
 
 const MARK = /^ {0,3}---\s*$/;

@@ -4,10 +4,11 @@
  */
 import { checkFences, type Heading, type MarkdownNode } from './markdown-nodes';
 import { splitMarkdown, type Prose } from './markdown-split';
-import { nearest } from './near';
+import { distance, nearest } from './near';
 import type { Problems } from './problems';
 
-const BLOCKS = [
+/** A fence whose type is spelled almost like one of these is reported as a typo. */
+const SPELL_CHECKED = [
   'run',
   'type',
   'file',
@@ -20,6 +21,8 @@ const BLOCKS = [
   'chaos',
   'picture',
 ] as const;
+/** Released labs may have fences that resemble the other types, such as `bash`, which resembles `task`. */
+export const BLOCKS = [...SPELL_CHECKED, 'show', 'task', 'recap'] as const;
 type BlockKind = (typeof BLOCKS)[number];
 
 interface Step {
@@ -101,7 +104,12 @@ function adviseOnHeading(node: MarkdownNode, lines: readonly string[], problems:
 function kindOf(word: string, line: number, problems: Problems): BlockKind | undefined {
   const name = word.toLowerCase();
   if (isBlock(name)) return name;
-  const meant = name === '' || LANGUAGES.has(name) ? undefined : nearest(name, BLOCKS);
+  const meant = name === '' || LANGUAGES.has(name) ? undefined : nearest(name, SPELL_CHECKED);
   if (meant) problems.error(line, `unknown block type "${word}"; did you mean "${meant}"?`);
+  const near = meant
+    ? undefined
+    : BLOCKS.find((kind) => name.length < 8 && distance(name, kind) === 1);
+  if (near && !LANGUAGES.has(name))
+    problems.advise(line, `a "${word}" block is only displayed; did you mean "${near}"?`);
   return undefined;
 }

@@ -3,31 +3,44 @@
  * is a question asked before the command below it and answered by that command's output.
  */
 import { plainAnswer } from '../answers';
-import type { LabQuestion } from '../lab';
+import { parseCheck, plainSentence } from '../check';
+import type { LabChoice, LabQuestion } from '../lab';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 
 const CHOICE = /^\s*(?:[-*+]\s*)?[[(]\s*(?:([xX])\s*)?[\])]\s+(\S.*)$/;
 const TYPED = /^\s*=\s*(\S.*)$/;
 const COMMAND = /^(\w+)\$ (.+)$/;
+/** A list item that is nested in a choice. */
+const FEEDBACK = /^\s+[-*+] +(\S.*)$/;
+const EXPECT = /^\s*expect: *(\S.*)$/i;
+const SEE = /^\s*see: *([\w-]+) *# *(\S.*)$/i;
 
-export function readQuestion({ line, lines }: Block, problems: Problems): LabQuestion {
+export function readQuestion({ block, line, lines }: Block, problems: Problems): LabQuestion {
   const ask: string[] = [];
   const after: string[] = [];
-  const choices: { text: string; isRight: boolean }[] = [];
+  const choices: LabChoice[] = [];
   const answers: string[] = [];
-  let asks: LabQuestion['asks'];
-  for (const own of lines) {
+  let extra: Pick<LabQuestion, 'asks' | 'expect' | 'see'> = {};
+  for (const [i, own] of lines.entries()) {
     const choice = CHOICE.exec(own);
     const typed = TYPED.exec(own)?.[1]?.trim();
     const command = COMMAND.exec(typed ?? '');
+    const why = choices.length > 0 ? FEEDBACK.exec(own)?.[1]?.trim() : undefined;
+    const expected = block === 'predict' ? EXPECT.exec(own)?.[1] : undefined;
+    const see = SEE.exec(own);
     if (choice) choices.push({ text: choice[2]!.trim(), isRight: choice[1] !== undefined });
-    else if (command) asks = { node: command[1]!.toLowerCase(), text: command[2]! };
+    else if (why !== undefined) choices.push({ ...choices.pop()!, why });
+    else if (expected !== undefined)
+      extra = { ...extra, ...readExpectation(expected, line + 1 + i, problems) };
+    else if (see) extra = { ...extra, see: { lab: see[1]!, step: see[2]!.trim() } };
+    else if (command)
+      extra = { ...extra, asks: { node: command[1]!.toLowerCase(), text: command[2]! } };
     else if (typed !== undefined) answers.push(plainAnswer(typed));
     else if (/^\s*>/.test(own)) after.push(own.replace(/^\s*> ?/, ''));
     else ask.push(own);
   }
-  const isTyped = answers.length > 0 || asks !== undefined;
+  const isTyped = answers.length > 0 || extra.asks !== undefined;
   if (ask.join('').trim() === '') problems.error(line, 'this question block has no question text');
   if (isTyped && choices.length > 0)
     problems.error(line, 'a question can have choices or typed answers (=), but not both');
@@ -40,7 +53,14 @@ export function readQuestion({ line, lines }: Block, problems: Problems): LabQue
     ask: ask.join('\n').trim(),
     choices,
     answers,
-    ...(asks ? { asks } : {}),
+    ...extra,
     after: after.join('\n').trim(),
   };
+}
+
+function readExpectation(text: string, line: number, problems: Problems) {
+  const check = parseCheck(plainSentence(text));
+  if (check && !check.script) return { expect: { ...check, line } };
+  problems.error(line, `expect needs a check sentence that runs no command: ${text}`);
+  return {};
 }

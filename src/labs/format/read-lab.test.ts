@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fileOf } from '../lab';
+import { fileOf, goalOf } from '../lab';
 import { isRightAnswer, areRightChoices } from '../answers';
 import { parseLab, readLab } from './read-lab';
 
@@ -134,4 +134,63 @@ test('extra shells are named after a colon, and a file with several versions is 
   expect(
     step!.solution.map((line) => (line.kind === 'write' ? fileOf(step, line)?.text : line)),
   ).toEqual(['1\n', { kind: 'command', command: { node: 'node1', slot: 1, text: 'ls' } }, '2\n']);
+});
+
+test('a step directs the screen, sets a task and sums up the lab', () => {
+  const text = [
+    '---\nnodes: 2\nkeywords: bind mount, C#\nviews: overview, Swarm, Kubernetes and Mesos\ncontrols: none\n---',
+    '## One',
+    block(
+      'show',
+      'View: raft',
+      'split: terminal',
+      'inside: node2',
+      'highlight: node:node1, image:nginx',
+    ),
+    block('task', 'Start `web`.'),
+    block('check', '[nginx answered] node1 printed "[notice]"', 'node1 printed "up"'),
+    block(
+      'predict',
+      'Well?',
+      '- [ ] yes',
+      '  - It is closed.',
+      '- [x] no',
+      'expect: no manager leads',
+    ),
+    block('question', 'Why?', '- [x] Because', 'see: 04-volumes # Mount a volume'),
+    block('recap', '- `docker ps`'),
+  ].join('\n');
+  expect(problemsOf(text)).toEqual([]);
+  const { steps, ...lab } = parseLab('x', text);
+  expect(lab).toMatchObject({
+    keywords: ['bind mount', 'C#'],
+    views: ['Overview', 'Swarm, Kubernetes and Mesos'],
+    controls: [],
+    recap: '- `docker ps`',
+  });
+  const { show, parts, checks } = steps[0]!;
+  const highlight = ['node:node1', 'image:nginx:latest'];
+  expect(show).toEqual({ line: 8, view: 'Raft', split: 'terminal', inside: 'node2', highlight });
+  expect(checks.map(goalOf)).toEqual(['nginx answered', 'The terminal on node1 shows "up"']);
+  expect(parts).toMatchObject([
+    { kind: 'task', markdown: 'Start `web`.' },
+    {
+      question: {
+        choices: [{ why: 'It is closed.' }, {}],
+        expect: { sentence: 'no manager leads' },
+      },
+    },
+    { question: { ask: 'Why?', see: { lab: '04-volumes', step: 'Mount a volume' } } },
+  ]);
+});
+
+test('mistakes in a show block are reported by line', () => {
+  const show = block('show', 'view: Rafts', 'highlight: web, contaner:web', 'splt: even');
+  expect(problemsOf(`## One\n${show}${block('shwo')}${block('bash', 'ls')}`)).toEqual([
+    '3: unknown view "Rafts"; did you mean "Raft"?',
+    '4: write "web" as KIND:NAME, for example: container:web',
+    '4: unknown kind of object "contaner"; did you mean "container"?',
+    '5: unknown setting "splt"; did you mean "split"?',
+    '7: a "shwo" block is only displayed; did you mean "show"?',
+  ]);
 });

@@ -3,7 +3,7 @@
  * at once, with line numbers. A lab is returned as long as there is at least one step, so that a preview can
  * show what exists.
  */
-import type { Check, Lab, LabAct, LabPart, LabStep, SolutionLine } from '../lab';
+import type { Check, Lab, LabAct, LabPart, LabShow, LabStep, SolutionLine } from '../lab';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readSettings } from './front-matter';
 import { markdownNodes } from './markdown-nodes';
@@ -20,6 +20,7 @@ import {
   type LabProblem,
 } from './problems';
 import { readQuestion } from './question';
+import { readShow } from './show';
 import { readSolution, type Placed } from './solution';
 
 /** The contents of a lab's files, keyed by their path within the lab's folder. */
@@ -37,11 +38,13 @@ interface Draft {
   readonly parts: LabPart[];
   readonly checks: Check[];
   readonly hints: string[];
+  readonly recap: string[];
   solution: Placed[] | undefined;
+  show?: LabShow;
 }
 
 const draftOf = (title: string, line: number): Draft => ({
-  ...{ title, line, setup: [], parts: [], checks: [], hints: [] },
+  ...{ title, line, setup: [], parts: [], checks: [], hints: [], recap: [] },
   solution: undefined,
 });
 
@@ -71,6 +74,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
   const run = settings.start === undefined ? undefined : fileNamed(beside, settings.start);
   if (settings.start !== undefined && run === undefined)
     problems.error(startLine, `the saved run ${settings.start} is missing from the lab's folder`);
+  const recap = steps.flatMap((step) => step.recap).join('\n\n');
   const lab: Lab = {
     ...{
       id,
@@ -80,6 +84,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
       setup: start.setup,
     },
     ...(run === undefined ? {} : { run }),
+    ...(recap === '' ? {} : { recap }),
     steps: steps.map((step) => stepOf(step, problems)),
   };
   const sorted = problems.all.toSorted((a, b) => a.line - b.line);
@@ -134,6 +139,16 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       return append(step.checks, readChecks(block, reading));
     case 'hint':
       return void step.hints.push(text);
+    case 'task':
+      if (text === '') problems.error(block.line, 'this block is empty: describe the task');
+      return void step.parts.push({ kind: 'task', markdown: text });
+    case 'recap':
+      return void step.recap.push(text);
+    case 'show':
+      if (step.show)
+        problems.error(block.line, `this step already has a show block, on line ${step.show.line}`);
+      step.show = readShow(block, problems);
+      return;
     case 'question':
       return void step.parts.push({ kind: 'question', question: readQuestion(block, problems) });
     case 'predict':
@@ -169,7 +184,7 @@ function takeSolutionFile(steps: Draft[], source: string | undefined, problems: 
 }
 
 function stepOf(draft: Draft, problems: Problems): LabStep {
-  const { solution, ...step } = draft;
+  const { solution, recap: _, ...step } = draft;
   const files = new Set(step.parts.flatMap((part) => (part.kind === 'file' ? part.file.path : [])));
   for (const { line, value } of solution ?? []) {
     if (value.kind === 'write' && !files.has(value.path))

@@ -1,6 +1,7 @@
 /** A lab step: its text, commands, files, questions and checks. */
 import { useMemo } from 'react';
 import {
+  goalOf,
   NOT_YET,
   spoilers,
   type Lab,
@@ -43,7 +44,7 @@ export function StepText({ lab, progress }: Props) {
           <p key={i} className="guide-held">
             Answer the question above to read the rest.
           </p>
-        ) : part.kind === 'prose' ? (
+        ) : 'markdown' in part ? (
           <ProseHtml key={i} html={texts[i]!} />
         ) : part.kind === 'file' ? (
           <FileBlock key={`${step.title} ${i}`} file={part.file} />
@@ -64,7 +65,7 @@ export function StepText({ lab, progress }: Props) {
         {step.checks.map((check, i) => (
           <CheckLine
             key={check.sentence}
-            sentence={check.sentence}
+            sentence={goalOf(check)}
             result={progress.results[i] ?? NOT_YET}
           />
         ))}
@@ -82,7 +83,7 @@ export function StepText({ lab, progress }: Props) {
 function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   const isForeign = useLab((s) => s.isForeign);
   return useMemo(() => {
-    const texts = parts.map((part) => (part.kind === 'prose' ? part.markdown : ''));
+    const texts = parts.map((part) => ('markdown' in part ? part.markdown : ''));
     return explainWords([intro, ...texts].map((text) => htmlOf(text, isForeign)));
   }, [intro, parts, isForeign]);
 }

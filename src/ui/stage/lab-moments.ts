@@ -56,7 +56,7 @@ function draftsOf({ parts, solution }: LabStep): Draft[] {
   return drafts;
 }
 
-const isProse = ({ kind }: LabPart) => kind === 'prose' || kind === 'prediction';
+const isProse = ({ kind }: LabPart) => ['prose', 'task', 'prediction'].includes(kind);
 
 function offers(part: LabPart, line: SolutionLine): boolean {
   if (line.kind === 'write') return part.kind === 'file' && part.file.path === line.path;
@@ -68,7 +68,7 @@ function offers(part: LabPart, line: SolutionLine): boolean {
 
 function tell(part: LabPart): Draft[] {
   if ('question' in part) return [ask(part.question, false), ask(part.question, true)];
-  if (part.kind !== 'prose') return [];
+  if (!('markdown' in part)) return [];
   const paragraphs = part.markdown.replace(/^```[^]*?^```/gm, '').split(/\n\s*\n/);
   return paragraphs
     .filter((text) => text.trim() !== '')

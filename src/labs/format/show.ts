@@ -1,0 +1,63 @@
+/** The `show` block: the view, the split and the highlighted objects of a step. */
+import type { LabShow } from '../lab';
+import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../screen-names';
+import { nearest } from './near';
+import type { Block } from './pieces';
+import type { Problems } from './problems';
+
+const FIELDS = ['view', 'split', 'inside', 'highlight'];
+const SPLITS = ['picture', 'even', 'terminal'] as const;
+
+/** Returns the documented spelling of a view's name, which may be written in any case. */
+export const viewNamed = (written: string): string | undefined =>
+  [...VIEW_NAMES, ...FORMER_VIEW_NAMES].find(
+    (name) => name.toLowerCase() === written.toLowerCase(),
+  );
+
+/** The error message for a word that isn't one of the `known` words. */
+export function unknownWord(what: string, written: string, known: readonly string[]): string {
+  const meant = nearest(written, known);
+  const help = meant ? `did you mean "${meant}"?` : `use one of: ${known.join('; ')}`;
+  return `unknown ${what} "${written}"; ${help}`;
+}
+
+/** Splits a comma-separated list. */
+export const listOf = (text: string): string[] =>
+  text.split(',').flatMap((item) => (item.trim() === '' ? [] : item.trim()));
+
+export function readShow({ line, lines, rest }: Block, problems: Problems): LabShow {
+  if (rest !== '') problems.error(line, `put "${rest}" on a line of its own, such as "view: Raft"`);
+  const highlight: string[] = [];
+  let show: LabShow = { line, highlight };
+  for (const [i, text] of lines.entries()) {
+    if (text.trim() === '') continue;
+    const error = (message: string) => problems.error(line + 1 + i, message);
+    const colon = text.indexOf(':');
+    const field = text.slice(0, Math.max(colon, 0)).trim().toLowerCase();
+    const value = text.slice(colon + 1).trim();
+    if (colon < 0) error('invalid line: write it as "name: value"');
+    else if (field === 'highlight') {
+      for (const object of listOf(value)) highlight.push(objectNamed(object, error));
+    } else if (field === 'view') {
+      const view = viewNamed(value);
+      if (view === undefined) error(unknownWord('view', value, VIEW_NAMES));
+      else show = { ...show, view };
+    } else if (field === 'split') {
+      const split = SPLITS.find((each) => each === value.toLowerCase());
+      if (split === undefined) error(unknownWord('split', value, SPLITS));
+      else show = { ...show, split };
+    } else if (field !== 'inside') error(unknownWord('setting', field, FIELDS));
+    else if (/^\w+$/.test(value)) show = { ...show, inside: value.toLowerCase() };
+    else error('inside needs a node name, for example: inside: node2');
+  }
+  return show;
+}
+
+function objectNamed(written: string, error: (message: string) => void): string {
+  const [, word = '', name] = /^(\w+):(\S+)$/.exec(written) ?? [];
+  const kind = word.toLowerCase();
+  if (name === undefined) error(`write "${written}" as KIND:NAME, for example: container:web`);
+  else if (!OBJECT_KINDS.includes(kind)) error(unknownWord('kind of object', kind, OBJECT_KINDS));
+  const isUntagged = kind === 'image' && !/:[^/]*$/.test(name ?? '');
+  return `${kind}:${name}${isUntagged ? ':latest' : ''}`;
+}

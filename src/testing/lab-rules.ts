@@ -1,0 +1,89 @@
+/** The rules that every built-in lab follows, beyond being valid (docs/labs.md#add-a-built-in-lab). */
+import type { Lab, LabPart, LabStep } from '../labs/lab';
+
+/** Reading speed of a careful learner who checks the result of each command or file. */
+const WORDS_A_MINUTE = 130;
+const ACTIONS_PER_MINUTE = 2;
+const PARAGRAPH_WORDS = 55;
+const SUMMARY_LENGTH = 90;
+const COMMAND_LINE_LENGTH = 100;
+
+const wordsIn = (text: string) => text.match(/\S+/g)?.length ?? 0;
+const textsOf = (parts: readonly LabPart[]) =>
+  parts.flatMap((part) => ('markdown' in part ? part.markdown : []));
+
+/** A review quiz has nothing but text and questions. */
+export const isQuiz = ({ steps }: Lab): boolean =>
+  steps.every(({ solution, checks }) => solution.length + checks.length === 0);
+
+/** Returns the rules that `lab` breaks. `labs` are all built-in labs. */
+export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
+  const parts = lab.steps.flatMap((step) => step.parts);
+  const has = (kind: LabPart['kind']) => isQuiz(lab) || parts.some((part) => part.kind === kind);
+  const minutes =
+    wordsIn([lab.intro, ...textsOf(parts)].join(' ')) / WORDS_A_MINUTE +
+    parts.filter(({ kind }) => kind !== 'prose').length / ACTIONS_PER_MINUTE;
+  const { summary = '', keywords = [], requires, renumbered = [] } = lab;
+  const rules: Record<string, boolean> = {
+    [`has a summary of at most ${SUMMARY_LENGTH} characters`]:
+      summary !== '' && summary.length <= SUMMARY_LENGTH,
+    'has at least three keywords': keywords.length >= 3,
+    'requires built-in labs, or none':
+      requires?.every((id) => id !== lab.id && labs.some((other) => other.id === id)) ?? false,
+    'says in its introduction what you will be able to do': /\bable to\b/.test(lab.intro),
+    'has a prediction': has('prediction'),
+    'has a task': has('task'),
+    'has a recap': isQuiz(lab) || lab.recap !== undefined,
+    'takes 5 to 15 minutes': lab.minutes >= 5 && lab.minutes <= 15,
+    [`declares at least its estimated ${Math.ceil(minutes)} minutes`]: minutes <= lab.minutes,
+    'renumbers its earlier steps in order': renumbered.every(
+      (step, i) => step <= lab.steps.length && step >= (renumbered[i - 1] ?? 1),
+    ),
+    'gives each step its own title':
+      new Set(lab.steps.map(({ title }) => title)).size === lab.steps.length,
+  };
+  const inSteps = lab.steps.flatMap((step) =>
+    broken(stepRules(step, isQuiz(lab), labs)).map((rule) => `"${step.title}" ${rule}`),
+  );
+  return [...broken(rules), ...inSteps];
+}
+
+const broken = (rules: Record<string, boolean>) =>
+  Object.keys(rules).filter((rule) => !rules[rule]);
+
+function stepRules(step: LabStep, isReview: boolean, labs: readonly Lab[]) {
+  const { parts, checks, solution, hints, show } = step;
+  const questions = parts.flatMap((part) => ('question' in part ? part.question : []));
+  const commands = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
+  const paragraphs = textsOf(parts).flatMap((text) => text.split(/\n\s*\n|\n(?=- |\d+\. )/));
+  const isLeftToLearner = solution.some((line) =>
+    line.kind === 'command' ? !commands.includes(line.command.text) : line.kind === 'chaos',
+  );
+  return {
+    'has something to type or answer': solution.length + questions.length > 0,
+    'names its view': isReview || show?.view !== undefined,
+    [`has paragraphs of at most ${PARAGRAPH_WORDS} words`]: paragraphs.every(
+      (text) => wordsIn(text) <= PARAGRAPH_WORDS,
+    ),
+    [`has command lines of at most ${COMMAND_LINE_LENGTH} characters`]: commands.every((text) =>
+      text.split('\n').every((line) => line.length <= COMMAND_LINE_LENGTH),
+    ),
+    'gives a goal to each check of the terminal': checks.every(
+      ({ sentence, goal, script }) => script || goal !== undefined || !/ printed /.test(sentence),
+    ),
+    'gives each task a check, a hint, and a solution that the text does not show':
+      !parts.some(({ kind }) => kind === 'task') ||
+      (checks.length > 0 && hints.length > 0 && isLeftToLearner),
+    'says what each prediction expects': parts.every(
+      (part) => part.kind !== 'prediction' || part.question.expect !== undefined,
+    ),
+    'explains each answer, and each wrong choice': questions.every(
+      ({ after, choices }) => after !== '' && choices.every(({ isRight, why }) => isRight || why),
+    ),
+    'links each review question to an existing step': questions.every(({ see }) =>
+      see
+        ? labs.some(({ id, steps }) => id === see.lab && steps.some((s) => s.title === see.step))
+        : !isReview,
+    ),
+  };
+}
