@@ -73,7 +73,8 @@ make_python() {
   wheels=$("$python" python/wheels.py python/root/usr/share/wheels)
   docker build -q -t python:3.10.5-alpine python
   docker tag python:3.10.5-alpine python:latest
-  tell "python:3.10.5-alpine is $("$python" --version); its pip works offline and can install $wheels"
+  docker tag python:3.10.5-alpine python:3.13-alpine
+  tell "python:3.13-alpine is $("$python" --version); its pip works offline and can install $wheels"
 }
 if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then try python
 else
