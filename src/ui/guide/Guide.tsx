@@ -2,8 +2,8 @@
  * The guide beside the canvas. It shows the failure scenarios, or a lab one step at a time, with runnable commands
  * and live checks.
  */
-import { ChevronDown, ChevronLeft, ChevronRight, Waypoints } from 'lucide-react';
-import { useEffect, useRef, type RefObject } from 'react';
+import { Waypoints } from 'lucide-react';
+import { useEffect, useRef } from 'react';
 import { RemarkNote } from '../remarks/place';
 import { Tabs } from '../controls/Tabs';
 import { lazyPart } from '../faults/lazy-part';
@@ -11,9 +11,10 @@ import { useIsPhone } from '../phone/use-is-phone';
 import { currentMode, host } from '../state/cluster';
 import { setGuide, setMap, usePage } from '../state/page-store';
 import './guide.css';
-import { DRAFT, FIRST, beginLab, loadText, moveStep, nextLabStep, useLab } from './lab-store';
+import { DRAFT, FIRST, beginLab, loadText, moveStep, useLab } from './lab-store';
+import { StepActions } from './StepActions';
 import { useMoreBelow } from './use-more-below';
-import { stepDone, type Lab } from '../../labs';
+import type { Lab } from '../../labs';
 
 const Failures = lazyPart(() => import('../failures/Failures').then((m) => m.Failures));
 const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
@@ -99,66 +100,9 @@ function LabGuide() {
         {!step && (lab.steps.length > 0 ? <Finished ending={lab.ending} /> : <NoText />)}
         <div ref={end} />
       </div>
-      <Moves body={body} hasMore={hasMore} />
+      <StepActions body={body} hasMore={hasMore} />
     </>
   );
-}
-
-interface MovesProps {
-  readonly body: RefObject<HTMLElement | null>;
-  readonly hasMore: boolean;
-}
-
-function Moves({ body, hasMore }: MovesProps) {
-  const progress = useLab((s) => s.progress);
-  const step = useLab((s) => s.lab.steps[s.progress.step]);
-  const isAsked = step && !stepDone(step, progress) && progress.results.every(({ done }) => done);
-  return (
-    <nav className="guide-moves" aria-label="Steps">
-      <button
-        type="button"
-        onClick={() => moveStep(progress.step - 1)}
-        disabled={progress.step === 0}
-      >
-        <ChevronLeft size={14} aria-hidden /> Back
-      </button>
-      {hasMore && !isAsked && (
-        <button type="button" className="guide-open" onClick={() => readOn(body.current)}>
-          Read more <ChevronDown size={14} aria-hidden />
-        </button>
-      )}
-      {isAsked && (
-        <button type="button" className="guide-open" onClick={() => showQuestion(body.current)}>
-          Show the question
-        </button>
-      )}
-      {step && (
-        <button
-          type="button"
-          className="guide-next"
-          data-ready={stepDone(step, progress)}
-          onClick={nextLabStep}
-        >
-          {stepDone(step, progress) ? 'Next step' : 'Skip this step'}{' '}
-          <ChevronRight size={14} aria-hidden />
-        </button>
-      )}
-    </nav>
-  );
-}
-
-/** Scrolls less than a page, so the last lines stay visible. */
-function readOn(body: HTMLElement | null): void {
-  body?.scrollBy({ top: 0.75 * body.clientHeight });
-  // The button disappears at the end, so move focus to the text.
-  body?.focus();
-}
-
-/** Scrolls to the unanswered question, which may be out of view. */
-function showQuestion(body: HTMLElement | null): void {
-  const field = body?.querySelector<HTMLElement>('.question input:enabled');
-  field?.closest('.question')?.scrollIntoView({ block: 'nearest' });
-  field?.focus();
 }
 
 /** The step indicator: one button per step. */
