@@ -10,6 +10,7 @@ export interface LabEntry {
   readonly seed: number;
   readonly engine?: string;
   readonly path?: string;
+  readonly renumbered?: readonly number[];
 }
 
 declare const DRYDOCK_LABS: readonly LabEntry[];

@@ -45,8 +45,8 @@ test("a sequel has the same nodes as its lab, and the steps saved under that lab
 });
 
 test("the page knows a lab's settings before loading its text", () => {
-  const known = allLabs().map(({ id, title, minutes, nodes, seed, engine, path }) => ({
-    ...{ id, title, minutes, nodes, seed, engine, path },
+  const known = allLabs().map(({ id, title, minutes, nodes, seed, engine, path, renumbered }) => ({
+    ...{ id, title, minutes, nodes, seed, engine, path, renumbered },
   }));
   expect(LAB_CATALOGUE.map((entry) => ({ engine: undefined, path: undefined, ...entry }))).toEqual(
     known,

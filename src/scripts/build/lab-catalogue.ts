@@ -25,11 +25,12 @@ export function labCatalogue(root: string): LabEntry[] {
     .flatMap((id) => {
       const { lab } = readLab(id, readFileSync(join(folder, id, 'lab.md'), 'utf8'));
       if (!lab) return [];
-      const { title, minutes, nodes, seed, engine, path } = lab;
+      const { title, minutes, nodes, seed, engine, path, renumbered } = lab;
       return {
         ...{ id, title, minutes, nodes, seed },
         ...(engine === undefined ? {} : { engine }),
         ...(path === undefined ? {} : { path }),
+        ...(renumbered === undefined ? {} : { renumbered }),
       };
     });
 }
