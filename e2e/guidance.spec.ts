@@ -33,7 +33,7 @@ test('the lab map remembers where the learner left off', inThird(2), async ({ pa
   await page.getByRole('button', { name: 'Skip this step' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
   await page.goto('/?lab=01-process#labs');
-  const map = page.getByRole('dialog', { name: 'Map of the labs' });
+  const map = page.getByRole('dialog', { name: 'Labs' });
   await accessible(page);
   const back = map.getByRole('button', { name: 'Continue where you left off' });
   await expect(back).toContainText('Step 2 of 5: What runs now');
@@ -62,7 +62,7 @@ test(
     for (let step = 0; step < 3; step++) await skip.click();
     await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
     await page.getByRole('button', { name: 'Map of the labs' }).click();
-    await expect(page.getByRole('dialog', { name: 'Map of the labs' })).toContainText(
+    await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(
       'each with its own cluster',
     );
   },

@@ -96,9 +96,9 @@ test('a run that is too large for a link is shared as a file, which opens', asyn
 });
 
 test('lab progress is imported, continued and exported', async ({ page }) => {
-  const file = 'src/ui/map/testdata/progress-v1.json';
+  const file = 'src/ui/catalog/testdata/progress-v1.json';
   await openPage(page, '/?lab=01-first-container#labs');
-  const map = page.getByRole('dialog', { name: 'Map of the labs' });
+  const map = page.getByRole('dialog', { name: 'Labs' });
   await map.getByLabel('Import progress').setInputFiles('package.json');
   await expect(map.getByRole('alert')).toContainText('it is not a lab progress file');
   await map.getByLabel('Import progress').setInputFiles(file);

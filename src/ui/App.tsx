@@ -27,7 +27,7 @@ import { usePageKeys } from './state/page-keys';
 const PREFETCH_AFTER_MS = 2500;
 const Help = lazyPart(() => import('./help/Help').then((m) => m.Help));
 const Classroom = lazyPart(() => import('./classroom/Classroom').then((m) => m.Classroom));
-const LabMap = lazyPart(() => import('./map/LabMap').then((m) => m.LabMap));
+const Catalog = lazyPart(() => import('./catalog/Catalog').then((m) => m.Catalog));
 const MyRuns = lazyPart(() => import('./runs/MyRuns').then((m) => m.MyRuns));
 const Share = lazyPart(() => import('./share/Share').then((m) => m.Share));
 const Stage = lazyPart(() => import('./stage/Stage').then((m) => m.Stage));
@@ -57,7 +57,7 @@ export function App() {
   const shareOpen = usePage((s) => s.shareOpen);
   const classOpen = usePage((s) => s.classOpen);
   const runsOpen = usePage((s) => s.runsOpen);
-  const mapOpen = usePage((s) => s.mapOpen && host().can.own);
+  const catalogOpen = usePage((s) => s.catalogOpen && host().can.own);
   const stageOpen = usePage((s) => s.stageOpen);
   const failure = useCluster((s) => s.failure);
   const notice = useCluster((s) => s.notice);
@@ -98,7 +98,7 @@ export function App() {
       <Overlay name="The help" open={helpOpen} Part={Help} />
       <Overlay name="The Share dialog" open={shareOpen} Part={Share} />
       <Overlay name="The list of runs" open={runsOpen} Part={MyRuns} />
-      <Overlay name="The list of labs" open={mapOpen} Part={LabMap} />
+      <Overlay name="The lab catalog" open={catalogOpen} Part={Catalog} />
       <Overlay name="The class list" open={classOpen} Part={Classroom} />
     </div>
   );

@@ -8,7 +8,7 @@ import { viewLeft, type TabRun } from './runs/tab-run';
 import { showView } from './runs/view';
 import { host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
-import { MAP_HASH, setMap } from './state/page-store';
+import { CATALOG_HASH, setCatalog } from './state/page-store';
 import { followSeeks } from './state/seek';
 
 const LINK = '#run=';
@@ -40,7 +40,7 @@ async function open(run: TabRun | undefined, left: unknown): Promise<void> {
 /** Reloads when a link is pasted into the URL of an open page. The current run stays saved. */
 function reopen(): void {
   if (/^#(run|lab)=/.test(location.hash)) location.reload();
-  else if (location.hash === MAP_HASH) setMap(true);
+  else if (location.hash === CATALOG_HASH) setCatalog(true);
 }
 
 async function openShared(hash: string): Promise<void> {

@@ -1,6 +1,6 @@
 /** Routing of dropped files: a lab, a project, a run, lab progress, an image archive, or a plain file. */
 import { offerStoredStep } from '../guide/lab-store';
-import { importProgress } from '../map/progress-file';
+import { importProgress } from '../catalog/progress-file';
 import { openRun } from '../share/open-run';
 import { readRunFile } from '../share/read-run';
 import { loadArchive, setDrop } from './archive-drop';

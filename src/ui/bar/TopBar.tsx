@@ -3,12 +3,13 @@ import { Ellipsis, Search, Share2, Users } from 'lucide-react';
 import { MenuButton, type MenuItem } from '../controls/Menu';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
+import { useLab } from '../guide/lab-store';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import {
   setClass,
   setHelp,
-  setMap,
+  setCatalog,
   setPalette,
   setRuns,
   setShare,
@@ -34,16 +35,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         <div className="bar-name">
           <img src="./icon.svg" width={22} height={22} alt="" />
           <strong>Drydock</strong>
-          {!phone && hasLabs && (
-            <button
-              type="button"
-              className="bar-button"
-              aria-haspopup="dialog"
-              onClick={() => setMap(true)}
-            >
-              Labs
-            </button>
-          )}
+          {hasLabs && <Labs />}
           <ModeSwitch />
         </div>
         <TimeControls phone={phone} />
@@ -59,7 +51,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
             <Search size={14} aria-hidden /> <span>Search</span>
           </button>
           {hasClass() && currentMode() === 'real' ? <ClassButton /> : <ShareButton />}
-          <MainMenu phone={phone} hasLabs={hasLabs} />
+          <MainMenu phone={phone} />
         </div>
       </div>
       {timelineOpen && (
@@ -71,11 +63,33 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
   );
 }
 
-function MainMenu({ phone, hasLabs }: { readonly phone: boolean; readonly hasLabs: boolean }) {
+/** The button that opens the catalog, and the title of the open lab. */
+function Labs() {
+  const title = useLab((s) => s.lab.title);
+  const isInLab = usePage((s) => s.guide === 'lab');
+  return (
+    <>
+      <button
+        type="button"
+        className="bar-button"
+        aria-haspopup="dialog"
+        onClick={() => setCatalog(true)}
+      >
+        Labs
+      </button>
+      {isInLab && (
+        <span className="bar-lab" title={title}>
+          {title}
+        </span>
+      )}
+    </>
+  );
+}
+
+function MainMenu({ phone }: { readonly phone: boolean }) {
   const guideOpen = usePage((s) => s.guideOpen);
   const other = usePage((s) => (s.theme === 'dark' ? 'light' : 'dark'));
   const items: (MenuItem | false)[] = [
-    phone && hasLabs && { label: 'Labs', run: () => setMap(true) },
     phone && { label: 'Search', run: () => setPalette(true) },
     currentMode() === 'simulated' && { label: 'My runs', run: () => setRuns(true) },
     !phone && { label: 'Present on the stage', run: takeStage },

@@ -1,8 +1,8 @@
 /** The end of a lab: its summary, and what to do next. */
 import { ArrowRight } from 'lucide-react';
 import { isThrough, LAB_CATALOGUE, SEQUELS } from '../../labs';
-import { formatMinutes, nextLab } from '../map/next-lab';
-import { setMap, writeLab } from '../state/page-store';
+import { formatMinutes, nextLab } from '../catalog/next-lab';
+import { setCatalog, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
 import { beginLab, goOnWithLab, useLab } from './lab-store';
 
@@ -32,7 +32,7 @@ export function Finished({ ending }: { readonly ending: string }) {
       )}
       <ul className="guide-ways">
         <li>
-          <button type="button" onClick={() => setMap(true)}>
+          <button type="button" onClick={() => setCatalog(true)}>
             Map of the labs
           </button>
         </li>

@@ -9,7 +9,7 @@ import { Tabs } from '../controls/Tabs';
 import { lazyPart } from '../faults/lazy-part';
 import { useIsPhone } from '../phone/use-is-phone';
 import { currentMode, host } from '../state/cluster';
-import { setGuide, setMap, usePage } from '../state/page-store';
+import { setGuide, setCatalog, usePage } from '../state/page-store';
 import './guide.css';
 import { DRAFT, FIRST, beginLab, loadText, moveStep, useLab } from './lab-store';
 import { StepActions } from './StepActions';
@@ -73,7 +73,7 @@ function LabGuide() {
           className="guide-lab"
           aria-haspopup="dialog"
           title="Map of the labs"
-          onClick={() => setMap(true)}
+          onClick={() => setCatalog(true)}
         >
           <Waypoints size={14} aria-hidden /> <span>{lab.title}</span>
         </button>{' '}

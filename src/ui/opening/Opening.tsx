@@ -5,7 +5,7 @@ import { sumOfCounts } from '../../api';
 import { COMPONENTS } from '../views/components';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { setTheme, usePage } from '../state/page-store';
+import { CATALOG_HASH, setTheme, usePage } from '../state/page-store';
 import { chaos, leaderName } from '../state/session';
 import { useIsStill } from '../theme/use-is-still';
 import { makeSwarm } from './living-swarm';
@@ -45,6 +45,8 @@ export function Opening({ play }: Props) {
       <header>
         <img src="./icon.svg" width={22} height={22} alt="" />
         <strong>Drydock</strong>
+        {/* The query makes the browser load the full page, so that a lab doesn't start on this swarm. */}
+        <a href={`?${CATALOG_HASH}`}>Labs</a>
         <ThemeSwitch />
       </header>
       <main>

@@ -3,7 +3,7 @@ import { Command } from 'cmdk';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useCluster } from '../state/cluster-store';
-import { setMap, setPalette } from '../state/page-store';
+import { setCatalog, setPalette } from '../state/page-store';
 import { paletteItems } from './commands';
 import { findItems } from './find-items';
 
@@ -22,7 +22,7 @@ export function PaletteList({ typed, isEntered }: Props) {
     // The page is inert until the modal dialogs are gone, and the action may want to move the focus.
     flushSync(() => {
       setPalette(false);
-      setMap(false);
+      setCatalog(false);
     });
     item.run();
   };

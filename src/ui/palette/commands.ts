@@ -8,7 +8,7 @@ import {
   select,
   setCutting,
   setHelp,
-  setMap,
+  setCatalog,
   setRuns,
   setScreenReader,
   setShells,
@@ -222,7 +222,7 @@ function pageItems(): PaletteItem[] {
 
 function labItems(): PaletteItem[] {
   return [
-    { group: 'Lab', label: 'All labs', run: () => setMap(true) },
+    { group: 'Lab', label: 'All labs', run: () => setCatalog(true) },
     { group: 'Lab', label: 'Write a lab', run: writeLab },
     ...LAB_CATALOGUE.map(({ id, title }) => ({
       group: 'Lab',

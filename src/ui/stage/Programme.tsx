@@ -4,7 +4,7 @@ import { DEMO_GROUPS } from '../../host';
 import { restartLab, useLab } from '../guide/lab-store';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { setMap } from '../state/page-store';
+import { setCatalog } from '../state/page-store';
 import { showFailure } from './failure-show';
 import { showLab } from './lab-show';
 import { putOn } from './stage-store';
@@ -35,7 +35,7 @@ export function Programme() {
         <h2>Step by step</h2>
         {hasText && host().can.own && <LabChoice />}
         {host().can.own && (
-          <button type="button" onClick={() => setMap(true)}>
+          <button type="button" onClick={() => setCatalog(true)}>
             Another lab
           </button>
         )}

@@ -22,8 +22,8 @@ function listen(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   if (isRecordingVideo)
     return void (key === 'Escape' && useStage.setState({ isRecordingVideo: false }));
-  const { shareOpen, paletteOpen, mapOpen, helpOpen, runsOpen } = usePage.getState();
-  if (shareOpen || paletteOpen || mapOpen || helpOpen || runsOpen) return;
+  const { shareOpen, paletteOpen, catalogOpen, helpOpen, runsOpen } = usePage.getState();
+  if (shareOpen || paletteOpen || catalogOpen || helpOpen || runsOpen) return;
   if (isTyping && (key === 'F6' || REMOTE.includes(key))) stopTyping();
   if (panel === 'programme' && CHOOSING.includes(key))
     return document

@@ -64,7 +64,7 @@ interface PageState {
   readonly shareOpen: boolean;
   readonly classOpen: boolean;
   readonly runsOpen: boolean;
-  readonly mapOpen: boolean;
+  readonly catalogOpen: boolean;
   /** Whether the page is in presentation mode. */
   readonly stageOpen: boolean;
   /** Whether the lab editor is open. */
@@ -73,8 +73,8 @@ interface PageState {
   readonly web: string | undefined;
 }
 
-/** The URL fragment that opens the list of labs. */
-export const MAP_HASH = '#labs';
+/** The URL fragment that opens the lab catalog. */
+export const CATALOG_HASH = '#labs';
 
 export const usePage = create<PageState>(() => ({
   theme: document.documentElement.dataset['theme'] === 'light' ? 'light' : 'dark',
@@ -95,7 +95,7 @@ export const usePage = create<PageState>(() => ({
   shareOpen: false,
   classOpen: false,
   runsOpen: false,
-  mapOpen: location.hash === MAP_HASH,
+  catalogOpen: location.hash === CATALOG_HASH,
   stageOpen: new URLSearchParams(location.search).has('stage'),
   workshopOpen: false,
   web: undefined,
@@ -149,11 +149,11 @@ export function writeLab(): void {
   usePage.setState({ workshopOpen: true, guideOpen: true, card: 'canvas' });
 }
 export const setRuns = (runsOpen: boolean): void => usePage.setState({ runsOpen });
-export function setMap(mapOpen: boolean): void {
-  // Otherwise a reload would open the list again.
-  if (!mapOpen && location.hash === MAP_HASH)
+export function setCatalog(catalogOpen: boolean): void {
+  // Otherwise a reload would open the catalog again.
+  if (!catalogOpen && location.hash === CATALOG_HASH)
     history.replaceState(history.state, '', location.pathname + location.search);
-  usePage.setState({ mapOpen });
+  usePage.setState({ catalogOpen });
 }
 export const setStage = (stageOpen: boolean): void => usePage.setState({ stageOpen });
 /** Opens the stage in full screen. Browsers allow that only in response to a click or a key, and some never do. */

@@ -6,19 +6,19 @@ import { Dialog } from '../controls/Dialog';
 import { forgetLabs, readRecords, type LabRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
 import { EvictionWarning } from '../runs/EvictionWarning';
-import { setMap } from '../state/page-store';
+import { setCatalog } from '../state/page-store';
 import './map.css';
 import { formatMinutes, leftLab, nextLab, statusOf } from './next-lab';
 import { openLab } from './open-lab';
 import { ProgressButtons } from './ProgressButtons';
 import { Station } from './Station';
 
-export function LabMap() {
+export function Catalog() {
   const [records, setRecords] = useState(readRecords);
   const here = useLab(({ lab, isForeign }) => (isForeign ? undefined : lab.id));
   const next = nextLab(records);
   return (
-    <Dialog title="Map of the labs" className="map" isModal isBare onClose={() => setMap(false)}>
+    <Dialog title="Labs" className="map" isModal isBare onClose={() => setCatalog(false)}>
       <header>
         <div>
           <h1>Labs</h1>
@@ -29,7 +29,7 @@ export function LabMap() {
           type="button"
           className="map-close"
           aria-label="Close the map"
-          onClick={() => setMap(false)}
+          onClick={() => setCatalog(false)}
         >
           <X size={16} aria-hidden />
         </button>

@@ -3,11 +3,11 @@ import { keptLab, restartLab, useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
 import { openRunStore } from '../runs/go-on';
 import { openTabRun } from '../runs/tab-run';
-import { setGuide, setMap } from '../state/page-store';
+import { setGuide, setCatalog } from '../state/page-store';
 import type { KeptRun } from '../runs/kept-run';
 
 export async function openLab(id: string): Promise<void> {
-  setMap(false);
+  setCatalog(false);
   const { lab, isForeign } = useLab.getState();
   if (lab.id === id && !isForeign) return setGuide('lab');
   const { run, isDone } = readRecords()[id] ?? {};
