@@ -191,9 +191,9 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
       return yield* detach(start, listeners, settings.pidFile);
     yield* catchSignals(['TERM', 'QUIT', 'INT', 'HUP']);
     const errorLog = yield* openLog(ERROR_LOG, 2);
-    if (Number(version.split('.')[1]) >= 21) yield* announce(start, version, errorLog);
     yield* sys.settitle(`nginx: master process ${start.argv.join(' ')}`);
     const worker = yield* startWorker(start, settings, version, listeners);
+    if (Number(version.split('.')[1]) >= 21) yield* announce(start, version, errorLog, worker);
     const { ports, pidFile } = settings;
     // nginx would end where it cannot write it.
     yield* sys.attempt(sys.writeFile(pidFile, `${yield* sys.getpid()}\n`));
@@ -261,8 +261,8 @@ const COMPILERS: Readonly<Record<string, string>> = wordTable({
   '1~buster': '8.3.0 (Debian 8.3.0-6)',
 });
 
-/** What newer images say at level notice. */
-function* announce({ env }: ProcessStart, version: string, errorLog: number): Sys<void> {
+/** The startup messages that newer images log at level `notice`. */
+function* announce({ env }: ProcessStart, version: string, errorLog: number, worker: number): Sys<void> {
   const pid = yield* sys.getpid();
   const { unixUs } = yield* sys.clock();
   const { release } = yield* sys.uname();
@@ -273,7 +273,7 @@ function* announce({ env }: ProcessStart, version: string, errorLog: number): Sy
     `OS: Linux ${release}`,
     'getrlimit(RLIMIT_NOFILE): 1048576:1048576',
     'start worker processes',
-    `start worker process ${pid + 28}`,
+    `start worker process ${worker}`,
   ];
   for (const line of lines)
     yield* sys.write(errorLog, `${errorTime(unixUs)} [notice] ${pid}#${pid}: ${line}\n`);
