@@ -1,6 +1,6 @@
 import { fc } from '../testing/properties';
 import { describe, expect, it } from 'vitest';
-import { applyPatch, diff, invertPatch } from './patch';
+import { applyPatch, diff } from './patch';
 
 function check(before: unknown, after: unknown): unknown {
   const patch = diff(before, after);
@@ -10,7 +10,6 @@ function check(before: unknown, after: unknown): unknown {
   }
   const result = applyPatch(before, patch);
   expect(result).toStrictEqual(after);
-  expect(applyPatch(result, invertPatch(patch))).toStrictEqual(before);
   return result;
 }
 
@@ -44,7 +43,7 @@ describe('patches', () => {
     check({}, { a: undefined });
   });
 
-  it('turn any state into any other and back', () => {
+  it('turn any state into any other', () => {
     const name = fc.constantFrom('a', 'b', 'c', 'ID');
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof(

@@ -1,15 +1,11 @@
 /**
- * Reversible diffs between two states of plain data, sent from a worker to the page. They are small, and
+ * Diffs between two states of plain data, sent from a worker to the page. They are small, and
  * applying one preserves the identity of untouched records, so a view can use `===` to skip redrawing.
  */
 
-/**
- * An added, removed or replaced value. The old value, `was`, is absent for an addition; the new value, `is`,
- * is absent for a removal.
- */
+/** An added, removed or replaced value. The new value, `is`, is absent for a removal. */
 interface Replacement {
   readonly kind: 'value';
-  readonly was?: unknown;
   readonly is?: unknown;
 }
 
@@ -20,11 +16,11 @@ export type Patch =
    * length is unchanged.
    */
   | { readonly kind: 'fields'; readonly fields: Readonly<Record<string, Patch>> }
-  /** Changes in a list of keyed records: the old and new order, if it changed, and the changed records. */
+  /** Changes in a list of keyed records: the new order, if it changed, and the changed records. */
   | {
       readonly kind: 'records';
       readonly key: string;
-      readonly order?: { readonly was: readonly string[]; readonly is: readonly string[] };
+      readonly order?: { readonly is: readonly string[] };
       readonly records: Readonly<Record<string, Patch>>;
     };
 
@@ -41,13 +37,13 @@ export function diff(before: unknown, after: unknown): Patch | undefined {
   if (Object.is(before, after)) return undefined;
   if (Array.isArray(before) && Array.isArray(after)) return diffLists(before, after);
   if (before instanceof Uint8Array && after instanceof Uint8Array) {
-    return sameBytes(before, after) ? undefined : { kind: 'value', was: before, is: after };
+    return sameBytes(before, after) ? undefined : { kind: 'value', is: after };
   }
   if (isObject(before) && isObject(after)) {
     const fields = diffFields(before, after);
     return Object.keys(fields).length === 0 ? undefined : { kind: 'fields', fields };
   }
-  return { kind: 'value', was: before, is: after };
+  return { kind: 'value', is: after };
 }
 
 /** Returns the patched state. Untouched values keep their identity. */
@@ -70,32 +66,6 @@ export function applyPatch(before: unknown, patch: Patch): unknown {
   }
 }
 
-/** Returns the patch that undoes the given one. */
-export function invertPatch(patch: Patch): Patch {
-  switch (patch.kind) {
-    case 'value': {
-      const inverse: { kind: 'value'; was?: unknown; is?: unknown } = { kind: 'value' };
-      if ('is' in patch) inverse.was = patch.is;
-      if ('was' in patch) inverse.is = patch.was;
-      return inverse;
-    }
-    case 'fields':
-      return { kind: 'fields', fields: invertAll(patch.fields) };
-    case 'records': {
-      const { key, order } = patch;
-      const records = invertAll(patch.records);
-      if (!order) return { kind: 'records', key, records };
-      return { kind: 'records', key, order: { was: order.is, is: order.was }, records };
-    }
-  }
-}
-
-function invertAll(patches: Readonly<Record<string, Patch>>): Record<string, Patch> {
-  return Object.fromEntries(
-    Object.entries(patches).map(([name, patch]) => [name, invertPatch(patch)]),
-  );
-}
-
 function diffFields(before: PlainObject, after: PlainObject): Record<string, Patch> {
   const fields: Record<string, Patch> = {};
   for (const name of Object.keys(after)) {
@@ -106,7 +76,7 @@ function diffFields(before: PlainObject, after: PlainObject): Record<string, Pat
     }
   }
   for (const name of Object.keys(before)) {
-    if (!(name in after)) fields[name] = { kind: 'value', was: before[name] };
+    if (!(name in after)) fields[name] = { kind: 'value' };
   }
   return fields;
 }
@@ -128,7 +98,7 @@ function diffLists(before: readonly unknown[], after: readonly unknown[]): Patch
   if (key !== undefined) {
     return diffRecords(before as readonly PlainObject[], after as readonly PlainObject[], key);
   }
-  if (before.length !== after.length) return { kind: 'value', was: before, is: after };
+  if (before.length !== after.length) return { kind: 'value', is: after };
   const fields: Record<string, Patch> = {};
   before.forEach((item, at) => {
     const change = diff(item, after[at]);
@@ -149,13 +119,11 @@ function diffRecords(
   after.forEach((record, at) => {
     const name = is[at]!;
     const previous = old.get(name);
-    old.delete(name);
     const change = previous ? diff(previous, record) : ({ kind: 'value', is: record } as const);
     if (change) records[name] = change;
   });
-  for (const [name, record] of old) records[name] = { kind: 'value', was: record };
   const sameOrder = was.length === is.length && was.every((name, at) => name === is[at]);
-  if (!sameOrder) return { kind: 'records', key, order: { was, is }, records };
+  if (!sameOrder) return { kind: 'records', key, order: { is }, records };
   return Object.keys(records).length === 0 ? undefined : { kind: 'records', key, records };
 }
 
