@@ -40,7 +40,7 @@ for (const [scene, prepare] of sample('layout scenes', Object.entries(SCENES), {
         await page.waitForTimeout(500);
         await expectToFit(page, `${view} at ${size.width}x${size.height}`);
         if (folder) await saveScreenshots(page, `${scene}-${view}-${size.width}`);
-        if (size === SIZES[0]) await accessible(page, 'all');
+        await accessible(page, 'all');
       }
     }
   });
