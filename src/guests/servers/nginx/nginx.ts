@@ -262,7 +262,12 @@ const COMPILERS: Readonly<Record<string, string>> = wordTable({
 });
 
 /** The startup messages that newer images log at level `notice`. */
-function* announce({ env }: ProcessStart, version: string, errorLog: number, worker: number): Sys<void> {
+function* announce(
+  { env }: ProcessStart,
+  version: string,
+  errorLog: number,
+  worker: number,
+): Sys<void> {
   const pid = yield* sys.getpid();
   const { unixUs } = yield* sys.clock();
   const { release } = yield* sys.uname();
