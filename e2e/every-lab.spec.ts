@@ -1,5 +1,6 @@
 /**
  * Browser tests that play the built-in labs from the first step to the last. The labs rotate, a few per run.
+ * Each step must show the objects that it highlights. `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */
 import { expect, test } from '@playwright/test';
 import { ownLab, ownLabIds } from '../src/testing/own-labs';
@@ -21,8 +22,16 @@ const ALL = ownLabIds()
   .flatMap((lab) => handsFor(lab).map((hands) => [lab, hands] as const));
 const plays = sample('labs in the browser', ALL, { oneIn: ALL.length, oneInFull: 20 });
 
-// The screen size of a school laptop.
-test.use({ viewport: { width: 1024, height: 768 } });
+// The browser window of a school laptop.
+test.use({ viewport: { width: 1366, height: 657 } });
+
+async function play(learner: Learner, { id, steps }: Lab): Promise<void> {
+  const folder = process.env['DRYDOCK_SHOTS'];
+  for (const [i, step] of steps.entries())
+    await test.step(step.title, () =>
+      learner.doStep(step, folder && `${folder}/${id}-${i + 1}.png`),
+    );
+}
 
 for (const [lab, hands] of plays) {
   test(`${lab.id} by ${hands}`, async ({ page }) => {
@@ -31,14 +40,13 @@ for (const [lab, hands] of plays) {
     page.on('pageerror', (error) => errors.push(error.message));
     const learner = new Learner(page, hands);
     await learner.open(lab);
-    for (const step of lab.steps) await test.step(step.title, () => learner.doStep(step));
-    await expect(page.getByRole('heading', { name: 'Lab finished' })).toBeVisible();
+    await play(learner, lab);
+    await expect(page.locator('.guide-body h1')).toHaveText('Lab finished');
     // A lab's sequel is also played in a separate test, where the sequel's own setup prepares the nodes.
     const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
     if (sequel) {
       await page.locator('.guide-on').click();
-      for (const step of ownLab(sequel.id).steps)
-        await test.step(step.title, () => learner.doStep(step));
+      await play(learner, ownLab(sequel.id));
       await expect(page).toHaveURL(new RegExp(`lab=${sequel.id}$`));
     }
     expect(errors).toEqual([]);

@@ -95,7 +95,7 @@ test.describe('332bc3f9', FULL_ONLY, () => {
 
   test('a link opens its lab', async ({ page }) => {
     await openPage(page, `/${fragmentOf('own-lab/link.txt')}`);
-    await expect(page.locator('.guide-lab')).toHaveText('Every feature: Grüße & <b>more</b>');
+    await expect(page.locator('.bar-lab')).toHaveText('Every feature: Grüße & <b>more</b>');
     await expect(page.getByRole('heading', { name: 'A container' })).toBeVisible();
     await type(page, 'node3', 'hostname', '\nnode3\n');
   });

@@ -7,21 +7,39 @@ import {
   type LabCommand,
   type LabFile,
   type LabQuestion,
+  type LabShell,
   type LabStep,
   type SolutionLine,
 } from '../src/labs/lab';
+import { HighlightWatch } from './highlights';
 import { enter, fillEditor, openPage, prompt, rows } from './terminal';
 
 export type Hands = 'clicking' | 'typing';
 
 /** Timeout in virtual seconds, the same as in `drydock labs`. */
 const PATIENCE = 90;
+/** The speed between waits. At any speed but 1×, the page shows its clock in every lab. */
+const CRUISE = '10×';
 /** Matches any shell prompt, including one inside a container. */
 const ANY_PROMPT = /[#$] ?$/;
 const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
 
+/** How many of the step's parts a learner has read on getting to this line of the solution. */
+function partsReached({ parts }: LabStep, line: SolutionLine, before: number): number {
+  if (line.kind !== 'command' && line.kind !== 'write' && line.kind !== 'chaos') return before;
+  const at = parts.findIndex(
+    (part, i) =>
+      i >= before &&
+      (part.kind === 'command'
+        ? line.kind === 'command' && part.command.text === line.command.text
+        : part.kind === 'file' && line.kind === 'write' && part.file.path === line.path),
+  );
+  return at < 0 ? parts.length : at + 1;
+}
+
 export class Learner {
   private readonly guide: Locator;
+  private speed = '1×';
 
   constructor(
     private readonly page: Page,
@@ -37,19 +55,61 @@ export class Learner {
     await prompt(this.page);
   }
 
-  /** Completes one lab step and clicks "Next step", which appears only when everything is done. */
-  async doStep(step: LabStep): Promise<void> {
+  /**
+   * Completes one lab step and clicks "Next step", which appears only when everything is done. If `screenshot` is
+   * a path, saves a picture of the completed step there.
+   */
+  async doStep(step: LabStep, screenshot?: string): Promise<void> {
     const { guide, page } = this;
-    await expect(guide.getByRole('heading', { level: 1 })).toHaveText(step.title.trim());
-    await expect(guide.getByText('Setting up the lab')).toBeHidden({ timeout: 120_000 });
-    await expect(guide.getByRole('alert')).toBeHidden();
+    await expect(guide.locator('h1')).toHaveText(step.title.trim());
+    await this.hurryUntil(() => guide.getByText('Setting up the lab').count(), 0);
+    await expect(guide.locator('[role="alert"]')).toBeHidden();
     const open = guide.locator('.check:not([data-state="done"])');
     if (step.checks.length > 0) await expect(open).not.toHaveCount(0);
-    await this.answer(step, 'prediction');
-    for (const line of step.solution) await this.follow(step, line);
+    await this.pace(CRUISE);
+    const highlights = new HighlightWatch(page, step);
+    await highlights.lookAtStart();
+    const predictions = step.parts.flatMap(({ kind }, i) => (kind === 'prediction' ? i : []));
+    let reached = 0;
+    for (const line of step.solution) {
+      reached = partsReached(step, line, reached);
+      while ((predictions[0] ?? Infinity) < reached) await this.answer(step, predictions.shift()!);
+      await this.follow(step, line);
+      if (line.kind === 'command' && step.parts.some(({ kind }) => kind === 'prediction'))
+        await this.expectOnTrack(step);
+    }
+    for (const at of predictions) await this.answer(step, at);
     await this.hurryUntil(() => open.allTextContents(), []);
-    await this.answer(step, 'question');
-    await page.locator('.guide-next', { hasText: 'Next step' }).click({ timeout: 60_000 });
+    for (const [at, { kind }] of step.parts.entries())
+      if (kind === 'question') await this.answer(step, at);
+    await this.awaitVerdicts(step);
+    await highlights.expectAtEnd();
+    if (screenshot !== undefined) await this.photograph(screenshot);
+    await page.locator('.guide-next', { hasText: 'Next step' }).dispatchEvent('click');
+  }
+
+  /** The guide must not blame a learner who follows the lab. */
+  private async expectOnTrack({ title }: LabStep): Promise<void> {
+    const blamed = await this.guide.locator('[data-verdict="off-track"] legend').allTextContents();
+    expect.soft(blamed, `predictions that are off track in "${title}"`).toEqual([]);
+  }
+
+  /** Expects every prediction to be judged right. A failure doesn't stop the test. */
+  private async awaitVerdicts({ title, parts }: LabStep): Promise<void> {
+    if (!parts.some(({ kind }) => kind === 'prediction')) return;
+    await this.hurryUntil(() => this.guide.locator('[data-verdict="waiting"]').count(), 0);
+    await expect
+      .soft(
+        this.guide.locator('.question:not([data-verdict="right"]) .question-status'),
+        `verdicts in "${title}"`,
+      )
+      .toHaveText([], { timeout: 2000 });
+  }
+
+  /** At normal speed, the page hides the time controls that the lab doesn't offer. */
+  private async photograph(path: string): Promise<void> {
+    await this.pace('1×');
+    await this.page.screenshot({ path });
   }
 
   private async follow(step: LabStep, line: SolutionLine): Promise<void> {
@@ -59,7 +119,7 @@ export class Learner {
     else if (line.kind === 'pause') await this.letPass(line.seconds);
     else if (line.kind === 'wait') await this.waitFor(step, line.check.sentence);
     else if (line.kind === 'keys') {
-      await this.goTo(line.node);
+      await this.goTo(line);
       for (const key of line.keys) await this.page.keyboard.insertText(key);
       await this.letPass(1);
     }
@@ -68,19 +128,26 @@ export class Learner {
   private async command(command: LabCommand, hasEnd: boolean): Promise<void> {
     const { page } = this;
     const block = await this.blockOf(command);
-    await this.goTo(command.node);
+    await this.goTo(command);
     const before = await this.settled('');
     if (this.hands === 'clicking' && !command.byHand)
-      await block.getByRole('button', { name: 'Run' }).click();
+      await block.locator('.command-run:enabled').dispatchEvent('click');
     else
       for (const line of (await this.asShown(command, block)).split('\n')) await enter(page, line);
     await (hasEnd ? this.settled(before) : this.letPass(1));
   }
 
-  private async goTo(node: string): Promise<void> {
-    const screen = this.page.locator(`.terminal-screen[aria-label="${node}, terminal"]`);
-    if ((await screen.count()) === 0)
-      await this.page.locator('.terminal-tab', { hasText: `${node},` }).click();
+  private async goTo({ node, slot = 0 }: LabShell): Promise<void> {
+    const { page } = this;
+    const name = `${node}, terminal${slot > 0 ? ` ${slot + 1}` : ''}`;
+    const screen = page.locator(`.terminal-screen[aria-label="${name}"]`);
+    if ((await screen.count()) === 0) {
+      const tabs = page.locator('.terminal-tab', { hasText: new RegExp(`^${node}\\b`) });
+      await tabs.first().click();
+      while ((await tabs.count()) <= slot)
+        await page.locator(`[aria-label="New terminal on ${node}"]`).click();
+      await tabs.nth(slot).click();
+    }
     await screen.locator('.xterm-helper-textarea').focus();
   }
 
@@ -116,7 +183,7 @@ export class Learner {
 
   private async write({ node, path, text }: LabFile): Promise<void> {
     if (this.hands === 'typing') {
-      await this.goTo(node);
+      await this.goTo({ node });
       await this.settled('');
       await enter(this.page, `edit ${path}`);
       return fillEditor(this.page, text);
@@ -138,26 +205,25 @@ export class Learner {
     await this.hurryUntil(() => line.getAttribute('data-state'), 'done');
   }
 
-  private async answer({ parts }: LabStep, kind: 'question' | 'prediction'): Promise<void> {
-    for (const [i, part] of parts.filter((each) => 'question' in each).entries()) {
-      if (part.kind !== kind) continue;
-      const place = this.guide.locator('.question').nth(i);
-      const { choices } = part.question;
-      const right = choices.flatMap(({ isRight }, at) => (isRight ? at : []));
-      for (const at of right) await place.locator('input').nth(at).click();
-      if (right.length > 1) await place.getByRole('button', { name: 'Check answer' }).click();
-      if (choices.length === 0) {
-        await place.getByRole('textbox').fill(await this.findOut(part.question));
-        await place.getByRole('button', { name: 'Answer' }).click();
-      }
-      await expect(place).toHaveAttribute('data-verdict', /right|predicted/);
-    }
+  /** Answers the question at this index among the step's parts. */
+  private async answer({ parts }: LabStep, at: number): Promise<void> {
+    const questions = parts
+      .slice(0, at + 1)
+      .flatMap((part) => ('question' in part ? part.question : []));
+    const question = questions.at(-1)!;
+    const form = this.guide.locator('.question').nth(questions.length - 1);
+    const inputs = form.locator('input');
+    for (const [i, { isRight }] of question.choices.entries())
+      if (isRight) await inputs.nth(i).dispatchEvent('click');
+    if (question.choices.length === 0) await inputs.fill(await this.findOut(question));
+    await form.locator('[type="submit"]:enabled').dispatchEvent('click');
+    await expect(form.locator('fieldset')).toHaveAttribute('disabled');
   }
 
   /** Looks up the answer in a second terminal, because the first may be inside a container. */
   private async findOut({ answers, asks }: LabQuestion): Promise<string> {
     if (!asks) return answers[0]!;
-    await this.goTo(asks.node);
+    await this.goTo(asks);
     await this.page.getByRole('button', { name: `New terminal on ${asks.node}` }).click();
     await expect(this.page.getByRole('tabpanel', { name: /terminal 2$/ })).toBeVisible();
     await prompt(this.page);
@@ -192,25 +258,34 @@ export class Learner {
   private async letPass(seconds: number): Promise<void> {
     const end = (await this.seconds()) + seconds;
     // At max speed the clock jumps from event to event, and stops when there are none.
-    await this.hurryUntil(async () => (await this.seconds()) > end, true, '10×');
+    await this.hurryUntil(async () => (await this.seconds()) > end, true, CRUISE);
   }
 
-  /**
-   * Runs the simulation at max speed only while waiting. Max speed during reading and clicking would just
-   * waste CPU.
-   */
+  /** Runs the simulation at max speed only while waiting. At other times, that would just waste CPU. */
   private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
     if (isDeepStrictEqual(await look(), wanted)) return;
-    const pace = async (label: string) => {
-      await this.page.locator('.bar-speed').dispatchEvent('click');
-      const item = this.page.locator('.popup-menu button', { hasText: new RegExp(`^${label}`) });
-      await item.dispatchEvent('click');
-    };
-    await pace(speed);
+    await this.pace(speed);
     await expect
       .poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] })
       .toEqual(wanted);
-    await pace('1×');
+    await this.pace(CRUISE);
+  }
+
+  /** Sets the speed, through Search if the lab doesn't offer the time controls. */
+  private async pace(speed: string): Promise<void> {
+    if (speed === this.speed) return;
+    const { page } = this;
+    const button = page.locator('.bar-speed');
+    if (this.speed === '1×' && (await button.count()) === 0) {
+      await page.locator('.bar-search').dispatchEvent('click');
+      await page.locator('[cmdk-input]').fill(`Speed ${speed}`);
+      await page.locator('[cmdk-item]', { hasText: `Speed ${speed}` }).dispatchEvent('click');
+    } else {
+      await button.dispatchEvent('click');
+      const item = page.locator('.popup-menu button', { hasText: new RegExp(`^${speed}`) });
+      await item.dispatchEvent('click');
+    }
+    this.speed = speed;
   }
 
   private async seconds(): Promise<number> {

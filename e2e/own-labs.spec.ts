@@ -68,7 +68,8 @@ async function solve(page: Page): Promise<void> {
   await expect(page.getByText('Setting up the lab…')).toHaveCount(0);
   await prompt(page);
   await page.getByLabel('an id').check();
-  await expect(step).toContainText('Now run the command below to find out.');
+  await page.getByRole('button', { name: 'Confirm prediction' }).click();
+  await expect(step).toContainText('Now run the next command to find out.');
   await page.getByRole('button', { name: 'Run on node1' }).click();
   await expect(step).toContainText('Your prediction was right.');
   await expect(step).toContainText('That of the container.');

@@ -20,7 +20,7 @@ test(
     });
     await page.reload();
     await expect(page.getByRole('heading', { name: 'What an image remembers' })).toBeVisible();
-    await expect(page.locator('.guide-lab')).toHaveText('Each layer only once');
+    await expect(page.locator('.bar-lab')).toHaveText('Each layer only once');
     // The follow-up lab continues on the saved nodes and doesn't run its setup again.
     await type(page, 'node1', 'ls', /# ls\nkept\n/);
   },

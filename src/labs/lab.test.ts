@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LAB_CATALOGUE } from './catalogue';
 import { allLabs } from './every-lab';
-import { answerPart, evaluateStep, isThrough, spoilers, startLab } from './progress';
+import { evaluateStep, isThrough, startLab } from './progress';
 import { inSequel, SEQUELS } from './sequels';
 import { LabError, parseCheck, parseLab, SENTENCES } from './texts';
 
@@ -111,21 +111,6 @@ test('the manual documents every kind of sentence', () => {
   const examples = SENTENCES.map(([example]) => example);
   expect(examples.filter((example) => !manual.includes(`\`${example}\``))).toEqual([]);
   for (const [example, pattern] of SENTENCES) expect(example).toMatch(pattern);
-});
-
-test('the text after a prediction and its command stays hidden until the prediction is made', () => {
-  const F = '```';
-  const run = `${F}run node1\nls\n${F}\n`;
-  const asked = `${F}predict\nWell?\n- [x] yes\n- [ ] no\n${F}\n`;
-  const lab = parseLab(
-    'x',
-    `## One\n${run}First.\n${asked}Try.\n${run}It is so.\n${run}Other news.`,
-  );
-  const [step] = lab.steps;
-  expect(spoilers(step!, startLab(lab)).map((i) => step!.parts[i])).toEqual([
-    { kind: 'prose', markdown: 'It is so.' },
-  ]);
-  expect(spoilers(step!, answerPart(startLab(lab), 2))).toEqual([]);
 });
 
 test('a lab is completed by its last checks or by half of its steps, not by skipping', () => {

@@ -1,13 +1,29 @@
 /**
- * A learner's progress through a lab: the current step, the terminal output since it started, and which
- * checks pass. Pure functions on plain values, shared by the page and the tests.
+ * A learner's progress through a lab: the current step, the terminal output since it started, the checks that
+ * pass, and the answers and predictions. Pure functions on plain values, shared by the page and the tests.
  */
 import type { NodeScreen } from '../api';
+import { SECOND_US } from '../lib/base';
+import { areRightChoices, isRightAnswer } from './answers';
 import { NOT_YET, type LabView, type CheckResult } from './view';
-import type { Lab, LabPart, LabStep } from './lab';
+import type { Lab, LabPart, LabQuestion, LabStep } from './lab';
 
 /** Indexes of the picked choices, or the typed text. */
 export type GivenAnswer = readonly number[] | string;
+
+export interface FirstAnswer {
+  readonly answer: GivenAnswer;
+  readonly isRight: boolean;
+}
+
+/** The learner's latest run of one of the step's commands. */
+interface CommandRun {
+  readonly node: string;
+  /** The virtual time at which it was entered. */
+  readonly at: number;
+  /** The end of its output, up to the next prompt. */
+  readonly output: string;
+}
 
 export interface LabProgress {
   readonly step: number;
@@ -24,11 +40,22 @@ export interface LabProgress {
    * again.
    */
   readonly given?: Readonly<Record<number, GivenAnswer>>;
+  /** The first answer to each question, right or wrong, by the same index. */
+  readonly first?: Readonly<Record<number, FirstAnswer>>;
+  /** The commands that the learner has run, by their index in the step's content. */
+  readonly runs?: Readonly<Record<number, CommandRun>>;
+  /**
+   * For each prediction: 'unmet' while its expectation is false, and 'known' for good once the learner has seen
+   * the outcome.
+   */
+  readonly outcomes?: Readonly<Record<number, 'unmet' | 'known' | undefined>>;
   readonly finished: boolean;
 }
 
 /** Amount of output kept per node: enough for a long listing. */
 const PRINTED_MAX = 20_000;
+/** Amount of output kept per command: enough for an error message. */
+const OUTPUT_MAX = 1000;
 
 export function startLab(lab: Lab): LabProgress {
   return beginStep(lab, 0);
@@ -41,12 +68,53 @@ function beginStep(lab: Lab, step: number): LabProgress {
 
 /** Records output from a terminal on `node`. */
 export function notePrinted(progress: LabProgress, node: string, text: string): LabProgress {
-  const before = progress.printed[node] ?? '';
-  const after = (before + stripControls(text)).slice(-PRINTED_MAX);
-  return { ...progress, printed: { ...progress.printed, [node]: after } };
+  const plain = stripControls(text);
+  const after = ((progress.printed[node] ?? '') + plain).slice(-PRINTED_MAX);
+  let next = { ...progress, printed: { ...progress.printed, [node]: after } };
+  for (const [part, run] of Object.entries(progress.runs ?? {})) {
+    if (run.node !== node || hasFinished(run)) continue;
+    const output = (run.output + plain).slice(-OUTPUT_MAX);
+    next = { ...next, runs: { ...next.runs, [part]: { ...run, output } } };
+  }
+  return next;
 }
 
-/** Reevaluates the checks against the cluster. Returns the same object if nothing changed. */
+/** Whether a prompt follows the output. A bare `> ` only asks for the rest of the command. */
+const hasFinished = ({ output }: CommandRun) =>
+  /\n.*([#$]|\S>) $/.test(output.replaceAll('\r', ''));
+
+/** A command without its spaces, quotes, line breaks and join tokens. */
+const squeeze = (text: string) => text.replace(/\{\w+-token\}|SWMTKN\S+|[\s\\'"]/g, '');
+
+/**
+ * Records that the learner pressed Return on `node`, if that ran one of the step's commands. `lines` are
+ * readings of the entered line, which may start with a prompt. Only the first line of a long command arrives.
+ */
+export function noteEntered(
+  step: LabStep,
+  progress: LabProgress,
+  { node, lines, at }: { readonly node: string; readonly lines: string; readonly at: number },
+): LabProgress {
+  const readings = lines.split('\n').flatMap((line) => [line, line.replace(/^.*?[#$>] /, '')]);
+  const entered = new Set(readings.map(squeeze));
+  const matches = step.parts.slice(0, shownParts(step, progress)).flatMap((part, i) => {
+    if (part.kind !== 'command' || part.command.node !== node) return [];
+    const { text } = part.command;
+    return entered.has(squeeze(text)) || entered.has(squeeze(text.split('\n')[0]!)) ? i : [];
+  });
+  // A step may repeat a command, such as one `curl` before a change and one after it.
+  const awaited = progress.answered
+    .filter((part) => step.parts[part]?.kind === 'prediction')
+    .flatMap((part) => (progress.outcomes?.[part] === 'known' ? [] : commandsAfter(step, part)));
+  const candidates = [matches.filter((i) => awaited.includes(i)), matches].find(
+    (is) => is.length > 0,
+  );
+  const part = candidates?.find((i) => !progress.runs?.[i]) ?? candidates?.at(-1);
+  if (part === undefined) return progress;
+  return { ...progress, runs: { ...progress.runs, [part]: { node, at, output: '' } } };
+}
+
+/** Reevaluates the checks and predictions against the cluster. Returns the same object if nothing changed. */
 export function evaluateStep(
   lab: Lab,
   progress: LabProgress,
@@ -70,7 +138,103 @@ export function evaluateStep(
     changed = true;
     return now;
   });
-  return changed ? { ...progress, results } : progress;
+  let next = changed ? { ...progress, results } : progress;
+  for (const [i, part] of step.parts.entries()) {
+    if (part.kind !== 'prediction') continue;
+    const outcome = outcomeOf(step, next, i, view);
+    if (outcome !== next.outcomes?.[i])
+      next = { ...next, outcomes: { ...next.outcomes, [i]: outcome } };
+  }
+  return next;
+}
+
+/** The indexes of a prediction's commands: the first ones below it, unless a question or a task comes first. */
+function commandsAfter({ parts }: LabStep, at: number): number[] {
+  const commands: number[] = [];
+  for (const [i, part] of parts.entries()) {
+    if (i <= at) continue;
+    if (part.kind === 'command') commands.push(i);
+    else if (commands.length > 0 || 'question' in part || part.kind === 'task') break;
+  }
+  return commands;
+}
+
+const questionAt = ({ parts }: LabStep, at: number) =>
+  (parts[at] as { readonly question: LabQuestion }).question;
+
+function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabView) {
+  const before = progress.outcomes?.[at];
+  if (before === 'known') return before;
+  const { expect } = questionAt(step, at);
+  if (expect && !expect.evaluate(view).done) return 'unmet';
+  const [command] = commandsAfter(step, at);
+  if (command === undefined)
+    return expect || progress.results.every(({ done }) => done) ? 'known' : undefined;
+  const run = progress.runs?.[command];
+  if (!run) return undefined;
+  // An expectation that was true all along says nothing until the command has finished.
+  if (expect) return before === 'unmet' || hasFinished(run) ? 'known' : undefined;
+  return hasFinished(run) && !lacksPrerequisite(step, at, run) ? 'known' : undefined;
+}
+
+const MISSING_PREREQUISITE =
+  /no such (container|image|service|network|volume|object)|command not found|not a swarm manager|pull access denied|cannot connect to the docker daemon|is already in use/i;
+
+/** Whether a command failed because of an earlier slip, and not with the error that the step is about. */
+function lacksPrerequisite(step: LabStep, at: number, { output }: CommandRun): boolean {
+  const error = MISSING_PREREQUISITE.exec(output)?.[0].toLowerCase();
+  const { ask, choices, after, expect } = questionAt(step, at);
+  const topic = JSON.stringify([ask, choices, after, expect, step.checks]);
+  return error !== undefined && !topic.toLowerCase().includes(error);
+}
+
+/**
+ * - `open`: not answered.
+ * - `run`: a command below the prediction has yet to run. `later`: there is none, and the step's work will tell.
+ * - `waiting`: the command or the cluster is still busy.
+ * - `off-track`: the command didn't run as the step intends, so its result proves nothing.
+ */
+export type PredictionState =
+  | 'open'
+  | 'run'
+  | 'later'
+  | 'waiting'
+  | 'off-track'
+  | 'right'
+  | 'wrong';
+
+/** How long the cluster may take to reach the state that a prediction expects. */
+const SETTLE_US = 60 * SECOND_US;
+
+/** The state of the prediction at this index in the step. `now` is the virtual time. */
+export function predictionState(
+  step: LabStep,
+  progress: LabProgress,
+  at: number,
+  now: number,
+): PredictionState {
+  if (!progress.answered.includes(at)) return 'open';
+  const question = questionAt(step, at);
+  if (progress.outcomes?.[at] === 'known') {
+    const isRight =
+      progress.first?.[at]?.isRight ?? isRightGiven(question, progress.given?.[at] ?? '');
+    return isRight ? 'right' : 'wrong';
+  }
+  const commands = commandsAfter(step, at);
+  if (commands.length === 0) return 'later';
+  const runs = commands.flatMap((command) => progress.runs?.[command] ?? []);
+  if (runs.some((run) => hasFinished(run) && lacksPrerequisite(step, at, run))) return 'off-track';
+  if (!runs.every(hasFinished)) return 'waiting';
+  if (runs.length < commands.length) return 'run';
+  const isAboutOutput = question.expect?.sentence.includes(' printed ');
+  return isAboutOutput || runs.every((run) => now > run.at + SETTLE_US) ? 'off-track' : 'waiting';
+}
+
+/** Whether an answer of either kind is right. `output` is from the question's command, if it has one. */
+export function isRightGiven(question: LabQuestion, answer: GivenAnswer, output?: string): boolean {
+  return typeof answer === 'string'
+    ? isRightAnswer(question, answer, output)
+    : areRightChoices(question, new Set(answer));
 }
 
 /**
@@ -91,17 +255,25 @@ export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
 }
 
 /**
- * Returns the indexes of a step's content blocks that would give away the answer to a prediction question
- * that the learner hasn't answered yet. For each question, that is the prose right after its command.
+ * The number of the step's content blocks that the learner may see. An unanswered prediction holds back everything
+ * after its commands.
  */
-export function spoilers({ parts }: LabStep, { answered }: LabProgress): number[] {
-  let isAsked = false;
-  return parts.flatMap(({ kind }, i) => {
-    if (kind === 'prediction') isAsked = !answered.includes(i);
-    if (kind !== 'prose' || !isAsked || parts[i - 1]!.kind !== 'command') return [];
-    isAsked = false;
-    return i;
-  });
+export function shownParts(step: LabStep, { answered }: LabProgress): number {
+  const { parts } = step;
+  const open = parts.findIndex(({ kind }, i) => kind === 'prediction' && !answered.includes(i));
+  return open < 0 ? parts.length : (commandsAfter(step, open).at(-1) ?? open) + 1;
+}
+
+/** Records an attempt at a question. A prediction is answered by any attempt, and other questions by a right one. */
+export function noteAnswer(
+  step: LabStep,
+  progress: LabProgress,
+  part: number,
+  attempt: FirstAnswer,
+): LabProgress {
+  const next = { ...progress, first: { [part]: attempt, ...progress.first } };
+  const isAnswered = attempt.isRight || step.parts[part]?.kind === 'prediction';
+  return isAnswered ? answerPart(next, part, attempt.answer) : next;
 }
 
 /** Records an answer to the question at this index in the step. */

@@ -6,6 +6,7 @@ import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
 import { toggleTimeline, usePage } from '../state/page-store';
+import { useOffers } from '../state/screen-store';
 import { seekBack } from '../state/seek';
 import { Branches } from '../timeline/Branches';
 import { RewindBar } from '../timeline/RewindBar';
@@ -14,6 +15,12 @@ import { SPEEDS, runAt } from './speeds';
 
 export function TimeControls({ phone }: { readonly phone: boolean }) {
   const isOpen = usePage((s) => s.timelineOpen);
+  // A learner who changed the clock through Search needs the controls to change it back.
+  const isAdjusted =
+    useCluster(({ ready, clock }) => ready && (clock.paused || clock.speed !== 1)) || isOpen;
+  const hasClock = useOffers('clock') || isAdjusted;
+  const hasRewind = useOffers('rewind') || isAdjusted;
+  if (!hasClock && !hasRewind) return <div className="bar-time" />;
   return (
     <div
       className="bar-time"
@@ -22,10 +29,12 @@ export function TimeControls({ phone }: { readonly phone: boolean }) {
       // A click on a button leaves the focus in the terminal.
       onMouseDown={(event) => (event.target as Element).closest('button') && event.preventDefault()}
     >
-      {currentMode() === 'real' ? <RealTime /> : <SimulatedTime phone={phone} />}
-      <IconButton label="Timeline" aria-expanded={isOpen} onClick={toggleTimeline}>
-        <ChartNoAxesGantt size={16} aria-hidden />
-      </IconButton>
+      {currentMode() === 'real' ? <RealTime /> : <SimulatedTime {...{ phone, hasRewind }} />}
+      {hasRewind && (
+        <IconButton label="Timeline" aria-expanded={isOpen} onClick={toggleTimeline}>
+          <ChartNoAxesGantt size={16} aria-hidden />
+        </IconButton>
+      )}
     </div>
   );
 }
@@ -41,7 +50,13 @@ function RealTime() {
   );
 }
 
-function SimulatedTime({ phone }: { readonly phone: boolean }) {
+function SimulatedTime({
+  phone,
+  hasRewind,
+}: {
+  readonly phone: boolean;
+  readonly hasRewind: boolean;
+}) {
   const ready = useCluster((s) => s.ready);
   const paused = useCluster((s) => s.clock.paused);
   const current = useCluster((s) => s.clock.speed);
@@ -55,8 +70,8 @@ function SimulatedTime({ phone }: { readonly phone: boolean }) {
   const speed = speeds.find(({ isChecked }) => isChecked)?.label ?? `${+current.toFixed(2)}×`;
   return (
     <>
-      {!phone && <Branches />}
-      {!phone && (
+      {hasRewind && !phone && <Branches />}
+      {hasRewind && !phone && (
         <IconButton
           label="Rewind to before your last command"
           disabled={!ready || !host().can.rewind || !hasCommands}
@@ -76,7 +91,7 @@ function SimulatedTime({ phone }: { readonly phone: boolean }) {
       <IconButton label="Step one event" disabled={!paused} onClick={() => host().stepEvent()}>
         <StepForward size={14} aria-hidden />
       </IconButton>
-      <RewindBar />
+      {hasRewind && <RewindBar />}
       <Clock />
       <MenuButton className="bar-speed" label={`Speed: ${speed}`} items={speeds} disabled={!ready}>
         {speed}

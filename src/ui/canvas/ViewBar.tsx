@@ -1,8 +1,9 @@
 /** The row above the picture: view tabs, the More menu and the Overview's focus. */
 import { ChevronDown } from 'lucide-react';
-import { MenuButton } from '../controls/Menu';
+import { MenuButton, type MenuItem } from '../controls/Menu';
 import { Tabs } from '../controls/Tabs';
 import { setView, usePage, type View } from '../state/page-store';
+import { SHOW_ALL, useOffer } from '../state/screen-store';
 import { setPart, useBeyond } from '../views/beyond/beyond-store';
 import { MORE_VIEWS, VIEWS } from '../views/table';
 
@@ -19,23 +20,37 @@ export function useViewTitle(): string {
   return view === 'beyond' ? MORE_VIEWS.find(([id]) => id === part)![1] : VIEWS[view].title;
 }
 
+/** The More menu: the views that have no tab, including those that the lab leaves out. */
+function moreItems(shown: string, leftOut: readonly View[], isLimited: boolean): MenuItem[] {
+  const views = [
+    ...leftOut.map((view) => ({ label: VIEWS[view].title, run: () => setView(view) })),
+    ...MORE_VIEWS.map(([part, label], i) => ({
+      label,
+      startsGroup: i === 0,
+      run: () => {
+        setPart(part);
+        setView('beyond');
+      },
+    })),
+  ].map((item) => ({ ...item, isChecked: item.label === shown }));
+  return isLimited ? [...views, { ...SHOW_ALL, startsGroup: true }] : views;
+}
+
 export function ViewBar() {
   const view = usePage((s) => s.view);
   const shown = useViewTitle();
+  const offer = useOffer();
+  const isOffered = (id: View) =>
+    !offer || id === view || id === 'topology' || offer.views.includes(id);
   const isOverview = FOCUSES.includes(view);
-  const more = MORE_VIEWS.map(([part, label]) => ({
-    label,
-    isChecked: label === shown,
-    run: () => {
-      setPart(part);
-      setView('beyond');
-    },
-  }));
+  const focuses = FOCUSES.filter(isOffered);
+  const leftOut = [...FOCUSES, ...TABS.map(({ id }) => id)].filter((id) => !isOffered(id));
+  const more = moreItems(shown, leftOut, offer !== undefined);
   return (
     <div className="canvas-views">
       <Tabs<View>
         label="Views"
-        tabs={TABS}
+        tabs={TABS.filter(({ id }) => isOffered(id))}
         selected={isOverview ? 'topology' : view}
         onSelect={setView}
       />
@@ -48,10 +63,10 @@ export function ViewBar() {
         More <ChevronDown size={12} aria-hidden />
       </MenuButton>
       {view === 'beyond' && <span className="canvas-title">{shown}</span>}
-      {isOverview && (
+      {isOverview && focuses.length > 1 && (
         <div className="canvas-focus" role="group" aria-label="Focus">
           <span aria-hidden>Focus</span>
-          {FOCUSES.map((focus) => (
+          {focuses.map((focus) => (
             <button
               key={focus}
               type="button"

@@ -1,17 +1,17 @@
-/** One check: an empty, half or full disc, its sentence, and its progress. */
+/** One check: an empty, half or full disc, its goal, and what is still missing. */
 import type { CheckResult } from '../../labs';
 
 interface Props {
-  readonly sentence: string;
+  readonly goal: string;
   readonly result: CheckResult;
 }
 
-export function CheckLine({ sentence, result }: Props) {
+export function CheckLine({ goal, result }: Props) {
   const state = result.done ? 'done' : result.begun ? 'partly' : 'open';
   return (
     <li className="check" data-state={state}>
-      <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden>
-        <circle cx="7" cy="7" r="5.5" fill="none" stroke="currentColor" strokeWidth="1.5" />
+      <svg width="20" height="20" viewBox="0 0 14 14" aria-hidden>
+        <circle cx="7" cy="7" r="5.5" fill="none" stroke="currentColor" strokeWidth="1.2" />
         {state === 'partly' && <path d="M7 1.5a5.5 5.5 0 0 1 0 11z" fill="currentColor" />}
         {state === 'done' && (
           <>
@@ -21,8 +21,13 @@ export function CheckLine({ sentence, result }: Props) {
         )}
       </svg>
       <span>
-        {sentence}
-        {result.progress !== '' && <em>: {result.progress}</em>}
+        {goal}
+        {result.progress !== '' && (
+          <em>
+            <span className="visually-hidden">: </span>
+            {result.progress}
+          </em>
+        )}
         <span className="visually-hidden">{result.done ? ', done' : ', not yet'}</span>
       </span>
     </li>

@@ -1,13 +1,13 @@
-/** The end of a lab: its summary, and what to do next. */
+/** The end of a lab: its summary and recap, and what to do next. */
 import { ArrowRight } from 'lucide-react';
-import { isThrough, LAB_CATALOGUE, SEQUELS } from '../../labs';
+import { isThrough, LAB_CATALOGUE, SEQUELS, type Lab } from '../../labs';
 import { formatMinutes, nextLab } from '../catalog/next-lab';
 import { setCatalog, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
 import { beginLab, goOnWithLab, useLab } from './lab-store';
+import { Prose } from './Prose';
 
-export function Finished({ ending }: { readonly ending: string }) {
-  const { id } = useLab((s) => s.lab);
+export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) {
   const isForeign = useLab((s) => s.isForeign);
   const sequel = LAB_CATALOGUE.find((entry) => !isForeign && entry.id === SEQUELS.get(id)?.id);
   const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
@@ -20,6 +20,12 @@ export function Finished({ ending }: { readonly ending: string }) {
       <p>{ending}</p>
       {isSkipped && !records[id]?.isDone && (
         <p>You skipped most of the steps, so the lab isn’t marked as done.</p>
+      )}
+      {recap !== undefined && (
+        <section className="guide-recap" aria-label="Recap">
+          <h2>Recap</h2>
+          <Prose markdown={recap} />
+        </section>
       )}
       {next && (
         <>

@@ -11,7 +11,10 @@ export function Hints({ step }: { readonly step: LabStep }) {
   const place = useRef<HTMLDivElement>(null);
   // Hints are at the bottom, so a new one may be out of view.
   useEffect(() => {
-    if (shown > 0) place.current?.scrollIntoView({ block: 'nearest' });
+    if (shown === 0) return;
+    place.current?.scrollIntoView({ block: 'nearest' });
+    // The button disappears after the last hint.
+    if (document.activeElement === document.body) place.current?.focus();
   }, [shown]);
   const { hints } = step;
   const hidden = hiddenSolution(step);
@@ -19,7 +22,7 @@ export function Hints({ step }: { readonly step: LabStep }) {
   if (total === 0) return null;
   const next = shown < hints.length ? (shown === 0 ? 'Hint' : 'Another hint') : 'Solution';
   return (
-    <div className="guide-hints" ref={place}>
+    <div className="guide-hints" ref={place} tabIndex={-1} aria-live="polite">
       {hints.slice(0, shown).map((hint) => (
         <Prose key={hint} markdown={hint} />
       ))}
@@ -36,13 +39,13 @@ export function Hints({ step }: { readonly step: LabStep }) {
 
 /** The solution, unless the step's text already shows all of it. */
 function hiddenSolution({ parts, solution }: LabStep): readonly SolutionLine[] {
-  const told = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
-  const isTold = (line: SolutionLine) =>
+  const shown = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
+  const isShown = (line: SolutionLine) =>
     line.kind === 'wait' ||
     line.kind === 'pause' ||
     line.kind === 'write' ||
-    (line.kind === 'command' && told.includes(line.command.text));
-  return solution.every(isTold) ? [] : solution.filter((line) => line.kind !== 'pause');
+    (line.kind === 'command' && shown.includes(line.command.text));
+  return solution.every(isShown) ? [] : solution.filter((line) => line.kind !== 'pause');
 }
 
 function Line({ line, step }: { readonly line: SolutionLine; readonly step: LabStep }) {
@@ -50,7 +53,7 @@ function Line({ line, step }: { readonly line: SolutionLine; readonly step: LabS
   if (line.kind === 'chaos')
     return <CommandBlock command={{ node: 'node1', text: `chaos ${line.line}` }} />;
   if (line.kind === 'keys' && line.keys.includes('\x03'))
-    return <p>Press Ctrl C on {nameOf(line)}.</p>;
+    return <p>Press Ctrl-C on {nameOf(line)}.</p>;
   const file = line.kind === 'write' ? fileOf(step, line) : undefined;
   if (file) return <FileBlock file={file} />;
   return line.kind === 'wait' ? <p>Wait until {line.check.sentence}.</p> : null;

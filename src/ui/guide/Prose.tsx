@@ -11,7 +11,7 @@ const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>
 /** Opens the first view that a text names, as a click on it would. */
 export function openNamedView(markdown: string): void {
   const [[, name = ''] = []] = markdownHtml(markdown).matchAll(NAMES);
-  VIEW_LINKS.get(name)?.();
+  VIEW_LINKS.get(name)?.open();
 }
 
 export function htmlOf(markdown: string, isForeign: boolean): string {
@@ -42,8 +42,8 @@ function leaveWord({ key, target }: KeyboardEvent): void {
 }
 
 function open({ target }: MouseEvent): void {
-  const openView = target instanceof HTMLButtonElement && VIEW_LINKS.get(target.innerText);
-  if (!openView) return;
-  openView();
+  const link = target instanceof HTMLButtonElement && VIEW_LINKS.get(target.innerText);
+  if (!link) return;
+  link.open();
   showCard('canvas');
 }

@@ -1,145 +1,191 @@
-/** A lab question. Answers are checked immediately. A prediction is checked only after the command below it has run. */
-import { useState, type FormEvent } from 'react';
+/**
+ * A question or a prediction. The learner chooses an answer and confirms it. A question is checked at once, and
+ * can be tried again. A prediction is final, and gets its verdict once the cluster has shown the outcome.
+ */
+import { useEffect, useRef, useState, type FormEvent } from 'react';
 import {
-  areRightChoices,
-  isRightAnswer,
+  isRightGiven,
+  LAB_CATALOGUE,
+  predictionState,
   type GivenAnswer,
-  type LabCommand,
   type LabQuestion,
+  type LabStep,
+  type PredictionState,
 } from '../../labs';
-import { useCommands } from '../state/command-store';
+import { useCluster } from '../state/cluster-store';
 import { mayRun } from './allowed-scripts';
+import { Choices } from './Choices';
 import { tryScript } from './hidden-shell';
 import { answerQuestion, useLab } from './lab-store';
 import { Prose } from './Prose';
 import './question.css';
+import { scrollWithin } from './scroll-within';
 
 interface Props {
+  readonly step: LabStep;
+  /** The question's index among the step's parts. */
+  readonly at: number;
   readonly question: LabQuestion;
-  /** The index among the step's parts. */
-  readonly part: number;
-  /** For a prediction: the command that reveals the answer. */
-  readonly before?: LabCommand | undefined;
 }
 
-type Verdict = 'open' | 'right' | 'wrong' | 'asking' | 'predicted';
+type State = PredictionState | 'checking';
 
-export function Question({ question, part, before }: Props) {
-  const [tried, setVerdict] = useState<Verdict>('open');
-  const given = useLab((s) => s.progress.given?.[part]);
-  const verdict = given === undefined ? tried : before ? 'predicted' : 'right';
-  const [wasRight, setWasRight] = useState(
-    typeof given === 'object' && areRightChoices(question, new Set(given)),
+const PREDICTION_STATUS: Partial<Record<State, string>> = {
+  run: 'Now run the next command to find out.',
+  later: 'You’ll find out when you complete this step.',
+  waiting: 'Waiting for the result…',
+  'off-track':
+    'The command didn’t run as this step intends, so there’s no verdict yet. Read its output, check that you ran the earlier commands, and run it again.',
+  right: 'Your prediction was right.',
+  wrong: 'Your prediction was wrong.',
+};
+const QUESTION_STATUS: Partial<Record<State, string>> = {
+  checking: 'Checking…',
+  right: 'Correct.',
+  wrong: 'Not quite. Try again.',
+};
+
+export function Question({ step, at, question }: Props) {
+  const isPrediction = step.parts[at]!.kind === 'prediction';
+  const progress = useLab((s) => s.progress);
+  const isAnswered = progress.answered.includes(at);
+  const [draft, setDraft] = useState<GivenAnswer>(question.choices.length > 0 ? [] : '');
+  const [attempt, setAttempt] = useState<State>('open');
+  const predicted = useCluster(
+    (s) => isPrediction && predictionState(step, progress, at, s.clock.now),
   );
-  const typed = useCommands((s) => s.commands.some(({ text }) => text === before?.text));
-  const judge = (isRight: boolean, answer: GivenAnswer) => {
-    if (before) setWasRight(isRight);
-    setVerdict(before ? 'predicted' : isRight ? 'right' : 'wrong');
-    if (isRight || before) answerQuestion(part, answer);
+  const state = predicted || (isAnswered ? 'right' : attempt);
+  const answer = progress.given?.[at] ?? draft;
+  const hasVerdict = state === 'right' || state === 'wrong';
+  const [form, status] = useScrollToVerdict(hasVerdict || state === 'off-track');
+  const change = (next: GivenAnswer) => {
+    setDraft(next);
+    setAttempt('open');
   };
-  const told = verdict === 'predicted' && typed ? (wasRight ? 'right' : 'wrong') : verdict;
-  const isOver = told === 'right' || verdict === 'predicted';
-  return (
-    <section className="question" data-verdict={told} aria-label="Question">
-      <Prose markdown={question.ask} />
-      {question.choices.length > 0 ? (
-        <Choices question={question} given={given} isOver={isOver} judge={judge} />
-      ) : (
-        <Answer
-          question={question}
-          given={given}
-          isOver={isOver}
-          judge={judge}
-          asking={setVerdict}
-        />
-      )}
-      <p role="status">{wordsOf(told, before !== undefined)}</p>
-      {(told === 'right' || (isOver && told === 'wrong')) && question.after !== '' && (
-        <Prose markdown={question.after} />
-      )}
-    </section>
-  );
-}
-
-function wordsOf(verdict: Verdict, isPrediction: boolean): string {
-  if (verdict === 'predicted') return 'Now run the command below to find out.';
-  if (verdict === 'asking') return 'Checking…';
-  if (verdict === 'right') return isPrediction ? 'Your prediction was right.' : 'Correct.';
-  if (verdict === 'wrong')
-    return isPrediction ? 'Your prediction was wrong.' : 'Not quite. Try again.';
-  return '';
-}
-
-interface PartProps {
-  readonly question: LabQuestion;
-  readonly isOver: boolean;
-  /** The answer from before a reload. */
-  readonly given: GivenAnswer | undefined;
-  readonly judge: (isRight: boolean, answer: GivenAnswer) => void;
-}
-
-function Choices({ question, given, isOver, judge }: PartProps) {
-  const [picked, setPicked] = useState<ReadonlySet<number>>(
-    new Set(typeof given === 'object' ? given : []),
-  );
-  const { choices } = question;
-  const isSingle = choices.filter(({ isRight }) => isRight).length === 1;
-  const pick = (i: number) => {
-    const next = new Set(isSingle ? [] : picked);
-    if (!isSingle && picked.has(i)) next.delete(i);
-    else next.add(i);
-    setPicked(next);
-    if (isSingle) judge(areRightChoices(question, next), [...next]);
+  const confirm = async (event: FormEvent) => {
+    event.preventDefault();
+    setAttempt('checking');
+    const isRight = await judge(question, draft);
+    // Running the question's command takes time, and the learner may have moved on.
+    if (!form.current) return;
+    setAttempt(isRight || isPrediction ? 'open' : 'wrong');
+    // The fields are about to be disabled, which would drop the focus.
+    if (isRight || isPrediction) status.current!.focus({ preventScroll: true });
+    answerQuestion(at, { answer: draft, isRight });
   };
   return (
-    <fieldset disabled={isOver}>
-      {choices.map(({ text }, i) => (
-        <label key={text}>
-          <input
-            type={isSingle ? 'radio' : 'checkbox'}
-            checked={picked.has(i)}
-            onChange={() => pick(i)}
+    <form
+      className="question"
+      data-verdict={state}
+      ref={form}
+      onSubmit={(event) => void confirm(event)}
+    >
+      <fieldset disabled={isAnswered}>
+        <legend>
+          {isPrediction && <span className="question-kind">Predict</span>}
+          <Prose markdown={question.ask} />
+        </legend>
+        {question.choices.length > 0 ? (
+          <Choices
+            {...{ question, answer, hasVerdict, change }}
+            isSolved={isAnswered && hasVerdict}
           />
-          <Prose markdown={text} />
-        </label>
-      ))}
-      {!isSingle && (
-        <button type="button" onClick={() => judge(areRightChoices(question, picked), [...picked])}>
-          Check answer
+        ) : (
+          <TypedAnswer {...{ answer, change }} />
+        )}
+      </fieldset>
+      <div className="question-status" role="status" tabIndex={-1} ref={status}>
+        {state !== 'open' && <p>{(isPrediction ? PREDICTION_STATUS : QUESTION_STATUS)[state]}</p>}
+        {hasVerdict && (
+          <Feedback {...{ question, answer, isAnswered }} isWrong={state === 'wrong'} />
+        )}
+      </div>
+      {!isAnswered && (
+        <button type="submit" disabled={draft.length === 0}>
+          {isPrediction ? 'Confirm prediction' : 'Check answer'}
         </button>
       )}
-    </fieldset>
+    </form>
   );
 }
 
-function Answer({
-  question,
-  given,
-  isOver,
-  judge,
-  asking,
-}: PartProps & { readonly asking: (verdict: Verdict) => void }) {
-  const [text, setText] = useState(typeof given === 'string' ? given : '');
-  const submit = async (event: FormEvent) => {
-    event.preventDefault();
-    const { asks } = question;
-    if (!asks || !mayRun(asks, useLab.getState().isForeign) || isRightAnswer(question, text))
-      return judge(isRightAnswer(question, text), text);
-    asking('asking');
-    const { stdout } = await tryScript(asks);
-    judge(isRightAnswer(question, text, stdout), text);
-  };
+/** Brings a new verdict into view, since the learner may have scrolled on to the command. */
+function useScrollToVerdict(hasVerdict: boolean) {
+  const form = useRef<HTMLFormElement>(null);
+  const status = useRef<HTMLDivElement>(null);
+  const hadVerdict = useRef(hasVerdict);
+  useEffect(() => {
+    const pane = form.current!.closest('.guide-body')!;
+    if (hasVerdict && !hadVerdict.current)
+      for (const part of [form, status]) scrollWithin(part.current!, pane);
+    hadVerdict.current = hasVerdict;
+  }, [hasVerdict]);
+  return [form, status] as const;
+}
+
+async function judge(question: LabQuestion, answer: GivenAnswer): Promise<boolean> {
+  const { asks } = question;
+  if (isRightGiven(question, answer)) return true;
+  if (!asks || !mayRun(asks, useLab.getState().isForeign)) return false;
+  return isRightGiven(question, answer, (await tryScript(asks)).stdout);
+}
+
+interface AnswerProps {
+  readonly answer: GivenAnswer;
+  readonly change: (answer: GivenAnswer) => void;
+}
+
+function TypedAnswer({ answer, change }: AnswerProps) {
   return (
-    <form onSubmit={(event) => void submit(event)}>
-      <input
-        aria-label="Your answer"
-        value={text}
-        disabled={isOver}
-        autoComplete="off"
-        spellCheck={false}
-        onChange={(event) => setText(event.target.value)}
-      />
-      {!isOver && <button type="submit">Answer</button>}
-    </form>
+    <input
+      type="text"
+      aria-label="Your answer"
+      value={typeof answer === 'string' ? answer : ''}
+      autoComplete="off"
+      spellCheck={false}
+      onChange={(event) => change(event.target.value)}
+    />
+  );
+}
+
+interface FeedbackProps {
+  readonly question: LabQuestion;
+  readonly answer: GivenAnswer;
+  /** False while the learner can try again, when the explanation would give the answer away. */
+  readonly isAnswered: boolean;
+  readonly isWrong: boolean;
+}
+
+function Feedback({ question, answer, isAnswered, isWrong }: FeedbackProps) {
+  const { choices, answers, after, see } = question;
+  const picked = typeof answer === 'string' ? [] : choices.filter((_, i) => answer.includes(i));
+  return (
+    <>
+      {picked.map(
+        ({ text, why, isRight }) =>
+          why && isRight !== isWrong && <Prose key={text} markdown={why} />,
+      )}
+      {isAnswered && isWrong && answers.length > 0 && (
+        <p className="question-note">
+          The answer is <code>{answers[0]}</code>.
+        </p>
+      )}
+      {isAnswered && after !== '' && <Prose markdown={after} />}
+      {isWrong && see && <ReviewLink {...see} />}
+    </>
+  );
+}
+
+/** Opens a new tab, so that the quiz and its answers stay as they are. */
+function ReviewLink({ lab, step }: NonNullable<LabQuestion['see']>) {
+  const title = LAB_CATALOGUE.find(({ id }) => id === lab)?.title;
+  if (title === undefined) return null;
+  return (
+    <p className="question-note">
+      <a href={`?${new URLSearchParams({ lab, step })}`} target="_blank" rel="noopener">
+        Review “{step}”
+      </a>{' '}
+      in the lab “{title}” (opens a new tab).
+    </p>
   );
 }

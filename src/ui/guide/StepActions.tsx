@@ -36,7 +36,7 @@ export function StepActions({ body, hasMore }: StepActionsProps) {
         <button
           type="button"
           className="guide-next"
-          data-ready={stepDone(step, progress)}
+          data-ready={stepDone(step, progress) && !hasMore}
           onClick={nextLabStep}
         >
           {stepDone(step, progress) ? 'Next step' : 'Skip this step'}{' '}

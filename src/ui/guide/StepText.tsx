@@ -1,14 +1,7 @@
-/** A lab step: its text, commands, files, questions and checks. */
+/** A lab step: its text, commands, files and questions, its goals, and its hints. */
 import { useMemo } from 'react';
-import {
-  goalOf,
-  NOT_YET,
-  spoilers,
-  type Lab,
-  type LabCommand,
-  type LabProgress,
-  type LabStep,
-} from '../../labs';
+import { goalOf, NOT_YET, type Lab, type LabProgress, type LabStep } from '../../labs';
+import { Picture } from '../challenge/Picture';
 import { lazyPart } from '../faults/lazy-part';
 import { CheckLine } from './CheckLine';
 import { CommandBlock } from './CommandBlock';
@@ -17,65 +10,57 @@ import { explainWords } from './explain';
 import { FileBlock } from './FileBlock';
 import { Hints } from './Hints';
 import { htmlOf, ProseHtml } from './Prose';
+import { Question } from './Question';
 import { RealScripts } from './RealScripts';
-import { DRAFT, useLab } from './lab-store';
+import { useLab } from './lab-store';
 
-const Question = lazyPart(() => import('./Question').then((m) => m.Question));
-const Picture = lazyPart(() => import('../challenge/Picture').then((m) => m.Picture));
 const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
 
 interface Props {
   readonly lab: Lab;
-  readonly progress: LabProgress;
+  readonly step: LabStep;
 }
 
-export function StepText({ lab, progress }: Props) {
-  const step = lab.steps[progress.step]!;
-  const [intro, ...texts] = useTexts(progress.step === 0 ? lab.intro : '', step);
-  // Authors see the whole text, spoilers included.
-  const hidden = lab.id === DRAFT ? [] : spoilers(step, progress);
+/** `shown` is the number of parts to show. */
+export function StepText({ lab, step, shown }: Props & { readonly shown: number }) {
+  const [intro, ...texts] = useTexts(step === lab.steps[0] ? lab.intro : '', step);
   return (
     <>
       <Earlier />
-      {intro !== '' && <ProseHtml html={intro!} />}
-      <h1>{step.title}</h1>
-      {step.parts.map((part, i) =>
-        hidden.includes(i) ? (
-          <p key={i} className="guide-held">
-            Answer the question above to read the rest.
-          </p>
-        ) : 'markdown' in part ? (
-          <ProseHtml key={i} html={texts[i]!} />
-        ) : part.kind === 'file' ? (
-          <FileBlock key={`${step.title} ${i}`} file={part.file} />
-        ) : part.kind === 'picture' ? (
-          <Picture key={i} rows={part.rows} />
-        ) : part.kind === 'command' ? (
-          <CommandBlock key={i} command={part.command} />
-        ) : (
-          <Question
-            key={`${step.title} ${i}`}
-            question={part.question}
-            part={i}
-            before={part.kind === 'prediction' ? commandBelow(step, i) : undefined}
-          />
-        ),
+      {intro !== '' && (
+        <div className="guide-intro">
+          <ProseHtml html={intro!} />
+        </div>
       )}
-      <ul className="guide-checks" aria-label="Checks for this step">
-        {step.checks.map((check, i) => (
-          <CheckLine
-            key={check.sentence}
-            sentence={goalOf(check)}
-            result={progress.results[i] ?? NOT_YET}
-          />
-        ))}
-      </ul>
-      <RealScripts step={step} />
-      <Hints step={step} key={step.title} />
-      {lab.path === 'challenges' && step === lab.steps.at(-1) && (
-        <Score lab={lab} progress={progress} />
+      <h1>{step.title}</h1>
+      {step.parts.slice(0, shown).map((_, i) => (
+        <Part key={i} step={step} at={i} html={texts[i]!} />
+      ))}
+      {shown < step.parts.length && (
+        <p className="guide-held">Make your prediction to read the rest.</p>
       )}
     </>
+  );
+}
+
+interface PartProps {
+  readonly step: LabStep;
+  readonly at: number;
+  readonly html: string;
+}
+
+function Part({ step, at, html }: PartProps) {
+  const part = step.parts[at]!;
+  if (part.kind === 'prose') return <ProseHtml html={html} />;
+  if (part.kind === 'command') return <CommandBlock command={part.command} />;
+  if (part.kind === 'file') return <FileBlock file={part.file} />;
+  if (part.kind === 'picture') return <Picture rows={part.rows} />;
+  if (part.kind !== 'task') return <Question {...{ step, at }} question={part.question} />;
+  return (
+    <div className="guide-task">
+      <h2>Your turn</h2>
+      <ProseHtml html={html} />
+    </div>
   );
 }
 
@@ -88,7 +73,25 @@ function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   }, [intro, parts, isForeign]);
 }
 
-/** The command that reveals a prediction's answer. */
-function commandBelow({ parts }: LabStep, at: number): LabCommand | undefined {
-  return parts.slice(at).find((part) => part.kind === 'command')?.command;
+export function StepGoals({ step, results }: Pick<Props, 'step'> & Pick<LabProgress, 'results'>) {
+  if (step.checks.length === 0) return null;
+  return (
+    <ul className="guide-checks" aria-label="Goals of this step">
+      {step.checks.map((check, i) => (
+        <CheckLine key={i} goal={goalOf(check)} result={results[i] ?? NOT_YET} />
+      ))}
+    </ul>
+  );
+}
+
+export function StepHelp({ lab, step, progress }: Props & { readonly progress: LabProgress }) {
+  return (
+    <>
+      <RealScripts step={step} />
+      <Hints step={step} key={step.title} />
+      {lab.path === 'challenges' && step === lab.steps.at(-1) && (
+        <Score lab={lab} progress={progress} />
+      )}
+    </>
+  );
 }

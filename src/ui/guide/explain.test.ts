@@ -33,7 +33,7 @@ test('the longest term wins', () => {
 });
 
 test('the glossary is short, and safe in an attribute', () => {
-  for (const { words, says } of GLOSSARY) {
-    expect(says, words[0]).toMatch(/^[A-Z][^"<&]{10,110}\.$/);
+  for (const { words, definition } of GLOSSARY) {
+    expect(definition, words[0]).toMatch(/^[A-Z][^"<&]{10,110}\.$/);
   }
 });

@@ -9,12 +9,12 @@ const longestFirst = [...ENTRIES.keys()].toSorted((a, b) => b.length - a.length)
 const WORDS = new RegExp(`(?<![\\w./-]|&quot;)(${longestFirst.join('|')})(?![\\w/-]|\\.\\w)`, 'gi');
 
 /** Headings, links, buttons, bold text and code are left alone. */
-const QUIET = /^<(\/?)(code|pre|a|button|strong|h\d)\b/;
+const SKIPPED = /^<(\/?)(code|pre|a|button|strong|h\d)\b/;
 const BOLD = /<strong>([^<]*)<\/strong>/g;
 
 /** Takes a step's texts in order. A term in bold is skipped, because the text explains it. */
 export function explainWords(texts: readonly string[]): readonly string[] {
-  const told = new Set(
+  const explained = new Set(
     texts
       .flatMap((html) => [...html.matchAll(BOLD)])
       .flatMap(([, bold = '']) => [...bold.matchAll(WORDS)])
@@ -23,7 +23,7 @@ export function explainWords(texts: readonly string[]): readonly string[] {
   return texts.map((html) => {
     let depth = 0;
     const parts = html.split(/(<[^>]*>)/).map((part) => {
-      const [tag, ends] = QUIET.exec(part) ?? [];
+      const [tag, ends] = SKIPPED.exec(part) ?? [];
       if (tag !== undefined) depth += ends === '/' ? -1 : 1;
       return depth > 0 || part.startsWith('<') ? part : part.replace(WORDS, explain);
     });
@@ -32,8 +32,8 @@ export function explainWords(texts: readonly string[]): readonly string[] {
 
   function explain(word: string): string {
     const entry = ENTRIES.get(word.toLowerCase())!;
-    if (told.has(entry)) return word;
-    told.add(entry);
-    return `<dfn tabindex="0" aria-description="${entry.says}">${word}</dfn>`;
+    if (explained.has(entry)) return word;
+    explained.add(entry);
+    return `<dfn tabindex="0" aria-description="${entry.definition}">${word}</dfn>`;
   }
 }

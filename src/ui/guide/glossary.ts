@@ -2,10 +2,13 @@
 interface GlossaryEntry {
   /** Spellings, starting with the term's name. Case-insensitive. */
   readonly words: readonly string[];
-  readonly says: string;
+  readonly definition: string;
 }
 
-const entry = (words: string, says: string): GlossaryEntry => ({ words: words.split(', '), says });
+const entry = (words: string, definition: string): GlossaryEntry => ({
+  words: words.split(', '),
+  definition,
+});
 
 export const GLOSSARY: readonly GlossaryEntry[] = [
   entry(
@@ -35,6 +38,60 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   entry(
     'volume, volumes',
     'A directory that Docker manages outside any container. Its data survives when a container is removed.',
+  ),
+  entry(
+    'bind mount, bind mounts',
+    'A file or directory of the host that is mounted into a container.',
+  ),
+  entry(
+    'writable layer, writable layers',
+    'The top layer of a container, which holds all the changes that it makes to files.',
+  ),
+  entry(
+    'copy-on-write',
+    'Copying a file into the writable layer of a container the first time that it is changed.',
+  ),
+  entry(
+    'base image, base images',
+    'The image that a Dockerfile starts from, named in its FROM instruction.',
+  ),
+  entry(
+    'build context',
+    'The directory that docker build sends to the builder. COPY reads its files from there.',
+  ),
+  entry(
+    'build cache',
+    'The results of earlier build steps. A step is reused if nothing that it depends on has changed.',
+  ),
+  entry(
+    'multi-stage build, multi-stage builds',
+    'A build with several FROM stages, in which only the last stage ends up in the image.',
+  ),
+  entry(
+    'entrypoint',
+    'The program that a container starts with. The command is passed to it as arguments.',
+  ),
+  entry(
+    'environment variable, environment variables',
+    'A named value that a process receives when it starts, often used for settings.',
+  ),
+  entry(
+    'exit code, exit codes',
+    'The number that a process returns when it ends. Zero means success.',
+  ),
+  entry('PID, PIDs', 'A process ID: the number by which the kernel identifies a process.'),
+  entry(
+    'daemon',
+    'A program that runs in the background. The Docker daemon, dockerd, manages containers.',
+  ),
+  entry(
+    'restart policy, restart policies',
+    'The rule that says whether Docker restarts a container after it exits.',
+  ),
+  entry('DNS', 'The Domain Name System, which turns a name into an IP address.'),
+  entry(
+    'published port, published ports',
+    'A port of the host that Docker forwards to a port of a container.',
   ),
   entry(
     'port, ports',
@@ -67,6 +124,24 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   entry('task, tasks', 'The unit that a swarm schedules: one container of a service, on one node.'),
   entry('replica, replicas', 'One of the identical instances of a service.'),
   entry(
+    'desired state',
+    'What you declared should run. The managers keep changing the cluster until it matches.',
+  ),
+  entry(
+    'reconciliation',
+    'Comparing the current state with the desired state, and correcting any difference.',
+  ),
+  entry('global service, global services', 'A service that runs one task on every node.'),
+  entry(
+    'drain, drained, draining',
+    'To move all tasks off a node, and schedule no new ones there.',
+  ),
+  entry('rollback', 'An update that returns a service to its previous configuration.'),
+  entry(
+    'virtual IP, VIP',
+    'The single IP address of a service. Connections to it are spread over the tasks.',
+  ),
+  entry(
     'stack, stacks',
     'A group of services, networks and secrets that is deployed from one Compose file.',
   ),
@@ -96,6 +171,30 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   entry(
     'term, terms',
     'A numbered period in Raft with at most one leader. Each election starts a new term.',
+  ),
+  entry(
+    'commit, commits, committed',
+    'To make a change permanent. Raft commits a log entry once a majority of managers has stored it.',
+  ),
+  entry(
+    'Raft log, Raft logs',
+    'The ordered list of changes to the swarm. Every manager keeps a copy.',
+  ),
+  entry(
+    'follower, followers',
+    'A manager that copies the log of the leader and votes in elections.',
+  ),
+  entry(
+    'candidate, candidates',
+    'A manager that has started an election and is asking the others for their votes.',
+  ),
+  entry(
+    'election, elections',
+    'The vote in which the managers choose a new leader. The winner needs a majority.',
+  ),
+  entry(
+    'network partition, partition',
+    'A network failure that splits the nodes into groups that cannot reach each other.',
   ),
   entry('heartbeat, heartbeats', 'A short, regular message that shows that its sender is alive.'),
   entry(

@@ -1,18 +1,19 @@
 /** The current lab and its progress. Its settings are available at startup, and its text loads lazily. */
 import { create } from 'zustand';
 import {
-  answerPart,
   evaluateStep,
   goToStep,
   inSequel,
   isThrough,
   nextStep,
   LAB_CATALOGUE,
+  noteAnswer,
+  noteEntered,
   notePrinted,
   startLab,
   stepDone,
   type Check,
-  type GivenAnswer,
+  type FirstAnswer,
   type Lab,
   type LabEntry,
   type LabProgress,
@@ -20,8 +21,8 @@ import {
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
-import { openView } from '../views/links';
-import { onPrinted } from '../terminal/terminal-session';
+import { useScreen } from '../state/screen-store';
+import { onEntered, onPrinted } from '../terminal/terminal-session';
 import { openTabRun, tabRun } from '../runs/tab-run';
 import { breakWhatIsDue, type DueFault } from './due-faults';
 import { LAST_LAB, noteLab, readRecords, store, stored } from './lab-records';
@@ -106,10 +107,7 @@ function takeText(lab: Lab): void {
   const fits = isBegun && lab.steps[step]?.checks.length === results.length;
   const begun = beginning(lab, useLab.getState().isForeign);
   if (finished || fits) useLab.setState({ lab, progress: { ...progress, finished } });
-  else {
-    useLab.setState({ ...begun, ...inherited, progress: { ...begun.progress, printed: shown } });
-    if (lab.view !== undefined) openView(lab.view);
-  }
+  else useLab.setState({ ...begun, ...inherited, progress: { ...begun.progress, printed: shown } });
   lookSoon();
   prepareStep();
 }
@@ -198,6 +196,7 @@ export function chooseLab(id: string): void {
   if (!entry) return;
   printed.clear();
   useLab.setState(beginning(withoutText(entry), false));
+  useScreen.setState({ offersAll: false });
   store(LAST_LAB, id);
   void loadText();
 }
@@ -244,6 +243,13 @@ let looking: ReturnType<typeof setTimeout> | undefined;
 onPrinted((node, text) => {
   printed.set(node, (printed.get(node) ?? '') + text);
   lookSoon();
+});
+onEntered((node, lines) => {
+  // Earlier output doesn't belong to this command.
+  if (printed.size > 0) look();
+  const { lab, progress } = useLab.getState();
+  const [step, at] = [lab.steps[progress.step], useCluster.getState().clock.now];
+  if (step) useLab.setState({ progress: noteEntered(step, progress, { node, lines, at }) });
 });
 useLab.subscribe(({ lab, progress, isForeign, done }, before) => {
   // Record completion now: many users close the page without pressing "Next step".
@@ -305,8 +311,10 @@ async function askScripts(checks: readonly Check[], isNews: boolean): Promise<vo
   useLab.setState({ progress: evaluateStep(lab, progress, screens, answers, requests) });
 }
 
-export function answerQuestion(part: number, given: GivenAnswer): void {
-  useLab.setState(({ progress }) => ({ progress: answerPart(progress, part, given) }));
+export function answerQuestion(part: number, attempt: FirstAnswer): void {
+  useLab.setState(({ lab, progress }) => ({
+    progress: noteAnswer(lab.steps[progress.step]!, progress, part, attempt),
+  }));
 }
 
 export function moveStep(step: number): void {

@@ -22,6 +22,7 @@ import {
   toggleTimeline,
   usePage,
 } from '../state/page-store';
+import { SHOW_ALL, useScreen } from '../state/screen-store';
 import { seekBack } from '../state/seek';
 import { SPEEDS, runAt } from '../bar/speeds';
 import { addShell } from '../state/shells';
@@ -47,6 +48,7 @@ export function paletteItems(state: ClusterState): PaletteItem[] {
   return [
     ...stepItems(),
     ...viewItems(),
+    ...(useScreen.getState().offersAll ? [] : [{ group: 'Views', ...SHOW_ALL }]),
     ...timeItems(state),
     ...nodeItems(state),
     ...serviceItems(state),

@@ -7,12 +7,13 @@ import { Boundary } from '../faults/Boundary';
 import { Guide } from '../guide/Guide';
 import { LazyInspector } from '../inspector/LazyInspector';
 import { usePage } from '../state/page-store';
+import { useScreen } from '../state/screen-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';
 import { PaneSeparator } from './PaneSeparator';
 import { terminalShare } from './split';
 
 function defaultLayout() {
-  const terminals = terminalShare(innerHeight);
+  const terminals = terminalShare(innerHeight, useScreen.getState().split);
   return { picture: 100 - terminals, terminals };
 }
 
@@ -20,9 +21,11 @@ export function Desktop() {
   const group = useRef<GroupImperativeHandle>(null);
   const guideOpen = usePage((s) => s.guideOpen);
   const [initial] = useState(defaultLayout);
-  // The split follows the window's height until the user moves the divider.
+  const split = useScreen((s) => s.split);
+  // The split follows the lab's step and the window's height, until the user moves the divider.
   useEffect(() => {
-    let layout = initial;
+    let layout = defaultLayout();
+    group.current?.setLayout(layout);
     const follow = () => {
       const current = group.current?.getLayout()['terminals'] ?? 0;
       if (Math.abs(current - layout.terminals) > 0.1) return;
@@ -31,7 +34,7 @@ export function Desktop() {
     };
     addEventListener('resize', follow);
     return () => removeEventListener('resize', follow);
-  }, [initial]);
+  }, [split]);
   return (
     <main className="app-middle">
       {/* Otherwise the guide has the main heading. */}

@@ -7,3 +7,13 @@ test('the terminal has 7 rows on a laptop and 15 in a tall window, and never mor
   expect([657, 768, 900, 1080].map(rows)).toEqual([7, 9, 15, 15]);
   expect(terminalShare(300)).toBe(50);
 });
+
+test.each([657, 768, 1080])(
+  'each split gives the terminal more room than the last, at %i px',
+  (height) => {
+    const shares = (['picture', undefined, 'even', 'terminal'] as const).map((split) =>
+      terminalShare(height, split),
+    );
+    expect(shares).toEqual([...new Set(shares)].toSorted((a, b) => a - b));
+  },
+);

@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import { Canvas } from '../canvas/Canvas';
 import { First } from '../canvas/First';
 import { Boundary } from '../faults/Boundary';
+import { lazyPart } from '../faults/lazy-part';
 import { Guide } from '../guide/Guide';
 import { LazyInspector } from '../inspector/LazyInspector';
 import { RemarkNote } from '../remarks/place';
@@ -11,7 +12,8 @@ import { showCard, usePage, type Card } from '../state/page-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';
 import { KeyRow } from './KeyRow';
 import './phone.css';
-import { StepLine } from './StepLine';
+
+const StepLine = lazyPart(() => import('./StepLine').then((m) => m.StepLine));
 
 const CARDS = [
   ['guide', 'Guide', BookOpen],

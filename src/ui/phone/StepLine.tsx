@@ -1,41 +1,59 @@
-/** The line below a phone's terminal, where the guide is out of view: the step's next command, or that it is done. */
+/** The way back from a phone's terminal to the guide. It says what awaits there, or the step's next command. */
 import { ChevronLeft } from 'lucide-react';
-import { stepDone } from '../../labs';
+import { predictionState, stepDone, type LabProgress, type LabStep } from '../../labs';
 import { useLab } from '../guide/lab-store';
-import { useCommands } from '../state/command-store';
+import { useCluster } from '../state/cluster-store';
 import { showCard, usePage } from '../state/page-store';
 
 /** The longest command that fits in two rows. A fixed height keeps the terminal from resizing. */
-const FITS = 64;
+const FITS = 48;
 
 export function StepLine() {
-  const { lab, progress, lastBefore } = useLab();
-  const commands = useCommands((s) => s.commands);
+  const { lab, progress } = useLab();
   const node = usePage((s) => s.terminal);
   const isGuided = usePage((s) => s.guide === 'lab');
   const step = lab.steps[progress.step];
-  if (!isGuided || !step || step.checks.length === 0) return null;
-  const lines = step.parts.flatMap((part) => (part.kind === 'command' ? part.command : []));
-  let next = 0;
-  for (const { id, text } of commands) {
-    const at = lines.findIndex((line, i) => i >= next && line.text === text);
-    if (id > lastBefore && at >= 0) next = at + 1;
-  }
-  const line = lines[next];
+  const news = useCluster((s) => step && newsOf(step, progress, s.clock.now));
+  if (!isGuided || !step) return null;
+  const next = nextCommand(step, progress);
   const isTypable =
-    line?.node === node && line.text.length <= FITS && !/\n|-token\}/.test(line.text);
+    next?.node === node && next.text.length <= FITS && !/\n|-token\}/.test(next.text);
   return (
     <button type="button" className="step-line" onClick={() => showCard('guide')}>
-      <ChevronLeft size={14} aria-hidden />
-      {stepDone(step, progress) ? (
-        <strong>This step is done</strong>
-      ) : isTypable ? (
-        <>
-          Next: <code>{line.text}</code>
-        </>
+      <ChevronLeft size={18} aria-hidden />
+      <b>Back to the step</b>
+      {news ? (
+        <strong>{news}</strong>
       ) : (
-        <span>Back to the step</span>
+        isTypable && (
+          <span>
+            Next: <code>{next.text}</code>
+          </span>
+        )
       )}
     </button>
   );
+}
+
+/** The index of the last of the step's commands that the learner has run, or -1. */
+const lastRun = ({ runs = {} }: LabProgress) => Math.max(-1, ...Object.keys(runs).map(Number));
+
+/** The command after the last one that was run, unless a question comes first. */
+function nextCommand(step: LabStep, progress: LabProgress) {
+  const last = lastRun(progress);
+  const next = step.parts.find(
+    (part, i) =>
+      i > last &&
+      (part.kind === 'command' || ('question' in part && !progress.answered.includes(i))),
+  );
+  return next?.kind === 'command' ? next.command : undefined;
+}
+
+function newsOf(step: LabStep, progress: LabProgress, now: number): string | undefined {
+  const last = lastRun(progress);
+  const before = step.parts.findLastIndex(({ kind }, i) => i < last && kind !== 'prose');
+  const state =
+    step.parts[before]?.kind === 'prediction' && predictionState(step, progress, before, now);
+  if (state === 'right' || state === 'wrong') return 'See if your prediction was right';
+  return step.checks.length > 0 && stepDone(step, progress) ? 'This step is done' : undefined;
 }

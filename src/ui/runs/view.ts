@@ -3,6 +3,7 @@ import { restoreEditor, useEditor } from '../editor/editor-store';
 import { labToKeep, restoreLab, useLab } from '../guide/lab-store';
 import { VIEWS } from '../views/table';
 import { setShells, usePage } from '../state/page-store';
+import { restoreScreen, useScreen } from '../state/screen-store';
 import { areShells } from '../state/shells';
 
 type Page = ReturnType<typeof usePage.getState>;
@@ -20,6 +21,7 @@ interface View {
   readonly page?: Readonly<Record<string, unknown>>;
   readonly lab?: unknown;
   readonly editor?: unknown;
+  readonly offersAll?: unknown;
 }
 
 export function currentView(): View {
@@ -28,6 +30,7 @@ export function currentView(): View {
     page: Object.fromEntries(Object.keys(FIELDS).map((name) => [name, page[name as keyof Page]])),
     lab: labToKeep(),
     editor: useEditor.getState(),
+    offersAll: useScreen.getState().offersAll,
   };
 }
 
@@ -39,17 +42,20 @@ export function followView(listener: () => void): void {
   });
   useEditor.subscribe(listener);
   useLab.subscribe(({ lab, progress }, before) => {
-    if (lab !== before.lab || progress.step !== before.progress.step) listener();
+    const { step, first, outcomes } = before.progress;
+    const isAnswered = progress.first !== first || progress.outcomes !== outcomes;
+    if (lab !== before.lab || progress.step !== step || isAnswered) listener();
   });
 }
 
 export function showView(view: unknown): void {
   if (typeof view !== 'object' || view === null) return;
-  const { page = {}, lab } = view as View;
+  const { page = {}, lab, offersAll } = view as View;
   const fits = Object.entries(FIELDS).filter(([name, test]) => test(page[name]));
   usePage.setState(Object.fromEntries(fits.map(([name]) => [name, page[name]])));
   // Also updates the active node.
   setShells((shells) => shells);
+  if (page['view'] !== undefined) restoreScreen(offersAll);
   restoreLab(lab);
 }
 

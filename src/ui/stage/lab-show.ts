@@ -1,11 +1,13 @@
 /** A lab on the stage. Next types the solution, and Back reloads the run as it was before. */
 import { SECOND_US } from '../../lib/base';
+import { directScreen } from '../guide/direct-screen';
 import { prepareStep, useLab } from '../guide/lab-store';
 import { HURRY, perform, type Until } from '../guide/perform';
 import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { setView, usePage } from '../state/page-store';
+import { usePage } from '../state/page-store';
+import { useScreen } from '../state/screen-store';
 import { repeating, useSeek } from '../state/seek';
 import { labMoments, type LabMoment } from './lab-moments';
 import { shortly } from './passage';
@@ -33,11 +35,12 @@ export async function showLab(): Promise<void> {
       ends[moment] = useCluster.getState().clock.now + AFTERMATH_US;
     },
     async undo(moment) {
-      const { run, view, guide, later } = marks[moment]!;
+      const { run, picture, highlight, guide, later } = marks[moment]!;
       await repeating(host().loadRun(run));
       useSeek.setState({ later });
       useLab.setState(guide);
-      setView(view);
+      usePage.setState(picture);
+      useScreen.setState({ highlight });
       host().resume();
     },
     spanOf(moment) {
@@ -55,9 +58,17 @@ export async function showLab(): Promise<void> {
 async function mark() {
   const { progress, prepared, due } = useLab.getState();
   const [run, { now }] = await Promise.all([host().saveRun(), simulated().clock()]);
-  const { view } = usePage.getState();
+  const { view, openNode } = usePage.getState();
+  const { highlight } = useScreen.getState();
   const { later } = useSeek.getState();
-  return { run, at: now, view, later, guide: { progress, prepared, due } };
+  return {
+    run,
+    at: now,
+    picture: { view, openNode },
+    highlight,
+    later,
+    guide: { progress, prepared, due },
+  };
 }
 
 /** In real mode the guide would ask first, but the stage has no guide. Only built-in labs get here. */
@@ -68,6 +79,10 @@ function prepared(until: Until): Promise<void> {
 }
 
 async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
+  const { lab } = useLab.getState();
+  const [first] = does;
+  const step = first?.kind === 'step' && lab.steps.find(({ title }) => title === first.title);
+  if (step) directScreen(lab, step);
   for (const line of lines) if (line.kind === 'markdown') openNamedView(line.text);
   const { pacing } = host().can;
   const now = () => useCluster.getState().clock.now;

@@ -22,7 +22,8 @@ const PARTS = [
   '.canvas-views [role="tab"][tabindex="0"]',
   '.inspector',
   '.terminal-screen textarea',
-  '.bar-step:enabled',
+  // A lab may leave out the time controls.
+  '.bar-step:enabled, .bar-search',
 ];
 
 export function usePageKeys(): void {

@@ -32,6 +32,10 @@ export function onPrinted(listener: PrintListener): () => void {
   return () => printListeners.delete(listener);
 }
 
+/** Receives each entered line. For a line typed to a program, it gets the cursor's line and the keys. */
+const enterListeners = new Set<PrintListener>();
+export const onEntered = (listener: PrintListener): void => void enterListeners.add(listener);
+
 /** The font size of all terminals while on the stage. */
 let largeType: number | undefined;
 const fontSize = () => largeType ?? (innerWidth < 1200 ? 12 : 13);
@@ -272,6 +276,7 @@ export class TerminalSession {
       const line = this.typed.take(atPrompt);
       this.lastLine = line ?? this.lastLine;
       noteLine(this.node, line);
+      for (const listener of enterListeners) listener(this.node, line ?? this.lastAsked);
     } else {
       this.keys += data;
       this.typed.add(data, atPrompt);

@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../../labs';
 import { useBeyond } from './beyond/beyond-store';
 import { VIEW_LINKS, openView } from './links';
 import { viewNamed } from './names';
@@ -18,6 +19,12 @@ test('released view= values and number keys open the same views, and the new nam
   expect(['terminal', 'constructor', ''].filter(viewNamed)).toEqual([]);
 });
 
+test('labs can name exactly the views that the page has', () => {
+  expect([...VIEW_LINKS.keys()].toSorted()).toEqual(
+    [...VIEW_NAMES, ...FORMER_VIEW_NAMES].toSorted(),
+  );
+});
+
 test.each([
   ...RELEASED.map((key) => [key[0]!.toUpperCase() + key.slice(1), key, undefined]),
   ['Overview', 'topology', undefined],
@@ -30,7 +37,7 @@ test.each([
   ['Swarm, Kubernetes and Mesos', 'beyond', 'loops'],
   ['LinuxKit', 'beyond', 'linuxkit'],
 ])('in a lab, "%s" opens %s, in bold and as the view setting', (name, view, part) => {
-  for (const open of [VIEW_LINKS.get(name!)!, () => openView(name!.toLowerCase())]) {
+  for (const open of [VIEW_LINKS.get(name!)!.open, () => openView(name!.toLowerCase())]) {
     page.view = '';
     useBeyond.setState({ part: part === 'loops' ? 'runtimes' : 'loops' });
     open();

@@ -5,6 +5,7 @@ import type { NodeScreen } from '../../../api';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, screensBefore, useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
+import { useScreen } from '../../state/screen-store';
 import { clusterRecords } from '../../state/session';
 import { useShownProject } from '../compose/chosen';
 import { rankOf } from '../overview/facts';
@@ -19,7 +20,7 @@ import { modelOf } from './model';
 import { GroupFrame, ImageStack, MountBox, NetworkLine, type Context } from './Objects';
 import { lastRequest, requestOf, type HostRequest } from './request';
 import { Client, Header, Port, Registry } from './Surroundings';
-import { NO_DETAILS } from './host-objects';
+import { NO_DETAILS, withHighlight } from './host-objects';
 import { useDetails } from './use-details';
 import { WireLayer } from './WireLayer';
 
@@ -100,9 +101,10 @@ function Scene({ screen, width, height }: SceneProps) {
   const pace = useCluster(({ clock }) => (clock.paused ? 0 : clock.speed < 1 ? 4 : 1));
   const { model, request } = useModel(screen);
   const deadEnd = request?.deadEnd;
+  const highlight = useScreen((s) => s.highlight);
   const layout = useMemo(
-    () => layOut(model, { width, height }, deadEnd),
-    [model, width, height, deadEnd],
+    () => layOut(withHighlight(model, highlight), { width, height }, deadEnd),
+    [model, highlight, width, height, deadEnd],
   );
   const { focus, selected, handlers } = useFocus(node);
   const context = { node, layout, focus, selected };

@@ -62,6 +62,26 @@ export interface Item {
   /** The key of its Compose project or stack. */
   readonly group?: string | undefined;
   readonly effect?: Effect | undefined;
+  /** A lab's step is about this object, so a crowded scene leaves it out last. */
+  readonly isHighlighted?: boolean;
+}
+
+/** Marks the objects that a step highlights, which it names as `KIND:NAME`. */
+export function withHighlight(model: HostModel, highlight: readonly string[]): HostModel {
+  const mark = <T extends Item>(items: readonly T[]) =>
+    items.map((item) =>
+      highlight.some((object) => object.endsWith(`:${item.name}`))
+        ? { ...item, isHighlighted: true }
+        : item,
+    );
+  const { containers, images, networks, mounts } = model;
+  return {
+    ...model,
+    containers: mark(containers),
+    images: mark(images),
+    networks: mark(networks),
+    mounts: mark(mounts),
+  };
 }
 
 /** A removed object stays as an outline until the next command. */

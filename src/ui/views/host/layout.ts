@@ -83,10 +83,13 @@ function* levels(): Iterable<Level> {
       yield* each([detail], limit === Infinity ? ['columns', 'flow'] : ['flow'], limit);
 }
 
-/** The last `limit` items that changed, then those in use, then the others, in their original order. */
+/** The last `limit` items that are highlighted, then those that changed or are in use, in their original order. */
 function pick<T extends Item>(items: readonly T[], limit: number, isInUse: (item: T) => boolean) {
   if (items.length <= limit) return items;
-  const rank = (item: T) => (item.effect && !isRemoved(item) ? 2 : 0) + Number(isInUse(item));
+  const rank = (item: T) =>
+    (item.isHighlighted ? 4 : 0) +
+    (item.effect && !isRemoved(item) ? 2 : 0) +
+    Number(isInUse(item));
   const kept = new Set(items.toSorted((a, b) => rank(a) - rank(b)).slice(items.length - limit));
   return items.filter((item) => kept.has(item));
 }

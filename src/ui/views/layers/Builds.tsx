@@ -4,17 +4,25 @@ import type { BuildStage, BuildStepPlan, BuildStepRecord } from '../../../api';
 import { runCommand } from '../../guide/run-command';
 import { boxOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
+import { useScreen } from '../../state/screen-store';
 import { formatClock } from '../../state/virtual-time';
 import { plural } from '../../state/words';
 import { buildsOf, columnsOf, firstMisses, stagesOf, type BuildView } from './build-graph';
 import { truncate } from './lane';
 import { sizeText } from './sizes';
 
+/** The name by which a lab highlights the image with this tag. */
+const objectOf = (tag: string) => `image:${/:[^/]*$/.test(tag) ? tag : `${tag}:latest`}`;
+
 export function Builds({ node }: { readonly node: string }) {
   const records = useCluster((s) => s.builds);
   const builds = useMemo(() => buildsOf(records, node), [records, node]);
   const [chosen, setChosen] = useState<string>();
-  const build = builds.find((each) => each.plan.build === chosen) ?? builds[0];
+  const highlight = useScreen((s) => s.highlight);
+  const build =
+    builds.find((each) => each.plan.build === chosen) ??
+    builds.find(({ plan }) => plan.tags.some((tag) => highlight.includes(objectOf(tag)))) ??
+    builds[0];
   if (!build) return <NoBuilds node={node} />;
   return (
     <div className="builds" data-scrolls>
@@ -132,6 +140,11 @@ function CacheBar({ build, miss }: BarProps) {
   const hits = states.filter((state) => state === 'hit').length;
   return (
     <header className="build-cache">
+      {plan.tags.map((tag) => (
+        <code key={tag} data-object={objectOf(tag)}>
+          {truncate(tag, 32)}
+        </code>
+      ))}
       <div aria-hidden>
         {all.map(({ id }, i) => (
           <i key={id} data-state={states[i]} data-first-miss={id === miss?.id} />

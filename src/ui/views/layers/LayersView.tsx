@@ -4,8 +4,8 @@ import { Tabs, type Tab } from '../../controls/Tabs';
 import { runCommand } from '../../guide/run-command';
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
 import { containerName, imageName } from '../../state/words';
+import { useSubject } from '../use-subject';
 import { Builds } from './Builds';
 import { Compare } from './Compare';
 import { Files } from './Files';
@@ -27,14 +27,16 @@ const TABS: readonly Tab<LayersTab>[] = [
 ];
 
 export function LayersView() {
-  const front = usePage((s) => s.terminal);
   const chosen = useLayers((s) => s.node);
   const nodes = useCluster((s) => s.nodes);
-  const node = nodes.some((n) => n.name === chosen) ? chosen! : front;
+  const { node, container, image } = useSubject(chosen);
   const tab = useLayers((s) => s.tab);
   const { images, containers } = useInventory(node);
   const isHistory = tab === 'build' && currentMode() === 'real';
-  const target = useTarget(node, images, containers, isHistory);
+  const fallback = useDefaultTarget(node, images, containers, isHistory);
+  const chosenTarget = useChosenTarget(images, containers);
+  const target =
+    chosenTarget ?? targetOf('container', container) ?? targetOf('image', image) ?? fallback;
   return (
     <div className="lens-framed">
       <header className="lens-bar layers-bar">
@@ -80,18 +82,25 @@ function Body({ tab, node, target, images, containers }: BodyProps) {
 
 const UNTAGGED = { RepoTags: null, RepoDigests: null };
 
-/** The user's choice while it exists; otherwise the latest container to copy a file up, or the newest one. */
-function useTarget(
+const targetOf = (kind: Target['kind'], id: string | undefined): Target | undefined =>
+  id === undefined ? undefined : { kind, id };
+
+/** The user's choice, while it exists. */
+function useChosenTarget(images: readonly ImageSummary[], containers: readonly ContainerSummary[]) {
+  const chosen = useLayers((s) => s.target);
+  const list: readonly { readonly Id: string }[] =
+    chosen?.kind === 'container' ? containers : images;
+  return list.some((item) => item.Id === chosen?.id) ? chosen : undefined;
+}
+
+/** The latest container to copy a file up, or the newest container or image. */
+function useDefaultTarget(
   node: string,
   images: readonly ImageSummary[],
   containers: readonly ContainerSummary[],
   prefersImage: boolean,
 ): Target | undefined {
-  const chosen = useLayers((s) => s.target);
   const writer = useCluster((s) => s.copyUps.findLast((event) => event.node === node)?.record);
-  const list: readonly { readonly Id: string }[] =
-    chosen?.kind === 'container' ? containers : images;
-  if (chosen && list.some((item) => item.Id === chosen.id)) return chosen;
   const known = containers.filter((c) => images.some((image) => image.Id === c.ImageID));
   const container =
     known.find((c) => writer?.kind === 'copy-up' && c.Id === writer.container) ?? known[0];

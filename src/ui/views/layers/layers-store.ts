@@ -10,9 +10,9 @@ export interface Target {
 
 interface LayersState {
   readonly tab: LayersTab;
-  /** Defaults to the node of the active terminal. */
+  /** Defaults to the node of a highlighted object, then to that of the active terminal. */
   readonly node: string | undefined;
-  /** Defaults to the container with the latest copy-up, then the newest container or image. */
+  /** Defaults to a highlighted object, then the container with the latest copy-up, then the newest container or image. */
   readonly target: Target | undefined;
   /** Defaults to the top layer. */
   readonly layer: number | undefined;
@@ -37,7 +37,7 @@ export const useLayers = create<LayersState>(() => ({
 }));
 
 export const setTab = (tab: LayersTab): void => useLayers.setState({ tab });
-export const lookAtNode = (node: string): void =>
+export const lookAtNode = (node: string | undefined): void =>
   useLayers.setState({ node, target: undefined, layer: undefined, path: undefined });
 export const lookAt = (target: Target): void =>
   useLayers.setState({ target, layer: undefined, path: undefined });

@@ -5,6 +5,7 @@ import { canJoinAll, joinAll } from '../../state/join-all';
 import { addNode, chaos } from '../../state/session';
 import { useCluster } from '../../state/cluster-store';
 import { lookInside, setCutting, usePage } from '../../state/page-store';
+import { useOffers } from '../../state/screen-store';
 import { isChanged } from './actions';
 
 const MANY = 5;
@@ -17,6 +18,8 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
   const ready = useCluster((s) => s.ready);
   // In a lab's small cluster, joining the nodes by hand is part of the lesson.
   const many = useCluster((s) => s.nodes.length > MANY && canJoinAll());
+  const canAdd = useOffers('nodes');
+  const canCut = useOffers('faults') || cutting;
   if (isInside)
     return (
       <div className="room-tools">
@@ -25,12 +28,14 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
         </button>
       </div>
     );
-  if (!host().can.own) return null;
+  if (!host().can.own || !(canAdd || many || canCut || broken)) return null;
   return (
     <div className="room-tools" role="toolbar" aria-label="Nodes and links">
-      <button type="button" disabled={!ready} onClick={() => void addNode()} title="Add a node">
-        <Plus size={14} aria-hidden /> <span>Add node</span>
-      </button>
+      {canAdd && (
+        <button type="button" disabled={!ready} onClick={() => void addNode()} title="Add a node">
+          <Plus size={14} aria-hidden /> <span>Add node</span>
+        </button>
+      )}
       {many && (
         <button
           type="button"
@@ -40,15 +45,17 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
           <Workflow size={14} aria-hidden /> <span>Join all</span>
         </button>
       )}
-      <button
-        type="button"
-        aria-pressed={cutting}
-        disabled={!several}
-        onClick={() => setCutting(!cutting)}
-        title="Draw a wall between nodes, or drag from one node to another"
-      >
-        <Scissors size={14} aria-hidden /> <span>Cut links</span>
-      </button>
+      {canCut && (
+        <button
+          type="button"
+          aria-pressed={cutting}
+          disabled={!several}
+          onClick={() => setCutting(!cutting)}
+          title="Draw a wall between nodes, or drag from one node to another"
+        >
+          <Scissors size={14} aria-hidden /> <span>Cut links</span>
+        </button>
+      )}
       {broken && (
         <button
           type="button"

@@ -6,6 +6,7 @@ import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { lazyPart } from '../../faults/lazy-part';
 import { useCluster, type ClusterState } from '../../state/cluster-store';
 import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
+import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../zoom';
 import { ClusterTools } from './ClusterTools';
 import { arrangeHost, type Point } from './layout';
@@ -80,8 +81,7 @@ function Diagram() {
     return () => clearTimeout(timer);
   }, [canAnimate, host]);
   const messages = useRef<readonly DrawnMessage[]>([]);
-  const { setViewport } = useReactFlow();
-  useEffect(() => void setViewport({ x: 0, y: 0, zoom: 1 }), [setViewport, host, width, height]);
+  useResetZoom(host, width, height);
   useEffect(() => closeMenu, []);
   const extent = useMemo(
     (): Extent => [
@@ -123,6 +123,16 @@ function Diagram() {
       </div>
       {menu && <ActionMenu {...menu} />}
     </div>
+  );
+}
+
+function useResetZoom(host: HostNode[] | undefined, width: number, height: number): void {
+  const { setViewport } = useReactFlow();
+  // Zooming in may have hidden the objects that a new step highlights.
+  const highlight = useScreen((s) => s.highlight);
+  useEffect(
+    () => void setViewport({ x: 0, y: 0, zoom: 1 }),
+    [setViewport, host, width, height, highlight],
   );
 }
 

@@ -6,8 +6,8 @@ import { runCommand } from '../../guide/run-command';
 import { Cause } from '../../inspector/Facts';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
-import { usePage } from '../../state/page-store';
 import { containerName, imageOf } from '../../state/words';
+import { useSubject } from '../use-subject';
 import { showTab, useChosen, type ProcessesTab } from './chosen';
 import { Diagram } from './Diagram';
 import { Gauges } from './Gauges';
@@ -30,13 +30,15 @@ const TABS: readonly Tab<ProcessesTab>[] = [
 const NONE: readonly ContainerSummary[] = [];
 
 export function ProcessesView() {
-  const front = usePage((s) => s.terminal);
   const nodes = useCluster((s) => s.nodes);
   const chosen = useChosen();
-  const node = nodes.some((n) => n.name === chosen.node) ? chosen.node! : front;
+  const subject = useSubject(chosen.node);
+  const { node } = subject;
   const containers = useCluster((s) => s.screens[node]?.containers ?? NONE);
   const container =
     containers.find((c) => c.Id === chosen.container) ??
+    containers.find((c) => c.Id === subject.container) ??
+    containers.find((c) => c.ImageID === subject.image) ??
     containers.find((c) => c.State === 'running') ??
     containers[0];
   return (

@@ -6,7 +6,7 @@ export type ProcessesTab = 'diagram' | 'tree' | 'namespaces' | 'network' | 'moun
 
 interface Chosen {
   readonly tab: ProcessesTab;
-  /** Defaults to the node of the active terminal. */
+  /** Defaults to the node of a highlighted container, then to that of the active terminal. */
   readonly node: string | undefined;
   readonly container: string | undefined;
 }

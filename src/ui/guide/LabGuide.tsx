@@ -1,0 +1,110 @@
+/** A lab in the guide, one step at a time. */
+import { useEffect, useRef } from 'react';
+import { shownParts, stepDone, type Lab } from '../../labs';
+import { lazyPart } from '../faults/lazy-part';
+import { currentMode } from '../state/cluster';
+import { useDirectedScreen } from './direct-screen';
+import { DRAFT, FIRST, beginLab, loadText, moveStep, useLab } from './lab-store';
+import { useSpotlight } from './spotlight';
+import { StepActions } from './StepActions';
+import { StepGoals, StepHelp, StepText } from './StepText';
+import { useUnread } from './use-unread';
+
+const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
+const Elsewhere = lazyPart(() => import('../workshop/Elsewhere').then((m) => m.Elsewhere));
+const Lacks = lazyPart(() => import('../workshop/Lacks').then((m) => m.Lacks));
+const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
+const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
+
+export function LabGuide() {
+  const lab = useLab((s) => s.lab);
+  const progress = useLab((s) => s.progress);
+  const preparation = useLab((s) => s.preparation);
+  const isForeign = useLab((s) => s.isForeign);
+  const body = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (body.current) body.current.scrollTop = 0;
+  }, [lab, progress.step]);
+  const step = lab.steps[progress.step];
+  useDirectedScreen(lab, step);
+  useSpotlight(body);
+  // Authors see the whole text, spoilers included.
+  const shown = step && lab.id !== DRAFT ? shownParts(step, progress) : Infinity;
+  const text = `${lab.id} ${step?.title} ${shown}`;
+  const [textEnd, isTextUnread] = useUnread(body, text);
+  const [goalsEnd, areGoalsUnread] = useUnread(body, text);
+  const hasMore =
+    step !== undefined && (isTextUnread || (areGoalsUnread && !stepDone(step, progress)));
+  return (
+    <>
+      {isForeign && <ForeignNote isDraft={lab.id === DRAFT} />}
+      <Steps lab={lab} current={progress.step} />
+      <div className="guide-body" ref={body} tabIndex={0} role="region" aria-label="Step">
+        {currentMode() === 'real' && <RealLimit />}
+        {preparation !== undefined && <Preparation />}
+        {isForeign && lab.id !== DRAFT && progress.step === 0 && step && <Lacks lab={lab} />}
+        {step && <StepText key={`${lab.id} ${progress.step}`} {...{ lab, step, shown }} />}
+        <div ref={textEnd} />
+        {step && <StepGoals step={step} results={progress.results} />}
+        <div ref={goalsEnd} />
+        {step && <StepHelp {...{ lab, step, progress }} />}
+        {!step && (lab.steps.length > 0 ? <Finished lab={lab} /> : <NoText />)}
+      </div>
+      <StepActions body={body} hasMore={hasMore} />
+    </>
+  );
+}
+
+function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
+  if (isDraft) return <p className="guide-foreign">Preview of your lab.</p>;
+  return (
+    <p className="guide-foreign">
+      External lab, shown without images or links.{' '}
+      <button type="button" onClick={() => beginLab(FIRST)}>
+        Leave this lab
+      </button>
+    </p>
+  );
+}
+
+/** The step indicator: one button per step. */
+function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }) {
+  const done = useLab((s) => s.done);
+  const { length } = lab.steps;
+  const stateOf = (i: number) =>
+    i === current ? 'now' : done.includes(i) ? 'done' : i < current ? 'skipped' : 'later';
+  return (
+    <ol
+      className="guide-progress"
+      aria-label={current < length ? `Step ${current + 1} of ${length}` : 'All steps'}
+    >
+      {lab.steps.map((s, i) => (
+        <li key={s.title}>
+          <button
+            type="button"
+            title={stateOf(i) === 'skipped' ? `${s.title} (skipped)` : s.title}
+            aria-label={`Step ${i + 1}: ${s.title}`}
+            aria-current={i === current ? 'step' : undefined}
+            data-state={stateOf(i)}
+            onClick={() => moveStep(i)}
+          />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Shown while the lab's text loads, or if it fails to load. */
+function NoText() {
+  const { trouble, isForeign } = useLab();
+  if (isForeign) return <Elsewhere />;
+  if (trouble === '') return null;
+  return (
+    <div role="alert">
+      <p>This lab failed to load: {trouble}.</p>
+      <button type="button" className="guide-again" onClick={() => void loadText()}>
+        Try again
+      </button>
+    </div>
+  );
+}

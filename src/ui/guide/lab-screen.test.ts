@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest';
+import { parseLab } from '../../labs/format/read-lab';
+import { labControls, labViews, stepScreen } from './lab-screen';
+
+const block = (fence: string, ...lines: string[]) =>
+  ['', `~~~${fence}`, ...lines, '~~~', ''].join('\n');
+const run = (command: string) => block('run node1', command);
+const labOf = (settings: string, ...steps: string[]) =>
+  parseLab(
+    'x',
+    `---\n${settings}\n---\n${steps.map((text, i) => `## Step ${i}\n${text}\n`).join('')}`,
+  );
+const screens = (settings: string, ...steps: string[]) => {
+  const lab = labOf(settings, ...steps);
+  return lab.steps.map((step) => stepScreen(lab, step));
+};
+
+test('a show block overrides every default', () => {
+  const show = block(
+    'show',
+    'view: Services',
+    'split: terminal',
+    'inside: node2',
+    'highlight: node:node2',
+  );
+  expect(
+    screens('view: Gossip', `See **Raft**.${show}${run('docker run --name web nginx')}`),
+  ).toEqual([{ view: 'Services', split: 'terminal', inside: 'node2', highlight: ['node:node2'] }]);
+});
+
+test('the default view is the first in bold, or the one that shows the commands, or stays', () => {
+  const steps = [
+    `**Bold**, **Sharing** and **Raft**.${run('docker build .')}`,
+    run('docker run app') + run('docker build .'),
+    run('docker top web'),
+    run('docker service ls'),
+    run('ls'),
+    block('show', 'inside: node2') + run('docker top web'),
+  ];
+  const views = screens('nodes: 3', ...steps).map(({ view }) => view);
+  expect(views).toEqual(['Sharing', 'Build', 'Processes', 'Overview', undefined, 'Overview']);
+});
+
+test("a lab's view setting lasts until the text names another view", () => {
+  const steps = ['Later, **Gossip**.', run('docker service ls'), 'Open **Gossip**.'];
+  const views = screens('view: Raft', ...steps).map(({ view }) => view);
+  expect(views).toEqual(['Raft', undefined, 'Gossip']);
+});
+
+test('the default highlights are the first three objects in the checks and commands', () => {
+  const steps = [
+    block('check', 'container web is running on node1', 'image app exists on node1') +
+      run('docker run -d \\\n  --name web app'),
+    block('check', 'volume data exists on node1', 'node2 is drained', 'node1 printed "ok"') +
+      run('docker service create --name=api nginx') +
+      run('docker run --name fourth nginx'),
+    block('check node1 service is up', 'true') +
+      block('check', 'image localhost:5000/app:1 exists on node1'),
+  ];
+  expect(screens('nodes: 2', ...steps).map(({ highlight }) => highlight)).toEqual([
+    ['container:web', 'image:app:latest'],
+    ['volume:data', 'node:node2', 'service:api'],
+    ['image:localhost:5000/app:1'],
+  ]);
+});
+
+test('a lab offers the views that it shows or names, unless it lists them', () => {
+  const steps = [run('docker history app'), block('hint', 'Open **Processes**.') + run('ls')];
+  expect(labViews(labOf('nodes: 1', ...steps))).toEqual(['Overview', 'Layers', 'Processes']);
+  expect(labViews(labOf('views: Raft', ...steps))).toEqual(['Raft']);
+});
+
+test.each([
+  ['nodes: 1', run('docker pause web'), []],
+  ['nodes: 1', 'Set the speed to **10×**.', ['clock']],
+  ['nodes: 3', run('chaos crash node2'), ['clock', 'rewind']],
+  ['nodes: 3', block('solution', 'chaos cut node1 node2'), ['clock', 'rewind', 'faults']],
+  ['nodes: 2', 'Click **Add node**.', ['clock', 'rewind', 'nodes']],
+  ['controls: none', run('chaos cut node1 node2'), []],
+])('a lab with "%s" and the step %j offers the controls %j', (settings, step, controls) => {
+  expect(labControls(labOf(settings, step))).toEqual(controls);
+});

@@ -1,0 +1,58 @@
+/** The screen as a lab directs it: the views and controls on offer, the split, and the highlighted objects. */
+import { create } from 'zustand';
+import type { LabShow, LabStep } from '../../labs';
+import { usePage, type View } from './page-store';
+
+/** The views and controls that a lab needs. The controls are from `CONTROL_NAMES`. */
+export interface Offer {
+  readonly views: readonly View[];
+  readonly controls: readonly string[];
+}
+
+interface ScreenState {
+  /** True if the user didn't choose a lab, or asked for all views and controls. */
+  readonly offersAll: boolean;
+  readonly offer: Offer;
+  /** The step that last directed the screen, or 'restored' if a saved run has just set the view. */
+  readonly directedBy: LabStep | 'restored' | undefined;
+  readonly split: LabShow['split'];
+  /** Objects in the picture, as `KIND:NAME`. */
+  readonly highlight: readonly string[];
+}
+
+const query = new URLSearchParams(location.search);
+
+export const useScreen = create<ScreenState>(() => ({
+  offersAll: query.has('embed') || !(query.has('lab') || location.hash.startsWith('#lab=')),
+  // Empty until the lab's text has loaded, so that tabs don't appear and then vanish.
+  offer: { views: [], controls: [] },
+  directedBy: undefined,
+  split: undefined,
+  highlight: [],
+}));
+
+/** The lab's offer, or undefined if the page shows all views and controls. */
+export function useOffer(): Offer | undefined {
+  const isInLab = usePage(
+    (s) => s.guide === 'lab' && s.guideOpen && !s.stageOpen && !s.workshopOpen,
+  );
+  return useScreen((s) => (isInLab && !s.offersAll ? s.offer : undefined));
+}
+
+export function useOffers(control: 'clock' | 'rewind' | 'faults' | 'nodes'): boolean {
+  return useOffer()?.controls.includes(control) ?? true;
+}
+
+/** The item in the More menu and in Search. */
+export const SHOW_ALL = {
+  label: 'Show all views and controls',
+  run: () => useScreen.setState({ offersAll: true }),
+};
+
+/** Keeps the current step from overriding a saved run's view. Earlier releases didn't save `offersAll`. */
+export function restoreScreen(offersAll: unknown): void {
+  useScreen.setState({
+    directedBy: 'restored',
+    ...(typeof offersAll === 'boolean' && { offersAll }),
+  });
+}

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import type { ContainerSummary, ImageSummary } from '../../api';
+import { subjectOf } from './subject';
+
+const image = (Id: string, ...RepoTags: string[]) => ({ Id, RepoTags }) as unknown as ImageSummary;
+const container = (name: string, ImageID: string) =>
+  ({ Id: `id of ${name}`, Names: [`/${name}`], ImageID }) as unknown as ContainerSummary;
+const screens = {
+  node1: {
+    images: [image('a', 'app:1', 'app:stable'), image('b', 'app:2')],
+    containers: [container('old', 'a')],
+  },
+  node2: { images: [image('c', 'nginx:latest')], containers: [container('web', 'c')] },
+};
+const subject = (...highlight: string[]) => subjectOf(highlight, screens, ['node1', 'node2']);
+
+test('the last highlighted object that exists is selected, by any of its tags', () => {
+  expect(subject('image:app:1', 'image:app:2', 'image:app:3')).toEqual({
+    node: 'node1',
+    image: 'b',
+  });
+  expect(subject('image:app:stable', 'volume:data')).toEqual({ node: 'node1', image: 'a' });
+});
+
+test('a container selects its node, and is preferred to its own image', () => {
+  const web = { node: 'node2', container: 'id of web', image: 'c' };
+  expect(subject('container:web')).toEqual(web);
+  expect(subject('container:web', 'image:nginx:latest')).toEqual(web);
+});
+
+test('without a match, only the first node is selected', () => {
+  expect(subject('container:gone')).toEqual({ node: 'node1' });
+  expect(subjectOf(['container:web'], screens, ['node1'])).toEqual({ node: 'node1' });
+});

@@ -1,0 +1,41 @@
+/** The container or image that a step's highlights select in the Layers and Processes views. */
+import type { NodeScreen } from '../../api';
+import { containerName } from '../state/words';
+
+export interface Subject {
+  readonly node: string;
+  /** The IDs of a highlighted container, and of its image or a highlighted image. */
+  readonly container?: string | undefined;
+  readonly image?: string;
+}
+
+type Inventory = Pick<NodeScreen, 'containers' | 'images'>;
+
+/**
+ * Returns the last highlighted object that exists, because a step lists objects in the order that it creates
+ * them. `nodes` are the nodes to search, and the first is the default.
+ */
+export function subjectOf(
+  highlight: readonly string[],
+  screens: Readonly<Record<string, Inventory>>,
+  nodes: readonly string[],
+): Subject {
+  for (const object of highlight.toReversed()) {
+    for (const node of nodes) {
+      const { containers = [], images = [] } = screens[node] ?? {};
+      const named = (objects: readonly string[]) =>
+        containers.filter(({ Names }) =>
+          ['container', 'task'].some((kind) =>
+            objects.includes(`${kind}:${containerName(Names[0])}`),
+          ),
+        );
+      const image =
+        named([object])[0]?.ImageID ??
+        images.find(({ RepoTags }) => RepoTags?.some((tag) => object === `image:${tag}`))?.Id;
+      if (image === undefined) continue;
+      const container = [...named([object]), ...named(highlight)].find((c) => c.ImageID === image);
+      return { node, container: container?.Id, image };
+    }
+  }
+  return { node: nodes[0]! };
+}
