@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
 import { embedScript } from './src/scripts/build/embed-script.ts';
-import { labCatalogue } from './src/scripts/build/lab-catalogue.ts';
+import { labConstants } from './src/scripts/build/lab-catalog.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
 import { makeMissingPacks } from './src/scripts/generate/packs.ts';
@@ -112,7 +112,7 @@ const { write: writeNotices, collect: collectNotices } = notices();
 
 const define = {
   DRYDOCK_VERSION: JSON.stringify(about.version),
-  DRYDOCK_LABS: JSON.stringify(labCatalogue(import.meta.dirname)),
+  ...labConstants(import.meta.dirname),
 };
 
 export default defineConfig({

@@ -47,8 +47,8 @@ test('a challenge shows its goal and remembers the lowest command count', async 
   await expect(counts).toHaveText(['1', '–', '1']);
   await type(page, 'node1', 'docker update --restart always web', /^web$/m);
   await expect(counts).toHaveText(['2', '2', '1']);
-  await page.getByTitle('Map of the labs').click();
-  await expect(page.getByRole('button', { name: /The morning after/ }).last()).toContainText(
-    'best: 2',
+  await page.getByRole('button', { name: 'Labs', exact: true }).click();
+  await expect(page.locator('.lab-card:has(h2 [href$="14-after-the-restart"])')).toContainText(
+    'Done in 2 commands',
   );
 });

@@ -1,4 +1,4 @@
-/** Browser tests for onboarding: the first-visit intro, the lab map, and hints about mistakes. */
+/** Browser tests for onboarding: the first-visit intro, and hints about mistakes. */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows } from './terminal';
@@ -28,25 +28,6 @@ test(
   },
 );
 
-test('the lab map remembers where the learner left off', inThird(2), async ({ page }) => {
-  await page.goto('/?lab=01-first-container');
-  await page.getByRole('button', { name: 'Skip this step' }).click();
-  await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
-  await page.goto('/?lab=01-process#labs');
-  const map = page.getByRole('dialog', { name: 'Labs' });
-  await accessible(page);
-  const back = map.getByRole('button', { name: 'Continue where you left off' });
-  await expect(back).toContainText('Step 2 of 5: What runs now');
-  await back.click();
-  await expect(page.getByText('Last time you reached step 2')).toBeVisible();
-  await page.getByRole('button', { name: 'Your first container' }).click();
-  await map.getByRole('button', { name: 'Reset progress' }).click();
-  await map.getByRole('button', { name: 'Reset', exact: true }).click();
-  await expect(back).toHaveCount(0);
-  await page.keyboard.press('Escape');
-  await expect(map).toHaveCount(0);
-});
-
 test(
   'an answer is hidden until the learner guesses, and a skipped lab stays open',
   inThird(0),
@@ -61,10 +42,8 @@ test(
     await expect(held).toHaveCount(0);
     for (let step = 0; step < 3; step++) await skip.click();
     await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
-    await page.getByRole('button', { name: 'Map of the labs' }).click();
-    await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(
-      'each with its own cluster',
-    );
+    await page.getByRole('button', { name: 'Labs', exact: true }).click();
+    await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(/\d+ in total/);
   },
 );
 

@@ -98,17 +98,17 @@ test('a run that is too large for a link is shared as a file, which opens', asyn
 test('lab progress is imported, continued and exported', async ({ page }) => {
   const file = 'src/ui/catalog/testdata/progress-v1.json';
   await openPage(page, '/?lab=01-first-container#labs');
-  const map = page.getByRole('dialog', { name: 'Labs' });
-  await map.getByLabel('Import progress').setInputFiles('package.json');
-  await expect(map.getByRole('alert')).toContainText('it is not a lab progress file');
-  await map.getByLabel('Import progress').setInputFiles(file);
-  await expect(map.getByText(/^2 of \d+ done$/)).toBeVisible();
+  const catalog = page.getByRole('dialog', { name: 'Labs' });
+  await catalog.getByLabel('Import progress').setInputFiles('package.json');
+  await expect(catalog.getByRole('alert')).toContainText('it is not a lab progress file');
+  await catalog.getByLabel('Import progress').setInputFiles(file);
+  await expect(catalog.locator('header').getByText(/^2 of \d+ done$/)).toBeVisible();
   await accessible(page);
-  const exported = await downloadBy(map.getByRole('button', { name: 'Export progress' }));
+  const exported = await downloadBy(catalog.getByRole('button', { name: 'Export progress' }));
   expect(JSON.parse(String(exported))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
 
-  // The lab is already open behind the lab map, on its first step.
-  await map.getByRole('button', { name: 'Continue where you left off' }).click();
+  // The lab is already open behind the catalog, on its first step.
+  await catalog.getByRole('link', { name: 'Continue where you left off' }).click();
   await page.getByRole('button', { name: 'Jump ahead anyway' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
 });

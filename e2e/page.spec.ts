@@ -3,6 +3,7 @@
  * review.
  */
 import { expect, test } from '@playwright/test';
+import { ownLab } from '../src/testing/own-labs';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
@@ -19,7 +20,9 @@ const THEMES = ['dark', 'light'] as const;
 test('first visit at every size, both themes', inThird(2), async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' });
   await openPage(page);
-  await expect(page.getByRole('heading', { name: 'Make the first manager' })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: ownLab('01-swarm').steps[0]!.title }),
+  ).toBeVisible();
   for (const [size, width, height] of SIZES) {
     await page.setViewportSize({ width, height });
     if (size === 'phone') await page.getByRole('button', { name: 'Cluster' }).click();
@@ -38,7 +41,9 @@ test('on a phone a lab starts with its text, whichever view it opens', async ({ 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lab=15-front-door');
   await expect(focusButton(page, 'Request')).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByRole('heading', { name: 'Make it so' })).toBeInViewport();
+  await expect(
+    page.getByRole('heading', { name: ownLab('15-front-door').steps[0]!.title }),
+  ).toBeInViewport();
   await page.getByRole('button', { name: 'Cluster' }).click();
   await expect(focusButton(page, 'Request')).toBeInViewport();
 });

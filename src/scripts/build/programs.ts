@@ -7,7 +7,7 @@ import { defineConfig } from 'vite';
 import about from '../../../package.json' with { type: 'json' };
 import { nameOfFiles } from '../machines/name.ts';
 import { keepPaths, nameOf } from './keep-paths.ts';
-import { labCatalogue } from './lab-catalogue.ts';
+import { labConstants } from './lab-catalog.ts';
 import { notices } from './notices.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -27,7 +27,7 @@ export default defineConfig({
   publicDir: false,
   define: {
     DRYDOCK_VERSION: JSON.stringify(about.version),
-    DRYDOCK_LABS: JSON.stringify(labCatalogue(ROOT)),
+    ...labConstants(ROOT),
     DRYDOCK_MACHINES: JSON.stringify(nameOfFiles(ROOT)),
   },
   ssr: { noExternal: true, external: ['@lydell/node-pty'] },

@@ -10,14 +10,14 @@ import react from '@vitejs/plugin-react';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import about from '../../../package.json' with { type: 'json' };
 import { nameOfFiles } from '../machines/name.ts';
-import { labCatalogue } from './lab-catalogue.ts';
+import { labConstants } from './lab-catalog.ts';
 import { NOTICES, notices } from './notices.ts';
 import { PACKS, heldPacks } from '../packs/paths.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const define = {
   DRYDOCK_VERSION: JSON.stringify(about.version),
-  DRYDOCK_LABS: JSON.stringify(labCatalogue(ROOT)),
+  ...labConstants(ROOT),
   DRYDOCK_MACHINES: JSON.stringify(nameOfFiles(ROOT)),
 };
 const { write: writeNotices, collect: collectNotices } = notices();

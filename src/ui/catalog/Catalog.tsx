@@ -1,160 +1,146 @@
-/** The lab map: every lab by path, with progress and a suggestion for what to do next. */
-import { ArrowRight, X } from 'lucide-react';
-import { useState } from 'react';
-import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
+/** The lab catalog: the learning paths, search, and the learner's progress. */
+import { Search, X } from 'lucide-react';
+import { useRef, useState, type RefObject } from 'react';
+import { LAB_INDEX, labCard } from '../../labs/catalog-index';
 import { Dialog } from '../controls/Dialog';
-import { forgetLabs, readRecords, type LabRecords } from '../guide/lab-records';
+import { readRecords, type LabRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
-import { EvictionWarning } from '../runs/EvictionWarning';
+import { useIsPhone } from '../phone/use-is-phone';
 import { setCatalog } from '../state/page-store';
-import './map.css';
-import { formatMinutes, leftLab, nextLab, statusOf } from './next-lab';
+import './catalog.css';
+import { LabList } from './LabList';
+import { leftLab, nextLab } from './next-lab';
 import { openLab } from './open-lab';
-import { ProgressButtons } from './ProgressButtons';
-import { Station } from './Station';
+import { Paths } from './Paths';
+import { ProgressFooter } from './ProgressFooter';
+import { searchLabs, similarQueries } from './search';
+import { Shortcuts } from './Shortcuts';
+
+const POPULAR_QUERIES = ['volume', 'Dockerfile', 'Compose', 'rolling update', 'secret', 'Raft'];
 
 export function Catalog() {
   const [records, setRecords] = useState(readRecords);
-  const here = useLab(({ lab, isForeign }) => (isForeign ? undefined : lab.id));
-  const next = nextLab(records);
+  const [query, setQuery] = useState('');
+  const [path, setPath] = useState(() => firstPath(records));
+  const field = useRef<HTMLInputElement>(null);
+  const isSearching = query.trim() !== '';
+  const done = LAB_INDEX.filter(({ id }) => records[id]?.isDone).length;
+  const search = (text: string) => {
+    setQuery(text);
+    field.current?.focus();
+    field.current?.closest('dialog')?.scrollTo({ top: 0 });
+  };
   return (
-    <Dialog title="Labs" className="map" isModal isBare onClose={() => setCatalog(false)}>
+    <Dialog title="Labs" className="catalog" isModal isBare onClose={() => setCatalog(false)}>
       <header>
-        <div>
+        <div className="catalog-name">
+          <img src="./icon.svg" width={22} height={22} alt="" />
           <h1>Labs</h1>
-          <p>{sumOf(records)}</p>
+          <p>
+            {done === 0 ? `${LAB_INDEX.length} in total` : `${done} of ${LAB_INDEX.length} done`}
+          </p>
         </div>
-        <GoOn records={records} next={next} />
-        <button
-          type="button"
-          className="map-close"
-          aria-label="Close the map"
-          onClick={() => setCatalog(false)}
-        >
-          <X size={16} aria-hidden />
+        <SearchField ref={field} query={query} search={search} />
+        <button type="button" aria-label="Close" onClick={() => setCatalog(false)}>
+          <X size={18} aria-hidden />
         </button>
       </header>
-      <ProgressButtons
-        hasProgress={Object.keys(records).length > 0}
-        onImported={() => setRecords(readRecords())}
-      />
-      <div className="map-paths">
-        {labPaths().map(([heading, labs]) => (
-          <section key={heading} aria-label={heading}>
-            <h2>
-              {heading}{' '}
-              <small>{formatMinutes(labs.reduce((sum, { minutes }) => sum + minutes, 0))}</small>
-            </h2>
-            <ol>
-              {labs.map((lab) => (
-                <Station
-                  key={lab.id}
-                  lab={lab}
-                  record={records[lab.id]}
-                  standing={statusOf(lab.id, records)}
-                  isHere={lab.id === here}
-                  isNext={lab === next}
-                />
-              ))}
-            </ol>
-          </section>
-        ))}
+      <div className="catalog-body">
+        {isSearching ? (
+          <Results query={query} records={records} search={search} />
+        ) : (
+          <>
+            <Shortcuts records={records} />
+            <Paths records={records} selected={path} onSelect={setPath} />
+          </>
+        )}
+        <ProgressFooter records={records} onChange={() => setRecords(readRecords())} />
       </div>
-      <Forget records={records} done={() => setRecords(readRecords())} />
     </Dialog>
   );
 }
 
-function sumOf(records: LabRecords): string {
-  const done = LAB_CATALOGUE.filter(({ id }) => records[id]?.isDone).length;
-  const { length } = LAB_CATALOGUE;
-  return done === 0 ? `${length} labs, each with its own cluster` : `${done} of ${length} done`;
+/** The path of the lab that the learner chose, or else of the suggested lab. */
+function firstPath(records: LabRecords): string {
+  const { id } = useLab.getState().lab;
+  const isChosen = new URLSearchParams(location.search).has('lab') || id in records;
+  const chosen = isChosen ? labCard(id) : undefined;
+  return (chosen ?? leftLab(records) ?? nextLab(records) ?? LAB_INDEX[0]!).path;
 }
 
-interface GoOnProps {
-  readonly records: LabRecords;
-  readonly next: LabEntry | undefined;
+interface SearchProps {
+  readonly query: string;
+  readonly search: (query: string) => void;
 }
 
-/** Shortcuts to the lab in progress and to the next lab. */
-function GoOn({ records, next }: GoOnProps) {
-  const left = leftLab(records);
-  const { step = 0, steps = 0, title = '' } = (left && records[left.id]) ?? {};
-  const place = `Step ${step + 1}${steps > 0 ? ` of ${steps}` : ''}${title && `: ${title}`}`;
+function SearchField({
+  ref,
+  query,
+  search,
+}: SearchProps & { readonly ref: RefObject<HTMLInputElement | null> }) {
+  const isPhone = useIsPhone();
   return (
-    <nav className="map-shortcuts" aria-label="Suggested labs">
-      {left && <LabLink lab={left} why="Continue where you left off" about={place} isFirst />}
-      {next && (
-        <LabLink
-          lab={next}
-          why={Object.keys(records).length === 0 ? 'Start here' : 'Next'}
-          about={formatMinutes(next.minutes)}
-          isFirst={!left}
-        />
-      )}
-    </nav>
+    <form
+      role="search"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const [best] = searchLabs(query);
+        // On a phone, Enter is the way to put the keyboard away.
+        if (isPhone) ref.current?.blur();
+        else if (best) void openLab(best.lab.id);
+      }}
+    >
+      <Search size={16} aria-hidden />
+      <input
+        ref={ref}
+        type="search"
+        aria-label="Search labs"
+        placeholder={
+          isPhone ? 'Search labs' : 'Search by topic or command, such as volume or --replicas'
+        }
+        autoCapitalize="none"
+        spellCheck={false}
+        data-autofocus={isPhone ? undefined : true}
+        value={query}
+        onKeyDown={(event) => {
+          // Escape clears the search before it closes the catalog.
+          if (event.key !== 'Escape' || query === '') return;
+          event.preventDefault();
+          event.stopPropagation();
+          search('');
+        }}
+        onChange={(event) => search(event.target.value)}
+      />
+    </form>
   );
 }
 
-interface LabLinkProps {
-  readonly lab: LabEntry;
-  readonly why: string;
-  readonly about: string;
-  readonly isFirst?: boolean;
-}
-
-function LabLink({ lab, why, about, isFirst = false }: LabLinkProps) {
-  return (
-    <button
-      type="button"
-      className={isFirst ? 'map-shortcut map-on' : 'map-shortcut'}
-      onClick={() => void openLab(lab.id)}
-    >
-      <small>{why}</small>
-      <strong>{lab.title}</strong>
-      <span>{about}</span>
-      <ArrowRight size={16} aria-hidden />
+function Results({ query, records, search }: SearchProps & { readonly records: LabRecords }) {
+  const matches = searchLabs(query);
+  const { length } = matches;
+  const similar = length === 0 ? similarQueries(query) : [];
+  const suggestion = (text: string) => (
+    <button key={text} type="button" onClick={() => search(text)}>
+      {text}
     </button>
   );
-}
-
-interface ForgetProps {
-  readonly records: LabRecords;
-  readonly done: () => void;
-}
-
-function Forget({ records, done }: ForgetProps) {
-  const [asks, setAsks] = useState(false);
-  if (Object.keys(records).length === 0) return null;
+  const count = length === 1 ? '1 lab matches' : `${length || 'No'} labs match`;
   return (
-    <footer>
-      {asks ? (
-        <p role="alert">
-          Reset your progress in all labs? Your saved runs are kept.{' '}
-          <button
-            type="button"
-            className="map-sure"
-            onClick={() => {
-              forgetLabs();
-              setAsks(false);
-              done();
-            }}
-          >
-            Reset
-          </button>{' '}
-          <button type="button" onClick={() => setAsks(false)}>
-            Cancel
-          </button>
-        </p>
+    <section className="catalog-results" aria-label="Search results">
+      <p role="status">
+        {count} “{query.trim()}”
+      </p>
+      {length > 0 ? (
+        <LabList items={matches} records={records} />
       ) : (
-        <p>
-          Your progress is saved in this browser.{' '}
-          <button type="button" onClick={() => setAsks(true)}>
-            Reset progress
+        <div className="catalog-empty">
+          {similar.length > 0 && <p>Did you mean: {similar.map(suggestion)}</p>}
+          <p>Try a topic: {POPULAR_QUERIES.map(suggestion)}</p>
+          <button type="button" onClick={() => search('')}>
+            Show all labs
           </button>
-        </p>
+        </div>
       )}
-      <EvictionWarning what="your progress" />
-    </footer>
+    </section>
   );
 }

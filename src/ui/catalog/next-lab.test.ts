@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LAB_CATALOGUE, labPaths } from '../../labs';
+import { LAB_INDEX, LAB_PATHS } from '../../labs/catalog-index';
 import type { LabRecord } from '../guide/lab-records';
 import { formatMinutes, leftLab, nextLab } from './next-lab';
 
@@ -12,15 +12,13 @@ const done = (touched: number) => record(touched, { isDone: true, step: 4 });
 test('a new user starts with containers, then follows the paths', () => {
   expect(leftLab({})).toBeUndefined();
   expect(nextLab({})?.id).toBe('01-first-container');
-  expect(nextLab({ '01-first-container': done(1) })?.id).toBe('01-process');
+  const [containers, swarm] = LAB_PATHS.map(({ labs }) => labs.map(({ id }) => id));
+  expect(nextLab({ '01-first-container': done(1) })?.id).toBe(containers![1]);
   // Follows the path of the last completed lab, whatever else is unstarted.
-  expect(nextLab({ '01-first-container': done(1), '01-swarm': done(2) })?.id).toBe(
-    '01-swarm-at-work',
-  );
-  const [, containers] = labPaths()[0]!;
-  const path = Object.fromEntries(containers.map(({ id }, i) => [id, done(i)]));
+  expect(nextLab({ '01-first-container': done(1), '01-swarm': done(2) })?.id).toBe(swarm![1]);
+  const path = Object.fromEntries(containers!.map((id, i) => [id, done(i)]));
   expect(nextLab(path)?.id).toBe('01-swarm');
-  const all = Object.fromEntries(LAB_CATALOGUE.map(({ id }, i) => [id, done(i)]));
+  const all = Object.fromEntries(LAB_INDEX.map(({ id }, i) => [id, done(i)]));
   expect(nextLab(all)).toBeUndefined();
 });
 

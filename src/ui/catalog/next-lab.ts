@@ -1,6 +1,6 @@
 /** Suggestions for the lab to continue and the lab to start next, based on progress. */
-import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
-import type { LabRecords } from '../guide/lab-records';
+import { LAB_INDEX, type LabCard } from '../../labs/catalog-index';
+import type { LabRecord, LabRecords } from '../guide/lab-records';
 
 export type LabStatus = 'open' | 'begun' | 'done';
 
@@ -11,22 +11,21 @@ export function statusOf(id: string, records: LabRecords): LabStatus {
 }
 
 /** The most recent lab that is still in progress. */
-export function leftLab(records: LabRecords): LabEntry | undefined {
+export function leftLab(records: LabRecords): LabCard | undefined {
   return newest(records, 'begun');
 }
 
 /** The first unstarted lab after `passed`, or after the most recently completed lab. Wraps around. */
-export function nextLab(records: LabRecords, passed?: string): LabEntry | undefined {
-  const order = labPaths().flatMap(([, labs]) => labs);
-  const last = order.find(({ id }) => id === passed) ?? newest(records, 'done');
-  const at = last === undefined ? 0 : order.indexOf(last) + 1;
-  const rest = [...order.slice(at), ...order.slice(0, at)];
+export function nextLab(records: LabRecords, passed?: string): LabCard | undefined {
+  const last = LAB_INDEX.find(({ id }) => id === passed) ?? newest(records, 'done');
+  const at = last === undefined ? 0 : LAB_INDEX.indexOf(last) + 1;
+  const rest = [...LAB_INDEX.slice(at), ...LAB_INDEX.slice(0, at)];
   return rest.find(({ id }) => statusOf(id, records) === 'open');
 }
 
-function newest(records: LabRecords, standing: LabStatus): LabEntry | undefined {
-  const touched = ({ id }: LabEntry) => records[id]!.touched;
-  return LAB_CATALOGUE.filter(({ id }) => statusOf(id, records) === standing).toSorted(
+function newest(records: LabRecords, status: LabStatus): LabCard | undefined {
+  const touched = ({ id }: LabCard) => records[id]!.touched;
+  return LAB_INDEX.filter(({ id }) => statusOf(id, records) === status).toSorted(
     (a, b) => touched(b) - touched(a),
   )[0];
 }
@@ -37,3 +36,7 @@ export function formatMinutes(minutes: number): string {
   const rest = minutes % 60;
   return `${Math.floor(minutes / 60)} h${rest === 0 ? '' : ` ${rest} min`}`;
 }
+
+/** "Step 2 of 5". Records from early releases don't have the number of steps. */
+export const formatStep = ({ step, steps }: LabRecord): string =>
+  `Step ${step + 1}${steps > 0 ? ` of ${steps}` : ''}`;

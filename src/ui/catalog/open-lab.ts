@@ -1,4 +1,4 @@
-/** Opens a lab from the map, and resumes its saved run if there is one. */
+/** Opens a lab from the catalog, and resumes its saved run if there is one. */
 import { keptLab, restartLab, useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
 import { openRunStore } from '../runs/go-on';

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useCluster } from '../state/cluster-store';
 import { setCatalog, setPalette } from '../state/page-store';
-import { paletteItems } from './commands';
+import { labResults, paletteItems } from './commands';
 import { findItems } from './find-items';
 
 interface Props {
@@ -17,7 +17,7 @@ interface Props {
 export function PaletteList({ typed, isEntered }: Props) {
   const items = useMemo(() => paletteItems(useCluster.getState()), []);
   const [text, setText] = useState(typed);
-  const found = useMemo(() => findItems(items, text), [items, text]);
+  const found = useMemo(() => findItems([...items, ...labResults(text)], text), [items, text]);
   const choose = (item: (typeof items)[number]) => {
     // The page is inert until the modal dialogs are gone, and the action may want to move the focus.
     flushSync(() => {
@@ -41,7 +41,10 @@ export function PaletteList({ typed, isEntered }: Props) {
         ref={(input: HTMLInputElement | null) => input?.focus()}
       />
       <Command.List>
-        <Command.Empty>No results. To run a Docker command, type it in a terminal.</Command.Empty>
+        <Command.Empty>
+          No results. Try a topic, such as volume or rollback. To run a Docker command, type it in a
+          terminal.
+        </Command.Empty>
         {groups.map((group) => (
           <Command.Group key={group} heading={group}>
             {found
@@ -52,7 +55,10 @@ export function PaletteList({ typed, isEntered }: Props) {
                   value={`${item.label} ${item.hint ?? ''} ${group}`}
                   onSelect={() => choose(item)}
                 >
-                  <span>{item.label}</span>
+                  <span>
+                    {item.label}
+                    {item.detail !== undefined && <small>{item.detail}</small>}
+                  </span>
                   {item.hint !== undefined && <code>{item.hint}</code>}
                 </Command.Item>
               ))}

@@ -26,10 +26,11 @@ import { SHOW_ALL, useScreen } from '../state/screen-store';
 import { seekBack } from '../state/seek';
 import { SPEEDS, runAt } from '../bar/speeds';
 import { addShell } from '../state/shells';
-import { chooseLab, currentLab, moveStep, useLab } from '../guide/lab-store';
+import { currentLab, moveStep, useLab } from '../guide/lab-store';
 import { runCommand } from '../guide/run-command';
 import { DEMO_GROUPS } from '../../host';
-import { LAB_CATALOGUE } from '../../labs';
+import { openLab } from '../catalog/open-lab';
+import { searchLabs } from '../catalog/search';
 import { openTabRun } from '../runs/tab-run';
 import { startDemo } from '../failures/start';
 import { openView } from '../views/links';
@@ -41,6 +42,10 @@ export interface PaletteItem {
   readonly label: string;
   /** The equivalent shortcut or command. */
   readonly hint?: string;
+  /** A second line of text. */
+  readonly detail?: string;
+  /** How well the item matches, from 0 to 1, if it comes from a search of its own. */
+  readonly score?: number;
   run(): void;
 }
 
@@ -56,6 +61,22 @@ export function paletteItems(state: ClusterState): PaletteItem[] {
     ...modeItems(),
     ...pageItems(),
   ];
+}
+
+const LAB_RESULTS_MAX = 6;
+
+/** The labs that match `text`. A lab on that very topic ranks just below an action that starts with the text. */
+export function labResults(text: string): PaletteItem[] {
+  if (!host().can.own) return [];
+  return searchLabs(text)
+    .slice(0, LAB_RESULTS_MAX)
+    .map(({ lab }, _, [best]) => ({
+      group: 'Labs',
+      label: lab.title,
+      detail: lab.summary,
+      score: best!.isTopic ? 0.95 : 0.3,
+      run: () => void openLab(lab.id),
+    }));
 }
 
 function stepItems(): PaletteItem[] {
@@ -226,11 +247,6 @@ function labItems(): PaletteItem[] {
   return [
     { group: 'Lab', label: 'All labs', run: () => setCatalog(true) },
     { group: 'Lab', label: 'Write a lab', run: writeLab },
-    ...LAB_CATALOGUE.map(({ id, title }) => ({
-      group: 'Lab',
-      label: title,
-      run: () => chooseLab(id),
-    })),
     ...currentLab().steps.map((step, i) => ({
       group: 'Lab',
       label: `Step ${i + 1}: ${step.title}`,

@@ -15,6 +15,7 @@ const find = (text: string) => findItems(items, text).map(({ label }) => label);
 test('an exact match ranks above a fuzzy one', () => {
   expect(find('new run')[0]).toBe('Start a new run');
   expect(find('crash node2')).toEqual(['Crash: node2']);
+  expect(find('start')).toEqual(['Start a new run']);
   expect(find('page')).toContain('Start a new run');
   expect(find(' ')).toHaveLength(3);
   expect(find('zebra')).toEqual([]);

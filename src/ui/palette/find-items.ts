@@ -2,17 +2,21 @@
 import { defaultFilter } from 'cmdk';
 import type { PaletteItem } from './commands';
 
-type Named = Pick<PaletteItem, 'group' | 'label' | 'hint'>;
+type Named = Pick<PaletteItem, 'group' | 'label' | 'hint' | 'score'>;
+
+/** A match that scores less than this share of the best one only has the same letters in the same order. */
+const NOISE = 0.2;
 
 export function findItems<T extends Named>(items: readonly T[], text: string): readonly T[] {
   const wanted = text.trim();
   if (wanted === '') return items;
-  return items
-    .map((item) => {
-      const { label, hint = '', group } = item;
-      return { item, score: defaultFilter(`${label} ${hint} ${group}`, wanted) };
-    })
-    .filter(({ score }) => score > 0)
+  const scored = items.map((item) => {
+    const { label, hint = '', group } = item;
+    return { item, score: item.score ?? defaultFilter(`${label} ${hint} ${group}`, wanted) };
+  });
+  const best = scored.reduce((most, { score }) => Math.max(most, score), 0);
+  return scored
+    .filter(({ score }) => score > best * NOISE)
     .sort((a, b) => b.score - a.score)
     .map(({ item }) => item);
 }

@@ -1,0 +1,54 @@
+/**
+ * The catalog of the labs in `src/labs/content`. It is generated from the labs themselves, so adding a lab takes
+ * only a new folder.
+ */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { require as requireSource } from 'tsx/cjs/api';
+import { normalizePath } from 'vite';
+import type { LabEntry } from '../../labs/catalogue.ts';
+import type * as LabReader from '../../labs/format/read-lab.ts';
+import type * as LabCards from '../../labs/lab-card.ts';
+
+// Load these at run time: they have imports without file extensions, which Vite warns about in code that its
+// configuration imports.
+const load = (file: string): unknown => requireSource(`../../labs/${file}`, import.meta.url);
+const { readLab } = load('format/read-lab.ts') as typeof LabReader;
+const { cardOf } = load('lab-card.ts') as typeof LabCards;
+
+function filesIn(folder: string): Map<string, string> {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
+  return new Map(
+    paths.map((path) => [normalizePath(relative(folder, path)), readFileSync(path, 'utf8')]),
+  );
+}
+
+/**
+ * Returns the constants for Vite's `define` option: the settings for the first load, and the cards that load with
+ * the catalog. A lab without steps is left out. Errors in a lab don't stop the build; labs/lab.test.ts reports them.
+ */
+export function labConstants(root: string) {
+  const content = join(root, 'src/labs/content');
+  const labs = readdirSync(content, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort()
+    .flatMap((id) => {
+      const files = filesIn(join(content, id));
+      return readLab(id, files.get('lab.md') ?? '', files).lab ?? [];
+    });
+  const entries = labs.map(
+    ({ id, title, minutes, nodes, seed, engine, path, renumbered }): LabEntry => ({
+      ...{ id, title, minutes, nodes, seed },
+      ...(engine && { engine }),
+      ...(path && { path }),
+      ...(renumbered && { renumbered }),
+    }),
+  );
+  return {
+    DRYDOCK_LABS: JSON.stringify(entries),
+    DRYDOCK_LAB_CARDS: JSON.stringify(labs.map(cardOf)),
+  };
+}

@@ -1,0 +1,54 @@
+/** The catalog's entry points, one for each learning path, and the labs of the selected path. */
+import { LAB_PATHS, type LabPath } from '../../labs/catalog-index';
+import { Tabs } from '../controls/Tabs';
+import type { LabRecords } from '../guide/lab-records';
+import { plural } from '../state/words';
+import { LabList } from './LabList';
+import { formatMinutes, statusOf } from './next-lab';
+
+interface Props {
+  readonly records: LabRecords;
+  readonly selected: string;
+  readonly onSelect: (path: string) => void;
+}
+
+export function Paths({ records, selected, onSelect }: Props) {
+  const { title, labs } = LAB_PATHS.find(({ id }) => id === selected)!;
+  const tabs = LAB_PATHS.map((path) => ({
+    id: path.id,
+    label: <EntryPoint path={path} records={records} />,
+  }));
+  return (
+    <>
+      <Tabs
+        className="catalog-paths"
+        label="Learning paths"
+        tabs={tabs}
+        selected={selected}
+        onSelect={onSelect}
+      />
+      <div role="tabpanel" aria-label={title}>
+        <LabList items={labs.map((lab) => ({ lab }))} records={records} isPath />
+      </div>
+    </>
+  );
+}
+
+function EntryPoint({ path, records }: { readonly path: LabPath; readonly records: LabRecords }) {
+  const { title, summary, labs } = path;
+  const done = labs.filter(({ id }) => records[id]?.isDone).length;
+  return (
+    <>
+      <strong>{title}</strong> <span>{summary}</span>{' '}
+      <small>
+        {done > 0 ? `${done} of ${labs.length} done` : plural(labs.length, 'lab')} ·{' '}
+        {formatMinutes(labs.reduce((sum, { minutes }) => sum + minutes, 0))}
+      </small>
+      <span className="catalog-meter" aria-hidden>
+        {labs.map(({ id }) => (
+          <i key={id} data-status={statusOf(id, records)} />
+        ))}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+/** Export, import and reset of lab progress. */
+import { Download, RotateCcw, Upload } from 'lucide-react';
+import { useState } from 'react';
+import { forgetLabs, type LabRecords } from '../guide/lab-records';
+import { offerStoredStep } from '../guide/lab-store';
+import { EvictionWarning } from '../runs/EvictionWarning';
+import { requestPersistence } from '../runs/persistence';
+import { download } from '../share/download';
+import { exportProgress, importProgress, PROGRESS_FILE } from './progress-file';
+
+interface Props {
+  readonly records: LabRecords;
+  readonly onChange: () => void;
+}
+
+export function ProgressFooter({ records, onChange }: Props) {
+  const [result, setResult] = useState<{ text: string; role: 'status' | 'alert' }>();
+  const hasProgress = Object.keys(records).length > 0;
+  const importFile = async (file: File) => {
+    try {
+      setResult({ text: await importProgress(file), role: 'status' });
+      requestPersistence();
+      offerStoredStep();
+      onChange();
+    } catch (error) {
+      const text = `${file.name} was not imported: ${(error as Error).message}.`;
+      setResult({ text, role: 'alert' });
+    }
+  };
+  const reset = () => {
+    forgetLabs();
+    setResult({ text: 'Your progress was reset.', role: 'status' });
+    onChange();
+  };
+  return (
+    <footer>
+      <span>Your progress is saved in this browser.</span>
+      {hasProgress && (
+        <button
+          type="button"
+          onClick={() => download(PROGRESS_FILE, exportProgress(), 'application/json')}
+        >
+          <Download size={14} aria-hidden /> Export progress
+        </button>
+      )}
+      <label>
+        <Upload size={14} aria-hidden /> Import progress
+        <input
+          type="file"
+          className="visually-hidden"
+          accept=".json,application/json"
+          onChange={({ target }) => {
+            if (target.files?.[0]) void importFile(target.files[0]);
+            target.value = '';
+          }}
+        />
+      </label>
+      {hasProgress && <Reset onConfirm={reset} />}
+      {result && <p role={result.role}>{result.text}</p>}
+      {hasProgress && <EvictionWarning what="your progress" />}
+    </footer>
+  );
+}
+
+function Reset({ onConfirm }: { readonly onConfirm: () => void }) {
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <>
+      <button type="button" aria-expanded={isAsking} onClick={() => setAsking(!isAsking)}>
+        <RotateCcw size={14} aria-hidden /> Reset progress
+      </button>
+      {isAsking && (
+        <div role="alert">
+          Reset your progress in all labs? Your saved runs are kept.
+          <button type="button" onClick={onConfirm}>
+            Reset
+          </button>
+          <button type="button" onClick={() => setAsking(false)}>
+            Cancel
+          </button>
+        </div>
+      )}
+    </>
+  );
+}
