@@ -3,6 +3,7 @@
  * rendered as text and work like the built-in labs.
  */
 import { expect, test, type Page } from '@playwright/test';
+import { ownLab } from '../src/testing/own-labs';
 import { drop } from './folder-drop';
 import { enter, openPage, prompt, shows, type } from './terminal';
 
@@ -115,7 +116,7 @@ test('a lab and a catalog load from another URL', async ({ page }) => {
     new Set(['/course/lab.md', '/course/index.json', '/course/catalogue.md', '/course/data.md']),
   );
   await page.getByRole('button', { name: 'Leave this lab' }).click();
-  await expect(page.getByRole('heading', { name: 'Make the first manager' })).toBeVisible();
+  await expect(page.locator('.bar-lab')).toHaveText(ownLab('01-swarm').title);
   await expect(page.getByText('3 nodes, simulated')).toBeVisible();
 });
 
@@ -203,13 +204,26 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await page.keyboard.insertText('---\nmachines: 1\n---\n## One\n```chekc\n```\n');
   await expect(workshop).toContainText('Line 5 unknown block type "chekc"; did you mean "check"?');
   await page.keyboard.press('Control+a');
+  await page.keyboard.insertText('## One\n```check\n');
+  await page.keyboard.type('volume ex');
+  await workshop.getByRole('option', { name: 'volume data exists on node1' }).click();
+  await page.keyboard.type('logs');
+  await expect(text).toContainText('volume logs exists on node1');
+  await page.keyboard.press('Control+a');
   await page.keyboard.insertText('---\ntitle: Recorded\nmachines: 1\n---\n');
   await workshop.getByRole('button', { name: 'Record what I do' }).click();
-  await type(page, 'node1', 'docker run -d --name web -p 8080:80 nginx:alpine', /\n[0-9a-f]{64}/);
+  await type(
+    page,
+    'node1',
+    'docker run -d --name web -p 8080:80 -v data:/data nginx:alpine',
+    /\n[0-9a-f]{64}/,
+  );
   await expect(guide(page)).toContainText('docker run -d --name web');
   await workshop.getByRole('button', { name: 'Finish step' }).click();
   await expect(text).toContainText('container web is running on node1');
   await expect(text).toContainText('container web publishes port 8080 on node1');
+  await expect(text).toContainText('container web mounts volume data at /data on node1');
+  await expect(text).toContainText('volume data exists on node1');
   await page.getByRole('button', { name: 'New terminal on node1' }).click();
   await prompt(page);
   await enter(page, 'docker rm -f web');

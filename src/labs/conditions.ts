@@ -103,10 +103,11 @@ export function commandCondition(sentence: string): Check | undefined {
   return text === undefined ? undefined : commandCheck({ node, text }, sentence);
 }
 
+export const VOLUME_SENTENCE = /^volume ([\w.-]+) (exists|is gone) (?:on|from) (\w+)$/;
+
 /** A node's screen doesn't list its volumes, so this sentence asks the engine. */
 export function volumeCheck(sentence: string): Check | undefined {
-  const [, name, how, node = FIRST_NODE] =
-    /^volume ([\w.-]+) (exists|is gone) (?:on|from) (\w+)$/.exec(sentence) ?? [];
+  const [, name, how, node = FIRST_NODE] = VOLUME_SENTENCE.exec(sentence) ?? [];
   if (name === undefined) return undefined;
   const inspect = `docker volume inspect ${name}`;
   const text = how === 'exists' ? inspect : `docker volume ls && ! ${inspect}`;

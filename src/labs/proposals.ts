@@ -4,18 +4,28 @@
  */
 import type { ContainerSummary } from '../api';
 import { parseCheck } from './check';
+import { serviceNamed } from './sentences';
 import { clusterOf, type LabView } from './view';
 
-/** Maximum number of suggestions; more would be redundant. */
-const MOST = 6;
+/** The cluster's state at one moment. A node's screen doesn't list its volumes, so they are read separately. */
+export interface ClusterSnapshot extends LabView {
+  /** The names of each node's volumes. A node that didn't respond has no entry. */
+  readonly volumes: Readonly<Record<string, readonly string[]>>;
+}
 
-export function proposeChecks(before: LabView, after: LabView): string[] {
+/** Maximum number of suggestions; more would be redundant. */
+const MOST = 8;
+/** Networks that Docker creates and attaches without being asked. */
+const BUILT_IN_NETWORKS = ['bridge', 'host', 'none', 'ingress', 'docker_gwbridge'];
+const ANONYMOUS_VOLUME = /^[\da-f]{64}$/;
+
+export function proposeChecks(before: ClusterSnapshot, after: ClusterSnapshot): string[] {
   const isNew = (sentence: string) => {
     const check = parseCheck(sentence);
     return check !== undefined && check.evaluate(after).done && !check.evaluate(before).done;
   };
-  const sentences = [...ofSwarm(after), ...ofServices(before, after), ...ofMachines(before, after)];
-  return [...new Set(sentences)].filter(isNew).slice(0, MOST);
+  const sentences = [...ofSwarm(after), ...ofServices(before, after), ...ofNodes(before, after)];
+  return [...[...new Set(sentences)].filter(isNew), ...ofVolumes(before, after)].slice(0, MOST);
 }
 
 function* ofSwarm(after: LabView): Generator<string> {
@@ -36,7 +46,13 @@ function* ofSwarm(after: LabView): Generator<string> {
 }
 
 function* ofServices(before: LabView, after: LabView): Generator<string> {
-  const { services = [], tasks = [], secrets = [], configs = [] } = clusterOf(after) ?? {};
+  const {
+    services = [],
+    tasks = [],
+    secrets = [],
+    configs = [],
+    networks = [],
+  } = clusterOf(after) ?? {};
   for (const { ID, Spec, Endpoint } of services) {
     const { Name: name = '' } = Spec;
     const running = tasks.filter(
@@ -48,6 +64,11 @@ function* ofServices(before: LabView, after: LabView): Generator<string> {
     if (image !== undefined) yield `every running task of ${name} uses ${image}`;
     for (const { PublishedPort } of Endpoint.Ports ?? [])
       yield `service ${name} publishes port ${PublishedPort}`;
+    for (const network of networks) {
+      yield `service ${name} is in network ${network.Spec.Name}`;
+      if (serviceNamed(before, name))
+        yield `service ${name} is not in network ${network.Spec.Name}`;
+    }
   }
   for (const { Spec } of clusterOf(before)?.services ?? []) yield `service ${Spec.Name} is gone`;
   for (const { Spec } of secrets) yield `secret ${Spec.Name} exists`;
@@ -63,19 +84,18 @@ const isOwn = ({ Labels }: ContainerSummary) =>
   Labels[PROJECT] === undefined && Labels['com.docker.swarm.service.id'] === undefined;
 const nameOf = ({ Names }: ContainerSummary) => (Names[0] ?? '').slice(1);
 
-function* ofMachines(before: LabView, after: LabView): Generator<string> {
+function* ofNodes(before: LabView, after: LabView): Generator<string> {
   for (const [node, screen] of Object.entries(after.screens)) {
     const { containers, images, networks } = screen;
     if (screen.power === 'off') yield `${node} is switched off`;
-    for (const container of containers.filter(isOwn)) {
-      const name = nameOf(container);
-      yield `container ${name} is ${container.State} on ${node}`;
-      for (const { PublicPort } of container.Ports)
-        if (PublicPort !== undefined)
-          yield `container ${name} publishes port ${PublicPort} on ${node}`;
-    }
-    for (const container of (before.screens[node]?.containers ?? []).filter(isOwn))
+    for (const container of containers.filter(isOwn))
+      for (const fact of factsOf(container))
+        yield `container ${nameOf(container)} ${fact} on ${node}`;
+    for (const container of (before.screens[node]?.containers ?? []).filter(isOwn)) {
       yield `container ${nameOf(container)} is gone from ${node}`;
+      for (const network of networksOf(container))
+        yield `container ${nameOf(container)} is not in network ${network} on ${node}`;
+    }
     for (const project of new Set(containers.flatMap(({ Labels }) => Labels[PROJECT] ?? []))) {
       const count = containers.filter(
         ({ Labels, State }) => Labels[PROJECT] === project && State === 'running',
@@ -86,6 +106,36 @@ function* ofMachines(before: LabView, after: LabView): Generator<string> {
     for (const tag of images.flatMap(({ RepoTags }) => RepoTags ?? []))
       if (!used.has(tag) && !used.has(tag.replace(/:latest$/, '')))
         yield `image ${tag} exists on ${node}`;
-    for (const { Name } of networks) yield `network ${Name} exists on ${node}`;
+    for (const { Name } of [...networks, ...(before.screens[node]?.networks ?? [])]) {
+      if (BUILT_IN_NETWORKS.includes(Name)) continue;
+      yield `network ${Name} exists on ${node}`;
+      yield `network ${Name} is gone from ${node}`;
+    }
+  }
+}
+
+const networksOf = ({ NetworkSettings }: ContainerSummary) =>
+  Object.keys(NetworkSettings.Networks ?? {}).filter((name) => !BUILT_IN_NETWORKS.includes(name));
+
+function* factsOf(container: ContainerSummary): Generator<string> {
+  yield `is ${container.State}`;
+  for (const { PublicPort } of container.Ports)
+    if (PublicPort !== undefined) yield `publishes port ${PublicPort}`;
+  for (const { Type, Name = '', Source, Destination } of container.Mounts) {
+    if (Type === 'bind') yield `mounts ${Source} at ${Destination}`;
+    else if (Type === 'volume' && !ANONYMOUS_VOLUME.test(Name))
+      yield `mounts volume ${Name} at ${Destination}`;
+  }
+  for (const network of networksOf(container)) yield `is in network ${network}`;
+}
+
+/** These checks run a script, so they can't be evaluated here. The lists are compared instead. */
+function* ofVolumes(before: ClusterSnapshot, after: ClusterSnapshot): Generator<string> {
+  const added = (from: readonly string[], to: readonly string[]) =>
+    to.filter((name) => !from.includes(name) && !ANONYMOUS_VOLUME.test(name));
+  for (const [node, now] of Object.entries(after.volumes)) {
+    const earlier = before.volumes[node] ?? now;
+    for (const name of added(earlier, now)) yield `volume ${name} exists on ${node}`;
+    for (const name of added(now, earlier)) yield `volume ${name} is gone from ${node}`;
   }
 }

@@ -5,8 +5,8 @@ import { nearest } from './near';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 
-const FIELDS = ['view', 'split', 'inside', 'highlight'];
-const SPLITS = ['picture', 'even', 'terminal'] as const;
+export const SHOW_FIELDS = ['view', 'split', 'inside', 'highlight'];
+export const SPLITS = ['picture', 'even', 'terminal'] as const;
 
 /** Returns the documented spelling of a view's name, which may be written in any case. */
 export const viewNamed = (written: string): string | undefined =>
@@ -46,7 +46,7 @@ export function readShow({ line, lines, rest }: Block, problems: Problems): LabS
       const split = SPLITS.find((each) => each === value.toLowerCase());
       if (split === undefined) error(unknownWord('split', value, SPLITS));
       else show = { ...show, split };
-    } else if (field !== 'inside') error(unknownWord('setting', field, FIELDS));
+    } else if (field !== 'inside') error(unknownWord('setting', field, SHOW_FIELDS));
     else if (/^\w+$/.test(value)) show = { ...show, inside: value.toLowerCase() };
     else error('inside needs a node name, for example: inside: node2');
   }

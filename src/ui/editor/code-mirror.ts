@@ -47,7 +47,11 @@ export interface CodeEditor {
 /** Uses the page's CSS variables, so it follows the theme. */
 const THEME = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', backgroundColor: 'transparent', color: 'var(--ink)' },
-  '.cm-scroller': { fontFamily: 'var(--font-code)', lineHeight: '1.5' },
+  '.cm-scroller': {
+    fontFamily: 'var(--font-code)',
+    lineHeight: '1.5',
+    fontVariantLigatures: 'none',
+  },
   '&.cm-focused': { outline: 'none' },
   '.cm-gutters': { backgroundColor: 'transparent', color: 'var(--ink-faint)', border: '0' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--line) 35%, transparent)' },
@@ -68,6 +72,8 @@ const COLOURS = HighlightStyle.define([
     tag: [tags.definition(tags.variableName), tags.function(tags.variableName)],
     color: 'var(--indigo)',
   },
+  { tag: tags.heading, fontWeight: '700' },
+  { tag: tags.invalid, textDecoration: 'underline wavy var(--vermilion)' },
 ]);
 
 export function makeEditor(
@@ -75,10 +81,11 @@ export function makeEditor(
   path: string,
   text: string,
   handlers: EditorHandlers,
+  language: Extension = languageOf(path),
 ): CodeEditor {
   const view = new EditorView({
     parent: place,
-    state: EditorState.create({ doc: text, extensions: extensionsFor(path, handlers) }),
+    state: EditorState.create({ doc: text, extensions: [extensionsFor(path, handlers), language] }),
   });
   return {
     get text() {
@@ -127,7 +134,6 @@ function extensionsFor(path: string, handlers: EditorHandlers): Extension[] {
     }),
     THEME,
     syntaxHighlighting(COLOURS),
-    ...languageOf(path),
   ];
 }
 

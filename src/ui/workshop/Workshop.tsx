@@ -1,7 +1,7 @@
 /** The lab editor. The guide beside it previews the lab, and the terminals below are for trying and recording steps. */
 import { Circle, Download, FolderOpen, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { makeEditor, type CodeEditor } from '../editor/code-mirror';
+import { makeEditor, type CodeEditor, type EditorHandlers } from '../editor/code-mirror';
 import { chooseLab, currentLab, FIRST, useLab } from '../guide/lab-store';
 import { copyText } from '../share/clipboard';
 import { currentMode } from '../state/cluster';
@@ -9,9 +9,12 @@ import { setGuide, setWorkshop } from '../state/page-store';
 import { LAB_FILE } from '../../labs/texts';
 import { openDraft, verifyDraft, setDraft, showStepAt, stopVerification, useDraft } from './draft';
 import { openWithHash } from './drop-lab';
+import { labCompletion } from './lab-completion';
+import { labLanguage } from './lab-language';
 import { linkOf } from './lab-files';
 import { Findings } from './Findings';
 import { endStep, record, stopRecording, useRecorder } from './recorder';
+import { readObjects } from './snapshot';
 import './workshop.css';
 
 const PARSE_MS = 250;
@@ -32,11 +35,13 @@ export function Workshop() {
       }, PARSE_MS);
     };
     setGuide('lab');
-    const made = makeEditor(place.current!, LAB_FILE, openDraft(), {
+    const handlers: EditorHandlers = {
       changed,
       moved: () => showStepAt(made.line),
       save: () => setDraft(made.text),
-    });
+    };
+    const language = [labLanguage, labCompletion(readObjects)];
+    const made = makeEditor(place.current!, LAB_FILE, openDraft(), handlers, language);
     editor.current = made;
     made.focus();
     return () => {

@@ -6,6 +6,7 @@ import { verifyLab, type StepResult } from '../../labs/writing';
 import { DRAFT, showDraft, useLab } from '../guide/lab-store';
 import { readRun } from '../share/read-run';
 import { PageMachines } from './page-machines';
+import STARTER from './starter.md?raw';
 
 interface Draft {
   readonly text: string;
@@ -21,33 +22,14 @@ interface Verification {
 }
 
 const KEPT = 'drydock.draft';
-const FIRST = `---
-title: My lab
-minutes: 10
-nodes: 1
----
-
-## Start a container
-
-Explain the topic, then give the reader a command to run:
-
-\`\`\`run node1
-docker run -d --name web -p 8080:80 nginx
-\`\`\`
-
-\`\`\`check
-container web is running on node1
-\`\`\`
-`;
-
 export const useDraft = create<Draft>(() => ({
   ...{ text: '', lab: undefined, problems: [], proof: undefined },
 }));
 
 export function openDraft(): string {
-  let text = FIRST;
+  let text = STARTER;
   try {
-    text = localStorage.getItem(KEPT) ?? FIRST;
+    text = localStorage.getItem(KEPT) ?? STARTER;
   } catch {
     // Without storage a draft lives as long as its page.
   }

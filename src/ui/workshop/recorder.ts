@@ -1,13 +1,13 @@
 /** Records the user's commands and saved files as lab steps, and proposes checks from the resulting cluster state. */
 import { create } from 'zustand';
-import { shellName, type LabView } from '../../labs';
-import { proposeChecks } from '../../labs/writing';
+import { shellName } from '../../labs';
+import { proposeChecks, type ClusterSnapshot } from '../../labs/writing';
 import { onFileWritten } from '../editor/machine-files';
-import { useCluster } from '../state/cluster-store';
 import { fillTokens } from '../state/session';
 import { usePage } from '../state/page-store';
 import { frontShell } from '../state/shells';
 import { followLines, newestInput, useCommands, type CommandRecord } from '../state/command-store';
+import { takeSnapshot } from './snapshot';
 
 interface Recorder {
   readonly isOn: boolean;
@@ -22,16 +22,14 @@ const ASIDE = /^(edit|nano|vi|vim|clear|history|exit)\b/;
 const TOKEN = /SWMTKN-1-[a-z0-9]+-[a-z0-9]+/;
 
 let stop: (() => void) | undefined;
-let before: LabView = { screens: {}, printed: {} };
+let before: Promise<ClusterSnapshot>;
 let lastId = 0;
-/** Keeps commands in order, although looking up a token is asynchronous. */
+/** Keeps blocks in order, although reading a token or a node's volumes is asynchronous. */
 let writing: Promise<unknown> = Promise.resolve();
-
-const view = (): LabView => ({ screens: useCluster.getState().screens, printed: {} });
 
 /** `write` appends text to the lab. `countSteps` returns the number of steps. */
 export function record(write: (text: string) => void, countSteps: () => number): void {
-  before = view();
+  before = takeSnapshot();
   lastId = newestInput();
   const add = (block: string) => {
     const { actions } = useRecorder.getState();
@@ -59,9 +57,10 @@ export function record(write: (text: string) => void, countSteps: () => number):
         .then((own) => add(blockOf(`run ${shell}`, own)));
     }
   });
-  const files = onFileWritten((node, path, text) =>
-    add(blockOf(`file ${node} ${path.replace(/^\/root\//, '')}`, text.replace(/\n$/, ''))),
-  );
+  const files = onFileWritten((node, path, text) => {
+    const block = blockOf(`file ${node} ${path.replace(/^\/root\//, '')}`, text.replace(/\n$/, ''));
+    writing = writing.then(() => add(block));
+  });
   stop = () => {
     lines();
     commands();
@@ -91,10 +90,12 @@ function blockOf(head: string, text: string): string {
 /** Ends the step, and turns what changed during it into checks. */
 export function endStep(write: (text: string) => void): void {
   if (useRecorder.getState().actions === 0) return;
-  const now = view();
-  const checks = proposeChecks(before, now);
-  if (checks.length > 0) write(`\n${blockOf('check', checks.join('\n'))}`);
-  before = now;
+  const [start, end] = [before, takeSnapshot()];
+  writing = writing.then(async () => {
+    const checks = proposeChecks(await start, await end);
+    if (checks.length > 0) write(`\n${blockOf('check', checks.join('\n'))}`);
+  });
+  before = end;
   useRecorder.setState({ actions: 0 });
 }
 

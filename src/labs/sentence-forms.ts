@@ -1,0 +1,37 @@
+/** The structure of check sentences, for the lab editor's highlighting and completion. */
+import { CONDITIONS, VOLUME_SENTENCE } from './conditions';
+import { SENTENCES } from './sentences';
+
+/** Examples of the forms that the first example of a sentence doesn't show. */
+const VARIANTS = [
+  'volume data exists on node1',
+  'volume data is gone from node1',
+  'container web is gone from node1',
+  'container web mounts /root/site on node1',
+  'container web is not in network front on node1',
+  'image app:1 is gone from node1',
+  'network front is gone from node1',
+  'service web is gone',
+  'config site exists',
+];
+
+export const SENTENCE_EXAMPLES: readonly string[] = [
+  ...SENTENCES.map(([example]) => example),
+  ...VARIANTS,
+];
+
+const PATTERNS = [
+  ...[...SENTENCES, ...CONDITIONS].map(([, pattern]) => pattern),
+  VOLUME_SENTENCE,
+].map(({ source, flags }) => new RegExp(source, `${flags}d`));
+
+/** The start and end of each part of a sentence that its author fills in, such as a name, a number or a state. */
+export function valueRanges(sentence: string): [number, number][] {
+  const match = PATTERNS.find((pattern) => pattern.test(sentence))?.exec(sentence);
+  // A group that is a phrase, such as "is gone from", selects a form of the sentence.
+  return (match?.indices?.slice(1) ?? []).flatMap((range) =>
+    range && !/^(exists|is gone( from)?|gone|not |secret|config)$/.test(sentence.slice(...range))
+      ? [range]
+      : [],
+  );
+}
