@@ -7,14 +7,16 @@ const executablePath = process.env['DRYDOCK_BROWSER'];
 const port = process.env['DRYDOCK_PORT'] ?? '4179';
 const address = `http://127.0.0.1:${port}`;
 
-/** Long tests, in three shards of about equal duration. */
+/** Files of long tests, in groups of about equal duration. */
 const LONG = [
-  ['big-image', 'gossip', 'hash', 'image-lab', 'written-site'],
-  ['examples', 'memory', 'offline', 'packs', 'saved-by-tests'],
-  ['beyond', 'compose', 'lab', 'own-labs', 'real-guide'],
+  ['big-image', 'gossip', 'hash', 'written-site'],
+  ['examples', 'memory', 'packs', 'saved-by-tests'],
+  ['beyond', 'image-lab', 'offline'],
+  ['compose', 'lab', 'own-labs', 'real-guide'],
 ];
 const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
-const GROUPS = [...THIRDS, ...FRESH_CLONES];
+const TAGS = [...THIRDS, ...FRESH_CLONES];
+const GROUPS = [...LONG.map(String), ...TAGS];
 const now = isSampling
   ? []
   : sample('groups of long browser tests', GROUPS, {
@@ -22,8 +24,8 @@ const now = isSampling
       oneInFull: GROUPS.length,
       pathOf: (tag) => (tag === '@git-url' ? 'src/scripts/package' : undefined),
     });
-const later = LONG.filter((_files, third) => !now.includes(THIRDS[third]!)).flat();
-/** The other files all run in the full suite. One in four, so that each meets every third in turn. */
+const later = LONG.filter((files) => !now.includes(String(files))).flat();
+/** The other files all run in the full suite. */
 const SHORT = readdirSync(new URL('e2e', import.meta.url))
   .flatMap((file) => /^(.*)[.]spec[.]ts$/.exec(file)?.[1] ?? [])
   .filter((name) => !LONG.flat().includes(name));
@@ -33,7 +35,7 @@ const played = sample('files of other browser tests', SHORT, {
 });
 later.push(...SHORT.filter((name) => !played.includes(name)));
 const laterTags = [
-  ...GROUPS.filter((tag) => !now.includes(tag)),
+  ...TAGS.filter((tag) => !now.includes(tag)),
   ...(isSampling ? [FULL_ONLY.tag] : []),
 ];
 

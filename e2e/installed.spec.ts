@@ -10,7 +10,7 @@ import { nameOfCommit } from '../src/scripts/machines/name';
 import { Installed, ROOT } from './installed';
 import type { Program } from './program';
 import { openPage, type } from './terminal';
-import { FULL_ONLY } from './thirds';
+import { FULL_ONLY, inThird } from './thirds';
 
 const GOLDEN = join(ROOT, 'e2e/golden/332bc3f9');
 const DRYDOCK = 'npm exec --no -- drydock';
@@ -41,7 +41,7 @@ async function works(page: Page): Promise<void> {
   expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
 }
 
-test('installed from a tarball, it forms a swarm', async ({ page }) => {
+test('installed from a tarball, it forms a swarm', inThird(2), async ({ page }) => {
   installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
   await works(page);
 });

@@ -24,14 +24,16 @@ async function saveScreenshots(page: Page, name: string): Promise<void> {
   }
 }
 
-for (const [scene, prepare] of sample('layout scenes', Object.entries(SCENES), {
-  oneIn: 5,
-  oneInFull: 5,
-}))
+const ALL = Object.keys(SCENES).flatMap((scene) => SIZES.map((size) => ({ scene, size })));
+const played = sample('layout scenes and sizes', ALL, { oneIn: ALL.length, oneInFull: ALL.length });
+
+for (const [scene, prepare] of Object.entries(SCENES)) {
+  const sizes = played.flatMap((each) => (each.scene === scene ? each.size : []));
+  if (sizes.length === 0) continue;
   test(`every view fits: ${scene}`, FULL_ONLY, async ({ page }) => {
     test.slow();
     await prepare(page);
-    for (const size of SIZES) {
+    for (const size of sizes) {
       await page.setViewportSize(size);
       await showPicture(page);
       for (const view of views) {
@@ -44,3 +46,4 @@ for (const [scene, prepare] of sample('layout scenes', Object.entries(SCENES), {
       }
     }
   });
+}

@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { embed } from './cluster';
 import { enter, openPage, prompt, shows, speed, type } from './terminal';
+import { inThird } from './thirds';
 import { openView } from './views';
 
 /** `dropped:1`: one layer with /etc/greeting, as `docker save` writes it, gzipped. */
@@ -133,38 +134,42 @@ test('a dropped archive is loaded, and a bad one is rejected', async ({ page }) 
   await expect(page.locator('.file-pane pre')).toContainText('hello from outside');
 });
 
-test('raft: a preset failure, its safety properties and its elections', async ({ page }) => {
-  await openPage(page);
-  await prompt(page);
-  await page.getByRole('tab', { name: 'Failures' }).click();
-  await accessible(page);
-  await speed(page, '10×');
-  await page.getByRole('button', { name: 'The leader is cut off: two leaders at once' }).click();
-  await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
-  await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
-  await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
-  await page.locator('.raft [data-object="node:node1"]').click();
-  await expect(page.getByRole('region', { name: 'Manager node1' })).toContainText('Match index');
-  await accessible(page);
-  await page.keyboard.press('Escape');
-  await page
-    .getByRole('list', { name: 'Log of node1' })
-    .getByRole('button', { name: /label node\d from=majority, committed/ })
-    .click();
-  await expect(page.locator('.inspector')).toContainText('Raft log');
-  const details = page.getByRole('tablist', { name: 'Raft details' });
-  await details.getByRole('tab', { name: 'Events' }).click();
-  await expect(page.locator('.raft-events')).toContainText('node1 steps down in term 2');
-  await details.getByRole('tab', { name: 'Safety' }).click();
-  await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
-  await details.getByRole('tab', { name: 'Messages' }).click();
-  await page.getByLabel('Messages to show').selectOption({ index: 1 });
-  await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
-  await accessible(page);
-  // After switching from a view's tab to a node's tab, keystrokes go to the node.
-  await openView(page, 'Services');
-  await type(page, 'node2', 'hostname', /\nnode2/);
-});
+test(
+  'raft: a preset failure, its safety properties and its elections',
+  inThird(0),
+  async ({ page }) => {
+    await openPage(page);
+    await prompt(page);
+    await page.getByRole('tab', { name: 'Failures' }).click();
+    await accessible(page);
+    await speed(page, '10×');
+    await page.getByRole('button', { name: 'The leader is cut off: two leaders at once' }).click();
+    await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
+    await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
+    await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
+    await page.locator('.raft [data-object="node:node1"]').click();
+    await expect(page.getByRole('region', { name: 'Manager node1' })).toContainText('Match index');
+    await accessible(page);
+    await page.keyboard.press('Escape');
+    await page
+      .getByRole('list', { name: 'Log of node1' })
+      .getByRole('button', { name: /label node\d from=majority, committed/ })
+      .click();
+    await expect(page.locator('.inspector')).toContainText('Raft log');
+    const details = page.getByRole('tablist', { name: 'Raft details' });
+    await details.getByRole('tab', { name: 'Events' }).click();
+    await expect(page.locator('.raft-events')).toContainText('node1 steps down in term 2');
+    await details.getByRole('tab', { name: 'Safety' }).click();
+    await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
+    await details.getByRole('tab', { name: 'Messages' }).click();
+    await page.getByLabel('Messages to show').selectOption({ index: 1 });
+    await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
+    await accessible(page);
+    // After switching from a view's tab to a node's tab, keystrokes go to the node.
+    await openView(page, 'Services');
+    await type(page, 'node2', 'hostname', /\nnode2/);
+  },
+);
 
 test('services: explains why a task is pending and how to fix it, and shows a hint', async ({
   page,

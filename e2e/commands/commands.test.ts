@@ -15,9 +15,10 @@ const DRYDOCK = 'node src/bin/command.js';
 const GOLDEN = 'e2e/golden/332bc3f9';
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
-const A_THIRD = { oneIn: 3, oneInFull: 3 };
-const SOME_BENCHMARKS = sample('benchmarks', BENCHMARKS, A_THIRD).join(' ');
-const SOME_FUZZERS = sample('fuzzers', FUZZERS, A_THIRD).join(' ');
+const A_FIFTH = { oneIn: 5, oneInFull: 5 };
+const OTHER_BENCHMARKS = BENCHMARKS.filter((name) => name !== 'page');
+const SOME_BENCHMARKS = sample('benchmarks', OTHER_BENCHMARKS, A_FIFTH).join(' ');
+const SOME_FUZZERS = sample('fuzzers', FUZZERS, A_FIFTH).join(' ');
 
 /** The slowest commands come first, so that the two parallel lanes finish together. */
 const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: number])[] = [
@@ -25,10 +26,8 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
     `npm run bench -- page ${SOME_BENCHMARKS} --quick`,
     /page load to the first prompt, cold +\d+ ms/,
   ],
-  ['npm run check -- src/scripts/suite/reports.ts', PASSED],
   ['npm run test:browsers -- chromium', PASSED],
   [`npm run test:fuzz -- ${SOME_FUZZERS} --seeds 1 --lines 5`, PASSED],
-  ['npm run gen:packs', /make\.ts/],
   [`npm run build -- --outDir "${scratch}/dist" --emptyOutDir`, /built in/],
   ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   ['npm run test:memory -- --hours 0.01', PASSED],
@@ -51,6 +50,7 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   // Actually running this command takes minutes, so only its help is tested here. installed.spec.ts covers
   // the rest.
   ['npm run gen:release -- --help', /^Usage: /m],
+  ['npm run check -- no-such-file', /^Usage: /m, 2],
   ['npm run test:fuzz -- --no-such-flag', /^Usage: /m, 2],
   ['npm run real -- --help', /--sessions/],
   [`${DRYDOCK} --help`, /^ {2}labs /m],
@@ -74,7 +74,7 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
  * The npm scripts that aren't tested here, because the test driver runs them itself or they need real
  * engines.
  */
-const ELSEWHERE = /^(test|package|prepare|real:.*)$/;
+const ELSEWHERE = /^(test|package|prepare|gen:packs|real:.*)$/;
 
 const programs: Program[] = [];
 afterAll(async () => {

@@ -5,7 +5,7 @@
  * so one install downloads few files.
  */
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'fflate';
@@ -147,7 +147,7 @@ function pack(folder: string): void {
   const lines = all.map(
     ([name, versions]) => `${JSON.stringify(name)}: ${JSON.stringify(versions)}`,
   );
-  writeFileSync(LIST, `{\n${lines.join(',\n')}\n}\n`);
+  writeAtomically(LIST, `{\n${lines.join(',\n')}\n}\n`);
 }
 
 function writePack(wanted: string, bytes: Uint8Array): string {

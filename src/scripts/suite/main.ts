@@ -59,11 +59,13 @@ function vitest(name: string, args: readonly string[], env = {}): Promise<void> 
   return tests(name, all, vitestOutcome, env);
 }
 
-async function staticChecks(toLint: readonly string[]): Promise<void> {
+/** `alongside` are other jobs, which share the cores with the checks. */
+async function staticChecks(toLint: readonly string[], alongside: Check[] = []): Promise<void> {
   // Run tsc single-threaded: with more threads, each thread would recheck the shared code.
   const types = (part: string) =>
     tool('tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`);
   const rest: Check[] = [
+    ...alongside,
     ['lint', tool('oxlint', '--type-aware', '--quiet', ...toLint)],
     ['types, node', types('node')],
     ['types, browser', types('browser')],
@@ -72,15 +74,16 @@ async function staticChecks(toLint: readonly string[]): Promise<void> {
     ['import rule', tool('tsx', 'src/scripts/check-imports.ts')],
     ['format', tool('oxfmt', '--check', ...STYLED)],
   ];
-  await check('generated files', tool('tsx', 'src/scripts/generate/all.ts'));
+  await check('generated sources', tool('tsx', 'src/scripts/generate/preload.mjs'));
   const lane = async () => {
     for (let next = rest.shift(); next; next = rest.shift()) await check(...next);
   };
   await Promise.all(Array.from({ length: LANES }, lane));
+  await check('generated files', tool('tsx', 'src/scripts/generate/all.ts'));
 }
 
 /** Checks the changed files, or the files in `named` if there are any. */
-async function checkChanges(named: readonly string[]): Promise<void> {
+async function checkChanges(named: readonly string[], alongside: Check[] = []): Promise<void> {
   const wanted = named.length > 0 ? named : unpushedFiles();
   const changed = wanted.length > 0 ? wanted : changedFiles();
   const rulesChanged = changed.some((file) => /^(\.oxlintrc|package-lock)\.json$/.test(file));
@@ -89,7 +92,8 @@ async function checkChanges(named: readonly string[]): Promise<void> {
     /[.](tsx?|m?js)$/.test(file) &&
     existsSync(join(root, file));
   // The linter fails if it is given no file at all.
-  await staticChecks(rulesChanged ? STYLED : ['vite.config.ts', ...changed.filter(isStyled)]);
+  const toLint = rulesChanged ? STYLED : ['vite.config.ts', ...changed.filter(isStyled)];
+  await staticChecks(toLint, alongside);
   const { touchedTests } = await import('./touched-tests');
   const { tests: touched, left } = touchedTests(new Set(changed));
   if (touched.length > 0) await vitest('unit tests', touched);
@@ -105,7 +109,14 @@ async function runSuite(): Promise<void> {
   env['DRYDOCK_SUITE'] = folder;
   writeFileSync(join(folder, 'changed'), changedFiles().join('\n'));
   writeFileSync(join(folder, 'samples'), '');
-  await staticChecks(STYLED);
+  // The full suite also tests `npm run check` and `npm run gen:packs`, by using them. Naming the lint rules
+  // makes the check cover every file.
+  if (isFull())
+    await checkChanges(
+      ['.oxlintrc.json', 'src/scripts/suite/reports.ts'],
+      [['npm packs', tool('tsx', 'src/scripts/packs/make.ts')]],
+    );
+  else await staticChecks(STYLED);
   // Bundling the tests pays off only when all of them run (build/built-tests.ts).
   await vitest('unit tests', [], { DRYDOCK_BUILT: '1' });
   const browser = await findBrowser();

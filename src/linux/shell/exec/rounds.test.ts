@@ -74,26 +74,24 @@ echo $total \${#seen[@]} $list | cksum
 `;
 
 test('a clone made inside nested loops continues like the original', () => {
+  const straight = new World('bash', SCRIPT);
+  straight.run(20_000_000);
   const original = new World('bash', SCRIPT);
   const instants = Array.from({ length: 11 }, (_, i) => i + 1);
   for (const at of sample('copies of a looping shell', instants, { oneIn: 4 })) {
     original.run(at * 60_000);
-    const copy = deepClone(original);
-    const again = deepClone(copy);
-    copy.run(20_000_000);
+    const again = deepClone(deepClone(original));
     again.run(at * 60_000 + 500);
     const third = deepClone(again);
     third.run(20_000_000);
     original.run(at * 60_000 + 1);
-    expect(third.text).toBe(copy.text);
+    expect(third.text).toBe(straight.text);
   }
   const last = deepClone(original);
   original.run(20_000_000);
   last.run(20_000_000);
   expect(original.text.split('\n').length).toBe(5);
   expect(last.text).toBe(original.text);
-  const straight = new World('bash', SCRIPT);
-  straight.run(20_000_000);
   expect(straight.text).toBe(original.text);
 });
 
