@@ -15,6 +15,7 @@ const COMMANDS = [
   'IP=$(docker inspect db)',
   'quit',
   'docker run -d nobody/nothing',
+  'docker pull node1:5000/own',
   'docker run -d prom/pushgateway',
   'git clone https://github.com/nobody/nothing',
   'git clone https://github.com/dockersamples/dotnetconf19',

@@ -188,7 +188,7 @@ function imagesOf(text: string, files: readonly LabFile[]): string[] {
         !made.has(image) &&
         !made.has(`${image}:latest`) &&
         /^\w[\w./:@-]*$/.test(image) &&
-        !/^localhost|^127\.|^scratch$/.test(image),
+        !/^localhost|^127\.|^node\d+:\d+\/|^scratch$/.test(image),
     );
 }
 

@@ -110,7 +110,9 @@ test('a frozen node times out, and a port that nobody publishes is refused', () 
   const frozen = swarm.clone();
   frozen.chaos('freeze node2');
   expect(whys(withTraffic('80 1 on node2', 3, frozen))).toEqual(['node2 did not respond.']);
-  expect(whys(withTraffic('81 1', 1))).toEqual(['node1 does not publish port 81.']);
+  expect(whys(withTraffic('81 1', 1))).toEqual([
+    'Port 81 is closed on node1: no running container or task publishes it.',
+  ]);
 });
 
 test('the load balancer finds the node of a container, and 5xx responses fail', () => {

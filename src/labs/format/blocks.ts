@@ -125,7 +125,7 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
 const SUGGESTIONS_MAX = 100;
 
 /** `[nginx answered your request] node1 printed "Welcome"` */
-const GOAL = /^\s*(?:[-*+] +)?\[([^\]]{2,})\]([^]*)$/;
+const GOAL = /^\s*(?:[-*+] +)?\[([^\]]+)\]([^]*)$/;
 
 /**
  * Parses a lab's `check` block. It holds conditions written as sentences or, if it names a node, a script

@@ -67,7 +67,9 @@ export class Trail {
     if (reason === 'refused') {
       if (refusal?.why === 'no-destination')
         return `The routing mesh on ${entry} had no task to send the request to.`;
-      if (!this.isPublished) return `${entry} does not publish port ${this.port}.`;
+      // A node opens a service's port only while the service has a task.
+      if (!this.isPublished)
+        return `Port ${this.port} is closed on ${entry}: no running container or task publishes it.`;
       if (!refusal || !container) return `${server} refused the connection.`;
       return `${server} got the request, but was not listening on port ${refusal.port}.`;
     }

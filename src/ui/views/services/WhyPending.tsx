@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { jsonRequest, type FilterName, type PlacementXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
+import { useLab } from '../../guide/lab-store';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { clusterRecords, leaderName } from '../../state/session';
@@ -30,8 +31,10 @@ interface Props {
 
 export function WhyPending({ task, service }: Props) {
   const placement = usePlacement(task);
+  const isChallenge = useLab((s) => s.lab.path === 'challenges');
   if (!placement) return null;
-  const remedy = remedyOf(placement, service);
+  // The remedy could solve a challenge.
+  const remedy = isChallenge ? undefined : remedyOf(placement, service);
   const node = leaderName();
   const groups = groupBy(placement.nodes, ({ objections }) => JSON.stringify(objections));
   return (
