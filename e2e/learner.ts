@@ -1,4 +1,5 @@
 /** A simulated learner who works through a lab in the page, following the lab's text and solution. */
+import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
@@ -18,8 +19,8 @@ export type Hands = 'clicking' | 'typing';
 
 /** Timeout in virtual seconds, the same as in `drydock labs`. */
 const PATIENCE = 90;
-/** The speed between waits. At any speed but 1×, the page shows its clock in every lab. */
-const CRUISE = '10×';
+/** Most commands finish within these pauses, which saves changing the speed. */
+const GRACE_MS = [0, 50, 150];
 /** Matches any shell prompt, including one inside a container. */
 const ANY_PROMPT = /[#$] ?$/;
 const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
@@ -40,6 +41,8 @@ function partsReached({ parts }: LabStep, line: SolutionLine, before: number): n
 export class Learner {
   private readonly guide: Locator;
   private speed = '1×';
+  /** The speed between waits. */
+  private cruise = '1×';
 
   constructor(
     private readonly page: Page,
@@ -62,11 +65,13 @@ export class Learner {
   async doStep(step: LabStep, screenshot?: string): Promise<void> {
     const { guide, page } = this;
     await expect(guide.locator('h1')).toHaveText(step.title.trim());
+    // A lab without time controls shows its clock only at other speeds. Its single node costs little when idle.
+    if ((await page.locator('.bar-clock').count()) === 0) this.cruise = '10×';
+    await this.pace(this.cruise);
     await this.hurryUntil(() => guide.getByText('Setting up the lab').count(), 0);
     await expect(guide.locator('[role="alert"]')).toBeHidden();
     const open = guide.locator('.check:not([data-state="done"])');
     if (step.checks.length > 0) await expect(open).not.toHaveCount(0);
-    await this.pace(CRUISE);
     const highlights = new HighlightWatch(page, step);
     await highlights.lookAtStart();
     const predictions = step.parts.flatMap(({ kind }, i) => (kind === 'prediction' ? i : []));
@@ -85,7 +90,7 @@ export class Learner {
     await this.awaitVerdicts(step);
     await highlights.expectAtEnd();
     if (screenshot !== undefined) await this.photograph(screenshot);
-    await page.locator('.guide-next', { hasText: 'Next step' }).dispatchEvent('click');
+    await page.locator('.guide-next:not([aria-disabled="true"])', { hasText: 'Next step' }).dispatchEvent('click');
   }
 
   /** The guide must not blame a learner who follows the lab. */
@@ -258,17 +263,20 @@ export class Learner {
   private async letPass(seconds: number): Promise<void> {
     const end = (await this.seconds()) + seconds;
     // At max speed the clock jumps from event to event, and stops when there are none.
-    await this.hurryUntil(async () => (await this.seconds()) > end, true, CRUISE);
+    await this.hurryUntil(async () => (await this.seconds()) > end, true, '10×');
   }
 
   /** Runs the simulation at max speed only while waiting. At other times, that would just waste CPU. */
   private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
-    if (isDeepStrictEqual(await look(), wanted)) return;
+    for (const ms of GRACE_MS) {
+      await setTimeout(ms);
+      if (isDeepStrictEqual(await look(), wanted)) return;
+    }
     await this.pace(speed);
     await expect
       .poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] })
       .toEqual(wanted);
-    await this.pace(CRUISE);
+    await this.pace(this.cruise);
   }
 
   /** Sets the speed, through Search if the lab doesn't offer the time controls. */

@@ -30,7 +30,9 @@ export function LabGuide() {
   useSpotlight(body);
   // Authors see the whole text, spoilers included.
   const shown = step && lab.id !== DRAFT ? shownParts(step, progress) : Infinity;
-  const text = `${lab.id} ${step?.title} ${shown}`;
+  // A verdict adds text, and pushes down whatever follows it.
+  const verdicts = Object.values(progress.outcomes ?? {}).filter((each) => each === 'known').length;
+  const text = `${lab.id} ${step?.title} ${shown} ${verdicts}`;
   const [textEnd, isTextUnread] = useUnread(body, text);
   const [goalsEnd, areGoalsUnread] = useUnread(body, text);
   const hasMore =
