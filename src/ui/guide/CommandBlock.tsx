@@ -12,8 +12,8 @@ import { useLab } from './lab-store';
 import { NO_TOKEN, runCommand } from './run-command';
 
 /** Longer commands get a row of their own. The threshold is higher when no node name is shown. */
-const LONG = 11;
-const LONG_ALONE = 18;
+const LONG = 20;
+const LONG_ALONE = 27;
 /** Longer words may be broken anywhere. */
 const LONG_WORD = 30;
 
@@ -96,8 +96,8 @@ const PLACE = /\{(worker|manager)-token\}/;
 
 /** A browser would break the line between the dashes of a flag. */
 function Words({ text }: { readonly text: string }) {
-  return text.split(/(?<= )/).map((word, i) => (
-    <span key={i} data-whole={word.length <= LONG_WORD}>
+  return text.split(/(?<=[ \n])|(?=\n)/).map((word, i) => (
+    <span key={i} data-whole={word !== '\n' && word.length <= LONG_WORD}>
       {word.startsWith('SWMTKN-') ? <Token text={word} /> : PLACE.test(word) ? <NodeLabel /> : word}
     </span>
   ));
