@@ -51,11 +51,14 @@ export function Diagram({ node, name, state, status, processes, boundaries }: Pr
         <>
           <header>
             <p>
-              <small>{side > 200 ? 'Seen from the host' : 'On'}</small> <b>{shortName(node, 12)}</b>
+              <small>{side > 200 ? 'Seen from the host' : 'On'}</small>{' '}
+              <b data-object={`node:${node}`}>{shortName(node, 12)}</b>
             </p>
             <p title={`${name}: ${status}`}>
               <small>{side > 200 ? 'Seen from inside' : 'In'}</small>{' '}
-              <b>{shortName(name, side > 200 ? Math.floor((side - 90) / 9) : 14)}</b>{' '}
+              <b data-object={`container:${name}`}>
+                {shortName(name, side > 200 ? Math.floor((side - 90) / 9) : 14)}
+              </b>{' '}
               {side > 100 + name.length * 9 + status.length * TEXT_PX && <em>{status}</em>}
             </p>
           </header>
