@@ -1,8 +1,11 @@
 /** Browser tests for onboarding: the first-visit intro, and hints about mistakes. */
 import { expect, test } from '@playwright/test';
+import { ownLab } from '../src/testing/own-labs';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows } from './terminal';
 import { inThird } from './thirds';
+
+const FIRST_LAB = ownLab('01-first-container');
 
 test(
   'a first visit shows a swarm that survives losing its leader, then turns into the regular page',
@@ -29,19 +32,16 @@ test(
 );
 
 test(
-  'an answer is hidden until the learner guesses, and a skipped lab stays open',
+  'a lab that was skipped to its end shows its recap, but stays open',
   inThird(0),
   async ({ page }) => {
     await page.goto('/?lab=01-first-container');
-    const skip = page.getByRole('button', { name: 'Skip this step' });
-    await skip.click();
-    await skip.click();
-    const held = page.getByText('Answer the question above');
-    await expect(held).toBeVisible();
-    await page.getByRole('radio').first().check();
-    await expect(held).toHaveCount(0);
-    for (let step = 0; step < 3; step++) await skip.click();
+    for (const { title } of FIRST_LAB.steps) {
+      await expect(page.locator('.guide-body h1')).toHaveText(title);
+      await page.getByRole('button', { name: 'Skip this step' }).click();
+    }
     await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Recap' })).toContainText('docker ps');
     await page.getByRole('button', { name: 'Labs', exact: true }).click();
     await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(/\d+ in total/);
   },
@@ -58,29 +58,27 @@ test('the guide shows the actual tokens, and a mistake gets a helpful hint', asy
   await expect(page.locator('.token').first()).toHaveText(
     /^SWMTKN-1-[a-z0-9]{50}-[a-z0-9]{25}\s*$/,
   );
-  await page.getByText('workers', { exact: true }).first().focus();
+  await page.locator('.guide dfn').first().focus();
   await accessible(page);
 });
 
 test('a learner who is new to terminals can get through', inThird(0), async ({ page }) => {
   await openPage(page, '/?lab=01-first-container');
   await prompt(page);
-  await page.getByRole('button', { name: 'Read more' }).click();
+  await page.locator('.guide-body h1').click();
   const remark = page.getByRole('note', { name: 'Tip' });
   const run = page.locator('.guide-body').getByRole('button', { name: 'Run on node1' });
   // Types without clicking the terminal first.
   await page.keyboard.type('echo "open\n');
   await expect(remark).toContainText('A quote or parenthesis is still open');
-  await run.first().click();
-  await shows(page, 'nginx: command not found');
+  await run.click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(page.locator('.guide-body h1')).toHaveText(FIRST_LAB.steps[1]!.title);
   await prompt(page);
   await page.keyboard.type('docker ru');
   await shows(page, /docker ru$/);
   await run.last().click();
-  await page.getByRole('button', { name: 'Next step' }).click();
-  await page.keyboard.type('docker ps\n');
-  await shows(page, 'CONTAINER ID');
-  await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
+  await shows(page, 'nginx: command not found');
   await prompt(page);
   await enter(page, 'docker exec -it web sh');
   await shows(page, /\n#$/);
@@ -88,11 +86,15 @@ test('a learner who is new to terminals can get through', inThird(0), async ({ p
   await remark.getByRole('button', { name: 'Run on node1' }).click();
   await prompt(page);
   await expect(remark).toHaveCount(0);
-  await page.getByRole('button', { name: 'Skip this step' }).click();
+  await page.getByRole('button', { name: /^Step 4/ }).click();
   const marks = page.locator('.guide-progress button');
   await expect(marks.nth(0)).toHaveAttribute('data-state', 'done');
-  await expect(marks.nth(1)).toHaveAttribute('data-state', 'skipped');
+  await expect(marks.nth(2)).toHaveAttribute('data-state', 'skipped');
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-  await expect(page.locator('.step-line')).toContainText('curl localhost:80');
+  await page.getByRole('button', { name: 'Guide', exact: true }).click();
+  await run.first().click();
+  const back = page.getByRole('button', { name: /Back to the step.*curl localhost:8080/ });
+  await expect(back).toBeInViewport();
+  await back.click();
+  await expect(run.first()).toBeInViewport();
 });
