@@ -74,10 +74,10 @@ async function solve(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Run on node1' }).click();
   await expect(step).toContainText('Your prediction was right.');
   await expect(step).toContainText('That of the container.');
-  await page.getByLabel('Your answer').fill('nothing');
+  await page.getByRole('textbox', { name: 'Your answer' }).fill('nothing');
   await page.keyboard.press('Enter');
   await expect(step).toContainText('Not quite.');
-  await page.getByLabel('Your answer').fill(' Prepared');
+  await page.getByRole('textbox', { name: 'Your answer' }).fill(' Prepared');
   await page.keyboard.press('Enter');
   await expect(step).toContainText('Correct.');
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(1);

@@ -54,7 +54,7 @@ test('the first step works with the mouse and shows what it caused', async ({ pa
   await page.getByRole('button', { name: 'Run on node1' }).click();
   await expect(page.locator('.machine[data-rank="leader"]')).toContainText('node1');
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(2);
-  await expect(page.locator('.because')).toContainText('docker swarm init --advertise-addr eth0');
+  await expect(page.locator('.because')).toContainText('You ran docker swarm init');
   await openView(page, 'Raft');
   await expect(page.getByText('1 manager, majority 1')).toBeVisible();
   await accessible(page);

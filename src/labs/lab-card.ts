@@ -20,7 +20,6 @@ export interface LabCard {
 const ACTIONS = {
   build: /docker build/,
   push: /docker push/,
-  diff: /docker diff/,
   update: /service update.*--image/,
   partition: /chaos (partition|cut)/,
 };
@@ -106,7 +105,7 @@ function sketchOf({ steps, setup, nodes, view: first }: Lab, lines: readonly str
   const faults = [...setup, ...steps.flatMap((step) => step.setup)].flatMap((act) =>
     act.kind === 'chaos' ? `chaos ${act.line}` : [],
   );
-  const script = [...lines, ...faults].join('\n');
+  const script = [...lines, ...faults].join('\n').replaceAll('\\\n', '');
   return {
     view: views.toSorted((a, b) => weightOf(b) - weightOf(a))[0]!,
     ...{ nodes, objects },

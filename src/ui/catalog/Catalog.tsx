@@ -4,13 +4,12 @@ import { useRef, useState, type RefObject } from 'react';
 import { LAB_INDEX, labCard } from '../../labs/catalog-index';
 import { Dialog } from '../controls/Dialog';
 import { readRecords, type LabRecords } from '../guide/lab-records';
-import { useLab } from '../guide/lab-store';
 import { useIsPhone } from '../phone/use-is-phone';
 import { setCatalog } from '../state/page-store';
 import './catalog.css';
 import { LabList } from './LabList';
 import { leftLab, nextLab } from './next-lab';
-import { openLab } from './open-lab';
+import { chosenLab, openLab } from './open-lab';
 import { Paths } from './Paths';
 import { ProgressFooter } from './ProgressFooter';
 import { searchLabs, similarQueries } from './search';
@@ -62,9 +61,7 @@ export function Catalog() {
 
 /** The path of the lab that the learner chose, or else of the suggested lab. */
 function firstPath(records: LabRecords): string {
-  const { id } = useLab.getState().lab;
-  const isChosen = new URLSearchParams(location.search).has('lab') || id in records;
-  const chosen = isChosen ? labCard(id) : undefined;
+  const chosen = labCard(chosenLab() ?? '');
   return (chosen ?? leftLab(records) ?? nextLab(records) ?? LAB_INDEX[0]!).path;
 }
 

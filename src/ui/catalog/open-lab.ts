@@ -6,10 +6,17 @@ import { openTabRun } from '../runs/tab-run';
 import { setGuide, setCatalog } from '../state/page-store';
 import type { KeptRun } from '../runs/kept-run';
 
+/** The ID of the open built-in lab. Undefined if the guide only shows a lab by default, on any cluster. */
+export function chosenLab(): string | undefined {
+  const { lab, isForeign, progress } = useLab.getState();
+  const isChosen = progress.step > 0 || new URLSearchParams(location.search).has('lab');
+  return isChosen && !isForeign ? lab.id : undefined;
+}
+
 export async function openLab(id: string): Promise<void> {
   setCatalog(false);
-  const { lab, isForeign } = useLab.getState();
-  if (lab.id === id && !isForeign) return setGuide('lab');
+  setGuide('lab');
+  if (id === chosenLab()) return;
   const { run, isDone } = readRecords()[id] ?? {};
   const kept = run && !isDone ? await keptRun(run.id) : undefined;
   if (kept && labIn(kept) === id) openTabRun({ id: kept.id, nodes: kept.picture.length });

@@ -1,6 +1,7 @@
 /** The end of a lab: its summary and recap, and what to do next. */
 import { ArrowRight } from 'lucide-react';
-import { isThrough, LAB_CATALOGUE, SEQUELS, type Lab } from '../../labs';
+import { isThrough, SEQUELS, type Lab } from '../../labs';
+import { labCard } from '../../labs/catalog-index';
 import { formatMinutes, nextLab } from '../catalog/next-lab';
 import { setCatalog, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
@@ -9,7 +10,7 @@ import { Prose } from './Prose';
 
 export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) {
   const isForeign = useLab((s) => s.isForeign);
-  const sequel = LAB_CATALOGUE.find((entry) => !isForeign && entry.id === SEQUELS.get(id)?.id);
+  const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
   const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
   const records = readRecords();
   const next = sequel ?? nextLab(records, isSkipped ? id : undefined);
@@ -39,7 +40,7 @@ export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) 
       <ul className="guide-ways">
         <li>
           <button type="button" onClick={() => setCatalog(true)}>
-            Map of the labs
+            All labs
           </button>
         </li>
         <li>

@@ -5,13 +5,13 @@
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import {
   isRightGiven,
-  LAB_CATALOGUE,
   predictionState,
   type GivenAnswer,
   type LabQuestion,
   type LabStep,
   type PredictionState,
 } from '../../labs';
+import { lazyPart } from '../faults/lazy-part';
 import { useCluster } from '../state/cluster-store';
 import { mayRun } from './allowed-scripts';
 import { Choices } from './Choices';
@@ -20,6 +20,9 @@ import { answerQuestion, useLab } from './lab-store';
 import { Prose } from './Prose';
 import './question.css';
 import { scrollWithin } from './scroll-within';
+
+// It needs the catalog's index, which is too large to load with every lab.
+const ReviewLink = lazyPart(() => import('./ReviewLink').then((m) => m.ReviewLink));
 
 interface Props {
   readonly step: LabStep;
@@ -173,19 +176,5 @@ function Feedback({ question, answer, isAnswered, isWrong }: FeedbackProps) {
       {isAnswered && after !== '' && <Prose markdown={after} />}
       {isWrong && see && <ReviewLink {...see} />}
     </>
-  );
-}
-
-/** Opens a new tab, so that the quiz and its answers stay as they are. */
-function ReviewLink({ lab, step }: NonNullable<LabQuestion['see']>) {
-  const title = LAB_CATALOGUE.find(({ id }) => id === lab)?.title;
-  if (title === undefined) return null;
-  return (
-    <p className="question-note">
-      <a href={`?${new URLSearchParams({ lab, step })}`} target="_blank" rel="noopener">
-        Review “{step}”
-      </a>{' '}
-      in the lab “{title}” (opens a new tab).
-    </p>
   );
 }

@@ -5,7 +5,7 @@ import { Box, columns, Container, Dot, each, Layers, Wire } from './shapes';
 
 /** The layers of the lab's images, or a file that is copied from an image into a container. */
 export function ImageStack({ objects: { container = 0, image = 1 }, actions }: LabSketch) {
-  if (container === 0 || !actions.includes('diff')) {
+  if (container === 0 || actions.includes('build')) {
     return each(columns(Math.min(image, 3), 12, 92, 8), ([x, size], i) => (
       <>
         <Layers at={[x, 10 + i * 17, size, 7]} count={1} tone="accent" />

@@ -1,0 +1,17 @@
+/** The link from a wrong answer to the step that teaches the point. */
+import type { LabQuestion } from '../../labs';
+import { labCard } from '../../labs/catalog-index';
+
+/** Opens a new tab, so that the quiz and its answers stay as they are. */
+export function ReviewLink({ lab, step }: NonNullable<LabQuestion['see']>) {
+  const title = labCard(lab)?.title;
+  if (title === undefined) return null;
+  return (
+    <p className="question-note">
+      <a href={`?${new URLSearchParams({ lab, step })}`} target="_blank" rel="noopener">
+        Review “{step}”
+      </a>{' '}
+      in the lab “{title}” (opens a new tab).
+    </p>
+  );
+}
