@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
+import { replacementOf } from './first-edition';
 import { openPage, prompt, shows, type } from './terminal';
 import { FULL_ONLY } from './thirds';
 import { chooseFromMenu } from './menu';
@@ -56,7 +57,9 @@ test.describe('332bc3f9', FULL_ONLY, () => {
     await page.goto('/notices.txt');
     await page.evaluate(restore, read('browser/storage.json'));
     await openPage(page, '/');
-    await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible(REPLAY);
+    // The run was left in the second step, "What runs now".
+    const name = replacementOf('01-first-container', 1);
+    await expect(page.getByRole('heading', { name })).toBeVisible(REPLAY);
     await shows(page, '5040 notes/big.txt');
     await chooseFromMenu(page, 'My runs');
     await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('Monday <b>Zoë</b>');

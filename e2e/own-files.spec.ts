@@ -8,6 +8,7 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { gzipSync, strToU8, zipSync } from 'fflate';
 import { writeTar } from '../src/lib/go-compat';
 import { accessible } from './accessible';
+import { replacementOf } from './first-edition';
 import { drop } from './folder-drop';
 import { openPage, prompt, speed, type } from './terminal';
 import { inThird } from './thirds';
@@ -110,10 +111,15 @@ test('lab progress is imported, continued and exported', async ({ page }) => {
   await expect(catalog.locator('header').getByText(/^2 of \d+ done$/)).toBeVisible();
   await accessible(page);
   const exported = await downloadBy(catalog.getByRole('button', { name: 'Export progress' }));
-  expect(JSON.parse(String(exported))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
+  expect(JSON.parse(String(exported))).toMatchObject({
+    version: 2,
+    labs: { '03-quorum': { isDone: true }, '24-dead-leader': { isDone: true, fewest: 3 } },
+  });
 
   // The lab is already open behind the catalog, on its first step.
   await catalog.getByRole('link', { name: 'Continue where you left off' }).click();
   await page.getByRole('button', { name: 'Jump ahead anyway' }).click();
-  await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: replacementOf('01-first-container', 1) }),
+  ).toBeVisible();
 });

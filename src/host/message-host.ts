@@ -393,7 +393,10 @@ export class MessageHost implements SimulatedHost {
     for (const text of texts) {
       if (!this.terminals.has(text.terminal)) this.unopened.set(text.terminal, text);
     }
-    for (const [terminal, handlers] of [...this.terminals]) {
+    const opened = [...this.terminals];
+    // Free the IDs that this run doesn't use, so that a reopened terminal gets the ID it would get after a reload.
+    for (const [terminal] of opened) if (!known.has(terminal)) this.terminals.delete(terminal);
+    for (const [terminal, handlers] of opened) {
       const shown = known.get(terminal) ?? { terminal, text: '', state: 'never' };
       handlers.rewound?.(shown.text, shown.state, shown.size);
     }

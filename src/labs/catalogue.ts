@@ -10,7 +10,9 @@ export interface LabEntry {
   readonly seed: number;
   readonly engine?: string;
   readonly path?: string;
+  /** These two map stored progress to the current steps (editions.ts). */
   readonly renumbered?: readonly number[];
+  readonly stepCount?: number;
 }
 
 declare const DRYDOCK_LABS: readonly LabEntry[];

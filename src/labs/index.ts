@@ -1,5 +1,6 @@
 export * from './answers';
 export * from './catalogue';
+export * from './editions';
 export * from './lab';
 export * from './progress';
 export * from './script';

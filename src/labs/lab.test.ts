@@ -34,8 +34,8 @@ test('every lab takes 5 to 15 minutes, both as declared and as estimated from it
 test("a sequel has the same nodes as its lab, and the steps saved under that lab's name", () => {
   const labs = new Map(allLabs().map((lab) => [lab.id, lab]));
   for (const [id, sequel] of SEQUELS) {
-    const { nodes, seed, engine, steps } = labs.get(id)!;
-    expect(steps).toHaveLength(sequel.after);
+    const { nodes, seed, engine, steps, renumbered = steps } = labs.get(id)!;
+    expect(renumbered).toHaveLength(sequel.after);
     expect({ engine: undefined, ...labs.get(sequel.id) }).toMatchObject({ nodes, seed, engine });
   }
   expect(inSequel('01-swarm', 4, false)).toBeUndefined();
@@ -45,9 +45,12 @@ test("a sequel has the same nodes as its lab, and the steps saved under that lab
 });
 
 test("the page knows a lab's settings before loading its text", () => {
-  const known = allLabs().map(({ id, title, minutes, nodes, seed, engine, path, renumbered }) => ({
-    ...{ id, title, minutes, nodes, seed, engine, path, renumbered },
-  }));
+  const known = allLabs().map(
+    ({ id, title, minutes, nodes, seed, engine, path, renumbered, steps }) => ({
+      ...{ id, title, minutes, nodes, seed, engine, path, renumbered },
+      stepCount: renumbered && steps.length,
+    }),
+  );
   expect(LAB_CATALOGUE.map((entry) => ({ engine: undefined, path: undefined, ...entry }))).toEqual(
     known,
   );

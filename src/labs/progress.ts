@@ -287,9 +287,9 @@ export function nextStep(lab: Lab, progress: LabProgress): LabProgress {
   return beginStep(lab, progress.step + 1);
 }
 
-/** Jumps to any step of the lab, forward or back. */
+/** Jumps to any step of the lab, or to its end. */
 export function goToStep(lab: Lab, step: number): LabProgress {
-  return beginStep(lab, Math.max(0, Math.min(step, lab.steps.length - 1)));
+  return beginStep(lab, Math.max(0, Math.min(step, lab.steps.length)));
 }
 
 /** Strips terminal control sequences from text. */
@@ -298,4 +298,13 @@ export function stripControls(text: string): string {
     /\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007|\u001b[78]|\u001b[()=>].?/g,
     '',
   );
+}
+
+/**
+ * Whether a terminal's latest output ends in a prompt. A program's own prompt could be the middle of a line, so it
+ * counts only after a second without output.
+ */
+export function endsInPrompt(output: string, quietUs: number): boolean {
+  const text = stripControls(output);
+  return /[#$] $/.test(text) || (/[:?>\]] ?$/.test(text) && quietUs > 1_000_000);
 }

@@ -1,11 +1,10 @@
 /**
- * Labs that have a sequel, which continues on the same cluster. In earlier releases each pair was a single
- * lab under the first lab's name. Browsers may still have progress saved from those releases, so the steps of
- * both labs must keep their order.
+ * Labs that have a sequel, which continues on the same cluster. In early releases each pair was a single lab under
+ * the first lab's name, and browsers may still have progress from those releases.
  */
 export interface Sequel {
   readonly id: string;
-  /** The number of steps in the lab that this sequel continues. */
+  /** The number of steps in the first edition of the lab that this sequel continues. */
   readonly after: number;
 }
 
@@ -17,8 +16,8 @@ export const SEQUELS: ReadonlyMap<string, Sequel> = new Map([
 ]);
 
 /**
- * Converts progress saved before a lab was split in two into the matching step of the follow-up lab. Returns
- * undefined if the step is still in the original lab.
+ * Converts progress saved before a lab was split in two into the matching step of the sequel's first edition.
+ * Returns undefined if the step is still in the original lab.
  */
 export function inSequel(id: string, step: number, isFinished: boolean) {
   const sequel = SEQUELS.get(id);

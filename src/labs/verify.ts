@@ -57,8 +57,6 @@ const SECOND = 1_000_000;
 /** Timeout for a lab command to finish, and for a lab check to pass. */
 const PATIENCE_US = 90 * SECOND;
 const LOOK_US = SECOND / 4;
-/** A program that prints nothing for this long is assumed to be waiting for input. */
-const QUIET_US = SECOND;
 const SCRIPT_US = 20 * SECOND;
 const COLUMNS = 200;
 const ROWS = 40;
@@ -226,8 +224,7 @@ class Player {
       const { now } = this.machines;
       if (terminal.closed) return true;
       if (terminal.text.length !== length) [length, since] = [terminal.text.length, now];
-      const tail = way.stripControls(terminal.text.slice(Math.max(from, length - 400)));
-      return /[#$] $/.test(tail) || (/[:?>\]] ?$/.test(tail) && now - since > QUIET_US);
+      return way.endsInPrompt(terminal.text.slice(Math.max(from, length - 400)), now - since);
     }, PATIENCE_US);
   }
 

@@ -3,6 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { Boundary } from './faults/Boundary';
 import { watchPage } from './faults/watch-page';
+import { whileRunLoads } from './guide/lab-store';
 import { goOn, keepRun } from './runs/go-on';
 import { viewLeft, type TabRun } from './runs/tab-run';
 import { showView } from './runs/view';
@@ -29,12 +30,12 @@ export function draw(place: HTMLElement, run?: TabRun): void {
 }
 
 async function open(run: TabRun | undefined, left: unknown): Promise<void> {
-  if (run) return goOn(run, left);
-  if (!host().can.rewind) return;
-  if (location.hash.startsWith(LINK)) {
-    await openShared(location.hash);
-    await keepRun(true);
-  } else await keepRun();
+  const isShared = !run && host().can.rewind && location.hash.startsWith(LINK);
+  await whileRunLoads(async () => {
+    if (run) await goOn(run, left);
+    else if (isShared) await openShared(location.hash);
+  });
+  if (!run && host().can.rewind) await keepRun(isShared);
 }
 
 /** Reloads when a link is pasted into the URL of an open page. The current run stays saved. */

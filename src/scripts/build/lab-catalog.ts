@@ -40,11 +40,11 @@ export function labConstants(root: string) {
       return readLab(id, files.get('lab.md') ?? '', files).lab ?? [];
     });
   const entries = labs.map(
-    ({ id, title, minutes, nodes, seed, engine, path, renumbered }): LabEntry => ({
+    ({ id, title, minutes, nodes, seed, engine, path, renumbered, steps }): LabEntry => ({
       ...{ id, title, minutes, nodes, seed },
       ...(engine && { engine }),
       ...(path && { path }),
-      ...(renumbered && { renumbered }),
+      ...(renumbered && { renumbered, stepCount: steps.length }),
     }),
   );
   return {

@@ -129,11 +129,25 @@ it.each(Object.entries(offered.labs))('the lab format: %s', (id, lab) => {
   expect(allLabs().map((each) => each.id)).toContain(id);
 });
 
-it.each(Object.keys(offered.labs))('every step of %s is where saved progress expects it', (id) => {
-  const titles = (name: string | undefined) =>
-    allLabs().flatMap((lab) => (lab.id === name ? lab.steps.map(({ title }) => title) : []));
-  const { steps } = parseLab(id, fileOf(`${id}.md`));
-  expect([...titles(id), ...titles(SEQUELS.get(id)?.id)]).toEqual(steps.map(({ title }) => title));
+/** The step titles of every lab as of 4365c99b. Stored progress without an edition counts these steps. */
+const firstEdition = JSON.parse(fileOf('first-edition-steps.json')) as Record<string, string[]>;
+
+it.each(Object.keys(offered.labs))(
+  'every step of %s is in the first edition or its sequel',
+  (id) => {
+    const { steps } = parseLab(id, fileOf(`${id}.md`));
+    const titles = [id, SEQUELS.get(id)?.id ?? ''].flatMap((name) => firstEdition[name] ?? []);
+    expect(titles).toEqual(steps.map(({ title }) => title));
+  },
+);
+
+it('every step of the first edition is mapped to a current step', () => {
+  const mapped = allLabs().flatMap(({ id, renumbered }) =>
+    renumbered ? [[id, renumbered.length]] : [],
+  );
+  const counts = Object.entries(firstEdition).map(([id, titles]) => [id, titles.length]);
+  expect(Object.fromEntries(mapped)).toEqual(Object.fromEntries(counts));
+  for (const [id, { after }] of SEQUELS) expect(firstEdition[id], id).toHaveLength(after);
 });
 
 beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));

@@ -1,8 +1,9 @@
 /** Opens a lab from the catalog, and resumes its saved run if there is one. */
-import { keptLab, restartLab, useLab } from '../guide/lab-store';
+import { restartLab, savedLabId, useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
 import { openRunStore } from '../runs/go-on';
 import { openTabRun } from '../runs/tab-run';
+import { labIn } from '../runs/view';
 import { setGuide, setCatalog } from '../state/page-store';
 import type { KeptRun } from '../runs/kept-run';
 
@@ -19,7 +20,9 @@ export async function openLab(id: string): Promise<void> {
   if (id === chosenLab()) return;
   const { run, isDone } = readRecords()[id] ?? {};
   const kept = run && !isDone ? await keptRun(run.id) : undefined;
-  if (kept && labIn(kept) === id) openTabRun({ id: kept.id, nodes: kept.picture.length });
+  // The user may have switched labs within the same run.
+  if (kept && savedLabId(labIn(kept.view)) === id)
+    openTabRun({ id: kept.id, nodes: kept.picture.length });
   else restartLab(id);
 }
 
@@ -30,9 +33,4 @@ async function keptRun(id: string): Promise<KeptRun | undefined> {
     // Storage is unavailable.
     return undefined;
   }
-}
-
-/** The user may have switched labs within the same run. */
-function labIn({ view }: KeptRun): string | undefined {
-  return keptLab((view as { readonly lab?: unknown } | undefined)?.lab).id;
 }

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
+import { EDITION, LAB_CATALOGUE } from '../../labs';
 import { fc } from '../../testing/properties';
 import { readRecords } from '../guide/lab-records';
 import { exportProgress, importProgress } from './progress-file';
 
-const GOLDEN = readFileSync(new URL('testdata/progress-v1.json', import.meta.url), 'utf8');
+const fileOf = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
+const GOLDEN = fileOf('progress-v2.json');
 
 function browserWith(labs: object, setItem?: () => void): void {
   const items: Record<string, string> = { 'drydock.labs': JSON.stringify(labs) };
@@ -23,24 +25,47 @@ test.each([
   ['UTF-8', GOLDEN],
   ['UTF-8 with a BOM and CRLF', `\ufeff${GOLDEN.replaceAll('\n', '\r\n')}`],
   ['UTF-16', Buffer.from(`\ufeff${GOLDEN}`, 'utf16le')],
-])('a version 1 file in %s imports, and exports again unchanged', async (_name, text) => {
+])('a version 2 file in %s imports, and exports again unchanged', async (_name, text) => {
   browserWith({});
   expect(await importText(text)).toBe('Imported the progress of 3 labs.');
   expect(exportProgress()).toBe(GOLDEN);
+});
+
+test('a version 1 file is renumbered, and its export is not renumbered again', async () => {
+  const entry = (id: string) => LAB_CATALOGUE.find((lab) => lab.id === id)!;
+  const { renumbered, stepCount } = entry('01-first-container');
+  const expected = {
+    '01-first-container': { step: renumbered![1]! - 1, steps: stepCount, title: '', isDone: false },
+    '24-dead-leader': { step: entry('24-dead-leader').stepCount, isDone: true, fewest: 3 },
+  };
+  browserWith({});
+  await importText(fileOf('progress-v1.json'));
+  expect(readRecords()).toMatchObject(expected);
+  const exported = exportProgress();
+  browserWith({});
+  await importText(exported);
+  expect(readRecords()).toMatchObject(expected);
 });
 
 test('importing keeps the better of both sides', async () => {
   const run = { id: 'a', nodes: 1 };
   browserWith({
     '01-first-container': { step: 0, steps: 5, isDone: true, touched: 5, run },
-    '03-quorum': { step: 2, title: 'Lose two', steps: 4, touched: 1798290000000, run },
+    '03-quorum': {
+      step: 2,
+      title: 'Lose two',
+      steps: 4,
+      edition: EDITION,
+      touched: 1798290000000,
+      run,
+    },
     '24-dead-leader': { step: 1, steps: 1, isDone: true, fewest: 7 },
     '06-only-here': { step: 1, run },
   });
   await importText(GOLDEN);
   const merged = readRecords();
   expect(merged).toMatchObject({
-    '01-first-container': { step: 1, title: 'What runs now', isDone: true },
+    '01-first-container': { step: 1, title: 'List containers', isDone: true },
     '03-quorum': { step: 2, title: 'Lose two', isDone: true, touched: 1798290000000, run },
     '24-dead-leader': { fewest: 3 },
     '06-only-here': { step: 1, run },
@@ -55,8 +80,8 @@ test.each([
   ['{"name": "web"}', 'not a lab progress file'],
   ['', 'not a lab progress file'],
   [GOLDEN.slice(0, 200), 'incomplete or not valid JSON'],
-  [GOLDEN.replace('"version": 1', '"version": 2'), 'newer Drydock (format version 2)'],
-  [GOLDEN.replace('"version": 1', '"version": "1"'), '"version" is missing or invalid'],
+  [GOLDEN.replace('"version": 2', '"version": 3'), 'newer Drydock (format version 3)'],
+  [GOLDEN.replace('"version": 2', '"version": "2"'), '"version" is missing or invalid'],
   [GOLDEN.replace('"labs"', '"lab"'), '"labs" is missing or invalid'],
   [GOLDEN.replace('"fewest": 3', '"fewest": -3'), 'lab "24-dead-leader" has an invalid "fewest"'],
   [GOLDEN.replace('03-quorum', '__proto__'), 'lab "__proto__" has an invalid name'],

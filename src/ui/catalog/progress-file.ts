@@ -1,10 +1,18 @@
 /** The file that carries lab progress to another browser (docs/saved-runs.md). */
-import { readRecords, writeRecords, type LabRecord, type LabRecords } from '../guide/lab-records';
+import { EDITION } from '../../labs';
+import {
+  inCurrentEdition,
+  readRecords,
+  writeRecords,
+  type LabRecord,
+  type LabRecords,
+} from '../guide/lab-records';
 import { readTextFile } from '../share/text-file';
 import { plural } from '../state/words';
 
 const FORMAT = 'drydock-lab-progress';
-const VERSION = 1;
+/** Version 1 has the same fields, but counts the steps of the labs' first edition. */
+const VERSION = 2;
 export const PROGRESS_FILE = `${FORMAT}.json`;
 const FILE_MAX_BYTES = 1_000_000;
 const LAB_ID = /^[a-z\d][\w.-]{0,99}$/i;
@@ -13,7 +21,7 @@ const isCount = (value: unknown) => Number.isSafeInteger(value) && (value as num
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Every field but `run`, which refers to a run in this browser only. */
+/** `run` refers to this browser only, and the file's version implies `edition`. */
 const FIELDS = Object.entries({
   step: isCount,
   title: (value: unknown) => typeof value === 'string',
@@ -21,7 +29,7 @@ const FIELDS = Object.entries({
   isDone: (value: unknown) => typeof value === 'boolean',
   fewest: (value: unknown) => value === undefined || isCount(value),
   touched: Number.isSafeInteger,
-} satisfies Record<Exclude<keyof LabRecord, 'run'>, unknown>);
+} satisfies Record<Exclude<keyof LabRecord, 'run' | 'edition'>, unknown>);
 
 export const looksLikeProgress = (text: string): boolean =>
   new RegExp(`"format"\\s*:\\s*"${FORMAT}"`).test(text);
@@ -56,15 +64,17 @@ function parseProgress(text: string): LabRecords {
   const { version, labs } = file;
   if (typeof version === 'number' && version > VERSION)
     throw new Error(`it is from a newer Drydock (format version ${version})`);
-  if (version !== VERSION) throw new Error('its "version" is missing or invalid');
+  if (version !== 1 && version !== VERSION) throw new Error('its "version" is missing or invalid');
   if (!isObject(labs)) throw new Error('its "labs" is missing or invalid');
-  return Object.fromEntries(
+  const edition = version === VERSION && { edition: EDITION };
+  const records = Object.fromEntries(
     Object.entries(labs).map(([id, record]) => {
       const flaw = flawOf(id, record);
       if (flaw) throw new Error(`lab "${id.slice(0, 100)}" has an invalid ${flaw}`);
-      return [id, portable(record as LabRecord)];
+      return [id, { ...portable(record as LabRecord), ...edition }];
     }),
   );
+  return inCurrentEdition(records);
 }
 
 function flawOf(id: string, record: unknown): string | undefined {

@@ -21,13 +21,14 @@ export const Score = (props: Props) =>
 function Counts({ lab, progress }: Props) {
   const commands = useCommands((s) => s.commands);
   const isForeign = useLab((s) => s.isForeign);
+  const isAssisted = useLab((s) => s.assisted.length > 0);
   const [fewest, setFewest] = useState(() =>
     isForeign ? undefined : readRecords()[lab.id]?.fewest,
   );
   const count = countCommands(commands.map(({ text }) => text));
   const isDone = stepDone(lab.steps.at(-1)!, progress);
-  // Old commands are discarded, and commands inside a script aren't seen.
-  const isKnown = commands.length < COMMANDS_KEPT && count > 0;
+  // Old commands are discarded, commands inside a script aren't seen, and the guide's aren't the learner's.
+  const isKnown = commands.length < COMMANDS_KEPT && count > 0 && !isAssisted;
   const wasDone = useRef(isDone);
   useEffect(() => {
     const isJustDone = isDone && !wasDone.current;

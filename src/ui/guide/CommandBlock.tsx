@@ -1,15 +1,16 @@
 /** A lab command with its target node, and buttons to copy or run it. */
 import { Check, Copy, CornerDownLeft } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { LabCommand } from '../../labs';
+import type { LabCommand, LabFile } from '../../labs';
 import { copyText } from '../share/clipboard';
 import { useCluster } from '../state/cluster-store';
 import { showError } from '../state/page-store';
 import { fillTokens, lacksToken, leaderName, showTokens } from '../state/session';
 import { nameOf } from '../state/shells';
 import './command.css';
-import { useLab } from './lab-store';
+import { currentLab, isBusy, useLab } from './lab-store';
 import { NO_TOKEN, runCommand } from './run-command';
+import { shortPath, unwrittenFiles, writeStepFile } from './step-files';
 
 /** Longer commands get a row of their own. The threshold is higher when no node name is shown. */
 const LONG = 20;
@@ -20,9 +21,16 @@ const LONG_WORD = 30;
 export function CommandBlock({ command }: { readonly command: LabCommand }) {
   // Beginners tend to type the node's name too, so hide it when there is only one node.
   const isOnly = useCluster((s) => s.nodes.length === 1) && !command.slot;
-  const isEarly = useLab(({ preparation }) => preparation === 'runs');
+  const isWaiting = useLab(isBusy);
+  const [offer, setOffer] = useState<{ command: LabCommand; files: readonly LabFile[] }>();
   const text = useTokens(command);
   const where = nameOf(command);
+  const run = async () => {
+    useLab.setState({ isStarted: true });
+    const files = await unwrittenFiles(currentLab(), command);
+    setOffer(files.length > 0 ? { command, files } : undefined);
+    if (files.length === 0) await runCommand(command);
+  };
   return (
     <div className="command" data-long={text.length > (isOnly ? LONG_ALONE : LONG)}>
       <code data-one-line={!text.includes('\n')}>
@@ -37,17 +45,53 @@ export function CommandBlock({ command }: { readonly command: LabCommand }) {
           <button
             type="button"
             className="command-run"
-            disabled={isEarly}
-            onClick={() => void runCommand(command)}
+            disabled={isWaiting}
+            onClick={() => void run()}
           >
             Run <CornerDownLeft size={13} aria-hidden />
             <span className="visually-hidden"> on {where}</span>
           </button>
         </>
       )}
+      {offer?.command === command && !isWaiting && (
+        <WriteFirst {...offer} close={() => setOffer(undefined)} />
+      )}
     </div>
   );
 }
+
+interface WriteFirstProps {
+  readonly command: LabCommand;
+  readonly files: readonly LabFile[];
+  readonly close: () => void;
+}
+
+/** The offer to write the step's files before running a command that is below them. */
+function WriteFirst({ command, files, close }: WriteFirstProps) {
+  const run = async (first: readonly LabFile[]) => {
+    close();
+    try {
+      for (const file of first) await writeStepFile(file);
+      await runCommand(command);
+    } catch (error) {
+      showError((error as Error).message);
+    }
+  };
+  const names = new Intl.ListFormat('en').format(files.map(shortPath));
+  return (
+    <div className="command-offer" role="alert" ref={reveal}>
+      <p>You haven’t written {names} yet.</p>
+      <button type="button" className="file-write" onClick={() => void run(files)}>
+        Write {files.length === 1 ? 'it' : 'them'} and run
+      </button>
+      <button type="button" onClick={() => void run([])}>
+        Run anyway
+      </button>
+    </div>
+  );
+}
+
+const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
 /** The command with the swarm's current join tokens filled in. */
 function useTokens({ text, of }: LabCommand): string {

@@ -1,25 +1,23 @@
-/** An offer to replay the earlier steps when the lab's step is remembered but the cluster is new. */
-import { forgetEarlier, moveStep, useLab } from './lab-store';
-import { replayTo, stopReplay, useReplay } from './replay';
+/** An offer to catch up when the lab's step is remembered but the cluster is new. */
+import { catchUpTo } from './catch-up';
+import { forgetEarlier, isBusy, showStep, useLab } from './lab-store';
 
 export function Earlier() {
   const earlier = useLab((s) => s.earlier);
   const step = useLab((s) => s.lab.steps[earlier]);
-  const replay = useReplay();
-  if (replay.step > 0) return <Repeating />;
+  const isWaiting = useLab(isBusy);
   if (earlier === 0 || !step) return null;
   const before = earlier === 1 ? 'step 1' : `steps 1 to ${earlier}`;
   return (
     <div className="guide-earlier">
-      {replay.trouble !== '' && <p role="alert">The replay failed: {replay.trouble}.</p>}
       <p>
         Last time you reached step {earlier + 1}, “{step.title}”. This is a new cluster, so the
         results of {before} are missing.
       </p>
-      <button type="button" onClick={() => void replayTo(earlier)}>
+      <button type="button" onClick={() => void resume(earlier)}>
         Replay {before}
       </button>{' '}
-      <button type="button" onClick={() => moveStep(earlier)}>
+      <button type="button" disabled={isWaiting} onClick={() => showStep(earlier)}>
         Jump ahead anyway
       </button>{' '}
       <button type="button" onClick={forgetEarlier}>
@@ -29,19 +27,8 @@ export function Earlier() {
   );
 }
 
-function Repeating() {
-  const { step, doing, done, total } = useReplay();
-  return (
-    <div className="guide-earlier" role="status">
-      <p>
-        Fast-forwarding to step {step + 1}: {done + 1} of {total}.
-      </p>
-      <code>{doing}</code>
-      <p>
-        <button type="button" onClick={stopReplay}>
-          Stop
-        </button>
-      </p>
-    </div>
-  );
+/** The learner got through these steps on the earlier visit, so they count as done. */
+function resume(step: number): Promise<void> {
+  useLab.setState({ done: Array.from({ length: step }, (_, i) => i) });
+  return catchUpTo(step);
 }

@@ -1,24 +1,22 @@
 /** A lab file, which the learner can type in the editor or have the guide write. */
-import { FilePen } from 'lucide-react';
-import { useState } from 'react';
+import { Check, FilePen } from 'lucide-react';
 import type { LabFile } from '../../labs';
 import { openFile } from '../editor/editor-store';
 import { showError, showCard, showTerminal } from '../state/page-store';
-import { writeLabFile } from './run-command';
+import './command.css';
+import { isBusy, useLab } from './lab-store';
+import { shortPath, useWritten, writeStepFile } from './step-files';
 
 export function FileBlock({ file }: { readonly file: LabFile }) {
-  const [written, setWritten] = useState(false);
-  const name = file.path.replace(/^\/root\//, '');
+  const isWritten = useWritten((files) => files.has(file));
+  const isWaiting = useLab(isBusy);
+  const name = shortPath(file);
   const edit = () => {
     showTerminal(file.node);
     showCard('terminal');
     openFile(file.node, file.path);
   };
-  const write = () =>
-    void writeLabFile(file).then(
-      () => setWritten(true),
-      (error: Error) => showError(error.message),
-    );
+  const write = () => void writeStepFile(file).catch((error: Error) => showError(error.message));
   return (
     <figure className="lab-file">
       <figcaption>
@@ -26,13 +24,20 @@ export function FileBlock({ file }: { readonly file: LabFile }) {
       </figcaption>
       <pre>{file.text}</pre>
       <p>
-        <button type="button" className="command-run" onClick={edit}>
-          Edit <FilePen size={13} aria-hidden />
-          <span className="visually-hidden"> {name}</span>
-        </button>
-        <button type="button" onClick={write}>
-          {written ? 'Written' : 'Write it for me'}
+        <button
+          type="button"
+          className="file-write"
+          data-written={isWritten}
+          disabled={isWaiting}
+          onClick={write}
+        >
+          {isWritten && <Check size={14} aria-hidden />}
+          {isWritten ? 'Written' : 'Write it for me'}
           <span className="visually-hidden">: {name}</span>
+        </button>
+        <button type="button" className="file-edit" onClick={edit}>
+          <FilePen size={13} aria-hidden /> Edit
+          <span className="visually-hidden"> {name}</span>
         </button>
       </p>
     </figure>

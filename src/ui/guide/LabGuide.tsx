@@ -71,10 +71,14 @@ function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
 
 /** The step indicator: one button per step. */
 function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }) {
-  const done = useLab((s) => s.done);
+  const { done, assisted, visited, reached } = useLab();
   const { length } = lab.steps;
   const stateOf = (i: number) =>
-    i === current ? 'now' : done.includes(i) ? 'done' : i < current ? 'skipped' : 'later';
+    i === current ? 'now' : done.includes(i) ? 'done' : i < reached ? 'skipped' : 'later';
+  const isSolved = (i: number) =>
+    assisted.includes(i) && visited[i]?.results.every((result) => result.done);
+  const noteOn = (i: number) =>
+    stateOf(i) !== 'skipped' ? '' : isSolved(i) ? ' (solved for you)' : ' (skipped)';
   return (
     <ol
       className="guide-progress"
@@ -84,7 +88,7 @@ function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }
         <li key={s.title}>
           <button
             type="button"
-            title={stateOf(i) === 'skipped' ? `${s.title} (skipped)` : s.title}
+            title={s.title + noteOn(i)}
             aria-label={`Step ${i + 1}: ${s.title}`}
             aria-current={i === current ? 'step' : undefined}
             data-state={stateOf(i)}

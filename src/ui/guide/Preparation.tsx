@@ -1,4 +1,6 @@
 /** The status of a lab's setup. On real nodes, nothing runs until the user has reviewed it. */
+import { host } from '../state/cluster';
+import { rebuild } from './catch-up';
 import { prepareStep, useLab } from './lab-store';
 
 export function Preparation() {
@@ -7,15 +9,20 @@ export function Preparation() {
   if (preparation === 'runs') {
     return (
       <p className="guide-earlier" role="status">
-        Setting up the lab…
+        Setting up the lab… You can run commands once it’s ready.
       </p>
     );
   }
   if (preparation instanceof Error) {
     return (
-      <p className="guide-earlier" role="alert">
-        The lab’s setup failed: {preparation.message}
-      </p>
+      <div className="guide-earlier" role="alert">
+        <p>The lab’s setup failed: {preparation.message}</p>
+        {host().can.rewind && (
+          <button type="button" onClick={() => void rebuild(progress.step)}>
+            Rebuild from the lab’s start
+          </button>
+        )}
+      </div>
     );
   }
   const acts = [

@@ -1,8 +1,12 @@
 /** The guide's footer: the buttons that move through a step and between steps. */
-import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
-import type { RefObject } from 'react';
+import { ChevronDown } from 'lucide-react';
+import { useState, type ReactNode, type RefObject } from 'react';
 import { stepDone } from '../../labs';
-import { moveStep, nextLabStep, useLab } from './lab-store';
+import { host } from '../state/cluster';
+import { resetStep, solveStep, stopCatchingUp } from './catch-up';
+import { CatchUpStatus } from './CatchUpStatus';
+import { isBusy, isCatchingUp, moveStep, needsSolution, useLab } from './lab-store';
+import './step-actions.css';
 
 interface StepActionsProps {
   readonly body: RefObject<HTMLElement | null>;
@@ -10,40 +14,100 @@ interface StepActionsProps {
 }
 
 export function StepActions({ body, hasMore }: StepActionsProps) {
-  const progress = useLab((s) => s.progress);
-  const step = useLab((s) => s.lab.steps[s.progress.step]);
-  const isAsked = step && !stepDone(step, progress) && progress.results.every(({ done }) => done);
+  const state = useLab();
+  const { lab, progress, reached, catchUp } = state;
+  const [confirming, setConfirming] = useState<number>();
+  const step = lab.steps[progress.step];
+  const isWaiting = isBusy(state);
+  const isPlaying = isCatchingUp(state);
+  const isUnsolved = needsSolution(state);
+  const isPast = progress.step < reached;
+  const isAsked = step && !isUnsolved && !isPast && !stepDone(step, progress);
+  const isReady = !isUnsolved && (!isAsked || state.assisted.includes(progress.step));
+  const hasSolution = step && step.solution.length > 0;
   return (
-    <nav className="guide-moves" aria-label="Steps">
-      <button
-        type="button"
-        onClick={() => moveStep(progress.step - 1)}
-        disabled={progress.step === 0}
-      >
-        <ChevronLeft size={14} aria-hidden /> Back
-      </button>
-      {hasMore && !isAsked && (
-        <button type="button" className="guide-open" onClick={() => readOn(body.current)}>
-          Read more <ChevronDown size={14} aria-hidden />
-        </button>
-      )}
-      {isAsked && (
-        <button type="button" className="guide-open" onClick={() => showQuestion(body.current)}>
-          Show the question
-        </button>
-      )}
-      {step && (
+    <div className="step-actions">
+      {!catchUp && (isAsked || hasMore) && (
         <button
           type="button"
-          className="guide-next"
-          data-ready={stepDone(step, progress) && !hasMore}
-          onClick={nextLabStep}
+          className="step-more"
+          onClick={() => (isAsked ? showQuestion : readOn)(body.current)}
         >
-          {stepDone(step, progress) ? 'Next step' : 'Skip this step'}{' '}
-          <ChevronRight size={14} aria-hidden />
+          {isAsked ? 'Show the question' : 'Read more'} <ChevronDown size={14} aria-hidden />
         </button>
       )}
-    </nav>
+      {catchUp && <CatchUpStatus status={catchUp} />}
+      {confirming === progress.step && <ConfirmReset close={() => setConfirming(undefined)} />}
+      <nav aria-label="Steps">
+        <Action isOff={isWaiting || progress.step === 0} run={() => moveStep(progress.step - 1)}>
+          Back
+        </Action>
+        {step && step.hints.length > 0 && (
+          <button type="button" onClick={() => showHint(body.current, step.hints.length)}>
+            Hint
+          </button>
+        )}
+        {hasSolution && host().can.rewind && (
+          <Action
+            isOff={isWaiting}
+            title="Rewind the cluster to the start of this step"
+            run={() => (isPast ? setConfirming(progress.step) : resetStep())}
+          >
+            Reset<span className="visually-hidden"> this step</span>
+          </Action>
+        )}
+        {(hasSolution || isPlaying) && (
+          <Action
+            isOff={!isPlaying && (isWaiting || !isUnsolved)}
+            run={isPlaying ? stopCatchingUp : solveStep}
+          >
+            {isPlaying ? 'Stop' : 'Do it for me'}
+          </Action>
+        )}
+        {step && (
+          <Action
+            className={isReady && !hasMore ? 'guide-next primary' : 'guide-next'}
+            isOff={isWaiting}
+            title={isUnsolved ? 'Run this step’s solution and go to the next step' : undefined}
+            run={() => moveStep(progress.step + 1)}
+          >
+            {isReady ? 'Next' : 'Skip'}
+            <span className="visually-hidden">{isReady ? ' step' : ' this step'}</span>
+          </Action>
+        )}
+      </nav>
+    </div>
+  );
+}
+
+interface ActionProps {
+  readonly isOff: boolean;
+  readonly run: () => unknown;
+  readonly title?: string | undefined;
+  readonly className?: string;
+  readonly children: ReactNode;
+}
+
+/** Not `disabled`, which would drop the keyboard focus each time the guide is busy. */
+function Action({ isOff, run, ...rest }: ActionProps) {
+  return <button type="button" aria-disabled={isOff} onClick={() => isOff || run()} {...rest} />;
+}
+
+function ConfirmReset({ close }: { readonly close: () => void }) {
+  const reset = () => {
+    close();
+    void resetStep();
+  };
+  return (
+    <div className="step-status" role="alert">
+      <p>Resetting this step also undoes the steps after it.</p>
+      <button type="button" onClick={reset}>
+        Reset to here
+      </button>
+      <button type="button" onClick={close}>
+        Cancel
+      </button>
+    </div>
   );
 }
 
@@ -59,4 +123,13 @@ function showQuestion(body: HTMLElement | null): void {
   const field = body?.querySelector<HTMLElement>('.question input:enabled');
   field?.closest('.question')?.scrollIntoView({ block: 'nearest' });
   field?.focus();
+}
+
+/** Reveals the next of `count` hints. After the last it only scrolls to them, so the solution stays hidden. */
+function showHint(body: HTMLElement | null, count: number): void {
+  const hints = body?.querySelector('.guide-hints');
+  if (!hints) return;
+  if (hints.querySelectorAll(':scope > .prose').length < count)
+    hints.querySelector<HTMLElement>(':scope > button')?.click();
+  else hints.scrollIntoView({ block: 'nearest' });
 }

@@ -1,12 +1,14 @@
-/** Keeps typed commands from reaching the nodes before the lab's setup has run. */
+/** Keeps typed commands from reaching the nodes while a lab's setup or solution is using them. */
 import { holdInput } from '../terminal/input-gate';
-import { FIRST, useLab } from './lab-store';
+import { FIRST, isCatchingUp, isSettingUp, useLab } from './lab-store';
 
 function update(): void {
-  const { lab, isForeign, trouble, preparation } = useLab.getState();
-  // The setup arrives with the lab's text. The first lab has none, so a first visit never waits.
-  const isLoading = !isForeign && lab.id !== FIRST && lab.steps.length === 0 && trouble === '';
-  holdInput(isLoading || preparation === 'runs');
+  const state = useLab.getState();
+  // The setup arrives with the lab's text. The default lab has none, so a first visit doesn't wait for the text.
+  const isLoading = state.isLoading && state.lab.id !== FIRST;
+  if (isCatchingUp(state)) holdInput('The guide is using the terminals.');
+  else if (state.awaitsRun) holdInput('The run is still loading.');
+  else holdInput(isSettingUp({ ...state, isLoading }) ? 'The lab is still being set up.' : '');
 }
 
 /** Returns a function that stops it. */

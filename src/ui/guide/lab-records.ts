@@ -1,8 +1,5 @@
-/**
- * Progress in each built-in lab, in localStorage. It is keyed by lab ID, which is stable across releases. A lab's
- * steps may change.
- */
-import { SEQUELS } from '../../labs';
+/** Progress in each built-in lab, in localStorage. It is keyed by lab ID, which is stable across releases. */
+import { EDITION, LAB_CATALOGUE, renumberStep, SEQUELS } from '../../labs';
 import type { TabRun } from '../runs/tab-run';
 
 export interface LabRecord {
@@ -20,6 +17,8 @@ export interface LabRecord {
   readonly touched: number;
   /** The lab's saved run, if any. */
   readonly run?: TabRun | undefined;
+  /** The edition of the labs that `step` refers to. Records of the first edition have none. */
+  readonly edition?: number;
 }
 export type LabRecords = Readonly<Record<string, LabRecord>>;
 
@@ -41,18 +40,44 @@ export function readRecords(): LabRecords {
     for (const [id, record] of Object.entries(kept)) {
       if (typeof record === 'object') found[id] = { ...NOTHING, ...record };
     }
-    return withSequels(found);
+    return inCurrentEdition(found);
   } catch {
     // Storage is blocked, or the value is corrupt.
     return {};
   }
 }
 
+/** Converts first-edition records. Sequels were split off before the steps were renumbered. */
+export function inCurrentEdition(records: LabRecords): LabRecords {
+  const split = Object.entries(withSequels({ ...records }));
+  return Object.fromEntries(
+    split.map(([id, record]) => [id, record.edition ? record : renumberRecord(id, record)]),
+  );
+}
+
+function renumberRecord(id: string, record: LabRecord): LabRecord {
+  const { renumbered, stepCount: steps = 0 } = LAB_CATALOGUE.find((lab) => lab.id === id) ?? {};
+  if (!renumbered) return { ...record, edition: EDITION };
+  const isFinished = record.steps > 0 && record.step >= record.steps;
+  // Step 0 means that the lab wasn't started, even if it now opens with a new step.
+  const step = isFinished ? steps : record.step && renumberStep(record.step, renumbered, steps);
+  // The oldest records have neither `steps` nor `isDone`.
+  return {
+    ...record,
+    step,
+    steps,
+    title: '',
+    isDone: record.isDone || (step === steps && record.steps === 0),
+    edition: EDITION,
+  };
+}
+
 /** Splits old records of labs that have since been divided into a lab and its sequel. */
 function withSequels(records: Record<string, LabRecord>): LabRecords {
   for (const [id, { id: sequel, after }] of SEQUELS) {
     const both = records[id];
-    if (!both || !(both.steps > after || (both.steps === 0 && both.step >= after))) continue;
+    if (!both || both.edition) continue;
+    if (!(both.steps > after || (both.steps === 0 && both.step >= after))) continue;
     const { step, steps, isDone, touched } = both;
     const rest = Math.max(0, steps - after);
     if (step < after) {
@@ -68,7 +93,7 @@ function withSequels(records: Record<string, LabRecord>): LabRecords {
 
 export function noteLab(id: string, change: Partial<LabRecord>): void {
   const records = readRecords();
-  const record = { ...NOTHING, ...records[id], ...change, touched: Date.now() };
+  const record = { ...NOTHING, ...records[id], ...change, touched: Date.now(), edition: EDITION };
   writeRecords({ ...records, [id]: record });
 }
 

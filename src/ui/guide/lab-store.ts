@@ -1,11 +1,11 @@
 /** The current lab and its progress. Its settings are available at startup, and its text loads lazily. */
 import { create } from 'zustand';
 import {
+  EDITION,
   evaluateStep,
   goToStep,
   inSequel,
   isThrough,
-  nextStep,
   LAB_CATALOGUE,
   noteAnswer,
   noteEntered,
@@ -18,35 +18,41 @@ import {
   type LabEntry,
   type LabProgress,
 } from '../../labs';
-import { currentMode } from '../state/cluster';
+import { currentMode, host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
+import { usePage } from '../state/page-store';
 import { useScreen } from '../state/screen-store';
+import { chaos } from '../state/session';
 import { onEntered, onPrinted } from '../terminal/terminal-session';
 import { openTabRun, tabRun } from '../runs/tab-run';
-import { breakWhatIsDue, type DueFault } from './due-faults';
+import type { CatchUp } from './catch-up';
 import { LAST_LAB, noteLab, readRecords, store, stored } from './lab-records';
+import type { LabFileList, LabWork, SavedLab } from './saved-lab';
 
 /** The default lab for a new user. */
 export const FIRST = '01-swarm';
 /** The ID of the lab being written in the lab editor. */
 export const DRAFT = 'draft';
+/** The ID of an external lab whose text came in a link or a saved run. */
+export const LINKED = 'a lab in a link';
 
-interface LabState {
+interface LabState extends LabWork {
   /** Has no steps until its text has loaded. */
   readonly lab: Lab;
-  /** An external lab: it is shown without images or links, and its progress isn't stored. */
+  /** An external lab: it is shown without images or links, and isn't listed in the stored progress. */
   readonly isForeign: boolean;
+  /** An external lab's text, which is saved with the run. */
+  readonly files: LabFileList | undefined;
+  readonly isLoading: boolean;
   /** Why its text failed to load, or ''. */
   readonly trouble: string;
-  /** The steps whose setup has run (-1 for the lab's own setup). `due` lists the pending faults. */
-  readonly prepared: readonly number[];
-  readonly due: readonly DueFault[];
+  /** A run is loading. It may bring its own lab, so no setup or check runs yet. */
+  readonly awaitsRun: boolean;
   /** The setup's status: 'asks' for approval on real nodes, 'runs', or the error. */
   readonly preparation: 'asks' | 'runs' | Error | undefined;
-  readonly progress: LabProgress;
-  /** The steps that were completed rather than skipped. */
-  readonly done: readonly number[];
+  /** The status of Skip, "Do it for me" or "Reset this step". */
+  readonly catchUp: CatchUp | undefined;
   /** The ID of the last command typed before this step started, or 0. */
   readonly lastBefore: number;
   /** The step reached on an earlier visit, or 0. */
@@ -55,23 +61,52 @@ interface LabState {
 
 export const useLab = create<LabState>(() => {
   const foreign = foreignId();
-  if (foreign === undefined) return beginning(withoutText(firstLab()), false);
-  const entry = { id: foreign, title: 'External lab', minutes: 0, nodes: 0, seed: 1 };
-  return beginning(withoutText(entry), true);
+  const entry = foreign === undefined ? firstLab() : externalEntry(foreign);
+  const isStarted = foreign !== undefined || entry.id === urlOption('lab');
+  return { ...beginning(withoutText(entry), foreign !== undefined), isStarted, awaitsRun: true };
 });
 
-function beginning(lab: Lab, isForeign: boolean): LabState {
+/** A saved run's lab state, until the lab's text has loaded and the state can be validated. */
+let restored: object | undefined;
+
+function beginning(lab: Lab, isForeign: boolean) {
   return {
-    ...{ lab, isForeign, trouble: '', prepared: [], due: [], preparation: undefined },
-    ...{ progress: startLab(lab), done: [], lastBefore: 0 },
-    earlier: isForeign ? 0 : remembered(lab),
+    ...{ lab, isForeign, files: undefined, isLoading: lab.steps.length === 0, trouble: '' },
+    ...{ preparation: undefined, catchUp: undefined, lastBefore: 0 },
+    ...{ progress: startLab(lab), visited: {}, reached: 0, done: [], assisted: [] },
+    ...{ prepared: [], due: [], starts: {}, isStarted: true, isTouched: false },
+    earlier: 0,
   };
+}
+
+function urlOption(name: string): string | null {
+  return new URLSearchParams(location.search).get(name);
+}
+
+function externalEntry(id: string): LabEntry {
+  return { id, title: 'External lab', minutes: 0, nodes: 0, seed: 1 };
+}
+
+/** Whether the guide is typing a solution or rewinding the cluster. */
+export const isCatchingUp = ({ catchUp }: LabState): boolean =>
+  catchUp !== undefined && catchUp.state !== 'failed';
+
+/** Whether the nodes aren't ready for the step yet. */
+export const isSettingUp = ({ isLoading, awaitsRun, preparation }: LabState): boolean =>
+  isLoading || awaitsRun || preparation === 'runs';
+
+/** Whether the step on the screen still lacks work that later steps may depend on. */
+export function needsSolution({ lab, progress, reached, isTouched }: LabState): boolean {
+  const step = lab.steps[progress.step];
+  if (!step || progress.step < reached || step.solution.length === 0) return false;
+  // Without checks there is no telling how far the learner got, so any attempt counts.
+  return step.checks.length === 0 ? !isTouched : progress.results.some(({ done }) => !done);
 }
 
 /** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */
 function foreignId(): string | undefined {
-  if (location.hash.startsWith('#lab=')) return 'a lab in a link';
-  const asked = new URLSearchParams(location.search).get('lab') ?? '';
+  if (location.hash.startsWith('#lab=')) return LINKED;
+  const asked = urlOption('lab') ?? '';
   return entryOf(asked) === undefined && /[./:]/.test(asked) ? asked : undefined;
 }
 
@@ -82,54 +117,89 @@ function withoutText(entry: LabEntry): Lab {
 /** Loads the current lab's text. Call it again to retry. */
 export async function loadText(): Promise<void> {
   const { isForeign, lab: asked } = useLab.getState();
-  const { id } = asked;
-  useLab.setState({ trouble: '' });
+  const saved = restored;
+  useLab.setState({ trouble: '', isLoading: true });
   try {
-    const lab = isForeign
-      ? await (await import('../workshop/foreign')).openForeignLab(id)
-      : await (await import('../../labs/texts')).openLab(id);
-    if (lab && currentLab().id === id) takeText(lab);
+    const reader = saved && (await import('./saved-lab'));
+    const savedFiles = asked.id === LINKED ? reader?.filesIn(saved) : undefined;
+    const { lab, files } = isForeign
+      ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
+      : { lab: await (await import('../../labs/texts')).openLab(asked.id), files: undefined };
+    if (currentLab() !== asked) return;
+    if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
+    else useLab.setState({ isLoading: false });
   } catch (error) {
     const trouble = error instanceof Error ? error.message : String(error);
-    if (currentLab().id === id) useLab.setState({ trouble });
+    if (currentLab() === asked) useLab.setState({ trouble, isLoading: false });
   }
 }
 
-/** Keeps saved progress if it still fits the lab. A lab that has changed starts over. */
-function takeText(lab: Lab): void {
-  const { progress, prepared } = useLab.getState();
-  // A cluster inherited from the previous lab needs no lab setup, but still needs each step's.
-  const inherited = prepared.length === 1 && prepared[0] === -1 ? { prepared } : {};
-  const { step, results, printed: shown } = progress;
-  const finished = step === lab.steps.length;
-  // A step without checks has no results to show that it was visited.
-  const isBegun = results.length > 0 || step > 0 || prepared.includes(step);
-  const fits = isBegun && lab.steps[step]?.checks.length === results.length;
-  const begun = beginning(lab, useLab.getState().isForeign);
-  if (finished || fits) useLab.setState({ lab, progress: { ...progress, finished } });
-  else useLab.setState({ ...begun, ...inherited, progress: { ...begun.progress, printed: shown } });
+function takeText(lab: Lab, files: LabFileList | undefined, work?: Partial<LabState>): void {
+  const { progress, isForeign, prepared } = useLab.getState();
+  // A cluster that the lab has taken over from another lab or a run isn't new.
+  const isNew = !isForeign && !work && prepared.length === 0;
+  restored = undefined;
+  useLab.setState({
+    ...{ lab, files, isLoading: false, progress: { ...startLab(lab), printed: progress.printed } },
+    earlier: isNew ? remembered(lab) : 0,
+    ...work,
+  });
+  startGuide();
+}
+
+/** Runs the first setup, and follows `?step=`, once both the lab's text and the run have loaded. */
+function startGuide(): void {
+  if (isSettingUp(useLab.getState())) return;
   lookSoon();
   prepareStep();
+  const step = urlOption('step');
+  if (step !== null) void import('./catch-up').then(({ openStep }) => openStep(step));
+}
+
+/** Keeps the lab from touching the cluster while `load` loads a run, or finds that there is none. */
+export async function whileRunLoads(load: () => Promise<void>): Promise<void> {
+  useLab.setState({ awaitsRun: true, catchUp: undefined });
+  try {
+    await load();
+  } finally {
+    useLab.setState({ awaitsRun: false });
+    startGuide();
+  }
 }
 
 /** Runs the step's setup (files, commands and faults) unless it has already run. */
 export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   const { lab, progress, prepared } = useLab.getState();
   const setups = [-1, progress.step].filter((step) => !prepared.includes(step));
+  if (setups.length === 0 || lab.steps.length === 0) return;
   const acts = setups.flatMap((step) => (step < 0 ? lab.setup : (lab.steps[step]?.setup ?? [])));
   const run = prepared.includes(-1) ? undefined : lab.run;
-  if (acts.length === 0 && run === undefined) return;
-  if (!isAllowed) return useLab.setState({ preparation: 'asks' });
-  useLab.setState({ prepared: [...prepared, ...setups], preparation: 'runs' });
-  void import('./prepare')
-    .then(({ prepare }) => prepare(acts, run))
-    .then((due) => useLab.setState((s) => ({ due: [...s.due, ...due], preparation: undefined })))
-    .catch((error: Error) => useLab.setState({ preparation: error }));
+  const isEmpty = acts.length === 0 && run === undefined;
+  if (!isAllowed && !isEmpty) return useLab.setState({ preparation: 'asks' });
+  useLab.setState({ prepared: [...prepared, ...setups] });
+  // A cluster that fails to start is reported elsewhere.
+  if (isEmpty) return void markStart().catch(() => undefined);
+  useLab.setState({ preparation: 'runs', isStarted: true });
+  void import('./prepare').then(
+    ({ prepare }) => prepare(acts, run),
+    (error: Error) => useLab.setState({ preparation: error }),
+  );
+}
+
+/** Records the point in the run that "Reset this step" returns to. */
+export async function markStart(): Promise<void> {
+  const { lab, progress, due } = useLab.getState();
+  if (!host().can.rewind) return;
+  await hostStarted();
+  const [{ now }, { run }] = await Promise.all([simulated().clock(), host().saveRest(0, 0)]);
+  const start = { at: now, input: run.inputs.findLast(({ at }) => at <= now)?.id ?? 0, due };
+  if (currentLab() === lab)
+    useLab.setState(({ starts }) => ({ starts: { ...starts, [progress.step]: start } }));
 }
 
 /** The lab named in the URL (`?lab=02-images`), or the one from the last visit, or the default. */
 function firstLab(): LabEntry {
-  const asked = new URLSearchParams(location.search).get('lab') ?? stored(LAST_LAB);
+  const asked = urlOption('lab') ?? stored(LAST_LAB);
   return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOGUE[0]!;
 }
 
@@ -137,53 +207,65 @@ function entryOf(id: unknown): LabEntry | undefined {
   return LAB_CATALOGUE.find((each) => each.id === id);
 }
 
-/** Restores a saved run's lab and step. */
-export function restoreLab(kept: unknown): void {
-  const { id, progress, prepared, due, done } = keptLab(kept);
-  const { isForeign, lab: present } = useLab.getState();
-  const entry = isForeign && id === present.id ? present : entryOf(id);
-  if (!entry || !Array.isArray(progress?.results)) return;
-  const lab = withoutText(entry);
+/**
+ * Opens the lab that was saved with a run. `saved` is untrusted. It is null for a run from free play, and undefined
+ * for a run from a release that didn't save the lab.
+ */
+export function restoreLab(saved: unknown): void {
+  const { isForeign, lab, progress } = useLab.getState();
+  // The run may already contain the setup.
+  const ready = { prepared: [-1, saved === undefined ? progress.step : 0], due: [], starts: {} };
+  if (saved === undefined) return useLab.setState(ready);
+  const id = savedLabId(saved);
+  const hasText = !!(saved as Partial<SavedLab> | null)?.files;
+  // A reload fetches a hosted lab again, so that its author sees the changes.
+  const isInUrl = isForeign && id === lab.id && id === foreignId();
+  const isExternal = isInUrl || hasText;
+  const entry = isExternal ? externalEntry(isInUrl ? id : LINKED) : entryOf(id);
+  restored = entry && (saved as object);
+  printed.clear();
   useLab.setState({
-    ...{ lab, progress: { ...startLab(lab), ...progress }, earlier: 0 },
-    // Releases without lab setup didn't store these.
-    ...{ prepared: prepared ?? [-1, progress.step ?? 0], due: due ?? [] },
-    done: Array.isArray(done) ? done : stepsBefore(progress.step ?? 0),
+    ...beginning(withoutText(entry ?? entryOf(FIRST)!), isExternal),
+    ...(!entry && { ...ready, isStarted: false }),
   });
-  if (!isForeign) void loadText();
+  if (!entry) usePage.setState({ guide: 'failures' });
+  void loadText();
 }
 
-/** A saved run's lab state, migrated to the current labs. */
-export function keptLab(kept: unknown): Partial<KeptLab> {
-  const old = (kept ?? {}) as Partial<KeptLab>;
-  const { id = '', progress } = old;
-  const moved = inSequel(id, progress?.step ?? 0, progress?.finished ?? false);
-  if (!moved) return old;
-  return { ...old, id: moved.id, progress: { ...progress, step: moved.step }, prepared: [-1] };
+/** The ID of the lab that a saved lab state opens in. */
+export function savedLabId(saved: unknown): string {
+  const { id, edition, progress } = (saved ?? {}) as Partial<SavedLab>;
+  if (typeof id !== 'string') return '';
+  return (!edition && inSequel(id, progress?.step ?? 0, progress?.finished ?? false)?.id) || id;
 }
-
-interface KeptLab {
-  readonly id: string;
-  readonly progress: Partial<LabProgress>;
-  readonly prepared: readonly number[];
-  readonly due: readonly DueFault[];
-  readonly done: readonly number[];
-}
-
-export const stepsBefore = (step: number): number[] => Array.from({ length: step }, (_, i) => i);
 
 /** The lab state to save with a run. */
-export function labToKeep(): KeptLab {
-  const { lab, progress, prepared, due, done } = useLab.getState();
-  return { id: lab.id, progress, prepared, due, done };
+export function labToSave(): object {
+  const { lab, files, preparation, ...state } = useLab.getState();
+  const { progress, visited, reached, done, assisted, due, starts, isStarted, isTouched } = state;
+  // A draft is previewed without its setup, and so is its saved run.
+  const prepared = lab.id === DRAFT ? [-1, progress.step, ...state.prepared] : state.prepared;
+  const isSetupIncomplete = preparation === 'runs' || preparation instanceof Error;
+  return (
+    restored ??
+    ({
+      ...{ edition: EDITION, id: lab.id, files, progress, visited, reached, done, assisted },
+      ...{ prepared, due, starts, isStarted, isTouched, isSetupIncomplete },
+    } satisfies SavedLab)
+  );
 }
 
 /** Previews a draft in the guide, at the current step unless `at` is given. */
-export function showDraft(lab: Lab, at = useLab.getState().progress.step): void {
-  const { lab: shown, progress } = useLab.getState();
+export function showDraft(
+  lab: Lab,
+  files: LabFileList,
+  at = useLab.getState().progress.step,
+): void {
+  const { lab: shown, progress: before } = useLab.getState();
   const step = shown.id === lab.id ? Math.min(at, lab.steps.length - 1) : 0;
-  const begun = { ...beginning(lab, true), progress: goToStep(lab, step) };
-  useLab.setState({ ...begun, progress: { ...begun.progress, printed: progress.printed } });
+  const progress = { ...goToStep(lab, step), printed: before.printed };
+  restored = undefined;
+  useLab.setState({ ...beginning(lab, true), files, progress, reached: step });
   lookSoon();
 }
 
@@ -195,6 +277,7 @@ export function chooseLab(id: string): void {
   const entry = entryOf(id);
   if (!entry) return;
   printed.clear();
+  restored = undefined;
   useLab.setState(beginning(withoutText(entry), false));
   useScreen.setState({ offersAll: false });
   store(LAST_LAB, id);
@@ -204,7 +287,7 @@ export function chooseLab(id: string): void {
 /** Continues with a sequel on the same cluster, so the lab's own setup is skipped. */
 export function goOnWithLab(id: string): void {
   chooseLab(id);
-  useLab.setState({ prepared: [-1], earlier: 0 });
+  useLab.setState({ prepared: [-1] });
   const address = new URL(location.href);
   if (!address.searchParams.has('lab')) return;
   address.searchParams.set('lab', id);
@@ -213,6 +296,8 @@ export function goOnWithLab(id: string): void {
 
 /** Starts a lab from its first step. */
 export function beginLab(id: string): void {
+  // This lab has no URL to reload.
+  if (id === LINKED) return void import('./catch-up').then(({ startOver }) => startOver());
   noteLab(id, { step: 0 });
   restartLab(id);
 }
@@ -236,6 +321,8 @@ export function restartLab(id: string): void {
 
 /** Terminal output since the last evaluation, batched so that a flood is read once. */
 const printed = new Map<string, string>();
+/** Whether there was output since the script checks were last asked for. */
+let hasNewOutput = false;
 const LOOK_MS = 150;
 const LATER_MS = 1000;
 let looking: ReturnType<typeof setTimeout> | undefined;
@@ -245,15 +332,16 @@ onPrinted((node, text) => {
   lookSoon();
 });
 onEntered((node, lines) => {
+  noteWork();
   // Earlier output doesn't belong to this command.
-  if (printed.size > 0) look();
+  if (printed.size > 0 && !isSettingUp(useLab.getState())) evaluateChecks();
   const { lab, progress } = useLab.getState();
   const [step, at] = [lab.steps[progress.step], useCluster.getState().clock.now];
   if (step) useLab.setState({ progress: noteEntered(step, progress, { node, lines, at }) });
 });
-useLab.subscribe(({ lab, progress, isForeign, done }, before) => {
-  // Record completion now: many users close the page without pressing "Next step".
-  const isLast = progress.step === lab.steps.length - 1;
+useLab.subscribe(({ lab, progress, isForeign, done, assisted }, before) => {
+  // Record completion now: many users close the page without pressing Next.
+  const isLast = progress.step === lab.steps.length - 1 && !assisted.includes(progress.step);
   if (isForeign || !isLast || progress === before.progress) return;
   if (
     stepDone(lab.steps.at(-1)!, progress) &&
@@ -261,13 +349,33 @@ useLab.subscribe(({ lab, progress, isForeign, done }, before) => {
   )
     noteLab(lab.id, { isDone: true, steps: lab.steps.length });
 });
+useLab.subscribe((state, before) => {
+  if (isBusy(before) && !isBusy(state)) lookSoon();
+});
 useCluster.subscribe((state, before) => {
   if (state.screens !== before.screens || state.requests !== before.requests) lookSoon();
-  const { due } = useLab.getState();
-  if (due.some(({ at }) => at <= state.clock.now))
-    useLab.setState({ due: breakWhatIsDue(due, state.clock.now) });
+  if (!isBusy()) void injectFaults(state.clock.now);
 });
 void loadText();
+
+/** Whether the cluster may be in a state that isn't the learner's doing, in which checks could pass by accident. */
+export function isBusy(state = useLab.getState()): boolean {
+  return isSettingUp(state) || isCatchingUp(state);
+}
+
+/** Injects the scheduled faults that are due at `now`. */
+export async function injectFaults(now: number): Promise<void> {
+  const { due } = useLab.getState();
+  if (!due.some(({ at }) => at <= now)) return;
+  useLab.setState({ due: due.filter(({ at }) => at > now) });
+  await Promise.all(due.filter(({ at }) => at <= now).map(({ line }) => chaos(line)));
+}
+
+/** Records that the learner has entered a command or written a file in this step. */
+export function noteWork(): void {
+  const { isTouched, progress, reached } = useLab.getState();
+  if (!isTouched && progress.step === reached) useLab.setState({ isTouched: true });
+}
 
 /** Reevaluates the checks as if there were new output, after script permissions change. */
 export function refresh(): void {
@@ -283,46 +391,59 @@ function lookSoon(afterMs = LOOK_MS): void {
 }
 
 function look(): void {
-  const { progress: before, preparation } = useLab.getState();
-  // A check might pass by accident before the setup has finished.
-  if (preparation === 'runs') return lookSoon();
-  let progress = before;
-  const isNews = printed.size > 0;
-  for (const [node, text] of printed) progress = notePrinted(progress, node, text);
-  printed.clear();
-  const { screens, requests } = useCluster.getState();
-  progress = evaluateStep(currentLab(), progress, screens, {}, requests);
-  if (progress !== before) useLab.setState({ progress });
-  const { checks = [] } = currentLab().steps[progress.step] ?? {};
-  const open = checks.filter(({ script }, i) => script && !progress.results[i]?.done);
-  if (open.length > 0) void askScripts(open, isNews);
+  if (isBusy()) return takePrinted();
+  const open = evaluateChecks();
+  if (open.length > 0) void askScripts(open, hasNewOutput);
+  hasNewOutput = false;
 }
 
-/** Script checks are asynchronous, so the step may have changed by the time they finish. */
+function takePrinted(): void {
+  if (printed.size === 0) return;
+  hasNewOutput = true;
+  let { progress } = useLab.getState();
+  for (const [node, text] of printed) progress = notePrinted(progress, node, text);
+  printed.clear();
+  useLab.setState({ progress });
+}
+
+/** Evaluates the step's checks, given the exit codes of any scripts. Returns the script checks that still fail. */
+export function evaluateChecks(scripts: Readonly<Record<string, number>> = {}): Check[] {
+  takePrinted();
+  const { lab, progress: before } = useLab.getState();
+  const { screens, requests } = useCluster.getState();
+  const progress = evaluateStep(lab, before, screens, scripts, requests);
+  if (progress !== before) useLab.setState({ progress });
+  const { checks = [] } = lab.steps[progress.step] ?? {};
+  return checks.filter(({ script }, i) => script && !progress.results[i]?.done);
+}
+
+/** Counts the steps entered, so that a script's late result isn't applied to another step or attempt. */
+let entered = 0;
+
 async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
-  const { step } = useLab.getState().progress;
+  const asked = entered;
   const { runScripts } = await import('./script-checks');
   const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
   // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);
-  const { lab, progress } = useLab.getState();
-  if (progress.step !== step) return;
-  const { screens, requests } = useCluster.getState();
-  useLab.setState({ progress: evaluateStep(lab, progress, screens, answers, requests) });
+  if (asked === entered && !isBusy()) evaluateChecks(answers);
 }
 
 export function answerQuestion(part: number, attempt: FirstAnswer): void {
   useLab.setState(({ lab, progress }) => ({
     progress: noteAnswer(lab.steps[progress.step]!, progress, part, attempt),
+    isStarted: true,
   }));
 }
 
+/** Goes to a step, or to the lab's end. If the cluster is behind, the guide first plays the missing solutions. */
 export function moveStep(step: number): void {
-  begin(goToStep(currentLab(), step));
-}
-
-export function nextLabStep(): void {
-  begin(nextStep(currentLab(), useLab.getState().progress));
+  const state = useLab.getState();
+  if (isCatchingUp(state)) return;
+  const isNext = state.progress.step === state.reached && step === state.reached + 1;
+  const isReady = step <= state.reached || (isNext && !needsSolution(state));
+  if (isReady && !isSettingUp(state)) showStep(step);
+  else void import('./catch-up').then(({ catchUpTo }) => catchUpTo(step));
 }
 
 /** After an import: offers the stored step of the open lab, if it is further on. */
@@ -336,14 +457,33 @@ export function forgetEarlier(): void {
   useLab.setState({ earlier: 0 });
 }
 
-function begin(progress: LabProgress): void {
+/** Shows a step and runs its setup, whatever state the cluster is in. */
+export function showStep(step: number): void {
+  const state = useLab.getState();
+  const { lab, progress: left, done, reached } = state;
+  const isOwn = !state.assisted.includes(left.step) && !needsSolution(state) && !left.finished;
+  const isDone = isOwn && stepDone(lab.steps[left.step]!, left) && !done.includes(left.step);
+  // Only the furthest step can still need its terminal output.
+  const output = left.step === reached && step <= reached ? left.printed : {};
+  const visited = { ...state.visited, [left.step]: { ...left, printed: output } };
+  const { [step]: progress = goToStep(lab, step), ...others } = visited;
+  enterStep({
+    ...{ progress, visited: others, done: isDone ? [...done, left.step] : done },
+    ...(step > reached && { reached: step, isTouched: false }),
+  });
+}
+
+/** Applies a change of step, or the start of another attempt at the same step. */
+export function enterStep(change: Partial<LabWork> & Pick<LabWork, 'progress'>): void {
   printed.clear();
-  const { lab, progress: left, done } = useLab.getState();
-  const step = lab.steps[left.step];
-  const isDone = step !== undefined && stepDone(step, left) && !done.includes(left.step);
+  entered++;
   const lastBefore = useCommands.getState().commands.at(-1)?.id ?? 0;
-  useLab.setState({ progress, earlier: 0, lastBefore, done: isDone ? [...done, left.step] : done });
-  if (!useLab.getState().isForeign) noteProgress(progress);
+  const { catchUp, isForeign } = useLab.getState();
+  useLab.setState({
+    ...{ ...change, lastBefore, earlier: 0, isStarted: true, preparation: undefined },
+    catchUp: catchUp?.state === 'failed' ? undefined : catchUp,
+  });
+  if (!isForeign) noteProgress(change.progress);
   lookSoon();
   prepareStep();
 }

@@ -1,81 +1,146 @@
-/** Performs a line of a lab's solution in the page's terminals, as a user would. */
+/** Performs a line of a lab's solution in the page's terminals. It waits for the same things as labs/verify.ts. */
 import { SECOND_US } from '../../lib/base';
-import { fileOf, type SolutionLine } from '../../labs';
+import { endsInPrompt, fileOf, stripControls } from '../../labs';
+import type { Check, LabCommand, LabShell, SolutionLine } from '../../labs';
 import { useCluster } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
-import { chaos, fillTokens, leaderName } from '../state/session';
+import { chaos, lacksToken, leaderName, showTokens } from '../state/session';
 import { shortLine } from '../state/words';
-import { onPrinted, terminalOf } from '../terminal/terminal-session';
-import { currentLab, moveStep, useLab } from './lab-store';
-import { bringShell, writeLabFile } from './run-command';
+import type { TerminalSession } from '../terminal/terminal-session';
+import { hasOpenQuote } from '../terminal/typed-line';
+import { currentLab, useLab } from './lab-store';
+import { bringShell, isEndless } from './run-command';
+import { writeStepFile } from './step-files';
 
-/**
- * The speed for fast-forwarding. At full speed, time would jump from event to event: it would stop while nodes are
- * idle, and a container's `sleep 1000` would end before the next line.
- */
-export const HURRY = 100;
+/** The timeout for a command to finish, or for a condition to hold. */
+export const PATIENCE_US = 90 * SECOND_US;
+/** How long a command left over from an earlier step may take before it is interrupted. */
+const LEFTOVER_US = 20 * SECOND_US;
+const NODE_PROMPT = /\[[^[\]]*\] \S+ [#$] $/;
 
-/** Waits for a condition. The implementation decides the timeout. */
-export type Until = (holds: () => boolean, what: string) => Promise<void>;
+/** The passage of time between and during a solution's lines. */
+export interface Pace {
+  /** Microseconds. */
+  readonly now: () => number;
+  /** Resolves to false on a timeout. `readsState`: the condition is about the cluster and not just a terminal. */
+  readonly until: (
+    holds: () => boolean | Promise<boolean>,
+    options?: { readonly limitUs?: number; readonly readsState?: boolean },
+  ) => Promise<boolean>;
+}
 
-export function wordsOf(line: SolutionLine): string {
+export function describeLine(line: SolutionLine): string {
   if (line.kind === 'command') return `${line.command.node}: ${shortLine(line.command.text)}`;
   if (line.kind === 'write') return `write ${line.path}`;
-  if (line.kind === 'wait') return `until ${line.check.sentence}`;
+  if (line.kind === 'wait') return `wait until ${line.check.sentence}`;
   if (line.kind === 'chaos') return `chaos ${line.line}`;
-  if (line.kind === 'pause') return `${line.seconds} seconds`;
-  return line.kind === 'keys' ? `keys on ${line.node}` : line.title;
+  if (line.kind === 'pause') return `wait ${line.seconds} seconds`;
+  return line.kind === 'keys' ? `press keys on ${line.node}` : line.title;
 }
 
-export async function perform(line: SolutionLine, until: Until): Promise<void> {
-  if (line.kind === 'step') {
-    moveStep(currentLab().steps.findIndex(({ title }) => title === line.title));
-    return until(() => useLab.getState().preparation !== 'runs', wordsOf(line));
-  }
-  if (line.kind === 'wait') {
-    const holds = () => {
-      const { printed } = useLab.getState().progress;
-      const { screens, requests } = useCluster.getState();
-      return line.check.evaluate({ screens, requests, printed }).done;
-    };
-    return until(holds, wordsOf(line));
-  }
-  if (line.kind === 'write') {
-    const step = currentLab().steps.find(({ title }) => title === line.step);
-    const file = fileOf(step, line);
-    if (file) await writeLabFile(file);
-    return;
-  }
-  if (line.kind === 'chaos') return chaos(line.line);
-  if (line.kind === 'pause') {
-    const end = useCluster.getState().clock.now + line.seconds * SECOND_US;
-    return until(() => useCluster.getState().clock.now >= end, wordsOf(line));
-  }
-  if (line.kind === 'keys') {
-    for (const key of line.keys)
-      terminalOf(line.node, usePage.getState().theme, line.slot).type(key);
-    return;
-  }
-  await typeLine(line, until);
+export function isMet(check: Check): boolean {
+  const { screens, requests } = useCluster.getState();
+  return check.evaluate({ screens, requests, printed: useLab.getState().progress.printed }).done;
 }
 
-async function typeLine(line: SolutionLine & { kind: 'command' }, until: Until): Promise<void> {
-  const { node, text } = line.command;
-  if (text.includes('{')) await until(() => leaderName() !== undefined, 'until there is a leader');
-  const session = bringShell(line.command);
+/** Resolves to false if the line timed out. */
+export async function perform(line: SolutionLine, pace: Pace): Promise<boolean> {
+  if (line.kind === 'command') return typeCommand(line.command, line.typed === 'moment', pace);
+  if (line.kind === 'wait') return pace.until(() => isMet(line.check), { readsState: true });
+  if (line.kind === 'chaos') await chaos(line.line);
+  else if (line.kind === 'pause') await letPass(line.seconds * SECOND_US, pace);
+  else if (line.kind === 'write') {
+    const steps = currentLab().steps.filter(({ title }) => title === line.step);
+    const file = fileOf(steps.find((step) => step.solution.includes(line)) ?? steps[0], line);
+    if (file) await writeStepFile(file);
+  } else if (line.kind === 'keys') {
+    const session = await openShell(line, pace);
+    for (const key of line.keys) {
+      session.send(key);
+      await letPass(SECOND_US / 10, pace);
+    }
+    await letPass(SECOND_US, pace);
+  }
+  return true;
+}
+
+/** Undoes what a learner left in a shell that would swallow `command`: a half-typed line, `watch`, a container. */
+export async function reclaimShell(command: LabCommand, pace: Pace): Promise<void> {
+  const session = await openShell(command, pace);
+  const last = session.lastLine ?? '';
+  const isStuck =
+    session.hasBegunLine() || isEndless(last) || (session.wantsMore() && hasOpenQuote(last));
+  if (session.atPrompt()) return;
+  if (isStuck || !(await waitForPrompt(session, 0, pace, LEFTOVER_US)))
+    await sendAndWait(session, '\x03', pace, LEFTOVER_US);
+  const isOnNode = () => !session.isOpen || NODE_PROMPT.test(stripControls(session.tail));
+  // Ctrl-D leaves both a container's shell and an interpreter.
+  if (/^(docker|chaos) /.test(command.text) && !isOnNode())
+    await sendAndWait(session, '\x04', pace, LEFTOVER_US);
+}
+
+/** Fills in join tokens, waiting for a leader if necessary. Resolves to undefined if there is none. */
+export async function withTokens(
+  { text, of }: Pick<LabCommand, 'text' | 'of'>,
+  pace: Pace,
+): Promise<string | undefined> {
+  let filled = text;
+  const isFilled = async () => {
+    const manager = of ?? leaderName();
+    if (manager !== undefined) filled = await showTokens(text, manager);
+    return !lacksToken(filled);
+  };
+  return !lacksToken(text) || (await pace.until(isFilled, { readsState: true }))
+    ? filled
+    : undefined;
+}
+
+async function typeCommand(
+  command: LabCommand,
+  staysRunning: boolean,
+  pace: Pace,
+): Promise<boolean> {
+  const text = await withTokens(command, pace);
+  if (text === undefined) return false;
+  const session = await openShell(command, pace);
+  const keys = `${text.replaceAll('\n', '\r')}\r`;
+  if (!staysRunning) return sendAndWait(session, keys, pace);
+  session.send(keys);
+  await letPass(SECOND_US, pace);
+  return true;
+}
+
+/** Shows a shell, and starts it if it's new or has ended. */
+async function openShell(shell: LabShell, pace: Pace): Promise<TerminalSession> {
+  const session = bringShell(shell);
+  // Let the terminal mount first, so that its shell starts with the right size.
+  await session.drawn();
   session.start();
-  if (line.typed !== 'program') await until(() => session.atPrompt(), `the prompt of ${node}`);
-  let printed = '';
-  const forget = onPrinted((from, piece) => {
-    if (from === node) printed += piece;
-  });
-  try {
-    session.type(`${(await fillTokens(text)).replaceAll('\n', '\r')}\r`);
-    // An interactive program shows its own prompt.
-    const isEnough = () =>
-      printed.includes('\n') && (session.atPrompt() || line.typed !== undefined);
-    await until(isEnough, wordsOf(line));
-  } finally {
-    forget();
-  }
+  if (session.tail === '') await waitForPrompt(session, 0, pace, LEFTOVER_US);
+  // The session reads its screen to tell a command from a program's input.
+  await session.drawn();
+  return session;
+}
+
+function sendAndWait(session: TerminalSession, keys: string, pace: Pace, limitUs = PATIENCE_US) {
+  const from = session.received;
+  session.send(keys);
+  return waitForPrompt(session, from, pace, limitUs);
+}
+
+/** Waits for a prompt in the output after `from`, or for the shell to end. */
+function waitForPrompt(session: TerminalSession, from: number, pace: Pace, limitUs: number) {
+  let seen = -1;
+  let since = 0;
+  const isWaiting = () => {
+    const { received, tail, isOpen } = session;
+    if (received !== seen) [seen, since] = [received, pace.now()];
+    const output = received > from ? tail.slice(from - received) : '';
+    return !isOpen || endsInPrompt(from === 0 ? tail : output, pace.now() - since);
+  };
+  return pace.until(isWaiting, { limitUs });
+}
+
+async function letPass(us: number, pace: Pace): Promise<void> {
+  let end: number | undefined;
+  await pace.until(() => pace.now() >= (end ??= pace.now() + us), { limitUs: us });
 }

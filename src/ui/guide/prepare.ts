@@ -3,63 +3,64 @@ import { SECOND_US } from '../../lib/base';
 import { scriptCommand, type LabAct } from '../../labs';
 import { host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { fillTokens } from '../state/session';
 import { readRun } from '../share/read-run';
-import type { DueFault } from './due-faults';
 import { tryScript } from './hidden-shell';
+import { currentLab, injectFaults, isCatchingUp, markStart, useLab } from './lab-store';
+import { fastForward, sleep, syncState } from './pace';
+import { withTokens } from './perform';
 import { writeLabFile } from './run-command';
 
 /** The setup timeout. It may wait for elections and pulls, which real nodes do in real time. */
-const SETUP_US = 300_000_000;
+const SETUP_US = 300 * SECOND_US;
 
-async function machinesReady(): Promise<void> {
-  await hostStarted();
-  while (!useCluster.getState().ready) await new Promise((resolve) => setTimeout(resolve, 50));
+/** Runs a setup, and reports its end or its first error in the lab's state. `run` is a saved run to start from. */
+export async function prepare(acts: readonly LabAct[], run: string | undefined): Promise<void> {
+  const lab = currentLab();
+  let preparation: Error | undefined;
+  try {
+    await hostStarted();
+    while (!useCluster.getState().ready) await sleep(50);
+    if (run !== undefined) await loadRun(run);
+    await runActs(acts);
+    await markStart();
+  } catch (error) {
+    preparation = error as Error;
+  }
+  if (!isCatchingUp(useLab.getState())) host().resume();
+  if (currentLab() === lab) useLab.setState({ preparation });
 }
 
-/** Replays a saved run. Rejects if it is invalid. */
-async function beginWithRun(text: string): Promise<void> {
+async function loadRun(text: string): Promise<void> {
   const shared = readRun(text);
   if (typeof shared === 'string') throw new Error(shared);
   await host().loadRun(shared.run);
-  host().resume();
 }
 
-/** Resolves to the scheduled faults, or rejects with the first error. */
-export async function prepare(
-  acts: readonly LabAct[],
-  run: string | undefined,
-): Promise<readonly DueFault[]> {
-  await machinesReady();
-  if (run !== undefined) await beginWithRun(run);
-  const due: DueFault[] = [];
-  const { now, paused } = useCluster.getState().clock;
-  const isSimulated = host().can.pacing;
-  // While the cluster is paused, a command runs at full speed.
-  if (isSimulated) host().pause();
-  try {
-    for (const act of acts) {
-      if (act.kind === 'file') await writeLabFile(act.file);
-      else if (act.kind === 'chaos') due.push({ at: now + act.after * SECOND_US, line: act.line });
-      else await runSetup(act, isSimulated);
+async function runActs(acts: readonly LabAct[]): Promise<void> {
+  const { pacing } = host().can;
+  // While the simulator is paused, a command runs at full speed.
+  const pace = await fastForward();
+  const now = async () => (pacing ? await simulated().clock() : useCluster.getState().clock).now;
+  for (const act of acts) {
+    if (act.kind === 'file') await writeLabFile(act.file);
+    else if (act.kind === 'script') await runScript(act.node, await withTokens(act, pace));
+    else {
+      const fault = { at: (await now()) + act.after * SECOND_US, line: act.line };
+      useLab.setState(({ due }) => ({ due: [...due, fault] }));
     }
-  } finally {
-    if (isSimulated && !paused) host().resume();
   }
-  return due;
+  // Faults without a delay are part of the setup, so input must wait for them too.
+  await injectFaults(await now());
+  if (pacing) await simulated().runTo((await now()) + SECOND_US / 4);
+  await syncState();
 }
 
-async function runSetup(
-  { node, text }: LabAct & { kind: 'script' },
-  isSimulated: boolean,
-): Promise<void> {
-  const filled = await fillTokens(text);
-  const command = scriptCommand(filled);
-  const { exitCode, stdout } = isSimulated
-    ? await simulated().exec({ node, command })
-    : await tryScript({ node, text: filled }, SETUP_US);
-  if (exitCode !== 0)
-    throw new Error(
-      `the script on ${node} ${exitCode === undefined ? 'timed out' : `exited with code ${exitCode}`}. ${stdout.slice(-200)}`.trim(),
-    );
+async function runScript(node: string, text: string | undefined): Promise<void> {
+  if (text === undefined) throw new Error(`the script on ${node} needs a swarm’s join token.`);
+  const { exitCode, stdout } = host().can.pacing
+    ? await simulated().exec({ node, command: scriptCommand(text) })
+    : await tryScript({ node, text }, SETUP_US);
+  if (exitCode === 0) return;
+  const outcome = exitCode === undefined ? 'timed out' : `exited with code ${exitCode}`;
+  throw new Error(`the script on ${node} ${outcome}. ${stdout.slice(-200)}`.trim());
 }

@@ -6,17 +6,21 @@ import { useCommands } from '../state/command-store';
 import { fillTokens, lacksToken } from '../state/session';
 import { showError, setShells, showCard, usePage } from '../state/page-store';
 import { frontShell, openShell } from '../state/shells';
+import { whenInputIsOpen } from '../terminal/input-gate';
 import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
 import { hasOpenQuote } from '../terminal/typed-line';
 
 /** Commands that run until interrupted. Running the next command interrupts them. */
 const ENDLESS = /^(watch|top|tail -f|ping|docker (events|stats|(service |container )?logs .*-f))\b/;
+export const isEndless = (line: string): boolean => ENDLESS.test(line);
+
 const LOOK_MS = 50;
 const PATIENCE_MS = 3000;
 
 export const NO_TOKEN = 'This command needs a join token, but there is no swarm yet to issue one.';
 
 export async function runCommand(command: LabCommand): Promise<void> {
+  await new Promise<void>(whenInputIsOpen);
   const text = await fillTokens(command.text, command.of);
   if (lacksToken(text)) return showError(NO_TOKEN);
   showCard('terminal');
@@ -53,7 +57,7 @@ async function clearTheWay(node: string, session: TerminalSession): Promise<void
   const { commands } = useCommands.getState();
   const running =
     session.lastLine ?? commands.findLast((command) => command.node === node)?.text ?? '';
-  const isHeld = ENDLESS.test(running) || (hasOpenQuote(running) && session.wantsMore());
+  const isHeld = isEndless(running) || (hasOpenQuote(running) && session.wantsMore());
   if (session.atPrompt() || !(isHeld || session.hasBegunLine())) return;
   session.type('\x03');
   await promptOf(session);

@@ -1,6 +1,6 @@
 /** Script checks. They run one at a time after something changes, and are throttled to keep the page responsive. */
 import { scriptKey, type Check } from '../../labs';
-import { fillTokens } from '../state/session';
+import { lacksToken, leaderName, showTokens } from '../state/session';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
 
@@ -27,18 +27,28 @@ export async function runScripts(
   running = true;
   const startedMs = performance.now();
   try {
-    const answers: Record<string, number> = {};
-    for (const { script } of checks) {
-      if (!script || !mayRun(script, isForeign)) continue;
-      const text = await fillTokens(script.text);
-      const { exitCode } = await tryScript({ ...script, text });
-      if (exitCode !== undefined) answers[scriptKey(script)] = exitCode;
-    }
-    return answers;
+    return await exitCodesOf(checks, isForeign);
   } finally {
     running = false;
     const tookMs = performance.now() - startedMs;
     earliest = performance.now() + Math.max(pauseMs, REST * tookMs);
     pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
   }
+}
+
+/** Runs the scripts now, and returns their exit codes by `scriptKey`. */
+export async function exitCodesOf(
+  checks: readonly Check[],
+  isForeign: boolean,
+): Promise<Readonly<Record<string, number>>> {
+  const codes: Record<string, number> = {};
+  for (const { script } of checks) {
+    if (!script || !mayRun(script, isForeign)) continue;
+    const leader = leaderName();
+    const text =
+      leader && lacksToken(script.text) ? await showTokens(script.text, leader) : script.text;
+    const { exitCode } = await tryScript({ ...script, text });
+    if (exitCode !== undefined) codes[scriptKey(script)] = exitCode;
+  }
+  return codes;
 }

@@ -326,7 +326,7 @@ function titleOf(title: string, commands: readonly CommandRecord[]): string {
 }
 
 /** Whether an input came from the user, as opposed to a terminal opening or answering a query. */
-function isWork({ action }: Input): boolean {
+export function isWork({ action }: Input): boolean {
   if (action.kind !== 'input') return true;
   const { input } = action;
   if (input.kind === 'terminal-data') return !input.data.startsWith('\x1b[');

@@ -2,7 +2,6 @@
  * Deduplication of large inputs (files, archives, request bodies). Each is stored once, by digest, and replaced by
  * a reference.
  */
-import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../../lib/base';
 
 const LARGE = 4096;
@@ -43,6 +42,6 @@ export function putBack(value: unknown, contents: ReadonlyMap<string, Uint8Array
 /** WebCrypto needs a secure context, and classes often use plain HTTP. */
 async function digestOf(bytes: Uint8Array): Promise<string> {
   const subtle = globalThis.crypto?.subtle as SubtleCrypto | undefined;
-  if (!subtle) return toHex(sha256(bytes));
+  if (!subtle) return toHex((await import('@noble/hashes/sha2.js')).sha256(bytes));
   return toHex(new Uint8Array(await subtle.digest('SHA-256', bytes as BufferSource)));
 }

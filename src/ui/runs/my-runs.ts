@@ -1,5 +1,6 @@
 /** Operations on saved runs, for the My runs list. */
 import { parseRun } from '../../host';
+import { labToShare } from '../guide/saved-lab';
 import { download } from '../share/download';
 import { readRunFile } from '../share/read-run';
 import { addressOf } from '../share/run-link';
@@ -10,6 +11,7 @@ import type { KeptRun } from './kept-run';
 import { newId } from './autosave';
 import { requestPersistence } from './persistence';
 import { openTabRun } from './tab-run';
+import { labIn } from './view';
 
 export async function listRuns(): Promise<KeptRun[]> {
   return (await openRunStore()).list();
@@ -33,7 +35,8 @@ export async function exportRun(id: string): Promise<void> {
   if (!whole) throw new Error('This run was deleted in another tab.');
   const { kept, piece } = whole;
   const run = writeRun({ ...kept.head, inputs: piece.inputs });
-  download(`${fileName(nameOf(kept))}.txt`, addressOf(location.href, { run, lines: piece.lines }));
+  const shared = { run, lines: piece.lines, lab: labToShare(labIn(kept.view)) };
+  download(`${fileName(nameOf(kept))}.txt`, addressOf(location.href, shared));
 }
 
 /** Adds a saved run to the others. Rejects with the reason if it cannot. */
@@ -46,7 +49,12 @@ export async function importRun(file: File): Promise<void> {
   const kept: KeptRun = {
     ...{ id: newId(), owner: '', name: file.name.replace(/\.\w+$/, ''), made: now, touched: now },
     ...{ head, at: head.until, speed: 1, paused: true, inputs: inputs.length, contents: [] },
-    ...{ size: shared.run.length, title: '', lines: shared.lines.length, view: undefined },
+    ...{
+      size: shared.run.length,
+      title: '',
+      lines: shared.lines.length,
+      view: { lab: shared.lab },
+    },
     picture: machines.map((name) => ({ name, state: 'alone', containers: 0 })),
   };
   await (await openRunStore()).write(kept, { from: 0, inputs, lines: shared.lines });

@@ -1,6 +1,6 @@
 /** The page state that is saved and restored with a run: view, terminals, editor and lab step. */
 import { restoreEditor, useEditor } from '../editor/editor-store';
-import { labToKeep, restoreLab, useLab } from '../guide/lab-store';
+import { labToSave, restoreLab, useLab } from '../guide/lab-store';
 import { VIEWS } from '../views/table';
 import { setShells, usePage } from '../state/page-store';
 import { restoreScreen, useScreen } from '../state/screen-store';
@@ -28,7 +28,7 @@ export function currentView(): View {
   const page = usePage.getState();
   return {
     page: Object.fromEntries(Object.keys(FIELDS).map((name) => [name, page[name as keyof Page]])),
-    lab: labToKeep(),
+    lab: labToSave(),
     editor: useEditor.getState(),
     offersAll: useScreen.getState().offersAll,
   };
@@ -41,23 +41,33 @@ export function followView(listener: () => void): void {
       listener();
   });
   useEditor.subscribe(listener);
-  useLab.subscribe(({ lab, progress }, before) => {
-    const { step, first, outcomes } = before.progress;
-    const isAnswered = progress.first !== first || progress.outcomes !== outcomes;
-    if (lab !== before.lab || progress.step !== step || isAnswered) listener();
+  useLab.subscribe((state, before) => {
+    const parts = ['step', 'results', 'first', 'outcomes'] as const;
+    if (
+      parts.some((name) => state.progress[name] !== before.progress[name]) ||
+      (['lab', 'preparation', 'starts'] as const).some((name) => state[name] !== before[name])
+    )
+      listener();
   });
 }
 
 export function showView(view: unknown): void {
-  if (typeof view !== 'object' || view === null) return;
-  const { page = {}, lab, offersAll } = view as View;
+  const { page = {}, lab, offersAll } = (view ?? {}) as View;
   const fits = Object.entries(FIELDS).filter(([name, test]) => test(page[name]));
   usePage.setState(Object.fromEntries(fits.map(([name]) => [name, page[name]])));
   // Also updates the active node.
   setShells((shells) => shells);
   if (page['view'] !== undefined) restoreScreen(offersAll);
+  // A shared run has only its lab.
+  else if (lab !== undefined) {
+    useScreen.setState({ offersAll: lab === null });
+    usePage.setState({ guide: 'lab' });
+  }
   restoreLab(lab);
 }
+
+/** The lab state in a saved view. */
+export const labIn = (view: unknown): unknown => ((view ?? {}) as View).lab;
 
 /** Call this after the replay, because the editor reads files from the nodes. */
 export function showEditor(view: unknown): void {

@@ -2,6 +2,8 @@
 import { Clapperboard, Copy, Download } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { Dialog } from '../controls/Dialog';
+import { labToSave } from '../guide/lab-store';
+import { labToShare } from '../guide/saved-lab';
 import { saveVideo } from '../stage/record-video';
 import { presentMoment } from '../stage/present-moment';
 import { useCluster } from '../state/cluster-store';
@@ -23,14 +25,18 @@ const LINKED_RUN_MAX = 10_000_000;
 
 export function Share() {
   const [run, setRun] = useState<SharedRun>();
+  const [lab] = useState(() => labToShare(labToSave()));
   const [moment, setMoment] = useState(presentMoment);
   const address = useMemo(() => run && linkOf(run, moment), [run, moment]);
   const [refusal, setRefusal] = useState('');
   const [told, setTold] = useState('');
   const [at] = useState(() => formatClock(useCluster.getState().clock.now).slice(0, 8));
   useEffect(() => {
-    wholeRun().then(setRun, (error: Error) => setRefusal(error.message));
-  }, []);
+    wholeRun().then(
+      (whole) => setRun({ ...whole, lab }),
+      (error: Error) => setRefusal(error.message),
+    );
+  }, [lab]);
   const copy = async () => {
     const isCopied = await copyText(address!);
     setTold(isCopied ? 'Copied.' : 'The browser blocked copying. Copy the link from the field.');
@@ -47,6 +53,8 @@ export function Share() {
       <p>
         The link contains the whole run: its seed and everything you typed, up to {at}. Anyone who
         opens it gets the same cluster, and can rewind it or continue from here.
+        {lab !== null &&
+          ' The link also opens this lab at your step, with your checks and answers.'}
       </p>
       {refusal === '' ? (
         <LinkField address={address} isReady={run !== undefined} />
@@ -104,7 +112,7 @@ function LinkField({ address = '', isReady }: LinkFieldProps) {
 }
 
 function linkOf(run: SharedRun, moment: SharedMoment): string | undefined {
-  if (run.run.length > LINKED_RUN_MAX) return undefined;
+  if (run.run.length + JSON.stringify(run.lab).length > LINKED_RUN_MAX) return undefined;
   const address = textOf(run, moment);
   return address.length > LINK_MAX_LENGTH ? undefined : address;
 }

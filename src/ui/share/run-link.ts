@@ -12,6 +12,8 @@ export interface SharedRun {
   readonly lines: readonly (readonly [number, string])[];
   /** The moment to show first. */
   readonly moment?: SharedMoment | undefined;
+  /** The lab and its progress, or null for free play. Untrusted: `guide/saved-lab.ts` validates it. */
+  readonly lab?: unknown;
 }
 
 interface RunText {
@@ -44,10 +46,17 @@ export function addressOf(page: string, shared: SharedRun): string {
     ({ id, at } = input);
     return step;
   });
-  const text = packText(
-    JSON.stringify({ rest, steps, lines: shared.lines, moment: shared.moment }),
-  );
-  return `${page.split('#')[0]}#${KEY}${text}`;
+  const { lines, moment, lab } = shared;
+  const address = page.split('#')[0]!;
+  const text = packText(JSON.stringify({ rest, steps, lines, moment, lab }));
+  return `${lab === undefined ? address : withoutLab(address)}#${KEY}${text}`;
+}
+
+/** The run names its own lab, which may not be the one in the page's URL. */
+function withoutLab(page: string): string {
+  const [path, search = ''] = page.split(/\?(.*)/);
+  const options = search.split('&').filter((option) => !/^((lab|step)=|$)/.test(option));
+  return options.length === 0 ? path! : `${path}?${options.join('&')}`;
 }
 
 /** The run in a URL fragment, or undefined if it is missing or damaged. */
@@ -63,11 +72,12 @@ export function unpack(encoded: string): SharedRun | Unreadable {
   const unpacked = unpackText(encoded);
   if (typeof unpacked === 'string') return unpacked;
   try {
-    const { rest, steps, lines, moment } = JSON.parse(unpacked.text) as {
+    const { rest, steps, lines, moment, lab } = JSON.parse(unpacked.text) as {
       rest: object;
       steps: Steps;
       lines: SharedRun['lines'];
       moment?: unknown;
+      lab?: unknown;
     };
     let id = 0;
     let at = 0;
@@ -77,7 +87,7 @@ export function unpack(encoded: string): SharedRun | Unreadable {
       return { id, at, action };
     });
     const run = JSON.stringify({ ...rest, inputs });
-    return { run, lines: lines.filter(isLine), moment: momentIn(moment) };
+    return { run, lines: lines.filter(isLine), moment: momentIn(moment), lab };
   } catch {
     return 'changed';
   }

@@ -3,6 +3,7 @@
  * for example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run
  * (`runs/`), or an in-memory copy if storage is unavailable.
  */
+import { labToSave } from '../guide/lab-store';
 import { dropLastLine, currentRun } from '../runs/go-on';
 import { beforeLastLine } from '../runs/last-line';
 import { useRuns } from '../runs/runs-state';
@@ -52,7 +53,7 @@ export const canGoBack = () => currentRun() !== undefined || kept !== undefined;
 /** Reloads the page with the run as it was before the last command. */
 export async function goBack(): Promise<void> {
   if (currentRun() !== undefined) await dropLastLine();
-  else if (kept) location.replace(linkTo(location.href, withoutLastLine(kept)));
+  else if (kept) location.replace(linkWithLab(withoutLastLine(kept)));
   location.reload();
 }
 
@@ -60,12 +61,17 @@ export async function goBack(): Promise<void> {
 export async function reopen(): Promise<void> {
   if (currentRun() === undefined && host().can.rewind && newestInput() > 0) {
     try {
-      location.replace(linkTo(location.href, await wholeRun()));
+      location.replace(linkWithLab(await wholeRun()));
     } catch (error) {
       return showError(`Restarting would lose your work. ${(error as Error).message}`);
     }
   }
   location.reload();
+}
+
+/** The URL's options stay as they are, because a change would navigate and the reload would cancel that. */
+function linkWithLab(run: SharedRun): string {
+  return new URL(linkTo(location.href, { ...run, lab: labToSave() })).hash;
 }
 
 function withoutLastLine({ run, lines, typed }: Kept): SharedRun {

@@ -1,14 +1,15 @@
 /** A lab on the stage. Next types the solution, and Back reloads the run as it was before. */
 import { SECOND_US } from '../../lib/base';
 import { directScreen } from '../guide/direct-screen';
-import { prepareStep, useLab } from '../guide/lab-store';
-import { HURRY, perform, type Until } from '../guide/perform';
+import { currentLab, prepareStep, showStep, useLab } from '../guide/lab-store';
+import { perform, type Pace } from '../guide/perform';
 import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { useScreen } from '../state/screen-store';
 import { repeating, useSeek } from '../state/seek';
+import { virtualNow } from '../state/virtual-time';
 import { labMoments, type LabMoment } from './lab-moments';
 import { shortly } from './passage';
 import type { Cue, Show } from './show';
@@ -18,6 +19,12 @@ import { putOn, useStage } from './stage-store';
 const PATIENCE_US = 300 * SECOND_US;
 /** How much of the time after an action counts as part of its moment. */
 const AFTERMATH_US = 10 * SECOND_US;
+
+/**
+ * The speed for fast-forwarding. At full speed, time would jump from event to event: it would stop while nodes are
+ * idle, and a container's `sleep 1000` would end before the next line.
+ */
+const HURRY = 100;
 
 class Dropped extends Error {}
 
@@ -56,7 +63,7 @@ export async function showLab(): Promise<void> {
 
 /** The state that Back restores. */
 async function mark() {
-  const { progress, prepared, due } = useLab.getState();
+  const { progress, visited, reached, done, prepared, due, starts } = useLab.getState();
   const [run, { now }] = await Promise.all([host().saveRun(), simulated().clock()]);
   const { view, openNode } = usePage.getState();
   const { highlight } = useScreen.getState();
@@ -67,16 +74,18 @@ async function mark() {
     picture: { view, openNode },
     highlight,
     later,
-    guide: { progress, prepared, due },
+    guide: { progress, visited, reached, done, prepared, due, starts },
   };
 }
 
 /** In real mode the guide would ask first, but the stage has no guide. Only built-in labs get here. */
-function prepared(until: Until): Promise<void> {
+async function prepared({ until }: Pace): Promise<void> {
   const { preparation, isForeign } = useLab.getState();
   if (preparation === 'asks' && !isForeign) prepareStep(true);
-  return until(() => useLab.getState().preparation !== 'runs', 'the lab’s setup');
+  await until(() => useLab.getState().preparation !== 'runs');
 }
+
+const stepTitled = (title: string) => currentLab().steps.findIndex((step) => step.title === title);
 
 async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
   const { lab } = useLab.getState();
@@ -87,7 +96,7 @@ async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
   const { pacing } = host().can;
   const now = () => useCluster.getState().clock.now;
   let speedBefore: number | undefined;
-  const until: Until = async (holds) => {
+  const until: Pace['until'] = async (holds) => {
     let end = Infinity;
     while (!holds() && now() < end) {
       if (cue.isDropped()) throw new Dropped();
@@ -101,13 +110,19 @@ async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
       }
       await shortly();
     }
+    return true;
+  };
+  const pace: Pace = {
+    now: () => (pacing ? virtualNow(useCluster.getState()) : performance.now() * 1000),
+    until,
   };
   try {
     if (pacing && does.length > 0) host().resume();
-    await prepared(until);
+    await prepared(pace);
     for (const line of does) {
-      await perform(line, until);
-      await prepared(until);
+      if (line.kind === 'step') showStep(stepTitled(line.title));
+      else await perform(line, pace);
+      await prepared(pace);
     }
   } catch (error) {
     if (!(error instanceof Dropped)) throw error;

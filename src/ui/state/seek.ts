@@ -170,6 +170,15 @@ export async function returnTo(branch: Branch): Promise<void> {
   await repeating(host().loadRun(branch.run, branch.until), branch.until);
 }
 
+/** Replaces the run with one that ends at `leftAt`, and pauses there. The current run stays available as a branch. */
+export async function replaceBranch(shorter: string, leftAt: number): Promise<void> {
+  const { clock, knownUntil } = useCluster.getState();
+  const until = Math.max(clock.now, knownUntil ?? 0);
+  const left: Branch = { run: await host().saveRun(), leftAt, until, later: split(leftAt).later };
+  await repeating(host().loadRun(shorter), leftAt);
+  useSeek.setState(({ ways }) => ({ later: NOTHING, ways: [...ways, left].slice(-MAX_BRANCHES) }));
+}
+
 /** Replays the current run, or the one whose build is missing, on the current simulator build. */
 export async function takeTodaysMachines(): Promise<void> {
   const { homeless } = useSeek.getState();

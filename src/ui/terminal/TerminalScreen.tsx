@@ -2,6 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { CrashNote } from '../faults/Crash';
 import { usePage } from '../state/page-store';
+import { useInputGate } from './input-gate';
 import { startBefore, terminalOf } from './terminal-session';
 
 interface Props {
@@ -14,13 +15,14 @@ const hasTouch = () => matchMedia('(pointer: coarse)').matches;
 
 export function TerminalScreen({ node, slot }: Props) {
   const place = useRef<HTMLDivElement>(null);
+  const waitsFor = useInputGate(({ reason, held }) => (held.length > 0 ? reason : ''));
   useEffect(() => {
     const element = place.current!;
     const session = terminalOf(node, usePage.getState().theme, slot);
     startBefore({ node, slot });
     session.attach(element);
-    // Leave focus on the tabs while the user moves through them with the arrow keys.
-    const tabbing = document.activeElement?.matches('.terminal-tab') === true;
+    // Leave focus on the tabs while the user moves through them, and on Stop while the guide switches terminals.
+    const tabbing = document.activeElement?.matches('.terminal-tab, .step-actions *') === true;
     // In an iframe, don't take focus from the host page.
     const isHere = parent === window || document.hasFocus();
     if (!hasTouch() && !tabbing && isHere) session.terminal.focus();
@@ -44,6 +46,11 @@ export function TerminalScreen({ node, slot }: Props) {
           void terminalOf(node, usePage.getState().theme, slot).copyOrPaste();
         }}
       />
+      {waitsFor !== '' && (
+        <p className="terminal-held" role="status">
+          {waitsFor} Your input will be sent afterward.
+        </p>
+      )}
     </div>
   );
 }

@@ -6,12 +6,12 @@ test('held input arrives once, in order, when the gate opens', () => {
   const type = (key: string) => whenInputIsOpen(() => (sent += key));
   type('a');
   for (const key of 'bc') {
-    holdInput(true);
+    holdInput('The lab is being set up.');
     type(key);
   }
   expect(sent).toBe('a');
-  holdInput(false);
-  holdInput(false);
+  holdInput('');
+  holdInput('');
   type('d');
   expect(sent).toBe('abcd');
 });

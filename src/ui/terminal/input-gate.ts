@@ -1,14 +1,22 @@
-/** A gate that holds back terminal input while a lab prepares its nodes, and then delivers it in order. */
+/** A gate that holds back terminal input while a lab is using the nodes, and then delivers it in order. */
+import { create } from 'zustand';
 
-let held: (() => void)[] | undefined;
+/** `reason` is shown to the user once some input is waiting. It is '' while the gate is open. */
+export const useInputGate = create<{ reason: string; held: readonly (() => void)[] }>(() => ({
+  reason: '',
+  held: [],
+}));
 
 export function whenInputIsOpen(deliver: () => void): void {
-  if (held) held.push(deliver);
-  else deliver();
+  const { reason, held } = useInputGate.getState();
+  if (reason === '') deliver();
+  else useInputGate.setState({ held: [...held, deliver] });
 }
 
-export function holdInput(isHeld: boolean): void {
-  const waiting = held ?? [];
-  held = isHeld ? waiting : undefined;
-  if (!isHeld) for (const deliver of waiting) deliver();
+/** Closes the gate, or opens it if `reason` is ''. */
+export function holdInput(reason: string): void {
+  const { held, reason: before } = useInputGate.getState();
+  if (reason === before) return;
+  useInputGate.setState({ reason, held: reason === '' ? [] : held });
+  if (reason === '') for (const deliver of held) deliver();
 }

@@ -36,6 +36,11 @@ export function onPrinted(listener: PrintListener): () => void {
 const enterListeners = new Set<PrintListener>();
 export const onEntered = (listener: PrintListener): void => void enterListeners.add(listener);
 
+const TAIL_LENGTH = 400;
+/** xterm's reply to a program's query, such as the cursor position. The program is waiting for it. */
+// eslint-disable-next-line no-control-regex
+const REPLY = /^\x1b\[[?>]?[\d;]+[Rcn]$/;
+
 /** The font size of all terminals while on the stage. */
 let largeType: number | undefined;
 const fontSize = () => largeType ?? (innerWidth < 1200 ? 12 : 13);
@@ -54,8 +59,11 @@ export class TerminalSession {
   isUsed = false;
   /** The last command entered at this shell's prompt since the page loaded. */
   lastLine: string | undefined;
+  /** The end of the current shell's output, and the number of characters received so far. */
+  tail = '';
+  received = 0;
   private search: SearchAddon | undefined;
-  private readonly typed = new TypedLine();
+  private typed = new TypedLine();
   /** The keys since the last Return. `lastAsked` is the cursor's line plus the keys at that Return. */
   private keys = '';
   private lastAsked = '';
@@ -82,7 +90,10 @@ export class TerminalSession {
         currentMode() === 'simulated' ? { activate: (_event, address) => follow(address) } : null,
     });
     this.terminal.loadAddon(this.fit);
-    this.terminal.onData((data) => whenInputIsOpen(() => this.send(data)));
+    this.terminal.onData((data) => {
+      if (REPLY.test(data)) this.send(data);
+      else whenInputIsOpen(() => this.send(data));
+    });
     this.terminal.onResize(({ cols, rows }) => {
       if (this.opened && !this.isDrawingAgain) this.line?.resize(cols, rows);
     });
@@ -117,9 +128,12 @@ export class TerminalSession {
 
   private connect(): void {
     this.opened = true;
+    this.tail = '';
     const { cols, rows } = this.terminal;
     const line = host().openTerminal(this.node, cols, rows, {
       data: (text) => {
+        this.tail = (this.tail + text).slice(-TAIL_LENGTH);
+        this.received += text.length;
         for (const listener of printListeners) listener(this.node, text);
         return this.draw(text);
       },
@@ -153,10 +167,16 @@ export class TerminalSession {
     if (unseen && line !== this.firstLine) return;
     this.line = line;
     this.opened = state === 'open' || state === 'to come';
+    this.tail = text.slice(-TAIL_LENGTH);
+    this.keys = '';
+    this.lastLine = undefined;
+    this.typed = new TypedLine();
     this.terminal.reset();
     this.write(text, size);
     if (state === 'ended') this.terminal.write(SHELL_ENDED);
-    if (state === 'never') this.connect();
+    if (state !== 'never') return;
+    this.firstLine = undefined;
+    this.connect();
   }
 
   /** Writes text at the width it was printed for. xterm rewraps it when the size is restored. */
@@ -244,6 +264,16 @@ export class TerminalSession {
     if (!this.opened) this.connect();
   }
 
+  /** False once the shell has exited or its node has lost power. */
+  get isOpen(): boolean {
+    return this.opened;
+  }
+
+  /** Resolves when all output so far is on the screen. */
+  async drawn(): Promise<void> {
+    await this.draw('');
+  }
+
   /** Whether the shell is at an empty prompt. */
   atPrompt(): boolean {
     return this.lineAtPrompt() === '';
@@ -265,7 +295,8 @@ export class TerminalSession {
     whenInputIsOpen(() => this.send(text));
   }
 
-  private send(data: string): void {
+  /** Sends keys at once, even while the user's input is held. */
+  send(data: string): void {
     this.isUsed = true;
     const end = data.indexOf('\r');
     const atPrompt = () => (this.isBlank() ? '' : this.lineAtPrompt());

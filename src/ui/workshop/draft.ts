@@ -1,7 +1,7 @@
 /** The lab being written: its text, its problems and its verification state. */
 import { create } from 'zustand';
 import type { Lab } from '../../labs';
-import { readLab, type LabProblem } from '../../labs/texts';
+import { LAB_FILE, readLab, type LabProblem } from '../../labs/texts';
 import { verifyLab, type StepResult } from '../../labs/writing';
 import { DRAFT, showDraft, useLab } from '../guide/lab-store';
 import { readRun } from '../share/read-run';
@@ -45,7 +45,7 @@ export function setDraft(text: string): void {
   }
   const { lab, problems } = readLab(DRAFT, text);
   useDraft.setState({ text, lab, problems });
-  if (lab) showDraft(lab);
+  if (lab) showDraft(lab, [[LAB_FILE, text]]);
   try {
     localStorage.setItem(KEPT, text);
   } catch {
@@ -55,13 +55,13 @@ export function setDraft(text: string): void {
 
 /** The guide shows the step that is being written. */
 export function showStepAt(line: number): void {
-  const { lab } = useDraft.getState();
+  const { lab, text } = useDraft.getState();
   if (!lab) return;
   const step = Math.max(
     0,
     lab.steps.findLastIndex((each) => each.line <= line),
   );
-  if (step !== useLab.getState().progress.step) showDraft(lab, step);
+  if (step !== useLab.getState().progress.step) showDraft(lab, [[LAB_FILE, text]], step);
 }
 
 let machines: PageMachines | undefined;

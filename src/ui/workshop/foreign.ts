@@ -1,6 +1,6 @@
 /**
  * External labs, read from a link or fetched from a URL. They are untrusted text: fetched without cookies, shown
- * without images or links, and never stored.
+ * without images or links, and stored only as part of a run.
  */
 import { create } from 'zustand';
 import type { Lab } from '../../labs';
@@ -28,18 +28,25 @@ export const useCollection = create<{
 
 const TEXT_MAX = 2_000_000;
 
-/** Undefined if the page reloads or shows a list of labs instead. Errors are meant for the user. */
-export async function openForeignLab(id: string): Promise<Lab | undefined> {
+interface ForeignLab {
+  /** Undefined if the page reloads or shows a list of labs instead. */
+  readonly lab?: Lab;
+  readonly files?: [string, string][];
+}
+
+/** `saved`: the lab's text from a saved run, which also brings the nodes. Errors are meant for the user. */
+export async function openForeignLab(id: string, saved?: LabFiles): Promise<ForeignLab> {
   const isLink = location.hash.startsWith('#lab=');
-  const given = isLink ? filesOfLink(location.hash) : await fetchLab(new URL(id, location.href));
-  if (!given) return undefined;
+  const given =
+    saved ?? (isLink ? filesOfLink(location.hash) : await fetchLab(new URL(id, location.href)));
+  if (!given) return {};
   const imported = importLab(given);
   const files = imported ? new Map([[LAB_FILE, imported.text]]) : given;
   const name = mainFile(files);
   const { lab, problems } = readLab(id, files.get(name) ?? '', files);
   const wrong = problems.find(({ isError }) => isError);
   if (wrong) throw new Error(`line ${wrong.line}: ${wrong.text}`);
-  return lab && hasItsMachines(lab) ? lab : undefined;
+  return lab && (saved || hasItsMachines(lab)) ? { lab, files: [...files] } : {};
 }
 
 const mainFile = (files: LabFiles): string =>

@@ -1,0 +1,80 @@
+/** The line above the guide's footer: what the guide is doing, a request for approval, or why it failed. */
+import { fileOf, shellName, type LabStep } from '../../labs';
+import { host } from '../state/cluster';
+import { catchUpTo, rebuild, solveStep, stopCatchingUp, type CatchUp } from './catch-up';
+import { showStep, useLab } from './lab-store';
+import { describeLine } from './perform';
+
+export function CatchUpStatus({ status }: { readonly status: CatchUp }) {
+  const step = useLab((s) => s.lab.steps[s.progress.step]);
+  if (status.state === 'failed') return <Failure status={status} />;
+  if (status.state === 'asks' && step) return <Approval step={step} />;
+  return (
+    <p className="step-status" role="status" data-state="runs">
+      {status.text}…
+    </p>
+  );
+}
+
+function Failure({ status: { text, goal } }: { readonly status: CatchUp & { state: 'failed' } }) {
+  const current = useLab((s) => s.progress.step);
+  const canRewind = host().can.rewind;
+  return (
+    <div className="step-status" role="alert" data-state={goal && 'failed'}>
+      <p>
+        {text}{' '}
+        {goal && !canRewind && 'Real nodes can’t be rewound, so earlier changes may be in the way.'}
+      </p>
+      {goal && canRewind && (
+        <button type="button" onClick={() => void rebuild(goal.step, goal.solves)}>
+          Rebuild from the lab’s start
+        </button>
+      )}
+      {goal && !canRewind && (
+        <button
+          type="button"
+          onClick={() => void (goal.solves ? solveStep() : catchUpTo(goal.step))}
+        >
+          Try again
+        </button>
+      )}
+      {goal && (
+        <button type="button" onClick={() => showStep(current + 1)}>
+          Continue anyway
+        </button>
+      )}
+      <button type="button" onClick={() => useLab.setState({ catchUp: undefined })}>
+        Dismiss
+      </button>
+    </div>
+  );
+}
+
+function Approval({ step }: { readonly step: LabStep }) {
+  const lines = step.solution.map((line) => {
+    if (line.kind === 'command') return `${shellName(line.command)}: ${line.command.text}`;
+    if (line.kind === 'keys')
+      return `${shellName(line)}: keys ${JSON.stringify(line.keys.join(''))}`;
+    const file = line.kind === 'write' ? fileOf(step, line) : undefined;
+    return file ? `${file.node}: write ${file.path}\n${file.text}` : describeLine(line);
+  });
+  const moveOn = () => {
+    stopCatchingUp();
+    showStep(useLab.getState().progress.step + 1);
+  };
+  return (
+    <div className="step-status" role="alert">
+      <p>The solution of this step runs the following on your real nodes:</p>
+      <pre tabIndex={0}>{lines.join('\n')}</pre>
+      <button
+        type="button"
+        onClick={() => useLab.setState({ catchUp: { state: 'runs', text: 'Starting' } })}
+      >
+        Allow solution
+      </button>
+      <button type="button" onClick={moveOn}>
+        Skip without it
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,261 @@
+/**
+ * "Do it for me", Skip and "Reset this step". A solution is only known to work from the start of its step, so the
+ * simulator first rewinds whatever the learner did there. Real nodes can't rewind, and get the solution as they are.
+ */
+import { goalOf, goToStep, shellName, type Check, type Lab, type LabStep } from '../../labs';
+import { host } from '../state/cluster';
+import { mayRun } from './allowed-scripts';
+import {
+  currentLab,
+  enterStep,
+  evaluateChecks,
+  isCatchingUp,
+  isSettingUp,
+  needsSolution,
+  showStep,
+  useLab,
+} from './lab-store';
+import { fastForward, sleep, syncState } from './pace';
+import { describeLine, isMet, perform, reclaimShell, type Pace } from './perform';
+import { hasChangedSince, rewindTo, rewindToBoot } from './rewind';
+import { exitCodesOf } from './script-checks';
+import { useWritten } from './step-files';
+
+export type CatchUp =
+  /** `text` says what the guide is doing. In 'asks', the step's solution needs approval for real nodes. */
+  | { readonly state: 'runs' | 'asks' | 'stopping'; readonly text: string }
+  /** `goal` is missing if there is nothing to try again. */
+  | { readonly state: 'failed'; readonly text: string; readonly goal?: Goal };
+
+interface Goal {
+  /** The step to end on. */
+  readonly step: number;
+  /** Whether to play that step's solution too. */
+  readonly solves?: boolean;
+  /** Whether the request came from a URL, which the user may not have read. */
+  readonly isLinked?: boolean;
+}
+
+const POLL_MS = 20;
+/** The time that "Do it for me" leaves for reading each command's output. */
+const READING_MS = 500;
+
+class Stopped extends Error {}
+
+const state = useLab.getState;
+
+/** Plays the current step's solution, and stays on the step. */
+export const solveStep = () => pursue({ step: state().progress.step, solves: true });
+
+/** Plays the solutions that are missing before `step`, and then shows it. */
+export const catchUpTo = (step: number) => pursue({ step });
+
+/** Starts over on new nodes, and plays every solution before `step`. */
+export const rebuild = (step: number, solves = false) => pursue({ step, solves }, restart);
+
+export function resetStep(): Promise<void> {
+  const { step } = state().progress;
+  return pursue({ step }, async () => {
+    report('Rewinding to the start of the step');
+    if (!(await rewindStep(step))) await restart();
+  });
+}
+
+/** Restarts an external lab that has no URL of its own. Real nodes stay as they are. */
+export function startOver(): Promise<void> {
+  return pursue({ step: 0 }, async () => {
+    useLab.setState({ done: [], visited: {} });
+    if (host().can.rewind) await restart();
+    else enterFirstStep();
+  });
+}
+
+export function stopCatchingUp(): void {
+  if (isCatchingUp(state())) useLab.setState({ catchUp: { state: 'stopping', text: 'Stopping' } });
+}
+
+/** Follows `?step=`, which is a step's title or its number from 1. */
+export async function openStep(name: string): Promise<void> {
+  // The option applies once: a reload resumes the run, and the next lab has other steps.
+  const address = new URL(location.href);
+  address.searchParams.delete('step');
+  history.replaceState(history.state, '', address);
+  const { steps } = currentLab();
+  const plain = (text: string) => text.trim().toLowerCase();
+  const titled = steps.findIndex(({ title }) => plain(title) === plain(name));
+  const step = titled < 0 && /^\d+$/.test(name) ? Number(name) - 1 : titled;
+  if (steps[step]) return pursue({ step, isLinked: true });
+  const text = `This lab has no step “${name.slice(0, 100)}”. Its steps are numbered 1 to ${steps.length}.`;
+  useLab.setState({ catchUp: { state: 'failed', text } });
+}
+
+/** Runs `first`, and then plays solutions until the goal is reached. */
+async function pursue(goal: Goal, first?: () => Promise<void>): Promise<void> {
+  if (isCatchingUp(state())) return;
+  useLab.setState({ catchUp: { state: 'runs', text: 'Waiting for the setup' }, earlier: 0 });
+  let catchUp: CatchUp | undefined;
+  try {
+    await waitWhile(() => isSettingUp(state()));
+    host().pause();
+    await first?.();
+    while (state().reached < goal.step) {
+      await finishStep(goal);
+      showStep(state().reached + 1);
+    }
+    if (state().progress.step !== goal.step) showStep(goal.step);
+    if (goal.solves) await finishStep(goal);
+    await waitWhile(() => isSettingUp(state()));
+  } catch (error) {
+    if (!(error instanceof Stopped))
+      catchUp = { state: 'failed', text: (error as Error).message, goal };
+  }
+  // A setup that is still running resumes the cluster itself.
+  if (state().preparation !== 'runs') host().resume();
+  if (isCatchingUp(state())) useLab.setState({ catchUp });
+}
+
+/** Throws after Stop, or once another lab or run has been opened. */
+function assertActive(): void {
+  const { catchUp } = state();
+  if (catchUp?.state !== 'runs' && catchUp?.state !== 'asks') throw new Stopped();
+}
+
+function report(text: string): void {
+  assertActive();
+  useLab.setState({ catchUp: { state: 'runs', text } });
+}
+
+async function waitWhile(holds: () => boolean): Promise<void> {
+  for (assertActive(); holds(); assertActive()) await sleep(POLL_MS);
+}
+
+/** Brings the cluster to the end of the furthest step. */
+async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void> {
+  const { lab, reached, isForeign } = state();
+  if (state().progress.step !== reached) showStep(reached);
+  await waitWhile(() => isSettingUp(state()) || state().preparation === 'asks');
+  const { preparation, starts } = state();
+  if (preparation instanceof Error)
+    throw new Error(`Step ${reached + 1} can’t be solved, because its setup failed.`);
+  if (!needsSolution(state())) return;
+  if (!host().can.rewind && (isForeign || isLinked)) {
+    useLab.setState({ catchUp: { state: 'asks', text: '' } });
+    await waitWhile(() => state().catchUp?.state === 'asks');
+  }
+  const start = starts[reached];
+  if (start && host().can.rewind && (await hasChangedSince(start))) {
+    report('Rewinding to the start of the step');
+    await rewindStep(reached, true);
+  }
+  assertActive();
+  useLab.setState(({ assisted }) => ({
+    assisted: [...new Set([...assisted, reached])],
+    isStarted: true,
+  }));
+  await playSolution(lab, reached, solves === true && reached === last);
+}
+
+async function playSolution({ steps }: Lab, index: number, isWatched: boolean): Promise<void> {
+  const step = steps[index]!;
+  let expected = step.parts.flatMap((part) => ('question' in part && part.question.expect) || []);
+  const look = () => {
+    evaluateChecks();
+    expected = expected.filter((check) => !check.script && !isMet(check));
+  };
+  const pace = await fastForward((isSynced) => {
+    assertActive();
+    if (isSynced) look();
+  });
+  const isSlow = isWatched && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const used = new Set<string>();
+  for (const line of step.solution) {
+    report(describeLine(line));
+    const shell = line.kind === 'keys' ? line : line.kind === 'command' ? line.command : undefined;
+    if (line.kind === 'command' && line.typed !== 'program' && !used.has(shellName(line.command)))
+      await reclaimShell(line.command, pace);
+    if (shell) used.add(shellName(shell));
+    if (!(await perform(line, pace)))
+      throw new Error(`The solution of step ${index + 1} timed out at “${describeLine(line)}”.`);
+    // The cluster may be in the state that a check asks for only until the next line.
+    const open = [...expected, ...step.checks.filter((_, i) => !state().progress.results[i]?.done)];
+    if (line !== step.solution.at(-1) && open.some(readsState))
+      await pace.until(() => true, { readsState: true });
+    if (isSlow && shell) await sleep(READING_MS);
+  }
+  report('Waiting for the checks');
+  // The next step may rely on a prediction having come true, but that alone is no reason to fail.
+  const failing = await settle(step, pace, () => expected.length === 0 || !host().can.pacing);
+  if (failing !== undefined)
+    throw new Error(
+      `The solution of step ${index + 1} ran, but this check still fails: ${failing}.`,
+    );
+}
+
+const readsState = ({ script, sentence }: Check) => !script && !/^\w+ printed /.test(sentence);
+
+/** Waits for the step's checks. Resolves to the goal of one that still fails. */
+async function settle(
+  step: LabStep,
+  pace: Pace,
+  isOver: () => boolean,
+): Promise<string | undefined> {
+  const { isForeign } = state();
+  // A script that the user hasn't allowed can't pass.
+  const failing = () =>
+    step.checks.find(
+      ({ script }, i) =>
+        !state().progress.results[i]?.done && (!script || mayRun(script, isForeign)),
+    );
+  const isSettled = async () => {
+    const codes = await exitCodesOf(evaluateChecks(), isForeign);
+    assertActive();
+    evaluateChecks(codes);
+    return !failing() && isOver();
+  };
+  await pace.until(isSettled, { readsState: true });
+  const check = failing();
+  return check && goalOf(check);
+}
+
+/** Rewinds the cluster and the lab to the start of `step`. Resolves to false if that point is unknown. */
+async function rewindStep(step: number, keepsAnswers = false): Promise<boolean> {
+  const { lab, starts, visited, progress, done, assisted, prepared } = state();
+  const start = starts[step];
+  if (!start || !(await rewindTo(start))) return false;
+  await syncState();
+  const before = <T>(byStep: Readonly<Record<number, T>>, end: number) =>
+    Object.fromEntries(Object.entries(byStep).filter(([i]) => Number(i) < end));
+  const { answered, given = {}, first = {} } = progress;
+  const later = lab.steps.slice(step).flatMap(({ parts }) => parts);
+  const isEarlier = (file: object) => !later.some((part) => 'file' in part && part.file === file);
+  useWritten.setState((files) => new Set([...files].filter(isEarlier)), true);
+  // Even after Stop, the lab must match the rewound cluster.
+  if (currentLab() !== lab) throw new Stopped();
+  enterStep({
+    progress: { ...goToStep(lab, step), ...(keepsAnswers && { answered, given, first }) },
+    ...{ reached: step, isTouched: false, due: start.due },
+    ...{ visited: before(visited, step), starts: before(starts, step + 1) },
+    ...{ done: done.filter((i) => i < step), assisted: assisted.filter((i) => i < step) },
+    prepared: prepared.filter((i) => i <= step),
+  });
+  return true;
+}
+
+async function restart(): Promise<void> {
+  report('Starting new nodes');
+  const lab = currentLab();
+  await rewindToBoot(lab.nodes);
+  await syncState();
+  if (currentLab() !== lab) throw new Stopped();
+  enterFirstStep();
+}
+
+/** The steps before the current one stay done, since the learner did complete them. */
+function enterFirstStep(): void {
+  const { lab, done, progress } = state();
+  useWritten.setState(new Set(), true);
+  enterStep({
+    ...{ progress: goToStep(lab, 0), reached: 0, isTouched: false, visited: {}, starts: {} },
+    ...{ done: done.filter((i) => i < progress.step), assisted: [], prepared: [], due: [] },
+  });
+}

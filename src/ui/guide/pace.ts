@@ -1,0 +1,66 @@
+/**
+ * Time while the guide plays a solution. The simulator stays paused and is advanced in short slices, so a solution
+ * sees the same timing on a slow computer as in `drydock labs`. Real nodes are polled.
+ */
+import { SECOND_US } from '../../lib/base';
+import { host, simulated } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { injectFaults, useLab } from './lab-store';
+import { PATIENCE_US, type Pace } from './perform';
+
+/** Most commands finish at once, so slices start short. */
+const FIRST_SLICE_US = SECOND_US / 20;
+const LONGEST_SLICE_US = SECOND_US;
+const POLL_MS = 100;
+/** Only a simulator that has stopped takes this long to report its state. */
+const UPDATE_MS = 10_000;
+
+export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+
+/** Waits until the page shows the paused simulator's current state. Updates otherwise lag behind it. */
+export async function syncState(): Promise<void> {
+  if (!host().can.pacing) return;
+  const { now } = await simulated().clock();
+  await new Promise<void>((resolve) => {
+    const timer = setTimeout(end, UPDATE_MS);
+    const unsubscribe = useCluster.subscribe(({ clock }, before) => {
+      if (clock !== before.clock && (clock.now === now || !clock.paused)) end();
+    });
+    function end() {
+      clearTimeout(timer);
+      unsubscribe();
+      resolve();
+    }
+    void simulated().refresh();
+  });
+}
+
+/** Pauses the simulator and returns its pace. `onSlice` runs before each look at a condition, and may throw. */
+export async function fastForward(onSlice?: (isSynced: boolean) => void): Promise<Pace> {
+  const { pacing } = host().can;
+  host().pause();
+  const readClock = async () =>
+    pacing ? (await simulated().clock()).now : performance.now() * 1000;
+  let now = await readClock();
+  const advance = async (us: number) => {
+    const { due } = useLab.getState();
+    if (pacing) await simulated().runTo(Math.ceil(Math.min(now + us, ...due.map(({ at }) => at))));
+    else await sleep(POLL_MS);
+    now = await readClock();
+    await injectFaults(pacing ? now : useCluster.getState().clock.now);
+  };
+  return {
+    now: () => now,
+    async until(holds, { limitUs = PATIENCE_US, readsState = false } = {}) {
+      now = await readClock();
+      const end = now + limitUs;
+      for (let slice = FIRST_SLICE_US; ; slice = Math.min(LONGEST_SLICE_US, slice * 1.5)) {
+        if (readsState) await syncState();
+        onSlice?.(readsState);
+        if (await holds()) return true;
+        if (now >= end) return false;
+        await advance(Math.min(readsState ? Math.max(slice, SECOND_US / 4) : slice, end - now));
+      }
+    },
+  };
+}

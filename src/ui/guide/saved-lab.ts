@@ -1,0 +1,201 @@
+/**
+ * The lab state that is saved with a run (docs/saved-runs.md). It may come from a link or an earlier release, so
+ * reading it validates every field, and converts the step numbers of the labs' first edition.
+ */
+import * as z from 'zod/mini';
+import {
+  goToStep,
+  inSequel,
+  renumberStep,
+  type GivenAnswer,
+  type Lab,
+  type LabProgress,
+} from '../../labs';
+
+/** A fault that a lab has scheduled. `at` is in virtual microseconds. */
+export interface DueFault {
+  readonly at: number;
+  readonly line: string;
+}
+
+/** The point in the run at which a step started, after its setup. */
+export interface StepStart {
+  readonly at: number;
+  /** The ID of the last input before the step, or 0. */
+  readonly input: number;
+  readonly due: readonly DueFault[];
+}
+
+/** A learner's work in a lab. Steps are counted from 0. */
+export interface LabWork {
+  /** False while the page only offers its default lab, which the user may be ignoring. */
+  readonly isStarted: boolean;
+  /** The step on the screen. */
+  readonly progress: LabProgress;
+  /** The other steps that have been on the screen. */
+  readonly visited: Readonly<Record<number, LabProgress>>;
+  /** The step that the cluster is at. After Back, it is later than the step on the screen. */
+  readonly reached: number;
+  /** Whether a command was entered or a file written in that step. */
+  readonly isTouched: boolean;
+  /** The steps that the learner completed. */
+  readonly done: readonly number[];
+  /** The steps whose solution the guide played. */
+  readonly assisted: readonly number[];
+  /** The steps whose setup has run, and -1 for the lab's own setup. */
+  readonly prepared: readonly number[];
+  readonly due: readonly DueFault[];
+  readonly starts: Readonly<Record<number, StepStart>>;
+}
+
+export type LabFileList = readonly (readonly [path: string, text: string])[];
+
+export interface SavedLab extends LabWork {
+  readonly edition: number;
+  readonly id: string;
+  readonly files: LabFileList | undefined;
+  readonly isSetupIncomplete: boolean;
+}
+
+const count = z.int().check(z.nonnegative());
+const flag = z.catch(z.boolean(), false);
+const listOf = <T extends z.ZodMiniType>(item: T) => z.catch(z.array(item), []);
+const byIndex = <T extends z.ZodMiniType>(item: T) =>
+  z.catch(z.record(z.string().check(z.regex(/^\d{1,6}$/)), item), {});
+const optional = <T extends z.ZodMiniType>(item: T) => z.catch(z.optional(item), undefined);
+
+const FAULTS = listOf(z.object({ at: z.number(), line: z.string() }));
+const ANSWER = z.union([z.string(), z.array(count)]);
+const PROGRESS = z.object({
+  step: z.catch(count, 0),
+  results: listOf(z.object({ done: flag, progress: z.catch(z.string(), ''), begun: flag })),
+  printed: z.catch(z.record(z.string(), z.string()), {}),
+  answered: listOf(count),
+  given: byIndex(ANSWER),
+  first: byIndex(z.object({ answer: ANSWER, isRight: flag })),
+  runs: byIndex(z.object({ node: z.string(), at: z.number(), output: z.string() })),
+  outcomes: byIndex(z.optional(z.enum(['unmet', 'known']))),
+  finished: flag,
+});
+const FILES = z.object({ files: z.array(z.tuple([z.string(), z.string()])) });
+const SAVED = z.object({
+  edition: optional(count),
+  id: z.catch(z.string(), ''),
+  isStarted: z.catch(z.boolean(), true),
+  progress: z.catch(PROGRESS, PROGRESS.parse({})),
+  visited: byIndex(PROGRESS),
+  reached: z.catch(count, 0),
+  isTouched: z.catch(z.boolean(), true),
+  done: optional(z.array(count)),
+  assisted: listOf(count),
+  prepared: optional(z.array(z.int())),
+  due: FAULTS,
+  starts: byIndex(z.object({ at: count, input: count, due: FAULTS })),
+  isSetupIncomplete: flag,
+});
+type Saved = z.infer<typeof SAVED>;
+
+const stepsBefore = (step: number) => Array.from({ length: step }, (_, i) => i);
+
+/** The text of the external lab in a saved lab state, if it has one. Throws if the text is damaged. */
+export function filesIn(saved: unknown): ReadonlyMap<string, string> | undefined {
+  if (!(saved as Partial<SavedLab>).files) return undefined;
+  const { data } = FILES.safeParse(saved);
+  if (!data) throw new Error('its text in the saved run is damaged');
+  return new Map(data.files);
+}
+
+/** Returns the saved work that fits `lab`. Anything invalid is left out. */
+export function readSavedLab(
+  value: unknown,
+  lab: Lab,
+  isExternal: boolean,
+): LabWork & { readonly preparation: Error | undefined } {
+  const parsed = SAVED.safeParse(value).data ?? SAVED.parse({});
+  const saved = parsed.edition ? parsed : fromFirstEdition(parsed, lab, isExternal);
+  const { length } = lab.steps;
+  const steps = (list: readonly number[] = []) => [...new Set(list)].filter((i) => i < length);
+  const progress = fitted(saved.progress, lab);
+  const reached = Math.max(progress.step, Math.min(saved.reached, length));
+  const visited = Object.values(saved.visited).filter(({ step }) => step <= reached);
+  const { isStarted, isTouched, due, starts } = saved;
+  return {
+    ...{ isStarted, isTouched, due, starts, progress, reached },
+    visited: Object.fromEntries(visited.map((each) => [each.step, fitted(each, lab)])),
+    ...{ done: steps(saved.done), assisted: steps(saved.assisted) },
+    prepared: steps(saved.prepared ?? [-1, progress.step]),
+    preparation: saved.isSetupIncomplete ? new Error('it didn’t finish.') : undefined,
+  };
+}
+
+/** Results and answers are stored by position, so they are dropped if the step no longer matches them. */
+function fitted(saved: Saved['progress'], lab: Lab): LabProgress {
+  const fresh = goToStep(lab, saved.step);
+  const step = lab.steps[saved.step];
+  if (step?.checks.length !== saved.results.length) return fresh;
+  const fits = (index: number, answer: GivenAnswer = []) => {
+    const part = step.parts[index];
+    if (!part || !('question' in part)) return false;
+    const { choices } = part.question;
+    return typeof answer === 'string' ? choices.length === 0 : answer.every((i) => choices[i]);
+  };
+  const answered = saved.answered.filter((i) => fits(i, saved.given[i]));
+  const given = Object.entries(saved.given).filter(([i]) => answered.includes(Number(i)));
+  const first = Object.entries(saved.first).filter(([i, { answer }]) => fits(Number(i), answer));
+  return {
+    ...{ ...saved, answered, finished: false },
+    ...{ given: Object.fromEntries(given), first: Object.fromEntries(first) },
+  };
+}
+
+function fromFirstEdition(saved: Saved, lab: Lab, isExternal: boolean): Saved {
+  const { step: oldStep, finished, printed } = saved.progress;
+  const sequel = isExternal ? undefined : inSequel(saved.id, oldStep, finished);
+  const offset = oldStep - (sequel?.step ?? oldStep);
+  const shifted = (steps: readonly number[]) => steps.map((i) => i - offset).filter((i) => i >= 0);
+  const renumbered = isExternal ? undefined : lab.renumbered;
+  const { length } = lab.steps;
+  const newStep = (old: number) => Math.min(length, renumberStep(old, renumbered, length));
+  const step = newStep(oldStep - offset);
+  // A step that was split covers every new step up to the next old one.
+  const covering = (i: number) =>
+    renumbered
+      ? Math.max(
+          0,
+          renumbered.findLastIndex((first) => first - 1 <= i),
+        )
+      : i;
+  // The earliest releases stored neither list.
+  const done = saved.done && shifted(saved.done);
+  const ran = shifted(saved.prepared ?? [oldStep]).map(newStep);
+  // The step started at an unknown time, so it must not be recorded as starting now.
+  const hasNoSetup = lab.steps[step]?.setup.length === 0;
+  return {
+    ...saved,
+    progress: renumbered
+      ? PROGRESS.parse({ ...goToStep(lab, step), printed })
+      : { ...saved.progress, step },
+    done: stepsBefore(step).filter((i) => done?.includes(covering(i)) ?? true),
+    prepared: [-1, ...stepsBefore(hasNoSetup ? step + 1 : step), ...ran],
+  };
+}
+
+/**
+ * The lab state for a link or file: null for free play, and otherwise without the terminal output, which would
+ * make the link much longer.
+ */
+export function labToShare(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const { isStarted, progress, visited } = value as Partial<SavedLab>;
+  if (isStarted === false) return null;
+  const silent = (each: LabProgress | undefined) => ({
+    ...each,
+    printed: undefined,
+    runs: undefined,
+  });
+  return {
+    ...value,
+    progress: silent(progress),
+    visited: visited && Object.fromEntries(Object.entries(visited).map(([i, p]) => [i, silent(p)])),
+  };
+}
