@@ -1,5 +1,5 @@
 export * from './answers';
-export * from './catalogue';
+export * from './catalog';
 export * from './editions';
 export * from './lab';
 export * from './progress';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LAB_CATALOGUE } from './catalogue';
+import { LAB_CATALOG } from './catalog';
 import { allLabs } from './every-lab';
 import { evaluateStep, isThrough, startLab } from './progress';
 import { inSequel, SEQUELS } from './sequels';
@@ -45,13 +45,11 @@ test("a sequel has the same nodes as its lab, and the steps saved under that lab
 });
 
 test("the page knows a lab's settings before loading its text", () => {
-  const known = allLabs().map(
-    ({ id, title, minutes, nodes, seed, engine, path, renumbered, steps }) => ({
-      ...{ id, title, minutes, nodes, seed, engine, path, renumbered },
-      stepCount: renumbered && steps.length,
-    }),
-  );
-  expect(LAB_CATALOGUE.map((entry) => ({ engine: undefined, path: undefined, ...entry }))).toEqual(
+  const known = allLabs().map(({ id, nodes, seed, engine, path, renumbered, steps }) => ({
+    ...{ id, nodes, seed, engine, path, renumbered },
+    stepCount: renumbered && steps.length,
+  }));
+  expect(LAB_CATALOG.map((entry) => ({ engine: undefined, path: undefined, ...entry }))).toEqual(
     known,
   );
 });

@@ -6,7 +6,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { require as requireSource } from 'tsx/cjs/api';
 import { normalizePath } from 'vite';
-import type { LabEntry } from '../../labs/catalogue.ts';
+import type { LabEntry } from '../../labs/catalog.ts';
 import type * as LabReader from '../../labs/format/read-lab.ts';
 import type * as LabCards from '../../labs/lab-card.ts';
 
@@ -39,14 +39,12 @@ export function labConstants(root: string) {
       const files = filesIn(join(content, id));
       return readLab(id, files.get('lab.md') ?? '', files).lab ?? [];
     });
-  const entries = labs.map(
-    ({ id, title, minutes, nodes, seed, engine, path, renumbered, steps }): LabEntry => ({
-      ...{ id, title, minutes, nodes, seed },
-      ...(engine && { engine }),
-      ...(path && { path }),
-      ...(renumbered && { renumbered, stepCount: steps.length }),
-    }),
-  );
+  const entries = labs.map(({ id, nodes, seed, engine, path, renumbered, steps }): LabEntry => ({
+    ...{ id, nodes, seed },
+    ...(engine && { engine }),
+    ...(path && { path }),
+    ...(renumbered && { renumbered, stepCount: steps.length }),
+  }));
   return {
     DRYDOCK_LABS: JSON.stringify(entries),
     DRYDOCK_LAB_CARDS: JSON.stringify(labs.map(cardOf)),

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { EDITION, LAB_CATALOGUE } from '../../labs';
+import { EDITION, LAB_CATALOG } from '../../labs';
 import { fc } from '../../testing/properties';
 import { readRecords } from '../guide/lab-records';
 import { exportProgress, importProgress } from './progress-file';
@@ -32,7 +32,7 @@ test.each([
 });
 
 test('a version 1 file is renumbered, and its export is not renumbered again', async () => {
-  const entry = (id: string) => LAB_CATALOGUE.find((lab) => lab.id === id)!;
+  const entry = (id: string) => LAB_CATALOG.find((lab) => lab.id === id)!;
   const { renumbered, stepCount } = entry('01-first-container');
   const expected = {
     '01-first-container': { step: renumbered![1]! - 1, steps: stepCount, title: '', isDone: false },

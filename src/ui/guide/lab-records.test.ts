@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { LAB_CATALOGUE } from '../../labs';
+import { LAB_CATALOG } from '../../labs';
 import { forgetLabs, noteLab, readRecords } from './lab-records';
 
 /** The current position of a learner who was at a first-edition step, or past the last one. */
 function place(id: string, old: number) {
-  const { renumbered, stepCount } = LAB_CATALOGUE.find((lab) => lab.id === id)!;
+  const { renumbered, stepCount } = LAB_CATALOG.find((lab) => lab.id === id)!;
   return { step: [...renumbered!, stepCount! + 1][old]! - 1, steps: stepCount, title: '' };
 }
 

@@ -1,5 +1,5 @@
 /** Progress in each built-in lab, in localStorage. It is keyed by lab ID, which is stable across releases. */
-import { EDITION, LAB_CATALOGUE, renumberStep, SEQUELS } from '../../labs';
+import { EDITION, LAB_CATALOG, renumberStep, SEQUELS } from '../../labs';
 import type { TabRun } from '../runs/tab-run';
 
 export interface LabRecord {
@@ -56,7 +56,7 @@ export function inCurrentEdition(records: LabRecords): LabRecords {
 }
 
 function renumberRecord(id: string, record: LabRecord): LabRecord {
-  const { renumbered, stepCount: steps = 0 } = LAB_CATALOGUE.find((lab) => lab.id === id) ?? {};
+  const { renumbered, stepCount: steps = 0 } = LAB_CATALOG.find((lab) => lab.id === id) ?? {};
   if (!renumbered) return { ...record, edition: EDITION };
   const isFinished = record.steps > 0 && record.step >= record.steps;
   // Step 0 means that the lab wasn't started, even if it now opens with a new step.

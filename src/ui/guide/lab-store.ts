@@ -6,7 +6,7 @@ import {
   goToStep,
   inSequel,
   isThrough,
-  LAB_CATALOGUE,
+  LAB_CATALOG,
   noteAnswer,
   noteEntered,
   notePrinted,
@@ -83,8 +83,8 @@ function urlOption(name: string): string | null {
   return new URLSearchParams(location.search).get(name);
 }
 
-function externalEntry(id: string): LabEntry {
-  return { id, title: 'External lab', minutes: 0, nodes: 0, seed: 1 };
+function externalEntry(id: string): LabEntry & { title: string } {
+  return { id, title: 'External lab', nodes: 0, seed: 1 };
 }
 
 /** Whether the guide is typing a solution or rewinding the cluster. */
@@ -111,7 +111,7 @@ function foreignId(): string | undefined {
 }
 
 function withoutText(entry: LabEntry): Lab {
-  return { ...{ ending: '', intro: '', setup: [], steps: [] }, ...entry };
+  return { ...{ title: '', minutes: 0, ending: '', intro: '', setup: [], steps: [] }, ...entry };
 }
 
 /** Loads the current lab's text. Call it again to retry. */
@@ -200,11 +200,11 @@ export async function markStart(): Promise<void> {
 /** The lab named in the URL (`?lab=02-images`), or the one from the last visit, or the default. */
 function firstLab(): LabEntry {
   const asked = urlOption('lab') ?? stored(LAST_LAB);
-  return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOGUE[0]!;
+  return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOG[0]!;
 }
 
 function entryOf(id: unknown): LabEntry | undefined {
-  return LAB_CATALOGUE.find((each) => each.id === id);
+  return LAB_CATALOG.find((each) => each.id === id);
 }
 
 /**

@@ -2,7 +2,7 @@
  * The page's cluster. It is created before the first render, so that its workers load in parallel with React. Import
  * nothing heavier than the stores here.
  */
-import { LAB_CATALOGUE, type LabEntry } from '../../labs';
+import { LAB_CATALOG, type LabEntry } from '../../labs';
 import { versionNamed } from '../../api/versions';
 import type { ClusterHost, SimulatedHost, Topic } from '../../host';
 import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
@@ -58,7 +58,7 @@ export function optionsFromAddress(search: string): SessionOptions {
 
 /** Falls back to the lab from the last visit if the URL names none. */
 function labOf(asked: string | null): LabEntry | undefined {
-  const entry = (id: string | null) => LAB_CATALOGUE.find((each) => each.id === id);
+  const entry = (id: string | null) => LAB_CATALOG.find((each) => each.id === id);
   try {
     return entry(asked ?? localStorage.getItem('drydock.lab'));
   } catch {

@@ -1,11 +1,10 @@
 /**
  * Lab metadata that the cluster needs before the lab's text has loaded, since the cluster starts first. The
- * build extracts it from each lab's front matter (scripts/build/lab-catalog.ts).
+ * build extracts it from each lab's front matter (scripts/build/lab-catalog.ts). Titles and summaries load later,
+ * from catalog-index.ts.
  */
 export interface LabEntry {
   readonly id: string;
-  readonly title: string;
-  readonly minutes: number;
   readonly nodes: number;
   readonly seed: number;
   readonly engine?: string;
@@ -17,4 +16,4 @@ export interface LabEntry {
 
 declare const DRYDOCK_LABS: readonly LabEntry[];
 
-export const LAB_CATALOGUE: readonly LabEntry[] = DRYDOCK_LABS;
+export const LAB_CATALOG: readonly LabEntry[] = DRYDOCK_LABS;
