@@ -42,6 +42,7 @@ for (const [lab, hands] of plays) {
     await learner.open(lab);
     await play(learner, lab);
     await expect(page.locator('.guide-body h1')).toHaveText('Lab finished');
+    await expect(page.locator('.guide-recap')).toHaveCount(lab.recap === undefined ? 0 : 1);
     // A lab's sequel is also played in a separate test, where the sequel's own setup prepares the nodes.
     const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
     if (sequel) {

@@ -31,21 +31,16 @@ test(
   },
 );
 
-test(
-  'a lab that was skipped to its end shows its recap, but stays open',
-  inThird(0),
-  async ({ page }) => {
-    await page.goto('/?lab=01-first-container');
-    for (const { title } of FIRST_LAB.steps) {
-      await expect(page.locator('.guide-body h1')).toHaveText(title);
-      await page.getByRole('button', { name: 'Skip this step' }).click();
-    }
-    await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
-    await expect(page.getByRole('region', { name: 'Recap' })).toContainText('docker ps');
-    await page.getByRole('button', { name: 'Labs', exact: true }).click();
-    await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(/\d+ in total/);
-  },
-);
+test('a lab that was skipped to its end stays open', inThird(0), async ({ page }) => {
+  await page.goto('/?lab=91-swarm-review');
+  for (const { title } of ownLab('91-swarm-review').steps) {
+    await expect(page.locator('.guide-body h1')).toHaveText(title);
+    await page.getByRole('button', { name: 'Skip this step' }).click();
+  }
+  await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
+  await page.getByRole('button', { name: 'Labs', exact: true }).click();
+  await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(/\d+ in total/);
+});
 
 test('the guide shows the actual tokens, and a mistake gets a helpful hint', async ({ page }) => {
   await openPage(page, '/?nodes=2');

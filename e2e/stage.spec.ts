@@ -4,7 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
+import { ownLab } from '../src/testing/own-labs';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
+import { labMoments } from '../src/ui/stage/lab-moments';
 import { accessible } from './accessible';
 import { openPage, shows } from './terminal';
 import { inThird } from './thirds';
@@ -81,15 +83,22 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await press(page, 'PageDown');
   await expect(page.getByText('Press → to start')).toBeVisible();
   // However fast the keys are pressed, every command runs in turn.
-  await press(page, ...Array<string>(6).fill('PageDown'));
+  const moments = labMoments(ownLab('01-first-container'), 0);
+  const listing = moments.findIndex(({ does }) =>
+    does.some((line) => line.kind === 'command' && line.command.text === 'docker ps'),
+  );
+  await press(page, ...Array<string>(listing + 1).fill('PageDown'));
   await expect(caption(page)).toContainText('docker ps');
   await shows(page, /nginx .* Up .* web/);
-  // A view that the text mentions is opened.
-  await press(page, 'PageDown');
-  await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
-  await press(page, ...Array<string>(5).fill('PageUp'));
-  await expect(caption(page)).toContainText('Not found');
-  await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
+  // The next step opens its own view.
+  await press(page, '2');
+  await expect(page.getByRole('tabpanel', { name: 'Raft' })).toBeVisible();
+  const next = moments.findIndex(({ does }, i) => i > listing && does[0]?.kind === 'step');
+  await press(page, ...Array<string>(next - listing).fill('PageDown'));
+  await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
+  await press(page, ...Array<string>(next + 1).fill('PageUp'));
+  await expect(page.getByText('Press → to start')).toBeVisible();
+  await shows(page, /^\[node1\] ~ #$/);
   // Keys go to the terminal while the user types there, and back to the presentation afterward.
   await press(page, 'Enter');
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
