@@ -114,7 +114,7 @@ export function labControls(lab: Lab): readonly string[] {
     clock: isCluster || /\b(simulation speed|pause time|set the speed)\b|\d×/i.test(text),
     rewind: isCluster || /\brewind/i.test(text),
     faults: isCluster && /\bcut links\b|\bchaos (cut|partition)\b/i.test(text),
-    nodes: /\badd (a )?node\b|\bchaos add\b/i.test(text),
+    nodes: /(?<![\w-])add (a )?node\b|\bchaos add\b/i.test(text),
   };
   return Object.entries(needs).flatMap(([control, isNeeded]) => (isNeeded ? control : []));
 }
