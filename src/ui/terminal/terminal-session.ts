@@ -18,7 +18,7 @@ import { loadExtras } from './extras';
 import { whenInputIsOpen } from './input-gate';
 import { TERMINAL_THEMES } from './themes';
 import { scrollByTouch } from './touch-scroll';
-import { TypedLine } from './typed-line';
+import { joinLines, TypedLine } from './typed-line';
 import { wantsEditor } from './wants-editor';
 
 const SHELL_ENDED = '\r\n\x1b[2mThe shell has ended. Press Return for a new one.\x1b[0m\r\n';
@@ -298,19 +298,22 @@ export class TerminalSession {
   /** Sends keys at once, even while the user's input is held. */
   send(data: string): void {
     this.isUsed = true;
-    const end = data.indexOf('\r');
+    const keys = joinLines(data);
+    const end = keys.indexOf('\r');
     const atPrompt = () => (this.isBlank() ? '' : this.lineAtPrompt());
     if (end >= 0) {
-      this.typed.add(data.slice(0, end), atPrompt);
-      this.lastAsked = `${this.lineAtCursor()}\n${this.keys}${data.slice(0, end)}`;
+      this.typed.add(keys.slice(0, end), atPrompt);
+      this.lastAsked = `${this.lineAtCursor()}\n${this.keys}${keys.slice(0, end)}`;
       this.keys = '';
       const line = this.typed.take(atPrompt);
       this.lastLine = line ?? this.lastLine;
       noteLine(this.node, line);
       for (const listener of enterListeners) listener(this.node, line ?? this.lastAsked);
     } else {
-      this.keys += data;
-      this.typed.add(data, atPrompt);
+      // The host reports every Return, including one that only continues a line.
+      if (keys !== data) noteLine(this.node, '');
+      this.keys += keys;
+      this.typed.add(keys, atPrompt);
     }
     if (this.opened) this.line?.write(data);
   }

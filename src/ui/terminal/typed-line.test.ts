@@ -36,6 +36,23 @@ test('Ctrl-C drops what was typed', () => {
   expect(check(['dock', '\x03', 'ls'], '', '')).toBe('ls');
 });
 
+test('a command that continues after a backslash is taken as one line', () => {
+  const typed = new TypedLine();
+  const enter = (shown: string | undefined, ...keys: string[]) => {
+    for (const key of keys) typed.add(key, () => shown);
+    return typed.take(() => shown);
+  };
+  expect(enter('', 'docker run \\')).toBe('');
+  expect(enter(undefined, '\x7f', '  -d \\')).toBe('');
+  expect(enter(undefined, '  nginx')).toBe('docker run -d nginx');
+  enter('', 'docker run \\');
+  expect(enter('', '\x03', 'ls')).toBe('ls');
+  // After a cursor key, only the first line is known.
+  enter('', 'docker run \\');
+  expect(enter(undefined, 'ngin', '\x1b[D')).toBe('docker run \\');
+  expect(enter(undefined, 'y')).toBeUndefined();
+});
+
 test('quotes and brackets that are open', () => {
   const open = ['echo "a', "echo it's", "kill $(cat 'a b'", 'echo `date'];
   const closed = ['echo "it\'s"', "echo it\\'s", "echo '(' $(date)", 'echo "a\\"b"'];

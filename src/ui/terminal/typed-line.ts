@@ -10,6 +10,8 @@ export class TypedLine {
   private certain = false;
   /** The previous command, until the next keystroke. Its echo may still be arriving. */
   private last: string | undefined;
+  /** The lines so far, while the command continues after a backslash. */
+  private head: string | undefined;
 
   /** `atPrompt` returns the text after the prompt, or undefined if there is no prompt. */
   add(keys: string, atPrompt: ReadLine): void {
@@ -20,23 +22,30 @@ export class TypedLine {
     }
     this.last = undefined;
     // Ctrl-C drops the line.
-    if (keys === '\x03') [this.text, this.certain] = ['', false];
-    else if (keys === '\x7f') this.text = this.text.slice(0, -1);
+    if (keys === '\x03') [this.text, this.certain, this.head] = ['', false, undefined];
+    else if (keys === '\x7f') this.text = this.text.replace(/.$/, '');
     else if (keys.startsWith('\x1b[200~')) this.text += keys.slice(6).replace('\x1b[201~', '');
     // eslint-disable-next-line no-control-regex
     else if (/[\x00-\x1f]/.test(keys)) this.certain = false;
     else this.text += keys;
   }
 
-  /** The line at Return; undefined if it was typed to a program and not to a shell. */
+  /** The command at Return: '' if it continues on the next line, undefined if it was typed to a program. */
   take(atPrompt: ReadLine): string | undefined {
-    const line = this.certain ? this.text : atPrompt();
-    this.text = '';
-    this.certain = false;
+    const line = this.certain ? this.text : (atPrompt() ?? this.head);
+    if (line !== this.head && line?.endsWith('\\')) {
+      [this.text, this.certain, this.head] = [`${line}\n`, true, line];
+      return '';
+    }
+    [this.text, this.certain, this.head] = ['', false, undefined];
     this.last = line;
-    return line;
+    return line && joinLines(line);
   }
 }
+
+/** Joins each line that ends in a backslash with the next one, as a shell does. */
+export const joinLines = (text: string): string =>
+  text.replace(/ *\\[\r\n] */g, (gap) => (gap.includes(' ') ? ' ' : ''));
 
 /** Whether a shell would show a continuation prompt for this line. */
 export function hasOpenQuote(line: string): boolean {
