@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
-import { openLab } from '../../labs/texts';
+import { parseLab } from '../../labs/texts';
 import { lessonOf } from './lesson';
 import type { Known } from './line';
 import { remarkOn } from './remarks';
@@ -8,9 +8,60 @@ import { remarkOn } from './remarks';
 const SECOND = 1_000_000;
 const node = 'node1';
 
-/** A learner at a lab step. Typing a command returns "tip | suggested command". */
-async function learner(id: string, step: number) {
-  const lab = (await openLab(id))!;
+const LAB = parseLab(
+  'tips',
+  `---
+nodes: 1
+---
+## Start
+~~~run
+nginx
+~~~
+~~~run
+docker run -d --name web nginx
+~~~
+## Publish
+~~~run
+curl localhost:80
+~~~
+~~~run
+docker run -d --name site \\
+  -p 8080:80 nginx
+~~~
+~~~run
+curl localhost:8080
+~~~
+~~~task
+Start shop on port 9090.
+~~~
+~~~solution
+node1$ curl localhost:80
+node1$ docker run -d --name site -p 8080:80 nginx
+node1$ curl localhost:8080
+node1$ docker run -d --name shop -p 9090:80 nginx
+node1$ curl localhost:9090
+~~~
+## Keep it running
+~~~run
+docker ps
+~~~
+~~~task
+Keep calm running.
+~~~
+~~~solution
+node1$ docker run -d --name calm alpine sleep infinity
+~~~
+## Update
+~~~run
+docker service update -d \\
+  --image nginx:1.29 web
+~~~
+`,
+);
+
+/** A learner at a step of the lab. Typing a command returns "tip | suggested command". */
+function learner(title: string) {
+  const step = LAB.steps.findIndex((each) => each.title === title);
   const cluster = new InlineCluster({ seed: 1, nodes: 1 });
   cluster.runFor(SECOND);
   const look = () => ({ [node]: cluster.screen(node) });
@@ -21,7 +72,7 @@ async function learner(id: string, step: number) {
     cluster.runFor(SECOND);
     typed.push(text);
     const printed = `${stdout}${stderr}[node1] ~ # `;
-    const lesson = { ...lessonOf(lab, step, node), typed, isDone: false };
+    const lesson = { ...lessonOf(LAB, step, node), typed, isDone: false };
     const remark = remarkOn({ node, text }, { screens: look(), before, printed, lesson, ...more });
     return remark ? `${remark.text} | ${remark.command?.text ?? '^C'}` : '';
   };
@@ -31,8 +82,8 @@ const offer = (said: string) => said.split(' | ')[1];
 const WEB = 'docker run -d --name web nginx';
 const SITE = 'docker run -d --name site -p 8080:80 nginx';
 
-test('a command that is not understood is compared with the step’s', async () => {
-  const type = await learner('01-first-container', 0);
+test('a command that is not understood is compared with the step’s', () => {
+  const type = learner('Start');
   expect(type('nginx')).toBe('');
   expect(type('docker run -d --name web')).toBe(
     `The step's command continues with \`nginx\` on the same line: | ${WEB}`,
@@ -56,8 +107,8 @@ test('a command that is not understood is compared with the step’s', async () 
   expect(type('cat nothing')).toBe('');
 });
 
-test('offers to recreate a container that differs from the step’s', async () => {
-  const type = await learner('01-first-container', 2);
+test('offers to recreate a container that differs from the step’s', () => {
+  const type = learner('Publish');
   expect(type('curl localhost:80')).toBe('');
   expect(type('curl localhost:8080')).toBe(
     `Nothing is listening on port 8080 yet. Run this command from the lab first: | ${SITE}`,
@@ -77,8 +128,8 @@ test('offers to recreate a container that differs from the step’s', async () =
   expect(offer(type('curl localhost8080'))).toBe('curl localhost:8080');
 });
 
-test('suggests what exists instead of something missing', async () => {
-  const type = await learner('01-process', 4);
+test('suggests what exists instead of something missing', () => {
+  const type = learner('Keep it running');
   type('docker run -d --name web nginx:alpine');
   expect(offer(type('docker sp'))).toBe('docker ps');
   expect(offer(type('docker PS'))).toBe('docker ps');
@@ -87,12 +138,33 @@ test('suggests what exists instead of something missing', async () => {
   expect(offer(type('docker exec web bash'))).toBe('docker exec web sh');
   type('docker stop web');
   expect(offer(type('docker exec web ps'))).toBe('docker start web');
-  // The tip must not give away the step's solution.
+});
+
+test('a tip does not give away the solution of a task', () => {
+  const type = learner('Keep it running');
+  expect(type('docker run -D --name calm alpine sleep infinity')).toBe('');
   expect(type('docker run -d --name calm alpine')).toBe('');
 });
 
-test('terminals that accept no commands', async () => {
-  const type = await learner('01-process', 4);
+test('an attempt at a task is not mistaken for the example above it', () => {
+  const type = learner('Publish');
+  expect(type('docker run -D --name shop -p 9090:80 nginx')).toBe('');
+  expect(type('curl localhost:9091')).toBe('');
+  expect(offer(type('docker run -D --name site -p 8080:80 nginx'))).toBe(SITE);
+  type(SITE);
+  expect(type('docker run -d -p 9090:80 nginx')).toBe('');
+});
+
+test('a command that the lab asks for gets no advice', () => {
+  const type = learner('Update');
+  type('docker swarm init');
+  type('docker service create -d --name web nginx');
+  expect(type('docker service update -d --image nginx:1.29 web')).toBe('');
+  expect(type('docker service update -d --image nginx:1.28 web')).toContain('no health check');
+});
+
+test('terminals that accept no commands', () => {
+  const type = learner('Keep it running');
   expect(type('echo "web', { printed: '\r\n> ' })).toMatch(/^A quote .* \| \^C$/);
   expect(type('echo "web', { printed: '\r\n> ^C\r\n[node1] ~ # ' })).toBe('');
   const shell = 'docker run --rm -it alpine';

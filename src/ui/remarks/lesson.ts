@@ -2,6 +2,7 @@
 import type { ContainerSummary } from '../../api';
 import { distance, nearest, type Lab, type LabStep } from '../../labs';
 import { containerName } from '../state/words';
+import { joinLines } from '../terminal/typed-line';
 import {
   isAtPrompt,
   isShown,
@@ -22,12 +23,15 @@ export function lessonOf(
 ): Omit<Lesson, 'typed' | 'isDone'> {
   const linesOf = (items: LabStep['parts'] | LabStep['solution'] = []) =>
     items.flatMap((item) =>
-      item.kind === 'command' && item.command.node === node ? item.command.text : [],
+      item.kind === 'command' && item.command.node === node ? joinLines(item.command.text) : [],
     );
   return {
     earlier: steps.slice(0, at).flatMap(({ parts }) => linesOf(parts)),
     shown: linesOf(steps[at]?.parts),
     solution: linesOf(steps[at]?.solution),
+    intended: steps
+      .slice(0, at + 1)
+      .flatMap(({ parts, solution }) => [...linesOf(parts), ...linesOf(solution)]),
   };
 }
 
@@ -48,20 +52,22 @@ export const onStepLine: Rule = (line, known) => {
   if ([...lesson.shown, ...lesson.solution].some((text) => plainLine(text) === typed))
     return undefined;
   const shown = lesson.shown.filter(isLiteral);
+  const meant = closest(typed, [...shown, ...lesson.solution.filter(isLiteral)]);
+  // An attempt at the step's task isn't a mistyped example, and the task's command stays hidden.
+  if (meant !== undefined && !shown.includes(meant)) return undefined;
   const made = madeBy(line, known);
   if (made) return onOtherContainer(line, made, shown, known);
-  const meant = NOT_UNDERSTOOD.test(printed) ? likest(typed, shown) : undefined;
-  if (meant === undefined) return undefined;
+  if (meant === undefined || !NOT_UNDERSTOOD.test(printed)) return undefined;
   return { text: `${difference(typed, meant)}:`, command: { node: line.node, text: meant } };
 };
 
-function likest(typed: string, shown: readonly string[]): string | undefined {
+function closest(typed: string, commands: readonly string[]): string | undefined {
   const far = (text: string) => distance(typed.toLowerCase(), plainLine(text).toLowerCase());
   const isPart = (whole: string, part: string) =>
     whole.startsWith(`${part} `) || whole.endsWith(` ${part}`);
   const isLike = (text: string) =>
     isPart(text, typed) || typed.startsWith(`${text} `) || far(text) <= SLIPPED * text.length;
-  return shown.filter(isLike).toSorted((a, b) => far(a) - far(b))[0];
+  return commands.filter(isLike).toSorted((a, b) => far(a) - far(b))[0];
 }
 
 /** The command succeeded, but created a container that differs from the step's. */

@@ -19,6 +19,8 @@ export interface Lesson {
   readonly shown: readonly string[];
   /** Never revealed by a tip. */
   readonly solution: readonly string[];
+  /** In the text or the solution of any step so far. */
+  readonly intended: readonly string[];
   /** Typed by the learner so far. */
   readonly typed: readonly string[];
   /** Whether the step's checks pass. */

@@ -6,7 +6,7 @@ import type { CommandRecord } from '../state/command-store';
 import { onDashes, onFlagBehind, onPortsTurned } from './flags';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
 import { onLineLeftOut, onStepLine } from './lesson';
-import { GOES_AWAY, readLine, type Rule, type Known, type Remark } from './line';
+import { GOES_AWAY, plainLine, readLine, type Rule, type Known, type Remark } from './line';
 import { onImage, onMissing, onName } from './names';
 import { onNameTaken, onPort } from './ports';
 import { onService } from './services';
@@ -37,6 +37,8 @@ const RULES: readonly Rule[] = [
 ];
 /** Tips about the current state. The others describe one command, and would seem to refer to the next. */
 const LASTING = new Set([...TRAPS, ...SWARM, onPortsTurned, onService, onHeldTerminal]);
+/** Advice on the cluster's design. A lab that causes such a problem on purpose has its own way to fix it. */
+const ADVICE = new Set([onService, onManagers, onNoMajority]);
 /** Matches a command for a remote engine. */
 const ELSEWHERE = /\bssh\b|\bdocker +(-H|--host|-c|--context)\b/;
 
@@ -47,8 +49,10 @@ export function remarkOn(
 ): Remark | undefined {
   const { text } = command;
   if (known.isAway || GOES_AWAY.test(text) || ELSEWHERE.test(text)) return undefined;
+  const isIntended = known.lesson?.intended.includes(plainLine(text));
   for (const line of readLine(command)) {
     for (const rule of known.isChallenge ? SLIPS : RULES) {
+      if (isIntended && ADVICE.has(rule)) continue;
       const remark = known.isPast && !LASTING.has(rule) ? undefined : rule(line, known);
       if (remark) return remark;
     }
