@@ -1,8 +1,9 @@
 /**
  * Splits a lab into moments: one for each action in its solution, with the paragraph that introduces it, and one
- * for every other paragraph. A question is shown first without its answer.
+ * for every other paragraph. A question is shown first without its answer, and a task without its solution.
  */
 import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../labs';
+import { joinLines } from '../terminal/typed-line';
 import type { CaptionLine, ShowMoment } from './show';
 
 export interface LabMoment extends ShowMoment {
@@ -15,70 +16,108 @@ interface Draft {
   readonly does: SolutionLine[];
 }
 
-export function labMoments(lab: Lab, firstStep: number): LabMoment[] {
-  const moments = lab.steps.slice(firstStep).flatMap((step) => {
+/** The number of list items that fit in a caption. */
+const LIST_ITEMS = 4;
+const YOUR_TURN = '**Your turn:** ';
+
+export function labMoments({ steps, recap = '', ending }: Lab, firstStep: number): LabMoment[] {
+  const moments = steps.slice(firstStep).flatMap((step) => {
     const drafts = draftsOf(step);
-    if (drafts.length === 0) drafts.push(telling([]));
+    if (drafts.length === 0) drafts.push(draftOf([]));
     drafts[0]!.does.unshift({ kind: 'step', title: step.title });
     return drafts.map((draft) => ({ ...draft, heading: step.title }));
   });
-  return lab.ending === '' ? moments : [...moments, telling([{ kind: 'said', text: lab.ending }])];
+  return [
+    ...moments,
+    ...paragraphsOf(recap).map((draft) => ({ ...draft, heading: 'Recap' })),
+    ...(ending === '' ? [] : [draftOf([{ kind: 'said', text: ending }])]),
+  ];
 }
 
-const telling = (lines: CaptionLine[]): Draft => ({ lines, does: [] });
+const draftOf = (lines: CaptionLine[]): Draft => ({ lines, does: [] });
 
 function draftsOf({ parts, solution }: LabStep): Draft[] {
   const drafts: Draft[] = [];
-  let told = 0;
-  const tellUpTo = (end: number) => {
-    for (const part of parts.slice(told, end)) drafts.push(...tell(part));
-    told = Math.max(told, end);
+  const task = parts.findIndex(({ kind }) => kind === 'task');
+  const lastAction = parts.findLastIndex(isAction);
+  /** Answers to predictions about the task, which would give its solution away. */
+  const answers: Draft[] = [];
+  let shown = 0;
+  const showUpTo = (end: number) => {
+    for (; shown < end; shown++) {
+      const part = parts[shown]!;
+      if ('markdown' in part)
+        drafts.push(...paragraphsOf((part.kind === 'task' ? YOUR_TURN : '') + part.markdown));
+      if (!('question' in part)) continue;
+      const isAboutTask = part.kind === 'prediction' && task > lastAction && shown > lastAction;
+      drafts.push(ask(part.question, false));
+      (isAboutTask ? answers : drafts).push(ask(part.question, true));
+    }
   };
   let last: Draft | undefined;
   for (const line of solution) {
     if (line.kind === 'wait' || line.kind === 'pause') {
-      if (!last) drafts.push((last = telling([])));
+      if (!last) drafts.push((last = draftOf([])));
       last.does.push(line);
       if (line.kind === 'wait') last.lines.push({ kind: 'until', text: line.check.sentence });
       continue;
     }
-    const at = parts.findIndex((part, i) => i >= told && offers(part, line));
+    const at = parts.findIndex((part, i) => i >= shown && offers(part, line));
     const count = drafts.length;
-    // An action left to the learner runs after the text that asks for it, before the next block.
-    const next = parts.findIndex((part, i) => i >= told && !isProse(part));
-    tellUpTo(at >= 0 ? at + 1 : next >= 0 ? next : parts.length);
-    if (drafts.length === count) drafts.push(telling([]));
+    showUpTo(at >= 0 ? at + 1 : endOfRequest(parts, shown));
+    if (at < 0 && task >= 0 && task < shown)
+      drafts.push(draftOf([{ kind: 'said', text: 'Solution' }]));
+    else if (drafts.length === count) drafts.push(draftOf([]));
     last = drafts.at(-1)!;
     last.does.push(line);
     last.lines.push(captionOf(line));
   }
-  tellUpTo(parts.length);
-  return drafts;
+  drafts.push(...answers.splice(0));
+  showUpTo(parts.length);
+  return [...drafts, ...answers];
 }
 
-const isProse = ({ kind }: LabPart) => ['prose', 'task', 'prediction'].includes(kind);
+const isAction = ({ kind }: LabPart) => kind === 'command' || kind === 'file';
+
+/** The number of parts to show before an action that is left to the learner, once `shown` parts are shown. */
+function endOfRequest(parts: readonly LabPart[], shown: number): number {
+  const next = parts.findIndex((part, i) => i >= shown && isAction(part));
+  const kinds = (next < 0 ? parts : parts.slice(0, next)).map(({ kind }) => kind);
+  // The text below a task is about its result.
+  if (kinds.includes('task'))
+    return Math.max(kinds.lastIndexOf('task'), kinds.lastIndexOf('prediction')) + 1;
+  const question = kinds.indexOf('question', shown);
+  return question < 0 ? kinds.length : question;
+}
 
 function offers(part: LabPart, line: SolutionLine): boolean {
   if (line.kind === 'write') return part.kind === 'file' && part.file.path === line.path;
   if (part.kind !== 'command') return false;
-  const { node, text } = part.command;
+  const text = joinLines(part.command.text);
   if (line.kind === 'chaos') return text === `chaos ${line.line}`;
-  return line.kind === 'command' && text === line.command.text && node === line.command.node;
+  if (line.kind !== 'command') return false;
+  return text === joinLines(line.command.text) && part.command.node === line.command.node;
 }
 
-function tell(part: LabPart): Draft[] {
-  if ('question' in part) return [ask(part.question, false), ask(part.question, true)];
-  if (!('markdown' in part)) return [];
-  const paragraphs = part.markdown.replace(/^```[^]*?^```/gm, '').split(/\n\s*\n/);
-  return paragraphs
-    .filter((text) => text.trim() !== '')
-    .map((text) => telling([{ kind: 'markdown', text: text.trim() }]));
+/** One moment for each paragraph, and for each part of a long list. Code blocks are left out. */
+function paragraphsOf(markdown: string): Draft[] {
+  return markdown
+    .replace(/^```[^]*?^```/gm, '')
+    .split(/\n\s*\n/)
+    .flatMap((paragraph) => {
+      const items = paragraph.trim().split(/^(?=- )/m);
+      return items.flatMap((_, i) =>
+        i % LIST_ITEMS === 0 ? items.slice(i, i + LIST_ITEMS).join('') : [],
+      );
+    })
+    .filter((text) => text !== '')
+    .map((text) => draftOf([{ kind: 'markdown', text }]));
 }
 
 function ask({ ask: text, choices, answers, after }: LabQuestion, isAnswered: boolean): Draft {
   const all = choices.length > 0 ? choices : answers.slice(0, isAnswered ? 1 : 0).map(asRight);
   const right = isAnswered ? all.flatMap(({ isRight }, i) => (isRight ? i : [])) : [];
-  return telling([
+  return draftOf([
     { kind: 'markdown', text: isAnswered && after !== '' ? after : text },
     { kind: 'choices', choices: all.map((choice) => choice.text), right },
   ]);
@@ -89,7 +128,7 @@ const asRight = (text: string) => ({ text, isRight: true });
 function captionOf(line: SolutionLine): CaptionLine {
   if (line.kind === 'command') {
     const { node, text } = line.command;
-    return { kind: 'typed', node, text: text.replace(/\{\w+-token\}/g, 'SWMTKN-1-…') };
+    return { kind: 'typed', node, text: joinLines(text).replace(/\{\w+-token\}/g, 'SWMTKN-1-…') };
   }
   if (line.kind === 'chaos') return { kind: 'typed', node: '', text: `chaos ${line.line}` };
   if (line.kind === 'write')
