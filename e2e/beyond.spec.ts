@@ -10,7 +10,8 @@ import { openView } from './views';
 test('the More views step down to runc, compare three orchestrators, and show a LinuxKit system', async ({
   page,
 }) => {
-  await openPage(page, '/?lab=15-runtimes');
+  await openPage(page, '/?nodes=1');
+  await openView(page, 'Container runtimes');
   const next = page.getByRole('group', { name: 'Steps', exact: true }).getByText('Next');
   const processes = page.locator('.runtime-processes');
   await page.getByRole('button', { name: 'kubelet, CRI-O' }).click();
@@ -42,6 +43,8 @@ test('a challenge shows its goal and remembers the lowest command count', async 
   await openPage(page, '/?lab=14-after-the-restart');
   await expect(page.getByRole('figure', { name: 'Picture' })).toContainText('morning');
   await expect(page.getByText('Setting up the lab')).toBeHidden();
+  await page.locator('.question input').first().check();
+  await page.locator('.question [type="submit"]').click();
   const counts = page.locator('.score dd');
   await type(page, 'node1', 'docker ps; docker update --restart no web', /^web$/m);
   await expect(counts).toHaveText(['1', '–', '1']);

@@ -1,4 +1,4 @@
-/** Browser test that types the image lab into the editor and xterm. */
+/** Browser test that writes, builds, runs and pushes an image, using the editor and xterm. */
 import { expect, test } from '@playwright/test';
 import { edit, enter, openPage, prompt, rows, shows, speed, type } from './terminal';
 import { openView } from './views';
@@ -15,10 +15,36 @@ if __name__ == "__main__":
     app.run(host="0.0.0.0")
 `;
 
-test('the image lab can be completed', async ({ page }) => {
+/** A lab with checks on the files that the editor saves, and on the build. */
+const LAB = `---
+nodes: 1
+controls: clock
+views: Overview, Layers
+---
+## Write
+~~~check node1 The app is saved
+grep -q 'hello World!' /root/app.py
+~~~
+~~~check
+node1 printed "COPY app.py"
+~~~
+## Build
+~~~check
+image python-hello-world exists on node1
+node1 printed "REPOSITORY"
+~~~
+## Run
+Go on.
+`;
+
+test('an image can be written, built, run and pushed', async ({ page }) => {
   test.setTimeout(300_000);
-  await openPage(page, '/?nodes=1&lab=02-images');
-  await expect(page.getByRole('heading', { name: 'Write two files' })).toBeVisible();
+  await page.route(
+    ({ pathname }) => pathname === '/lab.md',
+    (route) => route.fulfill({ body: LAB }),
+  );
+  await openPage(page, '/?nodes=1&lab=./lab.md');
+  await expect(page.getByRole('heading', { name: 'Write' })).toBeVisible();
   await prompt(page);
   await edit(page, 'node1', 'app.py', app('hello World!'));
   await edit(

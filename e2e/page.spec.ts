@@ -16,13 +16,12 @@ const SIZES = [
   ['phone', 390, 844],
 ] as const;
 const THEMES = ['dark', 'light'] as const;
+const FIRST_STEP = ownLab('01-swarm').steps[0]!;
 
 test('first visit at every size, both themes', inThird(2), async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' });
   await openPage(page);
-  await expect(
-    page.getByRole('heading', { name: ownLab('01-swarm').steps[0]!.title }),
-  ).toBeVisible();
+  await expect(page.getByRole('heading', { name: FIRST_STEP.title })).toBeVisible();
   for (const [size, width, height] of SIZES) {
     await page.setViewportSize({ width, height });
     if (size === 'phone') await page.getByRole('button', { name: 'Cluster' }).click();
@@ -53,7 +52,7 @@ test('the first step works with the mouse and shows what it caused', async ({ pa
   await prompt(page);
   await page.getByRole('button', { name: 'Run on node1' }).click();
   await expect(page.locator('.machine[data-rank="leader"]')).toContainText('node1');
-  await expect(page.locator('.check[data-state="done"]')).toHaveCount(2);
+  await expect(page.locator('.check[data-state="done"]')).toHaveCount(FIRST_STEP.checks.length);
   await expect(page.locator('.because')).toContainText('You ran docker swarm init');
   await openView(page, 'Raft');
   await expect(page.getByText('1 manager, majority 1')).toBeVisible();

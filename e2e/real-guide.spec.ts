@@ -3,6 +3,7 @@
  * don't run without the user's consent.
  */
 import { expect, test, type WebSocketRoute } from '@playwright/test';
+import { ownLab } from '../src/testing/own-labs';
 import { mockBackend } from './mock-backend';
 import { enter, openPage, prompt } from './terminal';
 import { chooseFromMenu } from './menu';
@@ -65,7 +66,9 @@ test("the stage prepares real nodes and types into them, and can't go back", asy
   await openPage(page, '/?nodes=1&lab=02-images-in-layers');
   await chooseFromMenu(page, 'Present on the stage');
   const programme = page.getByRole('navigation', { name: 'What to show' });
-  await expect(programme.getByRole('button', { name: /Each layer only once/ })).toBeFocused();
+  await expect(
+    programme.getByRole('button', { name: ownLab('02-images-in-layers').title }),
+  ).toBeFocused();
   await expect(programme.getByRole('heading')).toHaveText(['Step by step']);
   await page.keyboard.press('PageDown');
   await expect(page.getByText('Press → to start')).toBeVisible();
@@ -73,7 +76,7 @@ test("the stage prepares real nodes and types into them, and can't go back", asy
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
   await expect
     .poll(() => heard.join())
-    .toMatch(/writeFile.*docker image build.*node1\$ docker login/s);
+    .toMatch(/writeFile.*docker (image )?build.*node1\$ docker login/s);
   // The presenter can go back only over presentation steps that haven't started yet.
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
   await expect(page.getByRole('alert')).toHaveText('Real nodes can’t be rewound.');

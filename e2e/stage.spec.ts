@@ -4,9 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { ownLab } from '../src/testing/own-labs';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
-import { labMoments } from '../src/ui/stage/lab-moments';
 import { accessible } from './accessible';
 import { openPage, shows } from './terminal';
 import { inThird } from './thirds';
@@ -75,30 +73,63 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
+const LAB = `---
+title: On the stage
+nodes: 1
+---
+## Start
+~~~show
+view: Overview
+~~~
+Not found.
+~~~run
+nginx
+~~~
+Start it.
+~~~run
+docker run -d \\
+  --name web nginx
+~~~
+~~~task
+List it.
+~~~
+Look at **Processes**.
+~~~solution
+node1$ nginx
+node1$ docker run -d --name web nginx
+node1$ docker ps
+~~~
+## End
+~~~show
+view: Overview
+~~~
+That's all.
+`;
+
 test('a remote steps through a lab on the stage, and back', async ({ page }) => {
-  await openPage(page, './?lab=01-first-container');
+  await page.route(
+    ({ pathname }) => pathname === '/lab.md',
+    (route) => route.fulfill({ body: LAB }),
+  );
+  await openPage(page, './?nodes=1&lab=/lab.md');
   await chooseFromMenu(page, 'Present on the stage');
-  await expect(page.getByRole('button', { name: /Your first container/ })).toBeFocused();
+  await expect(page.getByRole('button', { name: /On the stage/ })).toBeFocused();
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
   await press(page, 'PageDown');
   await expect(page.getByText('Press → to start')).toBeVisible();
   // However fast the keys are pressed, every command runs in turn.
-  const moments = labMoments(ownLab('01-first-container'), 0);
-  const listing = moments.findIndex(({ does }) =>
-    does.some((line) => line.kind === 'command' && line.command.text === 'docker ps'),
-  );
-  await press(page, ...Array<string>(listing + 1).fill('PageDown'));
+  await press(page, ...Array<string>(4).fill('PageDown'));
   await expect(caption(page)).toContainText('docker ps');
   await shows(page, /nginx .* Up .* web/);
+  // A view that the text mentions is opened.
+  await press(page, 'PageDown');
+  await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
   // The next step opens its own view.
-  await press(page, '2');
-  await expect(page.getByRole('tabpanel', { name: 'Raft' })).toBeVisible();
-  const next = moments.findIndex(({ does }, i) => i > listing && does[0]?.kind === 'step');
-  await press(page, ...Array<string>(next - listing).fill('PageDown'));
+  await press(page, 'PageDown');
   await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
-  await press(page, ...Array<string>(next + 1).fill('PageUp'));
-  await expect(page.getByText('Press → to start')).toBeVisible();
-  await shows(page, /^\[node1\] ~ #$/);
+  await press(page, ...Array<string>(5).fill('PageUp'));
+  await expect(caption(page)).toContainText('Not found');
+  await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
   // Keys go to the terminal while the user types there, and back to the presentation afterward.
   await press(page, 'Enter');
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
@@ -108,7 +139,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await expect(page.locator('.stage-terminals')).toBeHidden();
   await press(page, 'Escape');
   await expect(page.getByRole('complementary', { name: 'Guide' })).toBeVisible();
-  await expect(page).toHaveURL(/\?lab=01-first-container$/);
+  await expect(page).toHaveURL(/\?nodes=1&lab=%2Flab\.md$/);
 });
 
 test(

@@ -1,11 +1,11 @@
 /**
- * Integration tests that play all labs on real engines: every check of every step must pass. Also covers
+ * Integration tests that play the core labs on real engines: every check of every step must pass. Also covers
  * other things that a user can do with a real cluster.
  */
 import { expect, test, type Page } from '@playwright/test';
 import { openPage, type } from '../terminal';
 import { joinLink } from './address';
-import { goOn, play } from './play';
+import { play, playSequel } from './play';
 import { openView } from '../views';
 
 test('the Swarm lab on real engines', async ({ page }) => {
@@ -14,28 +14,25 @@ test('the Swarm lab on real engines', async ({ page }) => {
     'aria-pressed',
     'true',
   );
-  expect(await play(page, '01-swarm')).toBe(5);
-  await goOn(page);
-  expect(await play(page, '01-swarm-at-work')).toBe(6);
+  await play(page, '01-swarm');
+  await playSequel(page, '01-swarm-at-work');
 });
 
 test('the image lab on a real engine', async ({ page }) => {
   await openPage(page, `${joinLink()}&nodes=1&lab=02-images`);
-  expect(await play(page, '02-images')).toBe(4);
-  await goOn(page);
-  expect(await play(page, '02-images-in-layers')).toBe(6);
+  await play(page, '02-images');
+  await playSequel(page, '02-images-in-layers');
 });
 
 test('the quorum lab on real engines', async ({ page }) => {
   await openPage(page, `${joinLink()}&lab=03-quorum`);
-  expect(await play(page, '03-quorum')).toBe(5);
+  await play(page, '03-quorum');
 });
 
 test('the stack lab on real engines', async ({ page }) => {
   await openPage(page, `${joinLink()}&nodes=2&lab=04-stack`);
-  expect(await play(page, '04-stack')).toBe(4);
-  await goOn(page);
-  expect(await play(page, '04-stack-rolled-back')).toBe(2);
+  await play(page, '04-stack');
+  await playSequel(page, '04-stack-rolled-back');
 });
 
 test('a returning member gets the same cluster', async ({ page }) => {

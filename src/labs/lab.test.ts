@@ -1,35 +1,30 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { brokenRules, isQuiz } from '../testing/lab-rules';
 import { LAB_CATALOG } from './catalog';
 import { allLabs } from './every-lab';
 import { evaluateStep, isThrough, startLab } from './progress';
 import { inSequel, SEQUELS } from './sequels';
 import { LabError, parseCheck, parseLab, SENTENCES } from './texts';
 
-test('every lab is well formed, and each step has something to type or answer', () => {
-  for (const lab of allLabs()) {
-    for (const { title, solution, parts } of lab.steps) {
-      const asks = parts.some(({ kind }) => kind === 'question' || kind === 'prediction');
-      expect(solution.length > 0 || asks, `${lab.id}: ${title}`).toBe(true);
-    }
-  }
+test('every built-in lab follows the rules', () => {
+  const labs = allLabs();
+  const broken = labs.flatMap((lab) => brokenRules(lab, labs).map((rule) => `${lab.id}: ${rule}`));
+  expect(broken).toEqual([]);
 });
 
-/** Reading speed of a careful learner who checks the result of each command or file. */
-const WORDS_A_MINUTE = 130;
-const ACTIONS_PER_MINUTE = 2;
-
-test('every lab takes 5 to 15 minutes, both as declared and as estimated from its content', () => {
-  for (const { id, minutes, intro, steps } of allLabs()) {
-    const parts = steps.flatMap((step) => step.parts);
-    const prose = [intro, ...parts.map((part) => (part.kind === 'prose' ? part.markdown : ''))];
-    const words = prose.join(' ').trim().split(/\s+/).length;
-    const actions = parts.filter(({ kind }) => kind !== 'prose').length;
-    expect(minutes, id).toBeGreaterThanOrEqual(5);
-    expect(minutes, id).toBeLessThanOrEqual(15);
-    expect(words / WORDS_A_MINUTE + actions / ACTIONS_PER_MINUTE, id).toBeLessThanOrEqual(minutes);
-  }
-});
+test.each(['containers', 'swarm', 'inside'])(
+  'the %s path ends with a project and a quiz',
+  (path) => {
+    const [project, quiz] = allLabs()
+      .filter((lab) => lab.path === path)
+      .slice(-2);
+    const kinds = project!.steps.flatMap(({ parts }) => parts.map(({ kind }) => kind));
+    expect(kinds).toContain('task');
+    expect(kinds).not.toContain('command');
+    expect(isQuiz(quiz!)).toBe(true);
+  },
+);
 
 test("a sequel has the same nodes as its lab, and the steps saved under that lab's name", () => {
   const labs = new Map(allLabs().map((lab) => [lab.id, lab]));
@@ -87,10 +82,15 @@ test('a check explains why it does not pass', () => {
   expect(told('node1 has no containers')).toBe('still calm, Web');
   expect(told('container calm is running on node1')).toBe('it has exited');
   expect(told('container calm is exited on node1')).toBe('');
+  expect(told('container web is running on node1')).toBe('no container is named web');
+  expect(told('container Web is healthy on node1')).toBe('it has no health check');
+  expect(told('node2 is a manager')).toBe("node2 isn't in the swarm");
 });
 
+const CHECKED_STEP = '## Step\n```check\ncontainer web is running on node1\n```\n';
+
 test('a container that ran only briefly does not pass a check, but one seen twice stays passed', () => {
-  const lab = allLabs().find(({ id }) => id === '01-first-container')!;
+  const lab = parseLab('x', CHECKED_STEP);
   const isDoneAfter = (...states: string[]) =>
     states.reduce((progress, State) => {
       const containers = [{ Names: ['/web'], State, Status: '' }];
@@ -115,7 +115,7 @@ test('the manual documents every kind of sentence', () => {
 });
 
 test('a lab is completed by its last checks or by half of its steps, not by skipping', () => {
-  const lab = allLabs().find(({ id }) => id === '01-first-container')!;
+  const lab = parseLab('x', CHECKED_STEP.repeat(5));
   const ways = [[], [0, 1], [0, 1, 2], [4]];
   expect(ways.map((done) => isThrough(lab, done))).toEqual([false, false, true, true]);
 });
