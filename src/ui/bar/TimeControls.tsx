@@ -2,6 +2,7 @@
 import { ChartNoAxesGantt, Pause, Play, StepBack, StepForward } from 'lucide-react';
 import type { ButtonHTMLAttributes } from 'react';
 import { MenuButton } from '../controls/Menu';
+import { isBusy, useLab } from '../guide/lab-store';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
@@ -16,8 +17,11 @@ import { SPEEDS, runAt } from './speeds';
 export function TimeControls({ phone }: { readonly phone: boolean }) {
   const isOpen = usePage((s) => s.timelineOpen);
   // A learner who changed the clock through Search needs the controls to change it back.
+  const isGuiding = useLab(isBusy);
   const isAdjusted =
-    useCluster(({ ready, clock }) => ready && (clock.paused || clock.speed !== 1)) || isOpen;
+    useCluster(
+      ({ ready, clock }) => ready && ((clock.paused && !isGuiding) || clock.speed !== 1),
+    ) || isOpen;
   const hasClock = useOffers('clock') || isAdjusted;
   const hasRewind = useOffers('rewind') || isAdjusted;
   if (!hasClock && !hasRewind) return <div className="bar-time" />;

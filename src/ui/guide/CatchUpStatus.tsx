@@ -11,7 +11,7 @@ export function CatchUpStatus({ status }: { readonly status: CatchUp }) {
   if (status.state === 'asks' && step) return <Approval step={step} />;
   return (
     <p className="step-status" role="status" data-state="runs">
-      {status.text}…
+      {status.text}
     </p>
   );
 }
@@ -68,7 +68,7 @@ function Approval({ step }: { readonly step: LabStep }) {
       <pre tabIndex={0}>{lines.join('\n')}</pre>
       <button
         type="button"
-        onClick={() => useLab.setState({ catchUp: { state: 'runs', text: 'Starting' } })}
+        onClick={() => useLab.setState({ catchUp: { state: 'runs', text: 'Starting…' } })}
       >
         Allow solution
       </button>

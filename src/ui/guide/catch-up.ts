@@ -15,7 +15,7 @@ import {
   showStep,
   useLab,
 } from './lab-store';
-import { fastForward, sleep, syncState } from './pace';
+import { fastForward, resumeClock, sleep, syncState } from './pace';
 import { describeLine, isMet, perform, reclaimShell, type Pace } from './perform';
 import { hasChangedSince, rewindTo, rewindToBoot } from './rewind';
 import { exitCodesOf } from './script-checks';
@@ -56,7 +56,7 @@ export const rebuild = (step: number, solves = false) => pursue({ step, solves }
 export function resetStep(): Promise<void> {
   const { step } = state().progress;
   return pursue({ step }, async () => {
-    report('Rewinding to the start of the step');
+    report('Rewinding to the start of the step…');
     if (!(await rewindStep(step))) await restart();
   });
 }
@@ -71,7 +71,7 @@ export function startOver(): Promise<void> {
 }
 
 export function stopCatchingUp(): void {
-  if (isCatchingUp(state())) useLab.setState({ catchUp: { state: 'stopping', text: 'Stopping' } });
+  if (isCatchingUp(state())) useLab.setState({ catchUp: { state: 'stopping', text: 'Stopping…' } });
 }
 
 /** Follows `?step=`, which is a step's title or its number from 1. */
@@ -92,7 +92,7 @@ export async function openStep(name: string): Promise<void> {
 /** Runs `first`, and then plays solutions until the goal is reached. */
 async function pursue(goal: Goal, first?: () => Promise<void>): Promise<void> {
   if (isCatchingUp(state())) return;
-  useLab.setState({ catchUp: { state: 'runs', text: 'Waiting for the setup' }, earlier: 0 });
+  useLab.setState({ catchUp: { state: 'runs', text: 'Waiting for the setup…' }, earlier: 0 });
   let catchUp: CatchUp | undefined;
   try {
     await waitWhile(() => isSettingUp(state()));
@@ -110,7 +110,7 @@ async function pursue(goal: Goal, first?: () => Promise<void>): Promise<void> {
       catchUp = { state: 'failed', text: (error as Error).message, goal };
   }
   // A setup that is still running resumes the cluster itself.
-  if (state().preparation !== 'runs') host().resume();
+  if (state().preparation !== 'runs') await resumeClock();
   if (isCatchingUp(state())) useLab.setState({ catchUp });
 }
 
@@ -144,7 +144,7 @@ async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void>
   }
   const start = starts[reached];
   if (start && host().can.rewind && (await hasChangedSince(start))) {
-    report('Rewinding to the start of the step');
+    report('Rewinding to the start of the step…');
     await rewindStep(reached, true);
   }
   assertActive();
@@ -182,7 +182,7 @@ async function playSolution({ steps }: Lab, index: number, isWatched: boolean): 
       await pace.until(() => true, { readsState: true });
     if (isSlow && shell) await sleep(READING_MS);
   }
-  report('Waiting for the checks');
+  report('Waiting for the checks…');
   // The next step may rely on a prediction having come true, but that alone is no reason to fail.
   const failing = await settle(step, pace, () => expected.length === 0 || !host().can.pacing);
   if (failing !== undefined)
@@ -242,7 +242,7 @@ async function rewindStep(step: number, keepsAnswers = false): Promise<boolean> 
 }
 
 async function restart(): Promise<void> {
-  report('Starting new nodes');
+  report('Starting new nodes…');
   const lab = currentLab();
   await rewindToBoot(lab.nodes);
   await syncState();

@@ -12,6 +12,7 @@ import { PATIENCE_US, type Pace } from './perform';
 const FIRST_SLICE_US = SECOND_US / 20;
 const LONGEST_SLICE_US = SECOND_US;
 const POLL_MS = 100;
+const RESUME_MS = 1000;
 /** Only a simulator that has stopped takes this long to report its state. */
 const UPDATE_MS = 10_000;
 
@@ -33,6 +34,13 @@ export async function syncState(): Promise<void> {
     }
     void simulated().refresh();
   });
+}
+
+/** Resumes the simulator and waits until the page knows, so that the guide's pause never looks like the user's. */
+export async function resumeClock(): Promise<void> {
+  host().resume();
+  const end = performance.now() + RESUME_MS;
+  while (useCluster.getState().clock.paused && performance.now() < end) await sleep(POLL_MS / 5);
 }
 
 /** Pauses the simulator and returns its pace. `onSlice` runs before each look at a condition, and may throw. */

@@ -6,7 +6,7 @@ import { useCluster } from '../state/cluster-store';
 import { readRun } from '../share/read-run';
 import { tryScript } from './hidden-shell';
 import { currentLab, injectFaults, isCatchingUp, markStart, useLab } from './lab-store';
-import { fastForward, sleep, syncState } from './pace';
+import { fastForward, resumeClock, sleep, syncState } from './pace';
 import { withTokens } from './perform';
 import { writeLabFile } from './run-command';
 
@@ -26,7 +26,7 @@ export async function prepare(acts: readonly LabAct[], run: string | undefined):
   } catch (error) {
     preparation = error as Error;
   }
-  if (!isCatchingUp(useLab.getState())) host().resume();
+  if (!isCatchingUp(useLab.getState())) await resumeClock();
   if (currentLab() === lab) useLab.setState({ preparation });
 }
 
