@@ -125,6 +125,8 @@ export async function loadText(): Promise<void> {
     const { lab, files } = isForeign
       ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
       : { lab: await (await import('../../labs/texts')).openLab(asked.id), files: undefined };
+    // Otherwise the first step could be used while the code for `?step=` is still loading.
+    if (urlOption('step') !== null) await import('./catch-up');
     if (currentLab() !== asked) return;
     if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
     else useLab.setState({ isLoading: false });

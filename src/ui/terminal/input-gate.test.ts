@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ownLab } from '../../testing/own-labs';
 import { holdInput, whenInputIsOpen } from './input-gate';
 
 test('held input arrives once, in order, when the gate opens', () => {
@@ -14,4 +15,9 @@ test('held input arrives once, in order, when the gate opens', () => {
   holdInput('');
   type('d');
   expect(sent).toBe('abcd');
+});
+
+test("the default lab starts without a setup, because input doesn't wait for its text", () => {
+  const { setup, steps, run } = ownLab('01-swarm');
+  expect([setup, steps[0]!.setup, run]).toEqual([[], [], undefined]);
 });
