@@ -1,7 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { EDITION, NOT_YET } from '../../labs';
 import { parseLab } from '../../labs/texts';
+import { ownLab } from '../../testing/own-labs';
 import { fc } from '../../testing/properties';
+import { readRun } from '../share/read-run';
+import type { SharedRun } from '../share/run-link';
 import { filesIn, labToShare, readSavedLab } from './saved-lab';
 
 const block = (kind: string, text: string) => `\`\`\`${kind}\n${text}\n\`\`\`\n`;
@@ -37,6 +41,9 @@ test('a link has everything but the terminal output, and nothing for free play',
   expect(JSON.stringify(shared)).not.toContain('printed');
   expect(readSavedLab(shared, LAB, false).progress).toEqual({ ...WORK.progress, printed: {} });
   expect(labToShare({ ...SAVED, isStarted: false })).toBeNull();
+  expect(labToShare({ ...SAVED, id: 'https://a.test/lab.md', files: [] })).toMatchObject({
+    id: '',
+  });
   expect(labToShare(undefined)).toBeUndefined();
 });
 
@@ -76,6 +83,29 @@ test('the text of an external lab is validated', () => {
   expect(filesIn({ files: [['lab.md', 'text']] })?.get('lab.md')).toBe('text');
   expect(filesIn({})).toBeUndefined();
   expect(() => filesIn({ files: [['lab.md', 5]] })).toThrow('damaged');
+});
+
+describe('links as Share writes them', () => {
+  const labIn = (name: string) => {
+    const link = readFileSync(new URL(`../share/testdata/${name}`, import.meta.url), 'utf8');
+    return (readRun(link) as SharedRun).lab;
+  };
+
+  test('in a built-in lab', () => {
+    const work = readSavedLab(labIn('built-in-lab.txt'), ownLab('01-first-container'), false);
+    expect(work).toMatchObject({ progress: { step: 1 }, done: [], assisted: [0] });
+    expect(work.starts[1]).toEqual({ at: 6668392, input: 3, due: [] });
+  });
+
+  test('in an external lab', () => {
+    const saved = labIn('external-lab.txt');
+    const lab = parseLab('', filesIn(saved)!.get('lab.md')!);
+    expect(lab.title).toBe('Notes');
+    expect(readSavedLab(saved, lab, true)).toMatchObject({
+      progress: { step: 1, results: [PASSED], answered: [0], given: { 0: [1] } },
+      ...{ visited: { 0: { results: [PASSED] } }, assisted: [0], prepared: [-1, 0, 1] },
+    });
+  });
 });
 
 describe('work from the first edition', () => {

@@ -186,7 +186,7 @@ function fromFirstEdition(saved: Saved, lab: Lab, isExternal: boolean): Saved {
  */
 export function labToShare(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  const { isStarted, progress, visited } = value as Partial<SavedLab>;
+  const { isStarted, files, progress, visited } = value as Partial<SavedLab>;
   if (isStarted === false) return null;
   const silent = (each: LabProgress | undefined) => ({
     ...each,
@@ -195,6 +195,8 @@ export function labToShare(value: unknown): unknown {
   });
   return {
     ...value,
+    // A hosted lab's ID is its URL, which may be private.
+    ...(files && { id: '' }),
     progress: silent(progress),
     visited: visited && Object.fromEntries(Object.entries(visited).map(([i, p]) => [i, silent(p)])),
   };
