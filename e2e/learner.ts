@@ -68,7 +68,9 @@ export class Learner {
     // A lab without time controls shows its clock only at other speeds. Its single node costs little when idle.
     if ((await page.locator('.bar-clock').count()) === 0) this.cruise = '10×';
     await this.pace(this.cruise);
-    await this.hurryUntil(() => guide.getByText('Setting up the lab').count(), 0);
+    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
+      timeout: 120_000,
+    });
     await expect(guide.locator('[role="alert"]')).toBeHidden();
     const open = guide.locator('.check:not([data-state="done"])');
     if (step.checks.length > 0) await expect(open).not.toHaveCount(0);
@@ -90,7 +92,9 @@ export class Learner {
     await this.awaitVerdicts(step);
     await highlights.expectAtEnd();
     if (screenshot !== undefined) await this.photograph(screenshot);
-    await page.locator('.guide-next:not([aria-disabled="true"])', { hasText: 'Next step' }).dispatchEvent('click');
+    await page
+      .locator('.guide-next:not([aria-disabled="true"])', { hasText: 'Next step' })
+      .dispatchEvent('click');
   }
 
   /** The guide must not blame a learner who follows the lab. */

@@ -25,8 +25,11 @@ export async function runCommand(command: LabCommand): Promise<void> {
   if (lacksToken(text)) return showError(NO_TOKEN);
   showCard('terminal');
   const session = bringShell(command);
-  // A real terminal echoes keys that arrive before its first prompt, so the line would appear twice.
-  const isNew = (command.slot !== undefined || currentMode() === 'real') && !session.isUsed;
+  // A terminal echoes keys that arrive before its first prompt, so the line would appear twice.
+  const { cursorX, cursorY } = session.terminal.buffer.active;
+  const isBlank = cursorX + cursorY === 0;
+  const isNew =
+    !session.isUsed && (isBlank || command.slot !== undefined || currentMode() === 'real');
   await (isNew ? promptOf(session) : clearTheWay(command.node, session));
   session.type(`${text.replaceAll('\n', '\r')}\r`);
   session.terminal.focus();
