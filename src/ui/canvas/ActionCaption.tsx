@@ -1,4 +1,6 @@
 /** The caption for one action: the command, linked to its inspector, and its effects. */
+import { isLabFault } from '../guide/lab-faults';
+import { useLab } from '../guide/lab-store';
 import type { CommandRecord } from '../state/command-store';
 import { select } from '../state/page-store';
 import { useEffects } from '../state/use-effects';
@@ -13,6 +15,7 @@ export function ActionCaption({
   readonly width: number;
 }) {
   const effects = useEffects(action);
+  const who = useLab(({ lab }) => (isLabFault(lab, action) ? 'The lab' : 'You'));
   const { command, where, sentences } = fitCaption(
     {
       command: shortLine(action.text),
@@ -27,7 +30,7 @@ export function ActionCaption({
         ? 'The demo ran'
         : action.did === 'room'
           ? 'You chose to'
-          : 'You ran'}{' '}
+          : `${who} ran`}{' '}
       {/* Unlike a button, a link wraps with the sentence. */}
       <a
         href="#cause"

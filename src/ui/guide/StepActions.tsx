@@ -33,7 +33,7 @@ export function StepActions({ body, hasMore }: StepActionsProps) {
           className="step-more"
           onClick={() => (isAsked ? showQuestion : readOn)(body.current)}
         >
-          {isAsked ? 'Show the question' : 'Read more'} <ChevronDown size={14} aria-hidden />
+          {isAsked ? 'Answer the question' : 'Read more'} <ChevronDown size={14} aria-hidden />
         </button>
       )}
       {catchUp && <CatchUpStatus status={catchUp} />}

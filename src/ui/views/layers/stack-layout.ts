@@ -186,7 +186,9 @@ function rowsOf(
   const traces = pinned === undefined ? [] : tracesIn(image, pinned);
   const weightOf = (layer: number) =>
     (traces.some((trace) => trace.layer === layer) ? 100 : 0) +
-    (uppers.some(({ file }) => file.source === layer) ? 1 : 0);
+    (uppers.some(({ file }) => file.source === layer) ? 1 : 0) +
+    // The top layers are usually the user's own.
+    (layer >= image.layers.length - 2 ? 0.25 : 0);
   const groups = groupLayers(image, weightOf, Math.max(1, Math.floor(area.height / minPitch)));
   const pitch = Math.max(minPitch, Math.min(MAX_PITCH, area.height / groups.length));
   const height = Math.max(24, pitch * 0.84);

@@ -43,7 +43,9 @@ function hintFor(
   if (!last) return [];
   const savedUs = saved.reduce((sum, { id }) => sum + lasted(stories.get(id)), 0);
   const count = saved.length === 1 ? '1 step' : `${saved.length} steps`;
-  const text = `Moving "${step.text}" after "${last.text}" would have kept ${count} cached.`;
+  const caveat =
+    cause?.kind === 'files' ? ' Any file needed earlier must be copied separately.' : '';
+  const text = `Moving "${step.text}" after "${last.text}" would have kept ${count} cached.${caveat}`;
   return [{ step: step.id, behind: last.id, saved: saved.map(({ id }) => id), savedUs, text }];
 }
 

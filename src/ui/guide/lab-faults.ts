@@ -1,0 +1,10 @@
+/** Tells the faults that a lab injects apart from the learner's own actions. */
+import type { Lab } from '../../labs';
+import type { CommandRecord } from '../state/command-store';
+
+export function isLabFault(lab: Lab, { did, text }: Pick<CommandRecord, 'did' | 'text'>): boolean {
+  const acts = [lab, ...lab.steps].flatMap(({ setup }) => setup);
+  return (
+    did === 'chaos' && acts.some((act) => act.kind === 'chaos' && text === `chaos ${act.line}`)
+  );
+}
