@@ -26,7 +26,8 @@ import { useScreen } from '../state/screen-store';
 import { chaos } from '../state/session';
 import { onEntered, onPrinted } from '../terminal/terminal-session';
 import { openTabRun, tabRun } from '../runs/tab-run';
-import type { CatchUp } from './catch-up';
+import type * as CatchUpModule from './catch-up';
+import type * as PrepareModule from './prepare';
 import { LAST_LAB, noteLab, readRecords, store, stored } from './lab-records';
 import type { LabFileList, LabWork, SavedLab } from './saved-lab';
 
@@ -36,6 +37,19 @@ export const FIRST = '01-swarm';
 export const DRAFT = 'draft';
 /** The ID of an external lab whose text came in a link or a saved run. */
 export const LINKED = 'a lab in a link';
+
+/** Loaders for the code that acts on the cluster. That code imports this store, so the page supplies them. */
+interface Loaders {
+  catchUp(): Promise<typeof CatchUpModule>;
+  prepare(): Promise<typeof PrepareModule>;
+}
+let supply: (loaders: Loaders) => void;
+const loaders = new Promise<Loaders>((resolve) => (supply = resolve));
+const lazy: Loaders = {
+  catchUp: async () => (await loaders).catchUp(),
+  prepare: async () => (await loaders).prepare(),
+};
+export const supplyLabLoaders = (given: Loaders): void => supply(given);
 
 interface LabState extends LabWork {
   /** Has no steps until its text has loaded. */
@@ -52,7 +66,7 @@ interface LabState extends LabWork {
   /** The setup's status: 'asks' for approval on real nodes, 'runs', or the error. */
   readonly preparation: 'asks' | 'runs' | Error | undefined;
   /** The status of Skip, "Do it for me" or "Reset this step". */
-  readonly catchUp: CatchUp | undefined;
+  readonly catchUp: CatchUpModule.CatchUp | undefined;
   /** The ID of the last command typed before this step started, or 0. */
   readonly lastBefore: number;
   /** The step reached on an earlier visit, or 0. */
@@ -126,7 +140,7 @@ export async function loadText(): Promise<void> {
       ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
       : { lab: await (await import('../../labs/texts')).openLab(asked.id), files: undefined };
     // Otherwise the first step could be used while the code for `?step=` is still loading.
-    if (urlOption('step') !== null) await import('./catch-up');
+    if (urlOption('step') !== null) await lazy.catchUp();
     if (currentLab() !== asked) return;
     if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
     else useLab.setState({ isLoading: false });
@@ -155,7 +169,7 @@ function startGuide(): void {
   lookSoon();
   prepareStep();
   const step = urlOption('step');
-  if (step !== null) void import('./catch-up').then(({ openStep }) => openStep(step));
+  if (step !== null) void lazy.catchUp().then(({ openStep }) => openStep(step));
 }
 
 /** Keeps the lab from touching the cluster while `load` loads a run, or finds that there is none. */
@@ -182,7 +196,7 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   // A cluster that fails to start is reported elsewhere.
   if (isEmpty) return void markStart().catch(() => undefined);
   useLab.setState({ preparation: 'runs', isStarted: true });
-  void import('./prepare').then(
+  void lazy.prepare().then(
     ({ prepare }) => prepare(acts, run),
     (error: Error) => useLab.setState({ preparation: error }),
   );
@@ -299,7 +313,7 @@ export function goOnWithLab(id: string): void {
 /** Starts a lab from its first step. */
 export function beginLab(id: string): void {
   // This lab has no URL to reload.
-  if (id === LINKED) return void import('./catch-up').then(({ startOver }) => startOver());
+  if (id === LINKED) return void lazy.catchUp().then(({ startOver }) => startOver());
   noteLab(id, { step: 0 });
   restartLab(id);
 }
@@ -445,7 +459,7 @@ export function moveStep(step: number): void {
   const isNext = state.progress.step === state.reached && step === state.reached + 1;
   const isReady = step <= state.reached || (isNext && !needsSolution(state));
   if (isReady && !isSettingUp(state)) showStep(step);
-  else void import('./catch-up').then(({ catchUpTo }) => catchUpTo(step));
+  else void lazy.catchUp().then(({ catchUpTo }) => catchUpTo(step));
 }
 
 /** After an import: offers the stored step of the open lab, if it is further on. */
