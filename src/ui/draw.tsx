@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { Boundary } from './faults/Boundary';
 import { watchPage } from './faults/watch-page';
-import { supplyLabLoaders, whileRunLoads } from './guide/lab-store';
+import { whileRunLoads } from './guide/lab-store';
 import { goOn, keepRun } from './runs/go-on';
 import { viewLeft, type TabRun } from './runs/tab-run';
 import { showView } from './runs/view';
@@ -11,11 +11,9 @@ import { host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
 import { CATALOG_HASH, setCatalog } from './state/page-store';
 import { followSeeks } from './state/seek';
+import { connectLabLoaders } from './guide/lab-loaders';
 
-supplyLabLoaders({
-  catchUp: () => import('./guide/catch-up'),
-  prepare: () => import('./guide/prepare'),
-});
+connectLabLoaders();
 
 const LINK = '#run=';
 
