@@ -65,15 +65,15 @@ test('checks for volumes, mounts and networks', async () => {
     `## Step\n\`\`\`run\n${command}\n\`\`\`\n\`\`\`check\n${checks.join('\n')}\n\`\`\``;
   const results = await prove(
     step(
-      'docker network create n; docker run -d --name c --network n -v v:/v -v /root:/r alpine sleep infinity',
-      'volume v exists on node1',
-      'container c mounts volume v at /v on node1',
-      'container c mounts /root on node1',
-      'container c is not in network bridge on node1',
+      'docker network create n; docker run -d --name web --network n -v data:/v -v /root:/r alpine sleep infinity',
+      'volume data exists on node1',
+      'container web mounts volume data at /v on node1',
+      'container web mounts /root on node1',
+      'container web is not in network bridge on node1',
     ),
     step(
-      'docker rm -f c; docker volume rm v; docker network rm n; docker rmi alpine',
-      'volume v is gone from node1',
+      'docker rm -f web; docker volume rm data; docker network rm n; docker rmi alpine',
+      'volume data is gone from node1',
       'network n is gone from node1',
       'image alpine is gone from node1',
     ),
