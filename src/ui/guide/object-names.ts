@@ -12,7 +12,7 @@ export function spellingsOf(object: string): string[] {
   if (kind === 'port') return [last, `:${last}`, name];
   if (kind === 'file') return [last];
   if (kind === 'image') return [name, name.replace(/:latest$/, '')];
-  // A service's name also stands for its tasks.
+  // A service's name also matches its tasks.
   return kind === 'task' ? [name, name.replace(/\.\w+$/, '')] : [name];
 }
 
