@@ -13,6 +13,7 @@ const LONG = [
   ['examples', 'memory', 'packs', 'saved-by-tests'],
   ['beyond', 'image-lab', 'offline'],
   ['compose', 'lab', 'own-labs', 'real-guide'],
+  ['rescue', 'sequels', 'step-screen'],
 ];
 const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
 const TAGS = [...THIRDS, ...FRESH_CLONES];

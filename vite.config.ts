@@ -85,6 +85,9 @@ const keepAssets: Plugin = {
     middlewares.use((request, response, next) => {
       if (/^\/(assets|machines|packs)\//.test(request.url ?? ''))
         response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
+      // Compressing the simulator takes a second of CPU time, which pays off only over a network.
+      if (/^(::1|(::ffff:)?127\..*)$/.test(request.socket.remoteAddress ?? ''))
+        delete request.headers['accept-encoding'];
       next();
     });
   },

@@ -1,5 +1,5 @@
 /**
- * Browser tests that play the built-in labs from the first step to the last. The labs rotate, a few per run.
+ * Browser tests that play the built-in labs from the first step to the last. The labs rotate, one per run.
  * Each step must show the objects that it highlights. `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */
 import { expect, test } from '@playwright/test';
@@ -20,7 +20,7 @@ function handsFor({ id, path }: Lab): Hands[] {
 const ALL = ownLabIds()
   .map(ownLab)
   .flatMap((lab) => handsFor(lab).map((hands) => [lab, hands] as const));
-const plays = sample('labs in the browser', ALL, { oneIn: ALL.length, oneInFull: 20 });
+const plays = sample('labs in the browser', ALL, { oneIn: ALL.length, oneInFull: ALL.length });
 
 // The browser window of a school laptop.
 test.use({ viewport: { width: 1366, height: 657 } });

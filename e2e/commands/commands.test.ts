@@ -109,13 +109,16 @@ test('every npm script is documented, and every documented one exists and is run
   expect(scripts.filter((name) => !ELSEWHERE.test(name) && !run.includes(name))).toEqual([]);
 });
 
-// Run the commands one at a time, because `npm start` rebuilds the page that other commands read.
-test.each(SERVERS)('%s', async (line, prints, path, answers) => {
+async function testServer([line, prints, path, answers]: (typeof SERVERS)[number]): Promise<void> {
   const server = start(line);
   const [, address] = await server.prints(prints);
   expect(await (await fetch(`http://${address}${path}`)).text()).toContain(answers);
   await server.interrupt();
-});
+}
+
+// `npm start` runs alone, because it rebuilds the page that other commands read.
+test.for(SERVERS.slice(0, 1))('%s', testServer);
+test.concurrent.for(SERVERS.slice(1))('%s', testServer);
 
 test.concurrent.for(COMMANDS)('%s', async ([line, prints, exitCode = 0], { expect: check }) => {
   const program = start(line);

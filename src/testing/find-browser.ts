@@ -25,6 +25,8 @@ export function browserCandidates(platform: string, env: NodeJS.ProcessEnv): str
   }
   const folders = [...(env.PATH ?? '').split(':').filter(Boolean), '/usr/bin'];
   return [
+    // It has no browser window to draw, so each test starts faster.
+    'chromium-headless-shell',
     'chromium',
     'chromium-browser',
     'google-chrome',
@@ -56,7 +58,7 @@ export async function findBrowser(): Promise<string | undefined> {
     spawnSync(program, args, { stdio: 'inherit', env });
   if (process.platform === 'linux' && process.getuid?.() === 0) {
     run('apt-get', 'update', '-qq');
-    run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', 'chromium');
+    run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', 'chromium-headless-shell');
     if (systemBrowser()) return systemBrowser();
   }
   run(process.execPath, ...tool('playwright', 'install', 'chromium'));

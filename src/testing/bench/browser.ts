@@ -1,7 +1,7 @@
 /** The browser and the served production build that the page benchmarks use. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { build, preview } from 'vite';
 import { findBrowser } from '../find-browser';
 
@@ -16,6 +16,8 @@ export async function launchOptions(): Promise<{ args: string[]; executablePath?
 let built: Promise<string> | undefined;
 
 async function buildPage(): Promise<string> {
+  // The test driver has just built the page.
+  if (process.env['DRYDOCK_SUITE']) return resolve('dist');
   const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
   process.on('exit', () => rmSync(outDir, { recursive: true, force: true }));
   await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });

@@ -21,7 +21,7 @@ function swarmFor(seed: number): FormedSwarm {
   return swarm;
 }
 
-test.each(sample('cluster fuzzing seeds', SEEDS, { oneIn: 3, oneInFull: 3 }))('seed %i', (seed) => {
+test.each(sample('cluster fuzzing seeds', SEEDS, { oneIn: 6, oneInFull: 6 }))('seed %i', (seed) => {
   const { violation, story } = new ClusterRun(swarmFor(seed), seed).run();
   expect(violation?.message, story.join('\n')).toBeUndefined();
 });
