@@ -175,6 +175,8 @@ export class Learner {
   }
 
   private async askForSolution(): Promise<void> {
+    const first = this.page.locator('.step-actions button', { hasText: /^Hint$/ });
+    if ((await first.count()) > 0) await first.click();
     const more = this.guide.locator('.guide-hints > button');
     while ((await more.count()) > 0) await more.click();
   }

@@ -81,9 +81,9 @@ async function solve(page: Page): Promise<void> {
   await page.keyboard.press('Enter');
   await expect(step).toContainText('Correct.');
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(1);
-  await page.getByRole('button', { name: 'Hint 1 of 2' }).click();
+  await page.getByRole('button', { name: 'Hint', exact: true }).click();
   await expect(step).not.toContainText('Two');
-  await page.getByRole('button', { name: 'Another hint 2 of 2' }).click();
+  await page.getByRole('button', { name: 'Show hint 2 of 2' }).click();
   await expect(step).toContainText('Two');
   // The lab's script ran in a copy of the cluster, so it didn't change this one.
   await type(page, 'node1', 'docker volume ls -q | wc -l', /\n1\n/);

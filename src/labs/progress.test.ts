@@ -125,6 +125,13 @@ describe('a prediction that expects a state', () => {
     expect(started('on').sees(PROMPT).state()).toBe('right');
   });
 
+  test('is decided by a fault that was injected with the mouse', () => {
+    const text = predict('expect: node2 is switched off') + run('chaos crash node2');
+    const learner = new Learner(text).answers(RIGHT).sees('');
+    expect(learner.state()).toBe('run');
+    expect(learner.sees('', 'off').state()).toBe('right');
+  });
+
   test('needs no command if a task comes first', () => {
     const text = predict('expect: node2 is switched off') + block('task', 'Fix it.') + run('ls');
     const learner = new Learner(text).answers(WRONG);
@@ -150,13 +157,15 @@ test('an error that the question is about is no slip', () => {
   );
 });
 
-test('an unanswered prediction holds back everything after its commands', () => {
+test('a prediction holds back everything after its commands until it has been tried', () => {
   const learner = new Learner(
     `${predict()}Try it.${run('a')}${run('b')}So.${predict()}${block('task', 'Do.')}`,
   );
   const shown = () => progress.shownParts(learner.step, learner.progress);
   expect(shown()).toBe(4);
   learner.answers(WRONG);
+  expect(shown()).toBe(4);
+  learner.starts('a');
   expect(shown()).toBe(6);
   learner.answers(WRONG, 5);
   expect(shown()).toBe(7);

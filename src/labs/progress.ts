@@ -162,6 +162,9 @@ function commandsAfter({ parts }: LabStep, at: number): number[] {
 const questionAt = ({ parts }: LabStep, at: number) =>
   (parts[at] as { readonly question: LabQuestion }).question;
 
+const isFault = (part: LabPart) =>
+  part.kind === 'command' && part.command.text.startsWith('chaos ');
+
 function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabView) {
   const before = progress.outcomes?.[at];
   if (before === 'known') return before;
@@ -171,7 +174,8 @@ function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabVi
   if (command === undefined)
     return expect || progress.results.every(({ done }) => done) ? 'known' : undefined;
   const run = progress.runs?.[command];
-  if (!run) return undefined;
+  // A fault can also be injected with the mouse, which enters no command.
+  if (!run) return before === 'unmet' && isFault(step.parts[command]!) ? 'known' : undefined;
   // An expectation that was true all along says nothing until the command has finished.
   if (expect) return before === 'unmet' || hasFinished(run) ? 'known' : undefined;
   return hasFinished(run) && !lacksPrerequisite(step, at, run) ? 'known' : undefined;
@@ -255,12 +259,22 @@ export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
 }
 
 /**
- * The number of the step's content blocks that the learner may see. An unanswered prediction holds back everything
- * after its commands.
+ * The number of the step's content blocks that the learner may see. A prediction holds back everything after its
+ * commands, until it is answered and the learner has tried it out.
  */
-export function shownParts(step: LabStep, { answered }: LabProgress): number {
+export function shownParts(step: LabStep, progress: LabProgress): number {
   const { parts } = step;
-  const open = parts.findIndex(({ kind }, i) => kind === 'prediction' && !answered.includes(i));
+  const { answered, results, runs, outcomes } = progress;
+  // The learner may reach a goal with a command of their own.
+  const hasReachedGoal = results.some(({ done }) => done);
+  const isTried = (at: number) => {
+    const commands = commandsAfter(step, at);
+    const isKnown = commands.length === 0 || outcomes?.[at] === 'known';
+    return isKnown || hasReachedGoal || commands.some((command) => runs?.[command]);
+  };
+  const open = parts.findIndex(
+    ({ kind }, i) => kind === 'prediction' && !(answered.includes(i) && isTried(i)),
+  );
   return open < 0 ? parts.length : (commandsAfter(step, open).at(-1) ?? open) + 1;
 }
 

@@ -3,7 +3,7 @@ import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { Boundary } from './faults/Boundary';
 import { watchPage } from './faults/watch-page';
-import { whileRunLoads } from './guide/lab-store';
+import { whileRunLoads } from './guide/lab-loading';
 import { goOn, keepRun } from './runs/go-on';
 import { viewLeft, type TabRun } from './runs/tab-run';
 import { showView } from './runs/view';
@@ -11,9 +11,6 @@ import { host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
 import { CATALOG_HASH, setCatalog } from './state/page-store';
 import { followSeeks } from './state/seek';
-import { connectLabLoaders } from './guide/lab-loaders';
-
-connectLabLoaders();
 
 const LINK = '#run=';
 

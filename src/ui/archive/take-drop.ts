@@ -1,5 +1,5 @@
 /** Routing of dropped files: a lab, a project, a run, lab progress, an image archive, or a plain file. */
-import { offerStoredStep } from '../guide/lab-store';
+import { offerStoredStep } from '../guide/lab-steps';
 import { importProgress } from '../catalog/progress-file';
 import { openRun } from '../share/open-run';
 import { readRunFile } from '../share/read-run';

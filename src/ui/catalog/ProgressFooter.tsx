@@ -2,7 +2,7 @@
 import { Download, RotateCcw, Upload } from 'lucide-react';
 import { useState } from 'react';
 import { forgetLabs, type LabRecords } from '../guide/lab-records';
-import { offerStoredStep } from '../guide/lab-store';
+import { offerStoredStep } from '../guide/lab-steps';
 import { EvictionWarning } from '../runs/EvictionWarning';
 import { requestPersistence } from '../runs/persistence';
 import { download } from '../share/download';

@@ -1,5 +1,6 @@
 /** Opens a lab from the catalog, and resumes its saved run if there is one. */
-import { restartLab, savedLabId, useLab } from '../guide/lab-store';
+import { restartLab, savedLabId } from '../guide/lab-loading';
+import { useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
 import { openRunStore } from '../runs/go-on';
 import { openTabRun } from '../runs/tab-run';

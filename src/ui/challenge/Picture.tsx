@@ -4,10 +4,16 @@ import { Fragment } from 'react';
 import type { PictureBox } from '../../labs';
 import './challenge.css';
 
-export function Picture({ rows }: { readonly rows: readonly (readonly PictureBox[])[] }) {
+interface Props {
+  readonly rows: readonly (readonly PictureBox[])[];
+  readonly isGoal: boolean;
+}
+
+export function Picture({ rows, isGoal }: Props) {
   const kinds = [...new Set(rows.flat().flatMap(({ holds }) => holds))];
   return (
     <figure className="picture" aria-label="Picture">
+      {isGoal && <figcaption>Your goal</figcaption>}
       {rows.map((row, i) => (
         <div key={i}>
           {row.map((box, k) => (

@@ -1,6 +1,6 @@
 /** A challenge's score: commands used so far, the best result in this browser, and the solution's count. */
 import { useEffect, useRef, useState } from 'react';
-import { stepDone, type Lab, type LabProgress } from '../../labs';
+import type { Lab, LabProgress } from '../../labs';
 import { isLabFault } from '../guide/lab-faults';
 import { noteLab, readRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
@@ -27,7 +27,7 @@ function Counts({ lab, progress }: Props) {
     isForeign ? undefined : readRecords()[lab.id]?.fewest,
   );
   const count = countCommands(commands.flatMap((each) => (isLabFault(lab, each) ? [] : each.text)));
-  const isDone = stepDone(lab.steps.at(-1)!, progress);
+  const isDone = progress.results.every(({ done }) => done);
   // Old commands are discarded, commands inside a script aren't seen, and the guide's aren't the learner's.
   const isKnown = commands.length < COMMANDS_KEPT && count > 0 && !isAssisted;
   const wasDone = useRef(isDone);

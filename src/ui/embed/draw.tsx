@@ -12,9 +12,6 @@ import { firstWanted, keepPace, watchSight } from './pace';
 import { listenToPage } from './port';
 import { begin } from './start-state';
 import { listenToTerminals } from './wait-for';
-import { connectLabLoaders } from '../guide/lab-loaders';
-
-connectLabLoaders();
 
 export function draw(place: HTMLElement): void {
   const options = embedOptions(location);

@@ -1,8 +1,9 @@
 /** The line above the guide's footer: what the guide is doing, a request for approval, or why it failed. */
 import { fileOf, shellName, type LabStep } from '../../labs';
 import { host } from '../state/cluster';
-import { catchUpTo, rebuild, solveStep, stopCatchingUp, type CatchUp } from './catch-up';
-import { showStep, useLab } from './lab-store';
+import { catchUpTo, rebuild, solveStep, stopCatchingUp } from './catch-up';
+import { showStep } from './lab-steps';
+import { useLab, type CatchUp } from './lab-store';
 import { describeLine } from './perform';
 
 export function CatchUpStatus({ status }: { readonly status: CatchUp }) {

@@ -1,6 +1,7 @@
 /** An offer to catch up when the lab's step is remembered but the cluster is new. */
 import { catchUpTo } from './catch-up';
-import { forgetEarlier, isBusy, showStep, useLab } from './lab-store';
+import { forgetEarlier, showStep } from './lab-steps';
+import { isBusy, useLab } from './lab-store';
 
 export function Earlier() {
   const earlier = useLab((s) => s.earlier);

@@ -5,7 +5,8 @@ import { labCard } from '../../labs/catalog-index';
 import { formatMinutes, nextLab } from '../catalog/next-lab';
 import { setCatalog, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
-import { beginLab, goOnWithLab, useLab } from './lab-store';
+import { beginLab, goOnWithLab } from './lab-loading';
+import { useLab } from './lab-store';
 import { Prose } from './Prose';
 
 export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) {

@@ -1,4 +1,5 @@
 /** The guide beside the canvas. It shows a lab or the failure scenarios. */
+import type { LabStep } from '../../labs';
 import { RemarkNote } from '../remarks/place';
 import { Tabs } from '../controls/Tabs';
 import { lazyPart } from '../faults/lazy-part';
@@ -7,6 +8,7 @@ import { host } from '../state/cluster';
 import { setGuide, usePage } from '../state/page-store';
 import { useOffer } from '../state/screen-store';
 import './guide.css';
+import { useLab } from './lab-store';
 
 const Failures = lazyPart(() => import('../failures/Failures').then((m) => m.Failures));
 const LabGuide = lazyPart(() => import('./LabGuide').then((m) => m.LabGuide));
@@ -19,16 +21,27 @@ const KINDS = [
   { id: 'failures', label: 'Failures' },
 ] as const;
 
+const isOnlyQuestions = ({ parts, checks }: LabStep) =>
+  checks.length === 0 &&
+  parts.some(({ kind }) => kind === 'question') &&
+  parts.every(({ kind }) => kind === 'question' || kind === 'prose');
+
 export function Guide() {
   const open = usePage((s) => s.guideOpen);
   const shown = usePage((s) => s.guide);
   const phone = useIsPhone();
   const isFreePlay = useOffer() === undefined;
+  const isQuiz = useLab(({ lab }) => lab.steps.length > 0 && lab.steps.every(isOnlyQuestions));
   // On a phone the guide is a separate tab and can't be collapsed.
   if (!open && !phone) return null;
   if (!host().can.own) return <Visit />;
   return (
-    <aside className="guide" aria-label="Guide" data-guide={shown}>
+    <aside
+      className="guide"
+      aria-label="Guide"
+      data-guide={shown}
+      data-quiz={isQuiz && shown === 'lab'}
+    >
       {isFreePlay && (
         <Tabs
           className="guide-tabs"

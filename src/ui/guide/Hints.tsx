@@ -1,13 +1,26 @@
 /** Hints, revealed one at a time, followed by the step's solution. */
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
+import { create } from 'zustand';
 import { fileOf, type LabStep, type SolutionLine } from '../../labs';
 import { nameOf } from '../state/shells';
 import { CommandBlock } from './CommandBlock';
 import { FileBlock } from './FileBlock';
 import { Prose } from './Prose';
 
+/** How many hints of a step are shown. The solution counts as one more. */
+const useShown = create<{ step?: LabStep; count: number }>(() => ({ count: 0 }));
+
+/** Reveals the step's next hint, unless `most` are shown already. Either way, scrolls to the hints. */
+export function showHint(step: LabStep, most = Infinity): void {
+  useShown.setState(({ step: last, count }) => {
+    const before = last === step ? count : 0;
+    return { step, count: before < most ? before + 1 : before };
+  });
+}
+
 export function Hints({ step }: { readonly step: LabStep }) {
-  const [shown, setShown] = useState(0);
+  const request = useShown();
+  const shown = request.step === step ? request.count : 0;
   const place = useRef<HTMLDivElement>(null);
   // Hints are at the bottom, so a new one may be out of view.
   useEffect(() => {
@@ -15,22 +28,23 @@ export function Hints({ step }: { readonly step: LabStep }) {
     place.current?.scrollIntoView({ block: 'nearest' });
     // The button disappears after the last hint.
     if (document.activeElement === document.body) place.current?.focus();
-  }, [shown]);
+  }, [shown, request]);
+  useEffect(() => () => useShown.setState({ count: 0 }, true), []);
   const { hints } = step;
   const hidden = hiddenSolution(step);
   const total = hints.length + (hidden.length > 0 ? 1 : 0);
   if (total === 0) return null;
-  const next = shown < hints.length ? (shown === 0 ? 'Hint' : 'Another hint') : 'Solution';
+  // The first hint has its button in the guide's footer.
+  const hasButton = shown < total && (shown > 0 || hints.length === 0);
   return (
     <div className="guide-hints" ref={place} tabIndex={-1} aria-live="polite">
       {hints.slice(0, shown).map((hint) => (
         <Prose key={hint} markdown={hint} />
       ))}
       {shown > hints.length && hidden.map((line, i) => <Line key={i} line={line} step={step} />)}
-      {shown < total && (
-        <button type="button" onClick={() => setShown(shown + 1)}>
-          {next}
-          {shown < hints.length && hints.length > 1 && ` ${shown + 1} of ${hints.length}`}
+      {hasButton && (
+        <button type="button" onClick={() => showHint(step)}>
+          {shown < hints.length ? `Show hint ${shown + 1} of ${hints.length}` : 'Solution'}
         </button>
       )}
     </div>

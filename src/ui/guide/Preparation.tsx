@@ -1,7 +1,8 @@
 /** The status of a lab's setup. On real nodes, nothing runs until the user has reviewed it. */
 import { host } from '../state/cluster';
 import { rebuild } from './catch-up';
-import { prepareStep, useLab } from './lab-store';
+import { prepareStep } from './lab-steps';
+import { useLab } from './lab-store';
 
 export function Preparation() {
   const { preparation, lab, progress, prepared } = useLab();

@@ -2,7 +2,8 @@
 import type { LabStep } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { allow, mayRun, useAllowed } from './allowed-scripts';
-import { refresh, useLab } from './lab-store';
+import { refresh } from './lab-checks';
+import { useLab } from './lab-store';
 
 export function RealScripts({ step }: { readonly step: LabStep }) {
   useAllowed();

@@ -5,7 +5,9 @@ import { stepDone } from '../../labs';
 import { host } from '../state/cluster';
 import { resetStep, solveStep, stopCatchingUp } from './catch-up';
 import { CatchUpStatus } from './CatchUpStatus';
-import { isBusy, isCatchingUp, moveStep, needsSolution, useLab } from './lab-store';
+import { showHint } from './Hints';
+import { isBusy, isCatchingUp, needsSolution, useLab } from './lab-store';
+import { moveStep } from './move-step';
 import './step-actions.css';
 
 interface StepActionsProps {
@@ -43,7 +45,7 @@ export function StepActions({ body, hasMore }: StepActionsProps) {
           Back
         </Action>
         {step && step.hints.length > 0 && (
-          <button type="button" onClick={() => showHint(body.current, step.hints.length)}>
+          <button type="button" onClick={() => showHint(step, step.hints.length)}>
             Hint
           </button>
         )}
@@ -123,13 +125,4 @@ function showQuestion(body: HTMLElement | null): void {
   const field = body?.querySelector<HTMLElement>('.question input:enabled');
   field?.closest('.question')?.scrollIntoView({ block: 'nearest' });
   field?.focus();
-}
-
-/** Reveals the next of `count` hints. After the last it only scrolls to them, so the solution stays hidden. */
-function showHint(body: HTMLElement | null, count: number): void {
-  const hints = body?.querySelector('.guide-hints');
-  if (!hints) return;
-  if (hints.querySelectorAll(':scope > .prose').length < count)
-    hints.querySelector<HTMLElement>(':scope > button')?.click();
-  else hints.scrollIntoView({ block: 'nearest' });
 }

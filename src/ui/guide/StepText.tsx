@@ -37,7 +37,7 @@ export function StepText({ lab, step, shown }: Props & { readonly shown: number 
         <Part key={i} step={step} at={i} html={texts[i]!} />
       ))}
       {shown < step.parts.length && (
-        <p className="guide-held">Make your prediction to read the rest.</p>
+        <p className="guide-held">Make your prediction and try it out to read the rest.</p>
       )}
     </>
   );
@@ -50,11 +50,12 @@ interface PartProps {
 }
 
 function Part({ step, at, html }: PartProps) {
+  const isChallenge = useLab((s) => s.lab.path === 'challenges');
   const part = step.parts[at]!;
   if (part.kind === 'prose') return <ProseHtml html={html} />;
   if (part.kind === 'command') return <CommandBlock command={part.command} />;
   if (part.kind === 'file') return <FileBlock file={part.file} />;
-  if (part.kind === 'picture') return <Picture rows={part.rows} />;
+  if (part.kind === 'picture') return <Picture rows={part.rows} isGoal={isChallenge} />;
   if (part.kind !== 'task') return <Question {...{ step, at }} question={part.question} />;
   return (
     <div className="guide-task">

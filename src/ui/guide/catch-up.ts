@@ -5,36 +5,22 @@
 import { goalOf, goToStep, shellName, type Check, type Lab, type LabStep } from '../../labs';
 import { host } from '../state/cluster';
 import { mayRun } from './allowed-scripts';
+import { evaluateChecks } from './lab-checks';
+import { enterStep, showStep } from './lab-steps';
 import {
   currentLab,
-  enterStep,
-  evaluateChecks,
   isCatchingUp,
   isSettingUp,
   needsSolution,
-  showStep,
   useLab,
+  type CatchUp,
+  type Goal,
 } from './lab-store';
 import { fastForward, resumeClock, sleep, syncState } from './pace';
 import { describeLine, isMet, perform, reclaimShell, type Pace } from './perform';
 import { hasChangedSince, rewindTo, rewindToBoot } from './rewind';
 import { exitCodesOf } from './script-checks';
 import { useWritten } from './step-files';
-
-export type CatchUp =
-  /** `text` says what the guide is doing. In 'asks', the step's solution needs approval for real nodes. */
-  | { readonly state: 'runs' | 'asks' | 'stopping'; readonly text: string }
-  /** `goal` is missing if there is nothing to try again. */
-  | { readonly state: 'failed'; readonly text: string; readonly goal?: Goal };
-
-interface Goal {
-  /** The step to end on. */
-  readonly step: number;
-  /** Whether to play that step's solution too. */
-  readonly solves?: boolean;
-  /** Whether the request came from a URL, which the user may not have read. */
-  readonly isLinked?: boolean;
-}
 
 const POLL_MS = 20;
 /** The time that "Do it for me" leaves for reading each command's output. */

@@ -5,7 +5,8 @@
 import { SECOND_US } from '../../lib/base';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { injectFaults, useLab } from './lab-store';
+import { useLab } from './lab-store';
+import { injectFaults } from './step-clock';
 import { PATIENCE_US, type Pace } from './perform';
 
 /** Most commands finish at once, so slices start short. */

@@ -1,6 +1,6 @@
 /** Rewinding to the start of a lab step. Unlike a seek, it discards the later inputs, so they don't replay. */
 import { onTodaysMachines, serialiseRun, type RunPart } from '../../host';
-import { isWork } from '../runs/autosave';
+import { isWork } from '../runs/is-work';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { replaceBranch } from '../state/seek';

@@ -245,3 +245,20 @@ test('the well-known images are on Docker Hub', () => {
     WELL_KNOWN.filter((name) => !isHubRepository(hubNamed('real'), `library/${name}`)),
   ).toEqual([]);
 });
+
+test('the tip about a worker ends with the step that asked the worker on purpose', () => {
+  const { cluster, after, token } = room(2);
+  after('node1', 'docker swarm init --advertise-addr eth0');
+  after('node2', `docker swarm join --token ${token('worker')} 192.168.0.11:2377`);
+  const screens = { node1: cluster.screen('node1'), node2: cluster.screen('node2') };
+  const text = 'docker node ls';
+  const lesson = { earlier: [], shown: [], solution: [], typed: [], isDone: true };
+  const tip = (intended: string[], isPast: boolean) =>
+    remarkOn(
+      { node: 'node2', text },
+      { screens, before: screens, lesson: { ...lesson, intended }, isPast },
+    );
+  expect(tip([text], false)?.text).toContain('node2 is a worker');
+  expect(tip([], true)?.text).toContain('node2 is a worker');
+  expect(tip([text], true)).toBeUndefined();
+});

@@ -53,6 +53,8 @@ export function remarkOn(
   for (const line of readLine(command)) {
     for (const rule of known.isChallenge ? SLIPS : RULES) {
       if (isIntended && ADVICE.has(rule)) continue;
+      // The lab asked a worker on purpose, and has moved on.
+      if (isIntended && known.isPast && rule === onAskingWorker) continue;
       const remark = known.isPast && !LASTING.has(rule) ? undefined : rule(line, known);
       if (remark) return remark;
     }

@@ -19,6 +19,7 @@ import {
 import { changesSomething } from '../state/telling';
 import { isQuotaError } from './connection';
 import { useIdle } from './idle';
+import { isWork } from './is-work';
 import type { KeptRun, RunPiece, TypedLine } from './kept-run';
 import { requestPersistence } from './persistence';
 import { pictureOf } from './picture';
@@ -323,16 +324,6 @@ function untoldLines(inputs: readonly Input[]): TypedLine[] {
 function titleOf(title: string, commands: readonly CommandRecord[]): string {
   if (changesSomething(title)) return title;
   return commands.find((command) => command.changes)?.text ?? (title || (commands[0]?.text ?? ''));
-}
-
-/** Whether an input came from the user, as opposed to a terminal opening or answering a query. */
-export function isWork({ action }: Input): boolean {
-  if (action.kind !== 'input') return true;
-  const { input } = action;
-  if (input.kind === 'terminal-data') return !input.data.startsWith('\x1b[');
-  return (
-    input.kind === 'write-file' || (input.kind === 'api-request' && input.request.method !== 'GET')
-  );
 }
 
 function sizeOf(piece: RunPiece): number {

@@ -2,7 +2,7 @@
 import { Clapperboard, Copy, Download } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { Dialog } from '../controls/Dialog';
-import { labToSave } from '../guide/lab-store';
+import { labToSave } from '../guide/lab-loading';
 import { labToShare } from '../guide/saved-lab';
 import { saveVideo } from '../stage/record-video';
 import { presentMoment } from '../stage/present-moment';

@@ -1,5 +1,5 @@
 /** Opens a run from a link, or from a file that contains one. */
-import { whileRunLoads } from '../guide/lab-store';
+import { whileRunLoads } from '../guide/lab-loading';
 import { changeRun } from '../runs/go-on';
 import { showView } from '../runs/view';
 import { host } from '../state/cluster';

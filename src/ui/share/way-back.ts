@@ -3,7 +3,7 @@
  * for example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run
  * (`runs/`), or an in-memory copy if storage is unavailable.
  */
-import { labToSave } from '../guide/lab-store';
+import { labToSave } from '../guide/lab-loading';
 import { dropLastLine, currentRun } from '../runs/go-on';
 import { beforeLastLine } from '../runs/last-line';
 import { useRuns } from '../runs/runs-state';

@@ -1,7 +1,8 @@
 /** The stage's menu: the current lab and the failure scenarios. It can be operated with a presenter's remote. */
 import type { KeyboardEvent } from 'react';
 import { DEMO_GROUPS } from '../../host';
-import { restartLab, useLab } from '../guide/lab-store';
+import { restartLab } from '../guide/lab-loading';
+import { useLab } from '../guide/lab-store';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setCatalog } from '../state/page-store';

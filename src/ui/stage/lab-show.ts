@@ -1,7 +1,8 @@
 /** A lab on the stage. Next types the solution, and Back reloads the run as it was before. */
 import { SECOND_US } from '../../lib/base';
 import { directScreen } from '../guide/direct-screen';
-import { currentLab, prepareStep, showStep, useLab } from '../guide/lab-store';
+import { prepareStep, showStep } from '../guide/lab-steps';
+import { currentLab, useLab } from '../guide/lab-store';
 import { perform, type Pace } from '../guide/perform';
 import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';

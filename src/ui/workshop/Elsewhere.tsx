@@ -1,5 +1,6 @@
 /** Shown instead of a step while an external lab loads, if it fails to load, or if the URL is a list of labs. */
-import { loadText, useLab } from '../guide/lab-store';
+import { loadText } from '../guide/lab-loading';
+import { useLab } from '../guide/lab-store';
 import { useCollection } from './foreign';
 import './workshop.css';
 

@@ -2,7 +2,8 @@
 import { Circle, Download, FolderOpen, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { makeEditor, type CodeEditor, type EditorHandlers } from '../editor/code-mirror';
-import { chooseLab, currentLab, FIRST, useLab } from '../guide/lab-store';
+import { chooseLab } from '../guide/lab-loading';
+import { currentLab, FIRST, useLab } from '../guide/lab-store';
 import { copyText } from '../share/clipboard';
 import { currentMode } from '../state/cluster';
 import { setGuide, setWorkshop } from '../state/page-store';

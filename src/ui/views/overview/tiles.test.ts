@@ -37,7 +37,7 @@ test('an update shows the old task stopping next to the new one', () => {
 test('a failure is shown until its replacement starts', () => {
   const failed: [TaskState, TaskState] = ['failed', 'shutdown'];
   expect(tilesOf([failed])).toMatchObject([{ state: 'failed' }]);
-  expect(tilesOf([failed, ['ready', 'ready']])).toMatchObject([{ state: 'restarting' }]);
+  expect(tilesOf([failed, ['ready', 'ready']])).toMatchObject([{ state: 'replacing' }]);
   expect(tilesOf([failed, ['running', 'running']])).toMatchObject([{ state: 'running' }]);
   expect(tilesOf([['shutdown', 'shutdown']])).toEqual([]);
 });

@@ -97,7 +97,7 @@ function stateOf(task: Task, failed: Task | undefined, isLost: boolean): [string
   const disc = discOf(task);
   if (isLost && State === 'running') return ['lost', isWanted(task) ? 'failed' : 'stopped'];
   if (State === 'running' && disc === 'stopped') return ['stopping', disc];
-  if (failed && task.DesiredState === 'ready' && task.NodeID) return ['restarting', 'failed'];
+  if (failed && task.DesiredState === 'ready' && task.NodeID) return ['replacing', 'failed'];
   return [State, disc];
 }
 

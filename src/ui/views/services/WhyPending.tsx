@@ -2,7 +2,8 @@
 import { useEffect, useState } from 'react';
 import { jsonRequest, type FilterName, type PlacementXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
-import { useLab } from '../../guide/lab-store';
+import { hasOpenTask, useLab } from '../../guide/lab-store';
+import { usePage } from '../../state/page-store';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { clusterRecords, leaderName } from '../../state/session';
@@ -31,10 +32,11 @@ interface Props {
 
 export function WhyPending({ task, service }: Props) {
   const placement = usePlacement(task);
-  const isChallenge = useLab((s) => s.lab.path === 'challenges');
+  const isGuided = usePage((s) => s.guide === 'lab');
+  const hasTask = useLab(hasOpenTask);
   if (!placement) return null;
-  // The remedy could solve a challenge.
-  const remedy = isChallenge ? undefined : remedyOf(placement, service);
+  // The remedy could give away the solution.
+  const remedy = isGuided && hasTask ? undefined : remedyOf(placement, service);
   const node = leaderName();
   const groups = groupBy(placement.nodes, ({ objections }) => JSON.stringify(objections));
   return (

@@ -1,0 +1,110 @@
+/** Evaluates the step's checks whenever the terminals or the cluster change. */
+import {
+  evaluateStep,
+  isThrough,
+  noteEntered,
+  notePrinted,
+  stepDone,
+  type Check,
+} from '../../labs';
+import { useCluster } from '../state/cluster-store';
+import { onEntered, onPrinted } from '../terminal/terminal-session';
+import { noteLab } from './lab-records';
+import { isBusy, isSettingUp, noteWork, useLab } from './lab-store';
+import { injectFaults } from './step-clock';
+
+/** Terminal output since the last evaluation, batched so that a flood is read once. */
+const printed = new Map<string, string>();
+/** Whether there was output since the script checks were last asked for. */
+let hasNewOutput = false;
+const LOOK_MS = 150;
+const LATER_MS = 1000;
+let looking: ReturnType<typeof setTimeout> | undefined;
+
+onPrinted((node, text) => {
+  printed.set(node, (printed.get(node) ?? '') + text);
+  lookSoon();
+});
+onEntered((node, lines) => {
+  noteWork();
+  // Earlier output doesn't belong to this command.
+  if (printed.size > 0 && !isSettingUp(useLab.getState())) evaluateChecks();
+  const { lab, progress } = useLab.getState();
+  const [step, at] = [lab.steps[progress.step], useCluster.getState().clock.now];
+  if (step) useLab.setState({ progress: noteEntered(step, progress, { node, lines, at }) });
+});
+useLab.subscribe(({ lab, progress, isForeign, done, assisted }, before) => {
+  // Record completion now: many users close the page without pressing Next.
+  const isLast = progress.step === lab.steps.length - 1 && !assisted.includes(progress.step);
+  if (isForeign || !isLast || progress === before.progress) return;
+  if (
+    stepDone(lab.steps.at(-1)!, progress) &&
+    isThrough(lab, [...new Set([...done, progress.step])])
+  )
+    noteLab(lab.id, { isDone: true, steps: lab.steps.length });
+});
+useLab.subscribe((state, before) => {
+  if (isBusy(before) && !isBusy(state)) lookSoon();
+});
+useCluster.subscribe((state, before) => {
+  if (state.screens !== before.screens || state.requests !== before.requests) lookSoon();
+  if (!isBusy()) void injectFaults(state.clock.now);
+});
+
+/** Reevaluates the checks as if there were new output, after script permissions change. */
+export function refresh(): void {
+  printed.set('node1', printed.get('node1') ?? '');
+  lookSoon();
+}
+
+export function lookSoon(afterMs = LOOK_MS): void {
+  looking ??= setTimeout(() => {
+    looking = undefined;
+    look();
+  }, afterMs);
+}
+
+function look(): void {
+  if (isBusy()) return takePrinted();
+  const open = evaluateChecks();
+  if (open.length > 0) void askScripts(open, hasNewOutput);
+  hasNewOutput = false;
+}
+
+function takePrinted(): void {
+  if (printed.size === 0) return;
+  hasNewOutput = true;
+  let { progress } = useLab.getState();
+  for (const [node, text] of printed) progress = notePrinted(progress, node, text);
+  printed.clear();
+  useLab.setState({ progress });
+}
+
+/** Evaluates the step's checks, given the exit codes of any scripts. Returns the script checks that still fail. */
+export function evaluateChecks(scripts: Readonly<Record<string, number>> = {}): Check[] {
+  takePrinted();
+  const { lab, progress: before } = useLab.getState();
+  const { screens, requests } = useCluster.getState();
+  const progress = evaluateStep(lab, before, screens, scripts, requests);
+  if (progress !== before) useLab.setState({ progress });
+  const { checks = [] } = lab.steps[progress.step] ?? {};
+  return checks.filter(({ script }, i) => script && !progress.results[i]?.done);
+}
+
+/** Counts the steps entered, so that a script's late result isn't applied to another step or attempt. */
+let entered = 0;
+
+/** Discards the output and the script results that belong to the previous step or attempt. */
+export function forgetOutput(): void {
+  printed.clear();
+  entered++;
+}
+
+async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
+  const asked = entered;
+  const { runScripts } = await import('./script-checks');
+  const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
+  // Too early to run them again. Retry later, in case something has changed.
+  if (answers === undefined) return lookSoon(LATER_MS);
+  if (asked === entered && !isBusy()) evaluateChecks(answers);
+}

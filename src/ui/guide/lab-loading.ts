@@ -1,0 +1,193 @@
+/** Opening a lab: by its ID, from a saved run, or as a draft. */
+import { EDITION, goToStep, inSequel, startLab, type Lab } from '../../labs';
+import { openTabRun } from '../runs/tab-run';
+import { currentMode } from '../state/cluster';
+import { usePage } from '../state/page-store';
+import { useScreen } from '../state/screen-store';
+import { forgetOutput, lookSoon } from './lab-checks';
+import { LAST_LAB, noteLab, store } from './lab-records';
+import { prepareStep, remembered } from './lab-steps';
+import {
+  beginning,
+  currentLab,
+  DRAFT,
+  entryOf,
+  externalEntry,
+  FIRST,
+  foreignId,
+  isSettingUp,
+  LINKED,
+  urlOption,
+  useLab,
+  withoutText,
+  type LabState,
+} from './lab-store';
+import type { LabFileList, SavedLab } from './saved-lab';
+
+/** A saved run's lab state, until the lab's text has loaded and the state can be validated. */
+let restored: object | undefined;
+
+/** Loads the current lab's text. Call it again to retry. */
+export async function loadText(): Promise<void> {
+  const { isForeign, lab: asked } = useLab.getState();
+  const saved = restored;
+  useLab.setState({ trouble: '', isLoading: true });
+  try {
+    const reader = saved && (await import('./saved-lab'));
+    const savedFiles = asked.id === LINKED ? reader?.filesIn(saved) : undefined;
+    const { lab, files } = isForeign
+      ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
+      : { lab: await (await import('../../labs/texts')).openLab(asked.id), files: undefined };
+    // Otherwise the first step could be used while the code for `?step=` is still loading.
+    if (urlOption('step') !== null) await import('./catch-up');
+    if (currentLab() !== asked) return;
+    if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
+    else useLab.setState({ isLoading: false });
+  } catch (error) {
+    const trouble = error instanceof Error ? error.message : String(error);
+    if (currentLab() === asked) useLab.setState({ trouble, isLoading: false });
+  }
+}
+
+function takeText(lab: Lab, files: LabFileList | undefined, work?: Partial<LabState>): void {
+  const { progress, isForeign, prepared } = useLab.getState();
+  // A cluster that the lab has taken over from another lab or a run isn't new.
+  const isNew = !isForeign && !work && prepared.length === 0;
+  restored = undefined;
+  useLab.setState({
+    ...{ lab, files, isLoading: false, progress: { ...startLab(lab), printed: progress.printed } },
+    earlier: isNew ? remembered(lab) : 0,
+    ...work,
+  });
+  startGuide();
+}
+
+/** Runs the first setup, and follows `?step=`, once both the lab's text and the run have loaded. */
+function startGuide(): void {
+  if (isSettingUp(useLab.getState())) return;
+  lookSoon();
+  prepareStep();
+  const step = urlOption('step');
+  if (step !== null) void import('./catch-up').then(({ openStep }) => openStep(step));
+}
+
+/** Keeps the lab from touching the cluster while `load` loads a run, or finds that there is none. */
+export async function whileRunLoads(load: () => Promise<void>): Promise<void> {
+  useLab.setState({ awaitsRun: true, catchUp: undefined });
+  try {
+    await load();
+  } finally {
+    useLab.setState({ awaitsRun: false });
+    startGuide();
+  }
+}
+
+/**
+ * Opens the lab that was saved with a run. `saved` is untrusted. It is null for a run from free play, and undefined
+ * for a run from a release that didn't save the lab.
+ */
+export function restoreLab(saved: unknown): void {
+  const { isForeign, lab, progress } = useLab.getState();
+  // The run may already contain the setup.
+  const ready = { prepared: [-1, saved === undefined ? progress.step : 0], due: [], starts: {} };
+  if (saved === undefined) return useLab.setState(ready);
+  const id = savedLabId(saved);
+  const hasText = !!(saved as Partial<SavedLab> | null)?.files;
+  // A reload fetches a hosted lab again, so that its author sees the changes.
+  const isInUrl = isForeign && id === lab.id && id === foreignId();
+  const isExternal = isInUrl || hasText;
+  const entry = isExternal ? externalEntry(isInUrl ? id : LINKED) : entryOf(id);
+  restored = entry && (saved as object);
+  forgetOutput();
+  useLab.setState({
+    ...beginning(withoutText(entry ?? entryOf(FIRST)!), isExternal),
+    ...(!entry && { ...ready, isStarted: false }),
+  });
+  if (!entry) usePage.setState({ guide: 'failures' });
+  void loadText();
+}
+
+/** The ID of the lab that a saved lab state opens in. */
+export function savedLabId(saved: unknown): string {
+  const { id, edition, progress } = (saved ?? {}) as Partial<SavedLab>;
+  if (typeof id !== 'string') return '';
+  return (!edition && inSequel(id, progress?.step ?? 0, progress?.finished ?? false)?.id) || id;
+}
+
+/** The lab state to save with a run. */
+export function labToSave(): object {
+  const { lab, files, preparation, ...state } = useLab.getState();
+  const { progress, visited, reached, done, assisted, due, starts, isStarted, isTouched } = state;
+  // A draft is previewed without its setup, and so is its saved run.
+  const prepared = lab.id === DRAFT ? [-1, progress.step, ...state.prepared] : state.prepared;
+  const isSetupIncomplete = preparation === 'runs' || preparation instanceof Error;
+  return (
+    restored ??
+    ({
+      ...{ edition: EDITION, id: lab.id, files, progress, visited, reached, done, assisted },
+      ...{ prepared, due, starts, isStarted, isTouched, isSetupIncomplete },
+    } satisfies SavedLab)
+  );
+}
+
+/** Previews a draft in the guide, at the current step unless `at` is given. */
+export function showDraft(
+  lab: Lab,
+  files: LabFileList,
+  at = useLab.getState().progress.step,
+): void {
+  const { lab: shown, progress: before } = useLab.getState();
+  const step = shown.id === lab.id ? Math.min(at, lab.steps.length - 1) : 0;
+  const progress = { ...goToStep(lab, step), printed: before.printed };
+  restored = undefined;
+  useLab.setState({ ...beginning(lab, true), files, progress, reached: step });
+  lookSoon();
+}
+
+export function chooseLab(id: string): void {
+  const entry = entryOf(id);
+  if (!entry) return;
+  forgetOutput();
+  restored = undefined;
+  useLab.setState(beginning(withoutText(entry), false));
+  useScreen.setState({ offersAll: false });
+  store(LAST_LAB, id);
+  void loadText();
+}
+
+/** Continues with a sequel on the same cluster, so the lab's own setup is skipped. */
+export function goOnWithLab(id: string): void {
+  chooseLab(id);
+  useLab.setState({ prepared: [-1] });
+  const address = new URL(location.href);
+  if (!address.searchParams.has('lab')) return;
+  address.searchParams.set('lab', id);
+  history.replaceState(history.state, '', address);
+}
+
+/** Starts a lab from its first step. */
+export function beginLab(id: string): void {
+  // This lab has no URL to reload.
+  if (id === LINKED) return void import('./catch-up').then(({ startOver }) => startOver());
+  noteLab(id, { step: 0 });
+  restartLab(id);
+}
+
+/** Reloads the page to give the lab a new cluster. In real mode the cluster stays. */
+export function restartLab(id: string): void {
+  if (currentMode() === 'real') return chooseLab(id);
+  const address = new URL(location.href);
+  address.searchParams.set('lab', id);
+  const { engine } = entryOf(id) ?? {};
+  if (useLab.getState().isForeign) address.searchParams.delete('nodes');
+  if (address.searchParams.get('engine') === currentLab().engine)
+    address.searchParams.delete('engine');
+  if (engine !== undefined && !address.searchParams.has('engine'))
+    address.searchParams.set('engine', engine);
+  address.hash = '';
+  // Navigating to the same URL counts as a reload, which would resume the run.
+  if (address.href === location.href) openTabRun('fresh');
+  else location.assign(address);
+}
+
+void loadText();

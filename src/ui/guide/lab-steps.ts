@@ -1,0 +1,86 @@
+/** Entering a step: its setup, and the progress that is stored for the next visit. */
+import { goToStep, isThrough, stepDone, type Lab, type LabProgress } from '../../labs';
+import { tabRun } from '../runs/tab-run';
+import { currentMode } from '../state/cluster';
+import { useCommands } from '../state/command-store';
+import { forgetOutput, lookSoon } from './lab-checks';
+import { noteLab, readRecords } from './lab-records';
+import { needsSolution, useLab } from './lab-store';
+import type { LabWork } from './saved-lab';
+import { markStart } from './step-clock';
+
+/** Runs the step's setup (files, commands and faults) unless it has already run. */
+export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
+  const { lab, progress, prepared } = useLab.getState();
+  const setups = [-1, progress.step].filter((step) => !prepared.includes(step));
+  if (setups.length === 0 || lab.steps.length === 0) return;
+  const acts = setups.flatMap((step) => (step < 0 ? lab.setup : (lab.steps[step]?.setup ?? [])));
+  const run = prepared.includes(-1) ? undefined : lab.run;
+  const isEmpty = acts.length === 0 && run === undefined;
+  if (!isAllowed && !isEmpty) return useLab.setState({ preparation: 'asks' });
+  useLab.setState({ prepared: [...prepared, ...setups] });
+  // A cluster that fails to start is reported elsewhere.
+  if (isEmpty) return void markStart().catch(() => undefined);
+  useLab.setState({ preparation: 'runs', isStarted: true });
+  void import('./prepare').then(
+    ({ prepare }) => prepare(acts, run),
+    (error: Error) => useLab.setState({ preparation: error }),
+  );
+}
+
+/** After an import: offers the stored step of the open lab, if it is further on. */
+export function offerStoredStep(): void {
+  const { lab, isForeign, progress } = useLab.getState();
+  const earlier = isForeign ? 0 : remembered(lab);
+  if (earlier > progress.step) useLab.setState({ earlier });
+}
+
+export function forgetEarlier(): void {
+  useLab.setState({ earlier: 0 });
+}
+
+/** Shows a step and runs its setup, whatever state the cluster is in. */
+export function showStep(step: number): void {
+  const state = useLab.getState();
+  const { lab, progress: left, done, reached } = state;
+  const isOwn = !state.assisted.includes(left.step) && !needsSolution(state) && !left.finished;
+  const isDone = isOwn && stepDone(lab.steps[left.step]!, left) && !done.includes(left.step);
+  // Only the furthest step can still need its terminal output.
+  const output = left.step === reached && step <= reached ? left.printed : {};
+  const visited = { ...state.visited, [left.step]: { ...left, printed: output } };
+  const { [step]: progress = goToStep(lab, step), ...others } = visited;
+  enterStep({
+    ...{ progress, visited: others, done: isDone ? [...done, left.step] : done },
+    ...(step > reached && { reached: step, isTouched: false }),
+  });
+}
+
+/** Applies a change of step, or the start of another attempt at the same step. */
+export function enterStep(change: Partial<LabWork> & Pick<LabWork, 'progress'>): void {
+  forgetOutput();
+  const lastBefore = useCommands.getState().commands.at(-1)?.id ?? 0;
+  const { catchUp, isForeign } = useLab.getState();
+  useLab.setState({
+    ...{ ...change, lastBefore, earlier: 0, isStarted: true, preparation: undefined },
+    catchUp: catchUp?.state === 'failed' ? undefined : catchUp,
+  });
+  if (!isForeign) noteProgress(change.progress);
+  lookSoon();
+  prepareStep();
+}
+
+function noteProgress({ step, finished }: LabProgress): void {
+  const { lab, done } = useLab.getState();
+  const { id, steps } = lab;
+  const isDone = finished && isThrough(lab, done) ? { isDone: true } : {};
+  // A user who skipped to the end has no step to return to.
+  if (finished && !isDone.isDone)
+    return noteLab(id, { step: 0, title: '', steps: steps.length, run: undefined });
+  const title = steps[step]?.title ?? '';
+  noteLab(id, { step, title, steps: steps.length, run: tabRun(), ...isDone });
+}
+
+export function remembered(lab: Lab): number {
+  const step = readRecords()[lab.id]?.step ?? 0;
+  return Number.isInteger(step) && step > 0 && step < lab.steps.length ? step : 0;
+}
