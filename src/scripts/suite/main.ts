@@ -122,6 +122,7 @@ async function runSuite(): Promise<void> {
   const browser = await findBrowser();
   if (browser !== undefined) env['DRYDOCK_BROWSER'] = browser;
   await check('production build', ['src/scripts/package/build.mjs']);
+  env['DRYDOCK_DIST'] = join(root, 'dist');
   await check('initial bundle size', ['src/testing/size.mjs']);
   if (isFull()) await vitest('documented commands', ['--config', 'e2e/commands/vitest.config.ts']);
   await tests(

@@ -16,8 +16,8 @@ export async function launchOptions(): Promise<{ args: string[]; executablePath?
 let built: Promise<string> | undefined;
 
 async function buildPage(): Promise<string> {
-  // The test driver has just built the page.
-  if (process.env['DRYDOCK_SUITE']) return resolve('dist');
+  const given = process.env['DRYDOCK_DIST'];
+  if (given) return resolve(given);
   const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
   process.on('exit', () => rmSync(outDir, { recursive: true, force: true }));
   await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
