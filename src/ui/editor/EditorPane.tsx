@@ -26,7 +26,12 @@ function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {
     attributes: { title: `${file.path} on ${file.node}` },
     label: (
       <>
-        {file.path.split('/').at(-1)} <small>{file.node}</small>
+        {file.path
+          .split('/')
+          .slice(-2)
+          .join('/')
+          .replace(/^(root)?\//, '')}{' '}
+        <small>{file.node}</small>
         {isUnsaved && <i role="img" aria-label="not saved" />}
       </>
     ),

@@ -19,7 +19,7 @@ export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) 
   return (
     <>
       <h1>Lab finished</h1>
-      <p>{ending}</p>
+      <Prose markdown={ending} />
       {isSkipped && !records[id]?.isDone && (
         <p>You skipped most of the steps, so the lab isn’t marked as done.</p>
       )}

@@ -7,6 +7,7 @@ import {
   type FirstAnswer,
   type Lab,
   type LabEntry,
+  type LabStep,
 } from '../../labs';
 import { LAST_LAB, stored } from './lab-records';
 import type { LabFileList, LabWork } from './saved-lab';
@@ -96,10 +97,15 @@ export function needsSolution({ lab, progress, reached, isTouched }: LabState): 
   return step.checks.length === 0 ? !isTouched : progress.results.some(({ done }) => !done);
 }
 
+const hasTask = (step?: LabStep) => step?.parts.some(({ kind }) => kind === 'task') ?? false;
+
+export const isTaskNext = ({ lab, progress }: LabState): boolean =>
+  hasTask(lab.steps[progress.step + 1]);
+
 /** Whether the learner is looking for a command, in a challenge or in a step's task. */
 export function hasOpenTask({ lab, progress }: LabState): boolean {
-  const hasTask = lab.steps[progress.step]?.parts.some(({ kind }) => kind === 'task') ?? false;
-  return lab.path === 'challenges' || (hasTask && progress.results.some(({ done }) => !done));
+  const isOpen = progress.results.some(({ done }) => !done);
+  return lab.path === 'challenges' || (isOpen && hasTask(lab.steps[progress.step]));
 }
 
 /** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */

@@ -30,7 +30,7 @@ export function labMoments({ steps, recap = '', ending }: Lab, firstStep: number
   return [
     ...moments,
     ...paragraphsOf(recap).map((draft) => ({ ...draft, heading: 'Recap' })),
-    ...(ending === '' ? [] : [draftOf([{ kind: 'said', text: ending }])]),
+    ...(ending === '' ? [] : [draftOf([{ kind: 'markdown', text: ending }])]),
   ];
 }
 

@@ -1,9 +1,11 @@
 /** The Build tab: a graph of stages, with cache hits, the reason for each miss, and reordering hints. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { BuildStage, BuildStepPlan, BuildStepRecord } from '../../../api';
+import type { BuildStage, BuildStepPlan, BuildStepRecord, ReorderHint } from '../../../api';
+import { hasOpenTask, isTaskNext, useLab } from '../../guide/lab-store';
 import { runCommand } from '../../guide/run-command';
 import { boxOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
+import { usePage } from '../../state/page-store';
 import { useScreen } from '../../state/screen-store';
 import { formatClock } from '../../state/virtual-time';
 import { plural } from '../../state/words';
@@ -115,11 +117,7 @@ function BuildGraph({ build }: { readonly build: BuildView }) {
               {plural(end.hits, 'step')} cached and {end.misses} built in{' '}
               {(end.us / 1_000_000).toFixed(1)} s.
             </p>
-            {end.hints.map((hint) => (
-              <p key={hint.text} className="build-hint">
-                {hint.text}
-              </p>
-            ))}
+            <ReorderHints hints={end.hints} />
           </section>
         )}
       </aside>
@@ -334,4 +332,15 @@ function linesBetween(place: HTMLElement, stages: readonly BuildStage[]): Line[]
     }
   }
   return lines;
+}
+
+function ReorderHints({ hints }: { readonly hints: readonly ReorderHint[] }) {
+  // Finding a better order may be what the lab is about to ask for.
+  const isSpoiler = useLab((s) => hasOpenTask(s) || isTaskNext(s));
+  const isGuided = usePage((s) => s.guide === 'lab');
+  return (isGuided && isSpoiler ? [] : hints).map(({ text }) => (
+    <p key={text} className="build-hint">
+      {text}
+    </p>
+  ));
 }

@@ -26,7 +26,8 @@ export function Loop({ service }: { readonly service: ServiceModel }) {
 
 function nextStep(service: ServiceModel): string {
   const { desired, running, starting, pending, update, mode } = service;
-  if (update && !update.endsWith('completed')) return `Rolling update: ${updateText(service)}.`;
+  if (update && !update.endsWith('completed'))
+    return `${updateText(service)!.replace(/^./, (first) => first.toUpperCase())}.`;
   if (running > desired) return `Swarm is stopping ${plural(running - desired, 'task')}.`;
   const parts = [
     ...(starting > 0 ? [`${starting} starting`] : []),
