@@ -33,4 +33,13 @@ for (const lab of sample('labs skipped in the browser', ALL, ONE)) {
     await expect(page.locator('.guide-body h1')).toHaveText('Lab finished');
     expect(errors).toEqual([]);
   });
+
+  // Unlike Skip, a link plays the solutions with no pause between them.
+  test(`${lab.id} opens at its last step`, async ({ page }) => {
+    await page.goto(`/?lab=${lab.id}&step=${lab.steps.length}`);
+    const failure = page.locator('.guide [role="alert"]');
+    const last = page.locator('.guide-progress li:last-child [aria-current]');
+    await last.or(failure).first().waitFor({ timeout: 200_000 });
+    expect(await failure.allTextContents()).toEqual([]);
+  });
 }

@@ -62,7 +62,7 @@ test('explains why a task is pending, filter by filter', () => {
         name: 'node1',
         objections: [
           null,
-          { text: '2048 MiB free of 9216 MiB' },
+          { text: '9216 MiB needed, 2048 MiB free' },
           {
             text: 'not node.labels.disk==ssd',
             constraint: { key: 'node.labels.disk', operator: '==', value: 'ssd' },

@@ -19,7 +19,10 @@ export function ActionCaption({
   const { command, where, sentences } = fitCaption(
     {
       command: shortLine(action.text),
-      where: action.did === 'type' && action.node !== '' ? ` on ${action.node}` : '',
+      where:
+        action.did === 'type' && action.node !== '' && !action.text.startsWith('chaos ')
+          ? ` on ${action.node}`
+          : '',
       sentences: effects,
     },
     width,

@@ -2,6 +2,7 @@
  * "Do it for me", Skip and "Reset this step". A solution is only known to work from the start of its step, so the
  * simulator first rewinds whatever the learner did there. Real nodes can't rewind, and get the solution as they are.
  */
+import { SECOND_US } from '../../lib/base';
 import { goalOf, goToStep, shellName, type Check, type Lab, type LabStep } from '../../labs';
 import { host } from '../state/cluster';
 import { mayRun } from './allowed-scripts';
@@ -153,6 +154,8 @@ async function playSolution({ steps }: Lab, index: number, isWatched: boolean): 
     if (isSynced) look();
   });
   const isSlow = isWatched && !matchMedia('(prefers-reduced-motion: reduce)').matches;
+  // A learner takes a moment between steps, in which the cluster finishes what the last command started.
+  if (host().can.pacing) await pace.until(() => false, { limitUs: SECOND_US });
   const used = new Set<string>();
   for (const line of step.solution) {
     report(describeLine(line));

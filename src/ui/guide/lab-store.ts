@@ -99,13 +99,13 @@ export function needsSolution({ lab, progress, reached, isTouched }: LabState): 
 
 const hasTask = (step?: LabStep) => step?.parts.some(({ kind }) => kind === 'task') ?? false;
 
-export const isTaskNext = ({ lab, progress }: LabState): boolean =>
-  hasTask(lab.steps[progress.step + 1]);
-
-/** Whether the learner is looking for a command, in a challenge or in a step's task. */
-export function hasOpenTask({ lab, progress }: LabState): boolean {
-  const isOpen = progress.results.some(({ done }) => !done);
-  return lab.path === 'challenges' || (isOpen && hasTask(lab.steps[progress.step]));
+/** Whether the learner is looking for a command, or will be in the next step. Views then hold back their advice. */
+export function isTaskNear({
+  lab: { path, steps },
+  progress: { step, results },
+}: LabState): boolean {
+  const isOpen = hasTask(steps[step]) && results.some(({ done }) => !done);
+  return path === 'challenges' || isOpen || hasTask(steps[step + 1]);
 }
 
 /** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */

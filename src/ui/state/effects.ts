@@ -23,7 +23,7 @@ export interface RunRecord
 
 /** Commands that leave an entry in the Raft log if they change anything. */
 const SWARM_COMMAND =
-  /\bdocker (service|node|stack|secret|config) (create|update|scale|rollback|rm|remove|deploy|promote|demote)\b/;
+  /\bdocker (service|node|stack|secret|config) (create|update|scale|rollback|rm|remove|deploy)\b/;
 const JOIN_COMMAND = /\bdocker swarm (init|join)(?![-\w])/;
 const START_COMMAND = /\bdocker(-compose| container| compose)? (run|start|restart|up)\b/;
 

@@ -23,7 +23,7 @@ test('the next reaction is described before it happens', () => {
       }),
     });
   expect(without()).toBe('');
-  expect(without('node2')).toBe('node1 gets no heartbeats from node2 and will mark it Down');
+  expect(without('node2')).toBe('node1 gets no heartbeats from node2 and may mark it Down');
   expect(without('node3')).toBe('The swarm has no quorum, which takes 2 of 2 managers');
 
   join('node2', 'worker');

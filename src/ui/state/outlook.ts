@@ -42,5 +42,5 @@ export function outlookOf({ screens, nodes, links }: ClusterView): string {
     .map((node) => node.Description.Hostname)
     .filter(isSilent);
   if (missed.length === 0) return '';
-  return `${leader.name} gets no heartbeats from ${joinNames(missed)} and will mark ${missed.length === 1 ? 'it' : 'them'} Down`;
+  return `${leader.name} gets no heartbeats from ${joinNames(missed)} and may mark ${missed.length === 1 ? 'it' : 'them'} Down`;
 }

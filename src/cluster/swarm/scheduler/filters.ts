@@ -45,8 +45,9 @@ const resourceFilter: Filter = {
   found: (task, node) => {
     const { NanoCPUs = 0, MemoryBytes = 0 } = task.Spec.Resources!.Reservations!;
     if (MemoryBytes > node.memoryBytes)
-      return `${mebibytes(node.memoryBytes)} free of ${mebibytes(MemoryBytes)}`;
-    if (NanoCPUs > node.nanoCpus) return `${node.nanoCpus / 1e9} free of ${NanoCPUs / 1e9} CPUs`;
+      return `${mebibytes(MemoryBytes)} needed, ${mebibytes(node.memoryBytes)} free`;
+    if (NanoCPUs > node.nanoCpus)
+      return `${NanoCPUs / 1e9} CPUs needed, ${node.nanoCpus / 1e9} free`;
     return 'too few generic resources';
   },
   enabled: (task) => {

@@ -1,5 +1,6 @@
 /** An experiment that spreads a rumor among up to 200 members. It runs the gossip code without any nodes. */
 import { useEffect, useState } from 'react';
+import { plural } from '../../state/words';
 import type { Rumor as Run } from '../../../sim/experiments';
 import { useExperiment } from '../../experiments/use-experiment';
 import { useIsStill } from '../../theme/use-is-still';
@@ -44,7 +45,7 @@ export function RumorExperiment() {
       )}
       <p>
         {run && round === rounds
-          ? `All ${run.heardAt.length} knew after ${rounds} rounds (${(rounds / 5).toFixed(1)} s). Ten times as many members need only about two more rounds.`
+          ? `All ${run.heardAt.length} knew after ${plural(rounds, 'round')} (${(rounds / 5).toFixed(1)} s). Ten times as many members need only about two more rounds.`
           : `Round ${round}`}
       </p>
     </section>

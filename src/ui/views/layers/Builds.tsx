@@ -1,7 +1,7 @@
 /** The Build tab: a graph of stages, with cache hits, the reason for each miss, and reordering hints. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { BuildStage, BuildStepPlan, BuildStepRecord, ReorderHint } from '../../../api';
-import { hasOpenTask, isTaskNext, useLab } from '../../guide/lab-store';
+import { isTaskNear, useLab } from '../../guide/lab-store';
 import { runCommand } from '../../guide/run-command';
 import { boxOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
@@ -336,7 +336,7 @@ function linesBetween(place: HTMLElement, stages: readonly BuildStage[]): Line[]
 
 function ReorderHints({ hints }: { readonly hints: readonly ReorderHint[] }) {
   // Finding a better order may be what the lab is about to ask for.
-  const isSpoiler = useLab((s) => hasOpenTask(s) || isTaskNext(s));
+  const isSpoiler = useLab(isTaskNear);
   const isGuided = usePage((s) => s.guide === 'lab');
   return (isGuided && isSpoiler ? [] : hints).map(({ text }) => (
     <p key={text} className="build-hint">

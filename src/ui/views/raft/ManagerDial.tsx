@@ -82,7 +82,7 @@ function notesOf({ raft, state, stepsDownIn }: Member): readonly string[] {
   if (raft.votes.length > 0) {
     const granted = raft.votes.filter((vote) => vote.granted).length;
     const votes = `${granted} of ${majorityOf(raft.members.length)} votes`;
-    return [`${votes} needed, retry in ${left}`, votes];
+    return [`has ${votes}, retry in ${left}`, votes];
   }
   const vote = raft.members.find(
     ({ raftId }) => raftId === raft.votedFor && raftId !== raft.raftId,

@@ -45,10 +45,21 @@ function lists({ members }: RaftScreen, name: string, { raftId }: RaftScreen): b
 }
 
 export function partitionsOf(
-  managers: readonly Manager[],
+  all: readonly Manager[],
   nodes: readonly NodeState[],
   links: readonly LinkState[],
 ): readonly Partition[] {
+  // A manager that was removed while it was down still lists its old peers.
+  const isRemoved = ({ screen, raft }: Manager) =>
+    raft.members.length > 0 &&
+    all.some(
+      ({ screen: { name }, raft: other }) =>
+        other.role === 'leader' &&
+        (other.commit ?? 0) > (raft.commit ?? 0) &&
+        lists(raft, name, other) &&
+        !lists(other, screen.name, raft),
+    );
+  const managers = all.filter((manager) => !isRemoved(manager));
   const rafts = new Map(managers.map(({ screen, raft }) => [screen.name, raft]));
   const knows = (a: string, b: string) => lists(rafts.get(a)!, b, rafts.get(b)!);
   return groupsOf([...rafts.keys()], (a, b) => knows(a, b) || knows(b, a)).flatMap((names, swarm) =>

@@ -59,6 +59,15 @@ describe('partitions', () => {
   const counts = (...args: Parameters<typeof partitions>) =>
     partitions(...args).map((each) => `${each.reachable} of ${each.total}`);
 
+  test('a manager that the leader has removed is left out, but one that a stale leader lacks is not', () => {
+    const alone = { role: 'leader', members: raftOf({}, ['a']).members } as const;
+    const shown = (commit: number) =>
+      partitions({ a: { ...alone, commit }, b: { commit: 5 }, c: { commit: 5 } }, [], 'c').flatMap(
+        ({ members }) => members.map(({ name }) => name),
+      );
+    expect([shown(9), shown(2)]).toEqual([['a'], ALL]);
+  });
+
   test('only one of two leaders has a quorum', () => {
     const rafts = { a: { role: 'leader' }, c: { role: 'leader', term: 2 } } as const;
     expect(counts(rafts, ['ab', 'ac'])).toEqual(['1 of 3', '2 of 3']);

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { jsonRequest, type FilterName, type PlacementXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
-import { hasOpenTask, useLab } from '../../guide/lab-store';
+import { isTaskNear, useLab } from '../../guide/lab-store';
 import { usePage } from '../../state/page-store';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
@@ -33,7 +33,7 @@ interface Props {
 export function WhyPending({ task, service }: Props) {
   const placement = usePlacement(task);
   const isGuided = usePage((s) => s.guide === 'lab');
-  const hasTask = useLab(hasOpenTask);
+  const hasTask = useLab(isTaskNear);
   if (!placement) return null;
   // The remedy could give away the solution.
   const remedy = isGuided && hasTask ? undefined : remedyOf(placement, service);
