@@ -59,7 +59,13 @@ const fetchEarly: Plugin = {
  * names out of the bundle.
  */
 const FIRST =
-  /(?:^|\/)(?:_md|comlink|createLucideIcon|draw|fetch-first|go-on|hash|http|json|jsx-runtime|page-store|quote|rolldown-runtime|saved-run|sha2|terminal-session|tokens|travel|watch-page)-[\w-]{8}\.(?:js|css)$/;
+  /(?:^|\/)(?:_md|comlink|createLucideIcon|draw|fetch-first|go-on|hash|http|icons|json|jsx-runtime|page-store|quote|rolldown-runtime|saved-run|sha2|terminal-session|tokens|travel|watch-page)-[\w-]{8}\.(?:js|css)$/;
+
+/** The shared icons of the initial load. Each would otherwise be a file with more overhead than content. */
+const FIRST_ICONS = {
+  name: 'icons',
+  test: /lucide-react.*[\\/](activity|check|chevron-down|crown|file-pen|network|plus|search|square|users|wrench|x)\.m?js$/,
+};
 
 /**
  * Lets a chunk that failed to load be retried (src/ui/faults/fetch-first.ts explains why Vite's own helper
@@ -143,7 +149,11 @@ export default defineConfig({
     },
     // Plugin timing warnings only mean that the computer is busy, which is no news to the person starting the
     // page.
-    rolldownOptions: { checks: { pluginTimings: false }, input: ['index.html', 'stage.html'] },
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+      input: ['index.html', 'stage.html'],
+      output: { codeSplitting: { groups: [FIRST_ICONS], includeDependenciesRecursively: false } },
+    },
   },
   test: {
     setupFiles: [TEST_SETUP],

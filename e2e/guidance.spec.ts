@@ -23,7 +23,7 @@ test(
     await expect(page.locator('.opening-count')).toContainText(/ [1-9]\d* failed/);
     await accessible(page);
     await page.getByRole('button', { name: 'Just play' }).click();
-    await expect(page.getByRole('heading', { name: 'Failure scenarios' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Failure demos' })).toBeVisible();
     await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
     await page.goto('about:blank');
     await page.goto('/');

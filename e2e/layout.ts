@@ -95,19 +95,23 @@ const contains = (outer: Box, inner: Box) =>
   inner.top >= outer.top - SLACK &&
   inner.bottom <= outer.bottom + SLACK;
 
-/** Describes every layout problem in the element that `selector` matches. */
-export async function layoutProblems(page: Page, selector = '.canvas'): Promise<string[]> {
+/** Describes every layout problem in the element that `selector` matches. Without `hasObjects`, only of its text. */
+export async function layoutProblems(
+  page: Page,
+  selector = '.canvas',
+  { minPx = MIN_PX, hasObjects = true } = {},
+): Promise<string[]> {
   const { labels, objects } = await page.locator(selector).evaluate(measure);
   const problems: string[] = [];
   labels.forEach(({ name, box, px, window, mayScroll }, at) => {
-    if (px < MIN_PX - 0.15) problems.push(`"${name}" is ${px.toFixed(1)} px`);
+    if (px < minPx - 0.15) problems.push(`"${name}" is ${px.toFixed(1)} px`);
     const room = mayScroll ? { ...window, top: -Infinity, bottom: Infinity } : window;
     if (!contains(room, box)) problems.push(`"${name}" is clipped`);
     for (const other of labels.slice(0, at))
       if (hasArea(common(common(box, window), common(other.box, other.window))))
         problems.push(`"${name}" overlaps "${other.name}"`);
   });
-  objects.forEach(({ name, box, window, inside }, at) => {
+  (hasObjects ? objects : []).forEach(({ name, box, window, inside }, at) => {
     if (!contains(window, box)) problems.push(`${name} is out of view`);
     objects.slice(0, at).forEach((other, before) => {
       // An object may lie wholly on another one, as a task does on its node.

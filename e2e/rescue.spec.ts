@@ -141,7 +141,7 @@ test('free play opens in no lab, and an unknown step is reported', async ({ page
   const { hash } = new URL(await link.inputValue());
   await page.goto(`/?lab=24-dead-leader${hash}`);
   await type(page, 'node1', 'docker node ls -q | wc -l', '\n1\n');
-  await expect(page.getByRole('heading', { name: 'Failure scenarios' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Failure demos' })).toBeVisible();
 
   await openLab(page, '&step=4');
   await expect(page.getByText('This lab has no step “4”')).toBeVisible();

@@ -150,11 +150,10 @@ test(
     const words = 'Who <b>leads</b> now?';
     await page.goto('./?nodes=3&stage=leader-crash');
     await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
-    await press(page, 'PageDown', 'x', 'PageDown');
-    await expect(caption(page)).toContainText(/node[23] leads now/);
-    await expect(page.locator('.stage-time').getByText('Paused')).toBeVisible();
+    await press(page, ...Array<string>(5).fill('PageDown'));
+    await expect(caption(page)).toContainText(/node[23] times out/);
+    await expect(page.locator('.stage-skipped')).toHaveText(/\+\d+s/);
     await accessible(page);
-    const end = (await page.locator('.bar-clock').textContent())!;
     await press(page, 's');
     await page.getByLabel('Caption').fill(words);
     await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
@@ -166,16 +165,17 @@ test(
     const { width, change } = await page.evaluate(watch, film);
     expect(width).toBe(1280);
     expect(change).toBeGreaterThan(1000);
-    await expect(caption(page)).toContainText(/node[23] leads now/);
+    await expect(caption(page)).toContainText(/node[23] times out/);
     await page.close();
 
     const other = await context.newPage();
     await other.goto(link);
     await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
     await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
-    await expect(other.locator('.stage-time')).toHaveText(`Paused ${end}`, {
+    await expect(other.locator('.raft-manager[data-role="leader"]')).toContainText('term 3', {
       timeout: 120_000,
     });
+    await expect(other.locator('.stage-time')).toContainText('Paused');
   },
 );
 

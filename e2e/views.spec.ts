@@ -143,7 +143,7 @@ test(
     await page.getByRole('tab', { name: 'Failures' }).click();
     await accessible(page);
     await speed(page, '10×');
-    await page.getByRole('button', { name: 'The leader is cut off: two leaders at once' }).click();
+    await page.getByRole('button', { name: 'Network partition' }).click();
     await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
     await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
     await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
@@ -153,7 +153,7 @@ test(
     await page.keyboard.press('Escape');
     await page
       .getByRole('list', { name: 'Log of node1' })
-      .getByRole('button', { name: /label node\d from=majority, committed/ })
+      .getByRole('button', { name: /label node\d demo=majority, committed/ })
       .click();
     await expect(page.locator('.inspector')).toContainText('Raft log');
     const details = page.getByRole('tablist', { name: 'Raft details' });

@@ -4,6 +4,7 @@ import '@fontsource-variable/jetbrains-mono/index.css';
 import '@xterm/xterm/css/xterm.css';
 import {
   drawEmbedded,
+  drawGallery,
   drawOpening,
   drawPage,
   isFirstVisit,
@@ -25,5 +26,6 @@ const begin = () => {
   else start(run);
 };
 if (location.search.includes('embed=1')) void drawEmbedded(place);
+else if (new URLSearchParams(location.search).has('demos')) void drawGallery(place);
 else if (isFirstVisit()) void drawOpening(place);
 else begin();

@@ -42,6 +42,15 @@ test('one host', async ({ page }) => {
   await picture(page, 'LinuxKit');
 });
 
+test('a failure demo', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 675 });
+  await page.goto('./?stage=two-leaders');
+  await page.getByText('Press → to start').waitFor();
+  for (let beat = 0; beat < 5; beat++) await page.keyboard.press('PageDown');
+  await page.getByText('Two leaders at once').waitFor();
+  save('two-leaders', [await page.screenshot()]);
+});
+
 test('a Compose project', async ({ page }) => {
   await SCENES.compose(page);
   await picture(page, 'Compose');

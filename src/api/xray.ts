@@ -145,12 +145,25 @@ export type DemoLine =
       /** The node that the command was typed on; '' for an action on the whole cluster. */
       readonly node: string;
       readonly text: string;
-      /**
-       * If the demo repeats this command until it succeeds, a description of what it is waiting for; ''
-       * otherwise.
-       */
+      /** The condition that the demo is waiting for, or ''. */
       readonly until: string;
-    };
+    }
+  | DemoBeat;
+/** A pause of a failure demo. */
+export interface DemoBeat {
+  readonly kind: 'beat';
+  /** The caption. */
+  readonly text: string;
+  /** The virtual times at which the beat started and paused. */
+  readonly from: number;
+  readonly to: number;
+  /** The node that `{leader}` stands for at the pause. */
+  readonly leader: string;
+  /** Why the beat didn't go as scripted. `at` is the line of the script, counted from 0. */
+  readonly problem?: { readonly at: number; readonly text: string };
+  /** The line of the awaited condition, if it was already true when the beat started. */
+  readonly wasMet?: number;
+}
 /** Progress of a failure demo: the commands and output since the last record. */
 export interface DemoRecord {
   readonly kind: 'demo';

@@ -11,13 +11,19 @@ export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
 export type { FromCluster, RawUpdate, ToCluster } from './messages';
 export { onTodaysMachines } from './machines';
 export { FlowControl } from './flow-control';
+export { sceneOf, type Scene, type SceneNode } from './scene';
+export type { SceneService, SceneTask } from './scene-tasks';
 export { ScreenSource } from './screens';
 export type { FromBackend } from './socket-connection';
 export {
-  DEMO_GROUPS,
+  DEMOS,
+  demoGroups,
+  demoNamed,
+  playCommand,
   isSavedRun,
   tryParseRun,
   parseRun,
   serialiseRun,
-  type Demonstration,
+  type Beat,
+  type Demo,
 } from '../sim/loop';

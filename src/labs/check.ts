@@ -1,32 +1,18 @@
 /** Parser for checks: short, natural English sentences about the cluster. */
-import { commandCondition, CONDITIONS, OK_CONDITION, volumeCheck } from './conditions';
+import { ALL_CONDITIONS, DEMO_SENTENCES, parseCondition, SENTENCES } from '../sim/conditions';
+import { commandCondition, OK_CONDITION, volumeCheck } from './conditions';
 import type { Check } from './lab';
-import { SENTENCES } from './sentences';
-
-/** Maximum length of a check sentence, because some patterns take quadratic time. */
-const SENTENCE_MAX = 4000;
 
 /** Parses a check sentence or a wait condition; undefined if the text is neither. */
 export function parseCheck(text: string): Check | undefined {
-  return (
-    parseSentence(text) ??
-    parseWith(CONDITIONS, text) ??
-    commandCondition(text) ??
-    volumeCheck(text)
-  );
+  return parseWith(ALL_CONDITIONS, text) ?? commandCondition(text) ?? volumeCheck(text);
 }
 
 export const parseSentence = (text: string): Check | undefined => parseWith(SENTENCES, text);
 
 function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined {
-  if (sentence.length > SENTENCE_MAX) return undefined;
-  for (const [, pattern, evaluate] of table) {
-    const match = pattern.exec(sentence);
-    if (!match) continue;
-    const words = match.slice(1);
-    return { sentence, evaluate: (view) => evaluate(words, view) };
-  }
-  return undefined;
+  const evaluate = parseCondition(sentence, table);
+  return evaluate && { sentence, evaluate };
 }
 
 /**
@@ -62,7 +48,7 @@ export function similarSentence(sentence: string): string | undefined {
   // of object.
   let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
   let most = 1;
-  for (const [example] of SENTENCES) {
+  for (const [example] of [...SENTENCES, ...DEMO_SENTENCES]) {
     const words = example.split(' ');
     const common = words.filter((word) => own.has(word)).length;
     const score = common / Math.sqrt(words.length);

@@ -5,7 +5,7 @@ export * from './lab';
 export * from './progress';
 export * from './script';
 export * from './sequels';
-export * from './view';
+export * from '../sim/conditions/view';
 export { distance, nearest } from './format/near';
 export { explain, type Operation } from './linearizable';
 export * from './raft-safety';

@@ -2,7 +2,7 @@
  * The lab data model: steps with prose, commands, files, questions, and checks on the cluster's state. Labs
  * contain no code of their own. `readLab` builds one from text (docs/labs.md).
  */
-import type { CheckResult, LabView } from './view';
+import type { CheckResult, LabView } from '../sim/conditions/view';
 
 export interface Check {
   readonly sentence: string;

@@ -1,5 +1,5 @@
 /** The cluster's objects, under the names by which a step highlights them. */
-import { clusterOf, type LabView } from './view';
+import { clusterOf, type LabView } from '../sim/conditions/view';
 
 /**
  * Whether the cluster has an object such as `container:web`. Undefined for the kinds that only a view can

@@ -5,7 +5,7 @@
 import type { NodeScreen } from '../api';
 import { SECOND_US } from '../lib/base';
 import { areRightChoices, isRightAnswer } from './answers';
-import { NOT_YET, type LabView, type CheckResult } from './view';
+import { NOT_YET, type LabView, type CheckResult } from '../sim/conditions/view';
 import type { Lab, LabPart, LabQuestion, LabStep } from './lab';
 
 /** Indexes of the picked choices, or the typed text. */

@@ -4,8 +4,8 @@
  */
 import type { ContainerSummary } from '../api';
 import { parseCheck } from './check';
-import { serviceNamed } from './sentences';
-import { clusterOf, type LabView } from './view';
+import { serviceNamed } from '../sim/conditions';
+import { clusterOf, type LabView } from '../sim/conditions/view';
 
 /** The cluster's state at one moment. A node's screen doesn't list its volumes, so they are read separately. */
 export interface ClusterSnapshot extends LabView {

@@ -3,7 +3,7 @@
  * receive them as bash command lines that run in the home directory, where terminals start.
  */
 import type { Check, LabScript } from './lab';
-import type { CheckResult, LabView } from './view';
+import type { CheckResult, LabView } from '../sim/conditions/view';
 
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 

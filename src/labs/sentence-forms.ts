@@ -1,6 +1,6 @@
 /** The structure of check sentences, for the lab editor's highlighting and completion. */
-import { CONDITIONS, VOLUME_SENTENCE } from './conditions';
-import { SENTENCES } from './sentences';
+import { ALL_CONDITIONS, SENTENCES } from '../sim/conditions';
+import { VOLUME_SENTENCE } from './conditions';
 
 /** Examples of the forms that the first example of a sentence doesn't show. */
 const VARIANTS = [
@@ -20,10 +20,9 @@ export const SENTENCE_EXAMPLES: readonly string[] = [
   ...VARIANTS,
 ];
 
-const PATTERNS = [
-  ...[...SENTENCES, ...CONDITIONS].map(([, pattern]) => pattern),
-  VOLUME_SENTENCE,
-].map(({ source, flags }) => new RegExp(source, `${flags}d`));
+const PATTERNS = [...ALL_CONDITIONS.map(([, pattern]) => pattern), VOLUME_SENTENCE].map(
+  ({ source, flags }) => new RegExp(source, `${flags}d`),
+);
 
 /** The start and end of each part of a sentence that its author fills in, such as a name, a number or a state. */
 export function valueRanges(sentence: string): [number, number][] {

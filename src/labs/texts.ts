@@ -3,9 +3,10 @@
  */
 export * from './check';
 export * from './collection';
+export * from './demos/read-demo';
 export * from './format/problems';
 export * from './format/read-lab';
 export * from './library';
 export * from './import';
 export * from './needs';
-export { SENTENCES } from './sentences';
+export { SENTENCES } from '../sim/conditions';

@@ -8,7 +8,7 @@ import type { Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import { hasObject } from './objects';
 import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
-import type { LabView } from './view';
+import type { LabView } from '../sim/conditions/view';
 
 /** A cluster, on this thread or in a worker, whose virtual time advances only through this interface. */
 export interface LabCluster {

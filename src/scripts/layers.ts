@@ -38,6 +38,7 @@ const [RAFT, GOSSIP, SWARM] = ['cluster/raft', 'cluster/gossip', 'cluster/swarm'
 const [KERNEL, SHELL, TOOLS] = ['linux/kernel', 'linux/shell', 'linux/tools'];
 const [CONTENT, HUB, ENGINE, CLI] = ['docker/content', 'docker/hub', 'docker/engine', 'docker/cli'];
 const [LOOP, NODE, EXPERIMENTS] = ['sim/loop', 'sim/node', 'sim/experiments'];
+const CONDITIONS = 'sim/conditions';
 
 /**
  * The import rule at module level: for each module, the modules that it may import. Groups not listed here
@@ -60,11 +61,12 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
   [ENGINE]: [BASE, GO, PKI, VERSIONS, API, KERNEL, CONTENT, HUB],
   [CLI]: [BASE, GO, PKI, VERSIONS, API, KERNEL],
   guests: [BASE, GO, PKI, API, KERNEL, CONTENT, HUB],
-  [LOOP]: [BASE, VERSIONS, API],
+  [CONDITIONS]: [BASE, API],
+  [LOOP]: [BASE, VERSIONS, API, CONDITIONS],
   [EXPERIMENTS]: [BASE, API, RAFT, GOSSIP, LOOP],
   [NODE]: [BASE, GO, PKI, VERSIONS, API, RAFT, GOSSIP, SWARM, KERNEL, TOOLS, ENGINE, CLI, 'guests'],
-  host: [BASE, API, LOOP, NODE],
-  labs: [BASE, GO, VERSIONS, API, 'host'],
+  host: [BASE, API, CONDITIONS, LOOP, NODE],
+  labs: [BASE, GO, VERSIONS, API, CONDITIONS, LOOP, 'host'],
   ui: [BASE, GO, VERSIONS, API, CONTENT, EXPERIMENTS, 'host', 'labs'],
 };
 
@@ -82,6 +84,9 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/texts.ts',
   'src/labs/writing.ts',
   'src/guests/whole.ts',
+  'src/sim/conditions/view.ts',
+  'src/sim/loop/demos/demo.ts',
+  'src/sim/loop/demos/script.ts',
   'src/sim/node/whole.ts',
 ];
 

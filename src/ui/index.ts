@@ -23,3 +23,9 @@ export async function drawOpening(place: HTMLElement): Promise<void> {
   const { draw } = await import('./opening/draw');
   draw(place);
 }
+
+/** Renders the gallery of failure demos, which needs no cluster. */
+export async function drawGallery(place: HTMLElement): Promise<void> {
+  const { draw } = await import('./gallery/draw');
+  draw(place);
+}

@@ -5,7 +5,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { parseRun } from '../../host';
+import { parseRun, type Demo } from '../../host';
+import { readDemo } from '../../labs/demos/read-demo';
 import { readRun } from '../../ui/share/read-run';
 import { InlineCluster } from '../../host/inline';
 import { LAB_FILE, type LabProblem } from '../../labs/format/problems';
@@ -20,12 +21,13 @@ import { typeBlocks } from './blocks';
 import { findLabs, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 import { print, printError } from './print';
+import { playDemo } from './verify-demo';
 
 const usage = (command: string) => `Usage:  ${command} [OPTIONS] PATH...
 
 Check labs and verify their solutions on a simulated cluster. Each check must
 fail before its step and pass after it. PATH is a Markdown file, a lab folder,
-or a folder of labs.
+or a folder of labs. In a failure demo, each beat must go as scripted.
 
 Options:
   --engine VERSION   Use only this Docker version, such as 20.10 or 28
@@ -121,6 +123,14 @@ async function judge(
     print(`\n${path}\n  WRONG  ${fault}`);
     return false;
   }
+  const reading = readDemo(id, text);
+  if (reading) {
+    print(`\n${path}${reading.demo ? `: ${reading.demo.title}` : ''}`);
+    for (const problem of reading.problems) print(problemLine(problem, file));
+    const { demo } = reading;
+    if (!demo || read) return demo !== undefined;
+    return (engine ? [engine] : RELEASES).map((name) => verifyDemo(demo, name)).every(Boolean);
+  }
   const { lab, problems } = readLab(id, text, beside);
   print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
   if (left?.length) print(`  not imported: ${left.join('; ')}`);
@@ -170,6 +180,23 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
     if (failures.length > 0) return false;
   }
   return true;
+}
+
+function verifyDemo(demo: Demo, engine: string): boolean {
+  print(`  Docker ${engine}`);
+  const { beats, failures } = playDemo(demo, { engineVersion: versionNamed(engine)! });
+  const printFailures = (at: number) => {
+    for (const { beat, line, text } of failures)
+      if (beat === at) print(failureText({ line, text, shown: '' }));
+  };
+  if (beats.length === 0) print('    FAILED setup');
+  printFailures(-1);
+  for (const [i, { text, from, to }] of beats.entries()) {
+    const verdict = failures.some(({ beat }) => beat === i) ? 'FAILED' : 'ok    ';
+    print(`    ${verdict} ${text} (${((to - from) / 1e6).toFixed(1)} s)`);
+    printFailures(i);
+  }
+  return failures.length === 0;
 }
 
 const LINES_SHOWN = 6;

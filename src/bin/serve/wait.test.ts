@@ -4,7 +4,7 @@ import type { SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
 import '../../host/inline-connection';
 import type { LabView } from '../../labs';
-import { CONDITIONS } from '../../labs/conditions';
+import { CONDITIONS } from '../../sim/conditions';
 import { parseCheck, parseLab, plainSentence } from '../../labs/texts';
 import { waitOn } from './wait';
 

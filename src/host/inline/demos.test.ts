@@ -1,46 +1,18 @@
-/** Plays every failure demo in a fresh cluster and checks that it reaches the state it announces. */
+/**
+ * Plays every failure demo with five seeds. Each awaited condition must be false when its beat starts and come true in
+ * time, and the facts of each caption must hold at the pause.
+ */
 import { describe, expect, it } from 'vitest';
-import type { RaftScreen } from '../../api';
+import { playDemo } from '../../bin/labs/verify-demo';
+import { readDemo } from '../../labs/demos/read-demo';
+import { DEMOS, DEMO_PATIENCE_S, demoNamed, type Demo } from '../../sim/loop';
 import { sample } from '../../testing/sample';
-import { DEMONSTRATIONS } from '../../sim/loop';
 import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
 import { InlineCluster } from '.';
 
-const LIMIT_US = 600_000_000;
-const LOOK_US = 100_000;
-
-type Managers = Readonly<Record<string, RaftScreen>>;
-
-const leaders = (managers: Managers) => Object.values(managers).filter((m) => m.role === 'leader');
-/** Counts the managers whose logs hold the entry with this summary and index. */
-const holders = (managers: Managers, summary: string, index: number) =>
-  Object.values(managers).filter((m) =>
-    m.log.some((entry) => entry.index === index && entry.summary === summary),
-  ).length;
-
-type Witness = (managers: Managers, messages: readonly string[]) => boolean;
-
-/** Internal manager states that must be observed at some point, beyond what docker's output shows. */
-const WITNESSES: Readonly<Record<string, Witness>> = {
-  'two-leaders': (managers) => leaders(managers).length === 2,
-  'leader-with-one-follower': (managers) => leaders(managers).length === 2,
-  'split-vote': (managers) => {
-    const candidates = Object.values(managers).filter((m) => m.role === 'candidate');
-    const split = candidates.filter((m) => m.votes.filter((v) => v.granted).length === 2);
-    return split.length === 2 && split[0]!.term === split[1]!.term;
-  },
-  snapshot: (_managers, messages) => messages.includes('snapshot'),
-  'returning-manager': (managers) => {
-    const terms = Object.values(managers).map((m) => m.term);
-    return Math.max(...terms) >= Math.min(...terms) + 2;
-  },
-  'figure-8': (managers) => {
-    const last = leaders(managers).find((m) => m.log.at(-1)?.summary === 'new leader');
-    const index = (last?.lastIndex ?? 0) - 1;
-    return last !== undefined && last.commit! < index && holders(managers, WRITTEN, index) === 3;
-  },
-};
-const WRITTEN = 'node node1 updated';
+const SAMPLING = { oneIn: 9, pathOf: () => 'src/sim/loop/demos' };
+/** No beat of a built-in demo takes longer than this. */
+const LONGEST_BEAT_US = 90_000_000;
 
 function freshCluster(): InlineCluster {
   const cluster = new InlineCluster({ seed: 1, nodes: 3 });
@@ -48,58 +20,62 @@ function freshCluster(): InlineCluster {
   return cluster;
 }
 
-/** Plays one demo. Also returns the Raft violations that the page's indicators showed; there must be none. */
-function play(name: string, cluster = freshCluster()) {
-  resetSafetyChecks();
-  const broken = new Map<string, string>();
-  const limit = cluster.now + LIMIT_US;
-  expect(cluster.chaos(`demo ${name}`).exitCode).toBe(0);
-  let text = '';
-  let state = 'running';
-  let witnessed = WITNESSES[name] === undefined;
-  while (state === 'running' && cluster.now < limit) {
-    cluster.runFor(LOOK_US);
-    for (const { record } of cluster.takeXray()) {
-      if (record.kind !== 'demo') continue;
-      text += record.lines.map((line) => `${line.text}\n`).join('');
-      ({ state } = record);
-    }
-    const screens = cluster.nodes.map((node) => cluster.screen(node));
-    const judged = checkSafety(Object.fromEntries(screens.map((s) => [s.name, s])), cluster.now);
-    for (const [promise, detail] of Object.entries(judged)) broken.set(promise, detail);
-    if (witnessed) continue;
-    const managers = screens.flatMap(({ name: node, raft }) => (raft ? [[node, raft]] : []));
-    const messages = cluster.takeFlights().map(({ label }) => label);
-    witnessed = WITNESSES[name]!(Object.fromEntries(managers) as Managers, messages);
-  }
-  // Once the cluster has settled, none of Raft's safety properties may be shown as violated.
-  let last = {};
-  for (let look = 0; look < 40; look++) {
-    cluster.runFor(LOOK_US);
-    last = checkSafety(
-      Object.fromEntries(cluster.nodes.map((n) => [n, cluster.screen(n)])),
-      cluster.now,
-    );
-  }
-  return { text, state, witnessed, broken, last };
+function expectAsScripted({ beats, failures }: ReturnType<typeof playDemo>, demo: Demo): void {
+  expect(failures).toEqual([]);
+  expect(beats).toHaveLength(demo.beats.length);
+  expect(Math.max(...beats.map(({ from, to }) => to - from))).toBeLessThan(LONGEST_BEAT_US);
 }
 
-describe('demonstrations', () => {
-  const names = DEMONSTRATIONS.map(({ name }) => name);
-  const played = sample('failure demos', names, { oneIn: 9, pathOf: () => 'src/sim/loop/demos' });
-  it.each(played)('%s', (name) => {
-    const { text, state, witnessed, broken, last } = play(name);
-    expect(state, text).toBe('done');
-    expect(witnessed, text).toBe(true);
-    // The only violation allowed is one that real Swarm has too: stale reads from a deposed leader.
-    const stale = broken.delete('linearizable');
-    expect([...broken]).toEqual([]);
-    if (name === 'two-leaders') expect(stale).toBe(true);
-    expect(last).toEqual({});
+describe('a built-in demo', () => {
+  it.each(DEMOS)('is a short story with one question: $name', ({ beats }) => {
+    expect(beats.length).toBeGreaterThanOrEqual(4);
+    expect(beats.length).toBeLessThanOrEqual(8);
+    expect(beats.filter(({ caption }) => caption.endsWith('?'))).toHaveLength(1);
+    for (const { caption, highlight, script } of beats) {
+      expect(caption).toMatch(/^((?![.?] ).)+[.?]$/);
+      expect(highlight, caption).not.toBe('');
+      expect(script.at(-1)?.text, caption).toMatch(/^(until|check) /);
+    }
   });
+
+  it.each(sample('failure demos', DEMOS, SAMPLING))('goes as scripted: $name', async (demo) => {
+    resetSafetyChecks();
+    const broken = new Set<string>();
+    const stills: string[] = [];
+    const onTick = (cluster: InlineCluster) => {
+      const screens = Object.fromEntries(cluster.nodes.map((name) => [name, cluster.screen(name)]));
+      for (const property of Object.keys(checkSafety(screens, cluster.now))) broken.add(property);
+    };
+    const played = playDemo(
+      demo,
+      {},
+      {
+        onTick,
+        onBeat: (cluster, { text, from, to, leader }) => {
+          const seconds = Math.round((to - from) / 1e6);
+          stills.push(JSON.stringify({ text, seconds, leader, scene: cluster.scene() }));
+        },
+      },
+    );
+    expectAsScripted(played, demo);
+    // The only violation allowed is one that real Swarm has too: stale reads from a deposed leader.
+    expect(broken.delete('linearizable') || demo.name !== 'two-leaders').toBe(true);
+    expect([...broken]).toEqual([]);
+    // The gallery shows these without starting a cluster.
+    await expect(`[\n${stills.join(',\n')}\n]\n`).toMatchFileSnapshot(
+      `../../ui/gallery/stills/${demo.name}.json`,
+    );
+  });
+
+  const seeded = [2, 3, 4, 5].flatMap((seed) => DEMOS.map((demo) => ({ ...demo, seed })));
+  const sampling = { oneIn: seeded.length, oneInFull: 24 };
+  it.each(sample('further seeds of failure demos', seeded, sampling))(
+    'goes as scripted with seed $seed: $name',
+    (demo) => expectAsScripted(playDemo(demo, {}), demo),
+  );
 });
 
-it('repairs what an earlier demo left broken', () => {
+it('repairs what an earlier demo left broken, and adapts to the nodes that have the roles', () => {
   const cluster = freshCluster();
   for (const name of [
     'replace-dead-manager',
@@ -107,9 +83,35 @@ it('repairs what an earlier demo left broken', () => {
     'leader-crash',
     'worker-crash',
   ]) {
-    const { text, state } = play(name, cluster);
-    expect(state, text).toBe('done');
+    expect(cluster.chaos(`demo ${name}`).exitCode).toBe(0);
+    let text = '';
+    for (let i = 0; i < 60 && !/Demo (finished|failed)/.test(text); i++) {
+      cluster.runFor(5_000_000);
+      ({ text } = cluster.chaos('demo more'));
+    }
+    expect(text).toContain(`# ${demoNamed(name)!.beats.at(-1)!.caption}`);
+    expect(text).toContain('Demo finished.');
   }
+});
+
+describe('a beat that goes wrong', () => {
+  const play = (kind: string, lines: string) => {
+    const beat = `## One.\n~~~${kind}\n${lines}\n~~~\n## Two.\n~~~check\nnode1 is the leader\n~~~`;
+    return playDemo(readDemo('x', `---\ntype: demo\nmanagers: 1\n---\n${beat}`)!.demo!, {});
+  };
+  it.each([
+    ['play', 'node1$ true\nwait no manager leads', 8, `within ${DEMO_PATIENCE_S} seconds`],
+    ['play', 'wait node1 is the leader', 7, 'already true'],
+    ['play', 'node1$ false\nchaos crash node1', 7, 'exited with code 1'],
+    ['play', 'node1$ sleep 1000', 7, 'took more than'],
+    ['play', 'node5$ true', 7, 'no such node'],
+    ['play', 'chaos explode', 7, 'not a chaos command'],
+    ['check', 'node1 is the leader\nnode1 is a follower', 8, 'is false'],
+  ])('fails with its line, and the demo goes on: %s %j', (kind, lines, line, text) => {
+    const { beats, failures } = play(kind, lines);
+    expect(failures).toEqual([{ beat: 0, line, text: expect.stringContaining(text) as string }]);
+    expect(beats.map((beat) => beat.text)).toEqual(['One.', 'Two.']);
+  });
 });
 
 describe('chaos demo', () => {

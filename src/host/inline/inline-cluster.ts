@@ -13,6 +13,8 @@ import type { Flight, SavedRun, Scenario } from '../../sim/loop';
 import type { ApiExchange, ApiHandlers, XrayEvent } from '../cluster-host';
 import { ApiCollector, type CollectedResponse } from '../api-collector';
 import { computeHere } from '../node/beside';
+import type { Scene } from '../scene';
+import { sceneOfLoop } from '../scene-of-loop';
 import { Sessions, type ExecRun, type TypedTerminal } from './sessions';
 
 export interface InlineOptions extends Partial<Scenario> {
@@ -298,6 +300,12 @@ export class InlineCluster {
   /** The results of `chaos traffic` so far. */
   requests(): RequestReport | undefined {
     return this.local.loop.clients.report();
+  }
+
+  /** The cluster as a failure demo draws it. */
+  scene(): Scene {
+    const screens = Object.fromEntries(this.nodes.map((node) => [node, this.screen(node)]));
+    return sceneOfLoop(this.local.loop, screens);
   }
 
   /** Returns the internal events (X-ray records) that nodes have reported since the last call. */

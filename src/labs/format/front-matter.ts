@@ -24,6 +24,9 @@ export const FIELDS = [
   'views',
   'controls',
   'renumbered',
+  'type',
+  'managers',
+  'workers',
 ] as const;
 type Field = (typeof FIELDS)[number];
 
@@ -35,6 +38,8 @@ const KINDS: Partial<Record<Field, ValueKind>> = {
   path: 'name',
   start: 'name',
 };
+const DEMO_FIELDS: readonly Field[] = ['type', 'managers', 'workers'];
+const SHARED_FIELDS: readonly Field[] = ['title', 'summary', 'path', 'seed', 'view'];
 const MACHINES_MAX = 1000;
 const DEFAULT_MINUTES = 10;
 const DEFAULT_NODES = 3;
@@ -44,7 +49,7 @@ interface Value {
   readonly line: number;
 }
 
-/** `length` is the number of lines in the front matter. */
+/** `length` is the number of lines in the front matter. Only a failure demo has a `swarm`. */
 export function readSettings(lines: readonly string[], problems: Problems) {
   const { values, length } = valuesOf(lines, problems);
   const word = (name: Field) => values.get(name)?.text;
@@ -73,7 +78,18 @@ export function readSettings(lines: readonly string[], problems: Problems) {
     seed: whole('seed', 0, 2 ** 31) ?? 1,
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),
   };
-  return { settings, title: word('title'), length, startLine: values.get('start')?.line ?? 1 };
+  const startLine = values.get('start')?.line ?? 1;
+  const isDemo = word('type')?.toLowerCase() === 'demo';
+  for (const [name, { line }] of values) {
+    if (isDemo && !DEMO_FIELDS.includes(name) && !SHARED_FIELDS.includes(name))
+      problems.error(line, `a failure demo has no setting "${name}"`);
+    if (!isDemo && DEMO_FIELDS.includes(name))
+      problems.advise(line, `${name} has an effect only in a failure demo ("type: demo")`);
+  }
+  const swarm = isDemo
+    ? { managers: whole('managers', 1, 7) ?? 3, workers: whole('workers', 0, 6) ?? 0 }
+    : undefined;
+  return { settings, title: word('title'), length, startLine, swarm };
 }
 
 /** The settings whose values are comma-separated lists. */

@@ -23,7 +23,8 @@ const SPELL_CHECKED = [
 ] as const;
 /** Released labs may have fences that resemble the other types, such as `bash`, which resembles `task`. */
 export const BLOCKS = [...SPELL_CHECKED, 'show', 'task', 'recap'] as const;
-type BlockKind = (typeof BLOCKS)[number];
+/** Only failure demos have `play` blocks. */
+type BlockKind = (typeof BLOCKS)[number] | 'play';
 
 interface Step {
   readonly kind: 'heading';
@@ -54,6 +55,7 @@ export function piecesOf(
   lines: readonly string[],
   nodes: readonly MarkdownNode[],
   problems: Problems,
+  isDemo = false,
 ): { title: string | undefined; pieces: (Step | Block | Prose)[] } {
   const headings = nodes.filter((node): node is Heading => node.kind === 'heading' && !node.parent);
   const second = headings.filter(({ level }) => level === 2);
@@ -68,11 +70,12 @@ export function piecesOf(
     (node) =>
       node.kind !== 'comment' && !(node.kind === 'fence' && isBlock(node.word.toLowerCase())),
   );
+  const isPlay = (word: string) => isDemo && word.toLowerCase() === 'play';
   const pieces = splitMarkdown<Step | Block>(lines, nodes, (node) => {
     const line = node.start + 1;
-    checkFences(node, lines, isBlock, problems);
+    checkFences(node, lines, (word) => isBlock(word) || isPlay(word), problems);
     if (node.kind === 'fence') {
-      const block = kindOf(node.word, line, problems);
+      const block = isPlay(node.word) ? 'play' : kindOf(node.word, line, problems);
       return block && [{ kind: 'block', line, block, rest: node.rest, lines: node.lines }];
     }
     if (node === title && node === firstProse) return [];

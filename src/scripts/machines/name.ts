@@ -17,12 +17,16 @@ const OTHERS = [
 const WORKERS = ['cluster.ts', 'hash.ts'];
 const NAME_LENGTH = 12;
 /** Files outside the simulator's source folders that also affect what the build contains. */
-const BUILD_INPUTS = ['package-lock.json', 'src/scripts/generate/guest-texts.ts'];
+const BUILD_INPUTS = [
+  'package-lock.json',
+  'src/scripts/generate/guest-texts.ts',
+  'src/labs/demos/read-demo.ts',
+];
 /**
  * Files that are generated from other sources. Early commits contain them, so the build names of those
  * commits depend on them.
  */
-const GENERATED = /^src\/guests\/.*\/texts\.json$/;
+const GENERATED = /^src\/(guests\/.*\/texts|sim\/loop\/demos\/compiled)\.json$/;
 
 /** Whether a file, given by its path from the project root, is part of the simulator build. */
 export function isPart(path: string): boolean {

@@ -9,7 +9,8 @@ import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } f
 import { CHAOS_VERBS, HEALTHY, type Change, type Condition } from './chaos-verbs';
 import type { Deliveries } from './agenda';
 import { TRAFFIC_ROW, trafficCommand, trafficHelp, type TrafficSource } from './clients/command';
-import { Stage } from './demos/stage';
+import { demoCommand } from './demos/command';
+import { DemoPlayer } from './demos/player';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import type { Network } from './network';
 
@@ -62,7 +63,7 @@ export class Chaos {
   private readonly conditions = new Map<string, Condition>();
   private readonly undoStack: UndoRecord[] = [];
 
-  readonly stage = new Stage();
+  readonly player = new DemoPlayer();
 
   constructor(
     private readonly network: Network,
@@ -78,7 +79,7 @@ export class Chaos {
   apply(line: string, cause: number): ChaosEffect {
     const [verb = 'help', ...rest] = splitWords(line);
     try {
-      if (verb === 'demo') return { ...this.stage.command(rest, cause), entries: [] };
+      if (verb === 'demo') return { ...demoCommand(this.player, rest, cause), entries: [] };
       if (verb === 'traffic' && this.clients)
         return say(trafficCommand(this.clients, rest, this.names(), cause));
       if (verb === 'help' || verb === '--help' || verb === '-h')

@@ -2,7 +2,7 @@
  * The data exchanged between the simulation loop and the nodes. It is all plain data, because with worker
  * hosts it crosses a MessagePort.
  */
-import type { Input, KeptAnswer, Output } from '../../api';
+import type { Input, KeptAnswer, NodeScreen, Output } from '../../api';
 
 /** Faults that the simulation loop applies to a node from outside, without notifying the node's software. */
 export type Control =
@@ -65,6 +65,8 @@ export interface NodeWork {
   readonly maxSteps: number;
   /** During a replay, the recorded results of the computations that the host ran at the start of the window. */
   readonly told?: readonly RecordedAnswer[];
+  /** Asks for the node's state, which a failure demo's conditions read. */
+  readonly observe?: boolean;
 }
 
 export interface NodeResult {
@@ -78,6 +80,7 @@ export interface NodeResult {
   readonly steps: number;
   /** New results of computations that the host ran for the node; they must be recorded in the run. */
   readonly told?: readonly RecordedAnswer[];
+  readonly screen?: NodeScreen;
 }
 
 /**

@@ -128,7 +128,7 @@ export class NodeRunner {
   }
 
   private proceed(): NodeResult | undefined {
-    const { until } = this.work!;
+    const { until, observe } = this.work!;
     for (;;) {
       if (this.computations.length > 0) {
         if (!this.answerAgain()) return undefined;
@@ -150,6 +150,7 @@ export class NodeRunner {
       outputs,
       steps: this.steps,
       ...(told.length > 0 && { told }),
+      ...(observe && { screen: this.machine.observe(['engine', 'swarm', 'raft']) }),
     };
   }
 

@@ -221,6 +221,10 @@ export class SimulationLoop {
         told.push({ at, action: { kind: 'answer', node: node.config.name, ...answer } });
     }
     for (const { at, action } of told.sort((a, b) => a.at - b.at)) this.log.note(at, action);
+    if (plan.work[0]?.observe) {
+      const screens = Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
+      this.chaos.player.observed({ screens, requests: this.clients.report() });
+    }
     if (results.length > 1) outputs.sort(compareOutputs);
     for (const { node, timed } of outputs) this.takeOutput(node, timed);
     if (plan.single) {
@@ -238,9 +242,9 @@ export class SimulationLoop {
 
   /** Output since the last call for terminals, API clients, programs and the page's explanatory views. */
   takeExported(): Exported[] {
-    const told = this.chaos.stage.takeNews();
+    const told = this.chaos.player.takeNews();
     if (told) {
-      const output = { kind: 'xray', record: told, cause: this.chaos.stage.by } as const;
+      const output = { kind: 'xray', record: told, cause: this.chaos.player.by } as const;
       this.exported.push({ at: this.now, node: '', output });
     }
     if (this.exported.length === 0) return [];
@@ -309,7 +313,7 @@ export class SimulationLoop {
    * event takes effect.
    */
   private typedAt(): number {
-    return Math.min(this.typed.nextAt(), this.chaos.stage.dueAt, this.clients.nextAt());
+    return Math.min(this.typed.nextAt(), this.chaos.player.dueAt, this.clients.nextAt());
   }
 
   private earliestEvent(): number {
@@ -409,7 +413,7 @@ export class SimulationLoop {
 
   private applyTyped(): Plan {
     this.typedDoneAt = this.now;
-    if (this.chaos.stage.dueAt <= this.now) return this.playOn();
+    if (this.chaos.player.dueAt <= this.now) return this.playOn();
     if (this.typed.nextAt() > this.now) {
       this.clients.run();
       return this.runNow([], 0);
@@ -427,31 +431,34 @@ export class SimulationLoop {
 
   /** Plans the next step of the scripted failure demo that is running. */
   private playOn(): Plan {
-    const { stage } = this.chaos;
+    const { player } = this.chaos;
     const machines = this.nodes.map(({ config: { name, address } }) => ({ name, address }));
-    const cue = stage.next(this.now, { machines, mends: this.chaos.mends() });
-    if (!cue) return this.runNow([], stage.by);
-    const { act, logged } = cue;
-    const note = (action: OutsideAction) =>
-      logged ? this.log.derive(this.now, stage.by, action) : stage.by;
+    const act = player.next(this.now, { machines, mends: this.chaos.mends() });
+    const note = (action: OutsideAction) => this.log.derive(this.now, player.by, action);
+    if (!act) return this.runNow([], player.by);
+    if (act.kind === 'observe') {
+      const idle = { immediate: [], entries: [], until: this.now, maxSteps: 0, observe: true };
+      const work = this.nodes.map(({ index }) => ({ ...idle, node: index }));
+      return { until: this.now, work, single: false };
+    }
     if (act.kind === 'add') {
       const number = this.nextNumber;
       const { engineVersion } = act;
-      stage.added(nodeName(number));
+      player.added(nodeName(number));
       const version = engineVersion === undefined ? {} : { engineVersion };
       return this.planAdd(number, note({ kind: 'add-node', number, ...version }), engineVersion);
     }
     if (act.kind === 'chaos') {
       const cause = note({ kind: 'chaos', line: act.line });
       const effect = this.chaos.apply(act.line, cause);
-      stage.answered(effect.text, effect.exitCode);
+      if (effect.exitCode !== 0) player.fail(effect.text.trim(), this.now);
       return this.runNow(this.targets(effect), cause);
     }
     const { exec, command } = act;
     const input: Input = { kind: 'exec', exec, command, stdin: '' };
     const node = this.node(act.node);
-    if (!node) stage.missing(act.node);
-    const cause = note({ kind: 'input', node: act.node, input });
+    if (!node) player.fail(`no such node: ${act.node}`, this.now);
+    const cause = act.isLogged ? note({ kind: 'input', node: act.node, input }) : player.by;
     return this.runNow(node ? [{ node: node.index, entry: { input } }] : [], cause);
   }
 
@@ -502,8 +509,8 @@ export class SimulationLoop {
         this.lan.publish({ node, at, seq, cause: output.cause }, output.record);
         return;
       default:
-        if ('exec' in output && this.chaos.stage.owns(output.exec))
-          this.chaos.stage.take(output, at + this.lan.network.minDelayUs());
+        if ('exec' in output && this.chaos.player.owns(output.exec))
+          this.chaos.player.take(output, at + this.lan.network.minDelayUs());
         else this.exported.push({ at, node: node.config.name, output });
     }
   }

@@ -12,7 +12,7 @@ import { ENGINE_ROUTES } from '../../docker/engine';
 import { allLabs } from '../../labs/every-lab';
 import { SEQUELS } from '../../labs/sequels';
 import { parseLab } from '../../labs/texts';
-import { DEFAULT_SCENARIO, DEMONSTRATIONS, LocalCluster } from '../../sim/loop';
+import { DEFAULT_SCENARIO, DEMOS, LocalCluster } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { SWARM_ROUTES } from '../../cluster/swarm';
 import { optionsFromAddress, type SessionOptions } from '../../ui/state/cluster';
@@ -118,7 +118,7 @@ it.each(offered.chaos.map((lines) => [lines.join('; '), lines] as const))(
 );
 
 it('every ready-made failure', () => {
-  const names = DEMONSTRATIONS.map(({ name }) => name);
+  const names = DEMOS.map(({ name }) => name);
   expect(names).toEqual(
     expect.arrayContaining([...offered.demonstrations, ...second.demonstrations]),
   );

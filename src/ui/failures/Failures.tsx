@@ -1,9 +1,9 @@
-/** Failure scenarios: the list, and the running scenario with each command as it is typed. */
+/** Failure demos: the list, and the running demo with each command as it is typed. */
 import { OnlySimulated } from '../canvas/OnlySimulated';
 import { currentMode } from '../state/cluster';
 import { useEffect, useRef, useState } from 'react';
 import type { DemoLine } from '../../api';
-import { DEMO_GROUPS, type Demonstration } from '../../host';
+import { demoGroups, demoNamed, type Demo } from '../../host';
 import { useCluster } from '../state/cluster-store';
 import { linesOf, type Play } from '../state/play';
 import { chaos } from '../state/session';
@@ -15,7 +15,7 @@ export function Failures() {
   return (
     <div className="guide-body failures" tabIndex={0} role="region" aria-label="Failures">
       <OnlySimulated>
-        Failure scenarios need simulated time. To break a real node or link, right-click it in the
+        Failure demos need simulated time. To break a real node or link, right-click it in the
         Overview, or see <code>chaos help</code> in a terminal.
       </OnlySimulated>
     </div>
@@ -25,7 +25,7 @@ export function Failures() {
 function SimulatedFailures() {
   const play = useCluster((s) => s.play);
   const [closed, close] = useState<number>();
-  const demo = DEMO_GROUPS.flatMap(([, demos]) => demos).find((d) => d.name === play?.name);
+  const demo = play && demoNamed(play.name);
   if (!play || !demo || play.cause === closed) return <List />;
   return <Playing play={play} demo={demo} leave={() => close(play.cause)} />;
 }
@@ -33,18 +33,22 @@ function SimulatedFailures() {
 function List() {
   return (
     <div className="guide-body failures" tabIndex={0} role="region" aria-label="Failures">
-      <h1>Failure scenarios</h1>
+      <h1>Failure demos</h1>
       <p>
-        Each scenario sets up a swarm and breaks it, using commands that you could type yourself. To
-        start one from a terminal, run <code>chaos demo</code>.
+        Each demo sets up a swarm and breaks it, using commands that you could type yourself. To
+        start one from a terminal, run <code>chaos demo</code>. The{' '}
+        <a href="?demos" target="_blank">
+          gallery
+        </a>{' '}
+        shows them in pictures.
       </p>
-      {DEMO_GROUPS.map(([title, demos]) => (
+      {demoGroups().map(([title, demos]) => (
         <section key={title}>
           <h2>{title}</h2>
           <ul>
             {demos.map((demo) => (
               <li key={demo.name}>
-                <button type="button" title={demo.watch} onClick={() => void startDemo(demo)}>
+                <button type="button" title={demo.summary} onClick={() => void startDemo(demo)}>
                   {demo.title}
                 </button>
               </li>
@@ -58,7 +62,7 @@ function List() {
 
 interface PlayingProps {
   readonly play: Play;
-  readonly demo: Demonstration;
+  readonly demo: Demo;
   readonly leave: () => void;
 }
 
@@ -66,7 +70,7 @@ const ENDINGS = { done: 'Finished', failed: 'Failed', stopped: 'Stopped' } as co
 
 function Playing({ play, demo, leave }: PlayingProps) {
   const body = useRef<HTMLDivElement>(null);
-  // The first two lines are the title and what to watch, which are shown above.
+  // The first two lines are the title and the summary, which are shown above.
   const lines = linesOf(play).slice(2);
   useEffect(() => {
     body.current?.scrollTo({ top: body.current.scrollHeight });
@@ -75,7 +79,7 @@ function Playing({ play, demo, leave }: PlayingProps) {
     <>
       <div className="failures-head">
         <h1>{demo.title}</h1>
-        <p className="failures-watch">{demo.watch}</p>
+        <p className="failures-watch">{demo.summary}</p>
       </div>
       <div className="guide-body failures" ref={body} tabIndex={0} role="region" aria-label="Steps">
         <ol aria-live="polite">
@@ -106,11 +110,12 @@ function Playing({ play, demo, leave }: PlayingProps) {
 }
 
 function Line({ line, now }: { readonly line: DemoLine; readonly now: boolean }) {
+  if (line.kind === 'beat') return <li data-kind="said">{line.text}</li>;
   if (line.kind !== 'typed') return <li data-kind={line.kind}>{line.text}</li>;
   if (line.until !== '') {
     return (
       <li data-kind="until" data-now={now} title={line.text}>
-        {now ? 'Waiting' : 'Waited'} until {line.until} (checked on {line.node})
+        {now ? 'Waiting' : 'Waited'} until {line.until}
       </li>
     );
   }

@@ -35,13 +35,20 @@ export async function loadText(): Promise<void> {
   try {
     const reader = saved && (await import('./saved-lab'));
     const savedFiles = asked.id === LINKED ? reader?.filesIn(saved) : undefined;
-    const { lab, files } = isForeign
+    const { lab, files, demo } = isForeign
       ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
-      : { lab: await (await import('../../labs/texts')).openLab(asked.id), files: undefined };
+      : {
+          lab: await (await import('../../labs/texts')).openLab(asked.id),
+          files: undefined,
+          demo: undefined,
+        };
     // Otherwise the first step could be used while the code for `?step=` is still loading.
     if (urlOption('step') !== null) await import('./catch-up');
     if (currentLab() !== asked) return;
-    if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
+    if (demo) {
+      (await import('../stage/stage-store')).presentDemo(demo);
+      chooseLab(FIRST);
+    } else if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
     else useLab.setState({ isLoading: false });
   } catch (error) {
     const trouble = error instanceof Error ? error.message : String(error);

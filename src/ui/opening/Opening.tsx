@@ -47,6 +47,7 @@ export function Opening({ play }: Props) {
         <strong>Drydock</strong>
         {/* The query makes the browser load the full page, so that a lab doesn't start on this swarm. */}
         <a href={`?${CATALOG_HASH}`}>Labs</a>
+        <a href="?demos">Failure demos</a>
         <ThemeSwitch />
       </header>
       <main>

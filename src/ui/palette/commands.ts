@@ -29,7 +29,7 @@ import { addShell } from '../state/shells';
 import { currentLab, useLab } from '../guide/lab-store';
 import { moveStep } from '../guide/move-step';
 import { runCommand } from '../guide/run-command';
-import { DEMO_GROUPS } from '../../host';
+import { DEMOS } from '../../host';
 import { openLab } from '../catalog/open-lab';
 import { searchLabs } from '../catalog/search';
 import { openTabRun } from '../runs/tab-run';
@@ -203,7 +203,7 @@ function serviceItems(state: ClusterState): PaletteItem[] {
 
 function demoItems(): PaletteItem[] {
   if (!host().can.own) return [];
-  return DEMO_GROUPS.flatMap(([, demos]) => demos).map((demo) => ({
+  return DEMOS.map((demo) => ({
     group: 'Failure demos',
     label: demo.title,
     hint: `chaos demo ${demo.name}`,

@@ -1,13 +1,14 @@
 /** The Share panel: exports the run as a link, a file or a video. */
-import { Clapperboard, Copy, Download } from 'lucide-react';
+import { Clapperboard, Copy, Download, Image } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { Dialog } from '../controls/Dialog';
 import { labToSave } from '../guide/lab-loading';
 import { labToShare } from '../guide/saved-lab';
-import { saveVideo } from '../stage/record-video';
+import { saveDemoVideo, saveImage, saveVideo } from '../stage/record-video';
 import { presentMoment } from '../stage/present-moment';
+import { useStage } from '../stage/stage-store';
 import { useCluster } from '../state/cluster-store';
-import { setShare } from '../state/page-store';
+import { setShare, usePage } from '../state/page-store';
 import { wholeRun } from '../state/seek';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { copyText } from './clipboard';
@@ -130,6 +131,8 @@ interface MomentProps {
 }
 
 function Moment({ moment, change }: MomentProps) {
+  const isOnStage = usePage((s) => s.stageOpen);
+  const isDemo = useStage((s) => s.show?.demo !== undefined) && isOnStage;
   return (
     <div className="share-moment">
       <h3>This moment</h3>
@@ -148,6 +151,16 @@ function Moment({ moment, change }: MomentProps) {
         <button type="button" disabled={!canRecordVideo()} onClick={() => void saveVideo(moment)}>
           <Clapperboard size={14} aria-hidden /> Export video
         </button>
+        {isDemo && (
+          <button type="button" disabled={!canRecordVideo()} onClick={() => void saveDemoVideo()}>
+            <Clapperboard size={14} aria-hidden /> Export the whole demo
+          </button>
+        )}
+        {isOnStage && (
+          <button type="button" onClick={() => void saveImage()}>
+            <Image size={14} aria-hidden /> Export image
+          </button>
+        )}
         {!canRecordVideo() && <span>This browser can’t record video.</span>}
       </div>
     </div>

@@ -1,12 +1,12 @@
-/** The stage's menu: the current lab and the failure scenarios. It can be operated with a presenter's remote. */
+/** The stage's menu: the current lab and the failure demos. It can be operated with a presenter's remote. */
 import type { KeyboardEvent } from 'react';
-import { DEMO_GROUPS } from '../../host';
+import { demoGroups } from '../../host';
 import { restartLab } from '../guide/lab-loading';
 import { useLab } from '../guide/lab-store';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setCatalog } from '../state/page-store';
-import { showFailure } from './failure-show';
+import { showDemo } from './demo-show';
 import { showLab } from './lab-show';
 import { putOn } from './stage-store';
 
@@ -45,11 +45,11 @@ export function Programme() {
         </button>
       </section>
       {currentMode() === 'simulated' &&
-        DEMO_GROUPS.map(([title, demos]) => (
+        demoGroups().map(([title, demos]) => (
           <section key={title}>
             <h2>{title}</h2>
             {demos.map((demo) => (
-              <button key={demo.name} type="button" onClick={() => void showFailure(demo)}>
+              <button key={demo.name} type="button" onClick={() => void showDemo(demo)}>
                 {demo.title}
               </button>
             ))}

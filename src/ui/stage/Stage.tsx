@@ -3,21 +3,23 @@
  * show.
  */
 import { useEffect, useLayoutEffect, useSyncExternalStore, type CSSProperties } from 'react';
-import { DEMO_GROUPS } from '../../host';
+import { demoNamed } from '../../host';
 import { Canvas } from '../canvas/Canvas';
 import { Boundary } from '../faults/Boundary';
 import { LazyInspector } from '../inspector/LazyInspector';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { showError } from '../state/page-store';
+import { showError, usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
 import { frontTerminal, sizeTerminals } from '../terminal/terminal-session';
 import { TerminalPanel } from '../terminal/TerminalPanel';
 import { actions, startTyping, stopTyping } from './actions';
+import { BeatCaption, BeatPicture } from './Beat';
 import { Caption } from './Caption';
-import { showFailure } from './failure-show';
+import { showDemo } from './demo-show';
 import './main-stage.css';
 import { Programme } from './Programme';
+import { SpeakerNotes } from './SpeakerNotes';
 import { StageBar } from './StageBar';
 import { TITLE, useStage } from './stage-store';
 import { useStageKeys } from './use-stage-keys';
@@ -29,7 +31,10 @@ const VIEW = { picture: 1.46, both: 0.85, terminal: 1 };
 const TERMINAL_PX = 14;
 
 export function Stage() {
-  const { show, moment, curtain, panel, parts, isTyping, isBlank, size } = useStage();
+  const { show, moment, curtain, panel, parts, isTyping, isBlank, isSimple, size, notes } =
+    useStage();
+  const hasError = usePage((s) => s.errorMessage !== '');
+  const beat = show?.moments[moment]?.beat;
   const zoom = useSyncExternalStore(followWindow, fitting) * size;
   const viewZoom = zoom === size ? size : Math.max(size, VIEW[parts] * zoom);
   const card = curtain ?? (moment === TITLE && show?.title ? show : undefined);
@@ -51,7 +56,8 @@ export function Stage() {
       <StageBar />
       {parts !== 'terminal' && (
         <div className="stage-view" inert={isCovered} onPointerDown={stopTyping}>
-          <Canvas isFixed first={null} />
+          {beat && isSimple && <BeatPicture beat={beat} />}
+          {!(isSimple && (curtain ?? show?.demo)) && <Canvas isFixed first={null} />}
           <LazyInspector />
         </div>
       )}
@@ -65,7 +71,8 @@ export function Stage() {
           </div>
         </div>
       )}
-      <Caption />
+      {beat && !hasError ? <BeatCaption beat={beat} /> : <Caption />}
+      {notes && <SpeakerNotes target={notes} />}
       {card && (
         <section className="stage-title" aria-label="Title">
           <h2>{card.title}</h2>
@@ -89,20 +96,23 @@ function followWindow(changed: () => void): () => void {
 
 /**
  * Keeps `?stage` in the URL while the stage is open, so it survives a reload. `?stage=NAME` starts a failure
- * scenario.
+ * demo.
  */
 function useAddress(): void {
   const isReady = useCluster((s) => s.ready);
   const isUnderway = useSeek((s) => s.underway);
+  const requested = useStage((s) => s.requested);
   useEffect(() => {
     if (!isReady || isUnderway) return;
     const name = new URLSearchParams(location.search).get('stage') ?? '';
     writeAddress(true);
-    if (name === '') return;
-    const demo = DEMO_GROUPS.flatMap(([, demos]) => demos).find((each) => each.name === name);
-    if (demo && currentMode() === 'simulated') void showFailure(demo);
-    else showError(`The failure scenario “${name}” isn’t available.`);
-  }, [isReady, isUnderway]);
+    if (name === '' && !requested) return;
+    useStage.setState({ requested: undefined });
+    const demo = requested ?? demoNamed(name);
+    if (currentMode() === 'real') showError('Failure demos need the simulator.');
+    else if (demo) void showDemo(demo);
+    else showError(`There is no failure demo named “${name}”.`);
+  }, [isReady, isUnderway, requested]);
   useEffect(() => () => writeAddress(false), []);
 }
 

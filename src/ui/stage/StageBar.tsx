@@ -1,10 +1,20 @@
 /** The bar above the stage: title, progress, clock, and buttons for mouse and touch. */
-import { ChevronLeft, ChevronRight, Keyboard, List, RotateCcw, Share2, X } from 'lucide-react';
+import {
+  ChevronLeft,
+  ChevronRight,
+  Keyboard,
+  List,
+  NotebookText,
+  RotateCcw,
+  Share2,
+  X,
+} from 'lucide-react';
 import { Clock } from '../bar/Clock';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setShare } from '../state/page-store';
-import { back, leaveStage, next, togglePanel } from './actions';
+import { back, leaveStage, next, openNotes, togglePanel } from './actions';
+import { BeatTime } from './Beat';
 import { playAgain, TITLE, useStage } from './stage-store';
 
 const BUTTONS = [
@@ -13,6 +23,7 @@ const BUTTONS = [
   ['Replay this moment', RotateCcw, () => void playAgain(), true],
   ['What to show', List, () => togglePanel('programme'), false],
   ['Share this moment', Share2, () => setShare(true), true],
+  ['Speaker notes', NotebookText, openNotes, false],
   ['Keys', Keyboard, () => togglePanel('keys'), false],
   ['Leave the stage', X, leaveStage, false],
 ] as const;
@@ -22,10 +33,10 @@ export function StageBar() {
   const speed = useCluster((s) => s.clock.speed);
   const isPaused = useCluster((s) => s.clock.paused);
   const count = show?.moments.length ?? 0;
-  const heading = show?.moments[moment]?.heading;
+  const { heading, beat } = show?.moments[moment] ?? {};
   const pace = speed === 1 ? '' : Number.isFinite(speed) ? `${speed}×` : 'fast';
   return (
-    <header className="stage-bar">
+    <header className="stage-bar" data-demo={!!(show?.demo ?? curtain)}>
       <h1>
         {(moment !== TITLE && show?.title) || 'Drydock'}
         {heading !== undefined && <span>{heading}</span>}
@@ -34,7 +45,8 @@ export function StageBar() {
         {isRecordingVideo && 'Recording video. Press Escape to cancel.'}
         {isTyping && 'Typing in the terminal. Press F6 to stop.'}
       </p>
-      {!curtain && (
+      {beat && <BeatTime beat={beat} />}
+      {!curtain && !show?.demo && (
         <p className="stage-time">
           <span data-paused={isPaused}>{isPaused ? 'Paused' : pace}</span> <Clock />
         </p>

@@ -58,8 +58,13 @@ const ACTIONS: readonly Action[] = [
     keys: viewList.slice(0, 9).map((_view, i) => String(i + 1)),
     shown: `1 to ${Math.min(9, viewList.length)}`,
     does: 'Switch views',
-    run: (key) => setView(viewList[Number(key) - 1]![0]),
+    run: (key) => {
+      set({ isSimple: false });
+      setView(viewList[Number(key) - 1]![0]);
+    },
   },
+  letter('0', 'Return to the demo’s picture', () => set({ isSimple: true, parts: 'picture' })),
+  letter('N', 'Open the speaker notes', openNotes),
   letter('C', 'Show the view, the terminal or both', () =>
     set((s) => ({ parts: after(PARTS, s.parts) })),
   ),
@@ -110,7 +115,8 @@ export function stopTyping(): void {
 /** The cluster resumes from its current state. */
 export function leaveStage(): void {
   void putOn(undefined).then(() => {
-    set({ panel: 'programme', isTyping: false, isBlank: false });
+    useStage.getState().notes?.close();
+    set({ panel: 'programme', isTyping: false, isBlank: false, notes: undefined });
     if (currentMode() === 'simulated') host().resume();
   });
   setStage(false);
@@ -122,6 +128,16 @@ function escape(): void {
   if (panel !== undefined || isBlank) set({ panel: undefined, isBlank: false });
   else if (usePage.getState().selection) select(undefined);
   else leaveStage();
+}
+
+export function openNotes(): void {
+  const notes = open('', 'drydock-notes', 'popup,width=720,height=640');
+  if (!notes) return showError('The browser blocked the notes. Allow pop-ups for this page.');
+  const { document } = notes;
+  document.title = 'Speaker notes';
+  document.documentElement.lang = 'en';
+  document.body.style.cssText = 'margin: 24px; font: 20px/1.4 system-ui; overflow-wrap: anywhere';
+  set({ notes });
 }
 
 function stopTime(): void {

@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
-import type { DemoLine } from '../../api';
-import { DEMO_GROUPS } from '../../host';
 import { solutionOf } from '../../labs';
 import { allLabs } from '../../labs/every-lab';
 import { parseLab } from '../../labs/texts';
 import { momentIn } from '../share/moment';
-import { failureMoments } from './failure-moments';
 import { labMoments } from './lab-moments';
 
 test('the moments of a lab run its whole solution in order', () => {
@@ -68,24 +65,6 @@ test('a quiz shows each question, then its answer, and a recap follows in parts 
   const parts = [block('question', CHOICES), block('recap', '- a\n- b\n- c\n- d\n- e')];
   expect(captionsOf(...parts)).toEqual(['Well?', 'Because.', '- a\n- b\n- c\n- d', '- e', 'Done.']);
   expect(momentsOf(...parts).at(-2)!.heading).toBe('Recap');
-});
-
-test('a failure scenario starts after its setup, and pauses before each action', () => {
-  const demo = DEMO_GROUPS[0]![1].find(({ name }) => name === 'leader-crash')!;
-  const typed = (text: string, until = ''): DemoLine => ({ kind: 'typed', node: '', text, until });
-  const parts = [
-    { at: 10, lines: [{ kind: 'said', text: demo.title }, typed('docker swarm init')] },
-    { at: 5000, lines: [typed('chaos crash node1'), typed('docker node ls', 'one leads')] },
-    { at: 9000, lines: [{ kind: 'said', text: 'node2 leads' }, typed('docker node update')] },
-    { at: 9500, lines: [{ kind: 'answer', text: 'The end.' }] },
-  ] as const;
-  const moments = failureMoments(demo, { name: demo.name, state: 'done', cause: 1, parts });
-  expect(moments.map(({ from, lines }) => [from, ...lines.map(({ kind }) => kind)])).toEqual([
-    [4999, 'said'],
-    [4999, 'typed', 'until', 'said'],
-    [8999, 'said', 'typed'],
-  ]);
-  expect(moments[1]!.to).toBe(8999);
 });
 
 test('a link with an invalid moment opens just the run', () => {

@@ -1,4 +1,6 @@
-/** Types for a show, which a presenter steps through on the stage: a failure scenario, a lab or a shared moment. */
+/** Types for a show, which a presenter steps through on the stage: a failure demo, a lab or a shared moment. */
+import type { DemoBeat } from '../../api';
+import type { Beat, Demo } from '../../host';
 
 /** A line of a caption. */
 export type CaptionLine = {
@@ -19,6 +21,8 @@ export interface ShowMoment {
   /** The heading of the section that it belongs to. */
   readonly heading?: string;
   readonly lines: readonly CaptionLine[];
+  /** In a failure demo: the beat as it was written, and as it was played. */
+  readonly beat?: Beat & DemoBeat;
 }
 
 /** Virtual microseconds. */
@@ -39,6 +43,7 @@ export interface Show {
   readonly title: string;
   /** Shown below the title, before the first moment. */
   readonly about: string;
+  readonly demo?: Demo;
   readonly moments: readonly ShowMoment[];
   /** Plays from the end of the previous moment to the end of this one. */
   play(moment: number, cue: Cue): Promise<void>;

@@ -3,8 +3,9 @@
  * come.
  */
 import { create } from 'zustand';
+import type { Demo } from '../../host';
 import { host } from '../state/cluster';
-import { showError } from '../state/page-store';
+import { setStage, showError } from '../state/page-store';
 import type { Show } from './show';
 
 /** Before the first moment. */
@@ -21,6 +22,12 @@ export interface StageState {
   readonly isTyping: boolean;
   readonly isBlank: boolean;
   readonly isRecordingVideo: boolean;
+  /** A failure demo shows its simplified picture, until the presenter asks for a full view. */
+  readonly isSimple: boolean;
+  /** A demo to show as soon as the stage is open and the cluster is ready. */
+  readonly requested: Demo | undefined;
+  /** The window with the speaker notes. */
+  readonly notes: Window | undefined;
   /** The text size, as a factor. */
   readonly size: number;
 }
@@ -34,8 +41,16 @@ export const useStage = create<StageState>(() => ({
   isTyping: false,
   isBlank: false,
   isRecordingVideo: false,
+  isSimple: true,
+  requested: undefined,
+  notes: undefined,
   size: 1,
 }));
+
+export function presentDemo(demo: Demo): void {
+  useStage.setState({ requested: demo, panel: undefined });
+  setStage(true);
+}
 
 let wanted = TITLE;
 /** Incremented to cancel the moment that is playing. */

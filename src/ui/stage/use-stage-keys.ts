@@ -11,12 +11,12 @@ const CHOOSING = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'Home'];
 export function useStageKeys(): void {
   useEffect(() => {
     // Before a terminal can take them.
-    addEventListener('keydown', listen, true);
-    return () => removeEventListener('keydown', listen, true);
+    addEventListener('keydown', routeKey, true);
+    return () => removeEventListener('keydown', routeKey, true);
   }, []);
 }
 
-function listen(event: KeyboardEvent): void {
+export function routeKey(event: KeyboardEvent): void {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
   const { isRecordingVideo, isTyping, panel } = useStage.getState();
   if (event.ctrlKey || event.metaKey || event.altKey) return;

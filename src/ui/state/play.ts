@@ -33,6 +33,6 @@ export function playUntil(play: Play | undefined, at: number): Play | undefined 
 export function linesOf({ parts }: Pick<Play, 'parts'>): readonly DemoLine[] {
   return parts
     .flatMap(({ lines }) => lines)
-    .filter((line) => line.text !== '')
+    .filter((line) => line.text !== '' || line.kind === 'typed')
     .map((line) => ({ ...line, text: line.text.replace(/(SWMTKN-1-\w{6})\S+/, '$1…') }));
 }

@@ -110,6 +110,8 @@ function viewOf(name: string, raft: RaftScreen) {
 const checkers = new Map<string, SwarmChecker>();
 /** The swarm of each member. A swarm is identified by the first member seen. */
 const swarms = new Map<string, string>();
+/** The number of members that each manager last reported. */
+const sizes = new Map<string, number>();
 
 /** Managers that list each other as members belong to the same swarm. */
 function swarmOf({ raftId, members }: RaftScreen): string {
@@ -130,6 +132,9 @@ export function checkSafety(screens: Readonly<Record<string, NodeScreen>>, at: n
   for (const { name, power, raft } of Object.values(screens)) {
     if (!raft || power === 'off') continue;
     const swarm = swarmOf(raft);
+    // `--force-new-cluster` starts a new Raft cluster, and reuses the positions of uncommitted entries.
+    if (raft.members.length === 1 && (sizes.get(raft.raftId) ?? 1) > 1) checkers.delete(swarm);
+    sizes.set(raft.raftId, raft.members.length);
     bySwarm.set(swarm, [...(bySwarm.get(swarm) ?? []), [name, raft]]);
   }
   let broken: Broken = {};

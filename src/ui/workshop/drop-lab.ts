@@ -2,17 +2,11 @@
  * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and
  * can be shared.
  */
-import {
-  CATALOGUE_FILE,
-  importLab,
-  INDEX_FILE,
-  LAB_FILE,
-  readLab,
-  type LabFiles,
-} from '../../labs/texts';
+import { CATALOGUE_FILE, importLab, INDEX_FILE, LAB_FILE, type LabFiles } from '../../labs/texts';
 import { packedLabs } from './packed-labs';
 import { isPacked } from './unpack';
 import { linkOf } from './lab-files';
+import { readLabOrDemo } from './read-text';
 
 const NAMES = [LAB_FILE, CATALOGUE_FILE];
 const LISTED_MAX = 5;
@@ -46,9 +40,8 @@ export function openDropped(given: LabFiles): void {
   const main = names.find((name) => name.toLowerCase() === LAB_FILE) ?? names[0] ?? '';
   if (names.length > 1 && main.toLowerCase() !== LAB_FILE)
     throw new Error('it contains several labs: drop one of them, or serve the folder');
-  const { lab, problems } = readLab(main, files.get(main) ?? '', files);
-  const wrong = problems.find(({ isError }) => isError);
-  if (wrong || !lab) throw new Error(wrong ? `line ${wrong.line}: ${wrong.text}` : 'it is empty');
+  const { lab, demo } = readLabOrDemo(main, files.get(main) ?? '', files);
+  if (!lab && !demo) throw new Error('it is empty');
   const hash = linkOf(
     new Map([...files].map(([name, text]) => [name === main ? LAB_FILE : name, text])),
   );

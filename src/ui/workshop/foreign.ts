@@ -3,6 +3,7 @@
  * without images or links, and stored only as part of a run.
  */
 import { create } from 'zustand';
+import type { Demo } from '../../host';
 import type { Lab } from '../../labs';
 import {
   CATALOGUE_FILE,
@@ -18,6 +19,7 @@ import {
 import { readTextFile } from '../share/text-file';
 import { currentMode } from '../state/cluster';
 import { filesOfLink } from './lab-files';
+import { readLabOrDemo } from './read-text';
 
 /** Set when the URL turns out to be a list of labs. */
 export const useCollection = create<{
@@ -32,6 +34,8 @@ interface ForeignLab {
   /** Undefined if the page reloads or shows a list of labs instead. */
   readonly lab?: Lab;
   readonly files?: [string, string][];
+  /** Set if the text is a failure demo. */
+  readonly demo?: Demo | undefined;
 }
 
 /** `saved`: the lab's text from a saved run, which also brings the nodes. Errors are meant for the user. */
@@ -43,9 +47,8 @@ export async function openForeignLab(id: string, saved?: LabFiles): Promise<Fore
   const imported = importLab(given);
   const files = imported ? new Map([[LAB_FILE, imported.text]]) : given;
   const name = mainFile(files);
-  const { lab, problems } = readLab(id, files.get(name) ?? '', files);
-  const wrong = problems.find(({ isError }) => isError);
-  if (wrong) throw new Error(`line ${wrong.line}: ${wrong.text}`);
+  const { lab, demo } = readLabOrDemo(id, files.get(name) ?? '', files);
+  if (demo) return { demo };
   return lab && (saved || hasItsMachines(lab)) ? { lab, files: [...files] } : {};
 }
 

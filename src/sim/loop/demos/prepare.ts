@@ -3,7 +3,7 @@
  * the required number of managers. It uses commands that a person would type, and runs only those that are
  * needed.
  */
-import type { RunStep, Step } from './script';
+import type { Cast, Needs, RunStep, Step } from './script';
 
 /** The current state of the cluster, as the simulation loop reports it to a failure demo. */
 export interface ClusterNow {
@@ -12,18 +12,10 @@ export interface ClusterNow {
   readonly mends: readonly string[];
 }
 
-export interface Needs {
-  readonly managers: number;
-  readonly workers: number;
-}
-
-type Cast = Readonly<Record<string, string>>;
-
-const look = (on: string, command: string, save?: string, until = false): RunStep => ({
+const look = (on: string, command: string, save?: string): RunStep => ({
   kind: 'run',
   on,
   command,
-  until,
   waits: true,
   quiet: true,
   ...(save === undefined ? {} : { save }),
@@ -36,7 +28,6 @@ const type = (on: string, command: string, save = 'answer'): RunStep => ({
   kind: 'run',
   on,
   command,
-  until: false,
   waits: true,
   save,
 });
@@ -63,12 +54,12 @@ export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
       ...cluster.mends.map((line): Step => ({ kind: 'chaos', line })),
       ...Array.from({ length: Math.max(0, missing) }, (): Step => ({ kind: 'add' })),
       { kind: 'wait', us: 1_000_000 },
-      { kind: 'mend' },
+      { ...needs, kind: 'restore' },
     ];
   }
   return [
     ...cluster.machines.map(({ name }) => look(name, SETTLED, `state_${name}`)),
-    { kind: 'form' },
+    { ...needs, kind: 'form' },
   ];
 }
 
@@ -84,18 +75,17 @@ function wholeness(active: number): string {
 }
 
 /** Forms a swarm from all nodes, or completes the existing one if it is healthy. */
-export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast: Cast): Step[] {
-  const state = (name: string) => cast[`state_${name}`] ?? '';
+export function formSteps(cluster: ClusterNow, needs: Needs, cast: Cast): Step[] {
+  const wanted = needs.managers;
+  const state = (name: string) => cast.get(`state_${name}`) ?? '';
   const names = cluster.machines.map(({ name }) => name);
   let members = names.filter((name) => state(name).startsWith('active'));
   let managers = members.filter((name) => state(name) === 'active true');
-  if (managers.length > 0 && cast['whole'] === undefined)
-    return [look(managers[0]!, wholeness(members.length), 'whole'), { kind: 'form' }];
+  if (managers.length > 0 && cast.get('whole') === undefined)
+    return [look(managers[0]!, wholeness(members.length), 'whole'), { ...needs, kind: 'form' }];
   const lost = names.filter((name) => !/^(in)?active/.test(state(name)));
   const steps: Step[] = lost.map((name) => type(name, 'docker swarm leave --force'));
-  if (cast['whole'] !== 'yes') {
-    if (members.length > 0)
-      steps.push({ kind: 'say', text: 'The old swarm is not whole any more.' });
+  if (cast.get('whole') !== 'yes') {
     steps.push(...members.map((name) => type(name, 'docker swarm leave --force')));
     steps.push(type(names[0]!, 'docker swarm init --advertise-addr eth0'));
     managers = [names[0]!];
@@ -120,10 +110,13 @@ export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast
     `[ "$(echo "$l" | grep -Ec 'Leader|Reachable')" = ${wanted} ] && ` +
     `[ "$(echo "$l" | grep -c ^Ready)" = ${names.length} ]`;
   steps.push(
-    look(first, done, undefined, true),
+    look(first, `until ${done}; do sleep 1; done`),
+    ...['worker', 'manager'].map((role) =>
+      look(first, `docker swarm join-token -q ${role}`, `${role}-token`),
+    ),
     look(first, `docker node ls --format '${NODE_LINE}'`, 'nodes'),
     look(first, 'docker service ls -q --filter name=demo', 'old'),
-    { kind: 'cast' },
+    { ...needs, kind: 'cast' },
   );
   return steps;
 }
@@ -132,30 +125,29 @@ export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast
 const NODE_LINE =
   '{{if eq .Status "Ready"}}{{.Hostname}} {{.Availability}} {{.ManagerStatus}}{{end}}';
 
-/**
- * Chooses the nodes that act as the leader, followers and workers in a demo, and cleans up after any earlier
- * demo.
- */
-export function castRoles(cast: Record<string, string>): Step[] {
-  const steps: Step[] = [];
-  const roles = { follower: 0, worker: 0 };
-  const busy: string[] = [];
-  const lines = (cast['nodes'] ?? '').split('\n').filter((line) => line !== '');
-  cast['count'] = String(lines.length);
-  cast['more'] = String(lines.length + 1);
-  for (const line of lines) {
+/** Chooses the nodes that play the script's node1, node2 and so on, and cleans up after any earlier demo. */
+export function castRoles(cast: Cast, { managers, workers }: Needs): Step[] {
+  const nodes = (cast.get('nodes') ?? '').split('\n').map((line) => {
     const [name = '', availability, status = ''] = line.split(' ');
-    if (status === 'Leader') cast['leader'] = name;
-    else {
-      const role = status === '' ? 'worker' : 'follower';
-      cast[`${role}${++roles[role]}`] = name;
-    }
-    if (availability !== 'Active') busy.push(name);
+    return { name, availability, status };
+  });
+  const ordered = ['Leader', 'Reachable', ''].flatMap((role) =>
+    nodes.filter(({ name, status }) => name !== '' && status === role),
+  );
+  const leader = ordered[0]?.name ?? '';
+  const steps: Step[] = [];
+  for (const [i, { name, availability }] of ordered.entries()) {
+    // Spare nodes get no tasks, so that the numbers in the captions hold.
+    const wanted = i < managers + workers ? 'active' : 'pause';
+    if (wanted === 'active') cast.set(`node${i + 1}`, name);
+    if (availability?.toLowerCase() !== wanted)
+      steps.push(type(leader, `docker node update --availability ${wanted} ${name}`));
   }
-  const leader = cast['leader'] ?? '';
-  for (const name of busy)
-    steps.push(type(leader, `docker node update --availability active ${name}`));
-  const old = (cast['old'] ?? '').split('\n').join(' ');
+  const labeled = 'docker node ls -q --filter node.label=demo';
+  steps.push(
+    look(leader, `for n in $(${labeled}); do docker node update --label-rm demo $n; done`),
+  );
+  const old = (cast.get('old') ?? '').split('\n').join(' ');
   if (old !== '') steps.push(type(leader, `docker service rm ${old}`));
   return steps;
 }

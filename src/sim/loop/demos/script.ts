@@ -1,78 +1,109 @@
 /**
- * The demo script language: what a person would type, line by line. Placeholders such as `{leader}` refer to
- * the nodes that have those roles when the demo starts.
+ * The language that failure demos are compiled to. In a script, node1 is the leader at the start, the other managers
+ * come next, and the workers last. The player replaces these names with the nodes that have those roles.
  *
- *   # text                        prints the text
- *   {leader}$ docker node ls      runs there; the demo ends if it fails
- *   {leader}& docker node ls      starts there in the background
- *   until {worker1}$ COMMAND      runs every second until it succeeds; a comment explains the wait
- *   new = until {worker1}$ ...    saves the output as `{new}`
- *   chaos crash {leader}          applies to the cluster
- *   wait 12s
- *   machine 20.10                 adds a node with that Docker release, which becomes `{new}`
+ *   swarm 3 managers 0 workers    forms the swarm
+ *   beat                          starts a beat
+ *   node1$ docker node ls         runs a command, which must succeed; `leader` is whichever node leads now
+ *   node1& docker node ls         starts a command in the background
+ *   chaos crash node1             applies to the cluster
+ *   add 20.10                     adds a node with that Docker version
+ *   wait 1.5s
+ *   until 2 managers are leaders  waits for a condition
+ *   check no request failed       states a fact that must hold when the beat pauses
+ *   # text                        ends the beat with this caption
  */
-import { parseDelay } from '../chaos-words';
+import { versionNamed } from '../../../api/versions';
+import { parseCondition } from '../../conditions';
+import { ChaosError, parseDelay } from '../chaos-words';
 
 export interface RunStep {
   readonly kind: 'run';
   readonly on: string;
   readonly command: string;
-  /** Retry every second until the command succeeds. */
-  readonly until: boolean;
   readonly waits: boolean;
   /** The placeholder name under which the command's output is saved. */
   readonly save?: string;
   /** Marks the command as a status check, which is neither shown nor logged as a separate command. */
   readonly quiet?: boolean;
-  /** For a command that is retried until it succeeds: the time at which to give up. */
-  readonly giveUpAt?: number;
 }
 
-export type Step =
+export interface Needs {
+  readonly managers: number;
+  readonly workers: number;
+}
+
+export type Step = (
   | RunStep
-  | { readonly kind: 'say'; readonly text: string }
+  | { readonly kind: 'beat' }
+  | { readonly kind: 'caption'; readonly text: string }
+  | { readonly kind: 'until' | 'check'; readonly sentence: string }
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'wait'; readonly us: number }
-  /** Adds a node to the cluster. `engine` is the node's Docker version. */
+  /** `engine` is the new node's Docker version. */
   | { readonly kind: 'add'; readonly engine?: string }
   /** The phases of a demo's setup (prepare.ts), each of which expands into further steps. */
-  | { readonly kind: 'mend' | 'form' | 'cast' };
+  | ({ readonly kind: 'restore' | 'form' | 'cast' } & Needs)
+) & {
+  /** The step's line in the script, counted from 0. The steps that form the swarm have none. */
+  readonly at?: number;
+};
 
-const RUN = /^(?:(\w+) = )?(until )?(\{\w+\}|node\d+)([$&]) (.+)$/;
+export const MAX_DEMO_NODES = 7;
+const MAX_SCRIPT = 100_000;
+const MAX_WAIT_US = 600_000_000;
+const RUN = /^(leader|node\d+)([$&]) (.+)$/;
+const SWARM = /^swarm (\d) managers (\d) workers$/;
 
-/** The lines of a script, without indentation, alignment or empty lines. */
-export function linesOf(text: string): string[] {
-  const lines = text.split('\n').map((line) => line.trim().replace(/ {2,}/g, ' '));
-  return lines.filter((line) => line !== '');
-}
-
-/** Parses a script into steps; throws on an invalid line. */
+/** Throws `ChaosError` for an invalid line. */
 export function parseScript(text: string): Step[] {
-  return linesOf(text).map(parseLine);
+  if (text.length > MAX_SCRIPT)
+    throw new ChaosError(`a demo can have at most ${MAX_SCRIPT} characters`);
+  return text.split('\n').flatMap((line, at) => {
+    if (line === '') return [];
+    const step = parseLine(line);
+    if (!step) throw new ChaosError(`invalid demo step: ${line}`);
+    return { ...step, at };
+  });
 }
 
-function parseLine(line: string): Step {
-  if (line.startsWith('# ')) return { kind: 'say', text: line.slice(2) };
-  if (line.startsWith('chaos ')) return { kind: 'chaos', line: line.slice(6) };
-  if (line.startsWith('wait ')) {
-    const us = parseDelay(line.slice(5));
-    if (us !== undefined) return { kind: 'wait', us };
+/** Undefined if the line is invalid. */
+export function parseLine(line: string): Step | undefined {
+  const [word = ''] = line.split(' ', 1);
+  const rest = line.slice(word.length + 1);
+  switch (word) {
+    case 'beat':
+      return { kind: 'beat' };
+    case '#':
+      return { kind: 'caption', text: rest };
+    case 'chaos':
+      return /^\s*demo\b/.test(rest) ? undefined : { kind: 'chaos', line: rest };
+    case 'until':
+    case 'check':
+      return parseCondition(rest) && { kind: word, sentence: rest };
+    case 'add':
+      return versionNamed(rest) === undefined ? undefined : { kind: 'add', engine: rest };
+    case 'wait': {
+      const us = parseDelay(rest) ?? -1;
+      return us >= 0 && us <= MAX_WAIT_US ? { kind: 'wait', us } : undefined;
+    }
+    case 'swarm': {
+      const [, managers = 0, workers = 0] = SWARM.exec(line)?.map(Number) ?? [];
+      const isValid = managers > 0 && managers + workers <= MAX_DEMO_NODES;
+      return isValid ? { kind: 'restore', managers, workers } : undefined;
+    }
   }
-  if (line.startsWith('machine ')) return { kind: 'add', engine: line.slice(8) };
-  const match = RUN.exec(line);
-  if (!match) throw new Error(`invalid demo step: ${line}`);
-  const [, save, until, on, sign, command] = match;
-  return {
-    kind: 'run',
-    on: on!,
-    command: command!,
-    until: until !== undefined,
-    waits: sign === '$',
-    ...(save === undefined ? {} : { save }),
-  };
+  const [, on, sign, command] = RUN.exec(line) ?? [];
+  return command === undefined ? undefined : { kind: 'run', on: on!, command, waits: sign === '$' };
 }
 
-/** Replaces the role placeholders in a line with node names; unassigned roles are left unchanged. */
-export function fill(line: string, cast: Readonly<Record<string, string>>): string {
-  return line.replace(/\{(\w+)\}/g, (whole, role: string) => cast[role] ?? whole);
+/** The nodes that play the script's nodes, and the values of placeholders such as `{worker-token}`. */
+export type Cast = Map<string, string>;
+
+/** Replaces placeholders and, in the script's own lines, node names. Unknown ones are left unchanged. */
+export function fill(line: string, cast: Cast, isScripted: boolean): string {
+  return line.replace(
+    /\{([\w-]+)\}|\bnode\d+\b/g,
+    (whole, name?: string) => (name || isScripted ? cast.get(name ?? whole) : whole) ?? whole,
+  );
 }

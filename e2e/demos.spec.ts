@@ -1,0 +1,145 @@
+/**
+ * Browser tests for failure demos: on the stage, in the gallery, and written by a teacher. The built-in demos rotate,
+ * one per run. `DRYDOCK_SHOTS=FOLDER` saves a screenshot of each beat.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
+import { DEMOS } from '../src/sim/loop/demos/catalog';
+import { sample } from '../src/testing/sample';
+import { accessible } from './accessible';
+import { drop } from './folder-drop';
+import { layoutProblems } from './layout';
+import { openPage, prompt } from './terminal';
+import { FULL_ONLY, inThird } from './thirds';
+
+const MAX_WORDS = 40;
+/** The smallest type, as a share of the screen's width: 28 px at 1920x1080. */
+const MIN_TYPE = 28 / 1920;
+const PROJECTORS = [
+  { width: 1920, height: 1080 },
+  { width: 1280, height: 720 },
+] as const;
+
+const caption = (page: Page) => page.locator('.stage-beat');
+const started = (page: Page) =>
+  expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
+
+async function expectToBeReadable(page: Page, where: string): Promise<void> {
+  const text = await page.locator('.stage').evaluate((stage) => {
+    const texts = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT);
+    const all: string[] = [];
+    while (texts.nextNode()) all.push(texts.currentNode.textContent!);
+    return all.join(' ');
+  });
+  // The skipped time, such as "+14s", is drawn from three text nodes.
+  const words = text.replace(/\+ (\d+) s/, '+$1s').match(/\S*\w\S*/g)!;
+  expect.soft(words.length, `${where}: ${words.join(' ')}`).toBeLessThanOrEqual(MAX_WORDS);
+  const minPx = MIN_TYPE * page.viewportSize()!.width;
+  const problems = await layoutProblems(page, '.stage', { minPx, hasObjects: false });
+  expect.soft(problems, where).toEqual([]);
+}
+
+const ONE = { oneIn: DEMOS.length, oneInFull: DEMOS.length };
+for (const { name, beats } of sample('failure demos on the stage', DEMOS, ONE)) {
+  test(`${name} can be read from the last row`, FULL_ONLY, async ({ page }) => {
+    const folder = process.env['DRYDOCK_SHOTS'];
+    await page.goto(`./?stage=${name}`);
+    await started(page);
+    // The gallery's pictures are the same run, so the captions must agree.
+    const file = new URL(`../src/ui/gallery/stills/${name}.json`, import.meta.url);
+    const stills = JSON.parse(readFileSync(file, 'utf8')) as { text: string }[];
+    expect(stills).toHaveLength(beats.length);
+    for (const [i, { text }] of stills.entries()) {
+      await page.keyboard.press('PageDown');
+      await expect(caption(page)).toHaveText(text);
+      for (const size of i % 2 === 0 ? PROJECTORS : PROJECTORS.toReversed()) {
+        await page.setViewportSize(size);
+        await expect(page.locator('.stage')).toHaveCSS('--zoom', String(size.width / 1200));
+        await expectToBeReadable(page, `${name}, beat ${i + 1}, ${size.width} px`);
+        if (folder && size.width === 1920)
+          await page.screenshot({ path: `${folder}/${name}-${i + 1}.png` });
+      }
+    }
+  });
+}
+
+const OWN_DEMO = `---
+type: demo
+title: My <b>demo</b>
+managers: 1
+---
+## Nobody leads.
+~~~play
+wait no manager leads
+~~~
+## node1 crashes.
+~~~play
+chaos crash node1
+~~~
+Say that it is **off**.
+`;
+
+test(
+  "a teacher's demo is dropped, presented with notes, and exported",
+  inThird(2),
+  async ({ page, context }) => {
+    await openPage(page, './?nodes=1');
+    await prompt(page);
+    await drop(page, 'mine', { 'mine.md': OWN_DEMO }, 'mine.md');
+    await started(page);
+    await expect(page.getByRole('heading', { level: 2 })).toHaveText('My <b>demo</b>');
+    const opened = context.waitForEvent('page');
+    await page.keyboard.press('n');
+    const notes = await opened;
+    await expect(notes.getByText('Next: Nobody leads.')).toBeVisible();
+    await notes.keyboard.press('PageDown');
+    await expect(caption(page)).toContainText('"no manager leads" didn\'t come true');
+    await notes.keyboard.press('PageDown');
+    await expect(caption(page)).toHaveText('node1 crashes.');
+    await expect(page.locator('[data-object="node:node1"]')).toHaveAttribute('data-power', 'off');
+    await expect(notes.locator('strong')).toHaveText('off');
+    await notes.close();
+    await accessible(page);
+
+    const save = async (button: string) => {
+      await page.getByRole('button', { name: 'Share this moment' }).click();
+      const saved = page.waitForEvent('download', { timeout: 120_000 });
+      await page.getByRole('button', { name: button }).click();
+      return {
+        name: (await saved).suggestedFilename(),
+        bytes: readFileSync(await (await saved).path()),
+      };
+    };
+    const image = await save('Export image');
+    expect([image.bytes.toString('latin1', 1, 4), image.bytes.readUInt32BE(16)]).toEqual([
+      'PNG',
+      1920,
+    ]);
+    const video = await save('Export the whole demo');
+    expect(video.name).toMatch(/\.(mp4|webm)$/);
+    expect(video.bytes.length).toBeGreaterThan(10_000);
+    await expect(caption(page)).toHaveText('node1 crashes.');
+
+    // The address contains the demo, so it can be shared.
+    const other = await context.newPage();
+    await other.goto(page.url());
+    await started(other);
+  },
+);
+
+test('the gallery works on a phone, without a cluster', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./?demos');
+  await expect(page.locator('.gallery li')).toHaveCount(DEMOS.length);
+  const thumbnail = page.locator('.gallery li svg').first();
+  const before = await thumbnail.innerHTML();
+  await page.getByRole('button', { name: 'Play the pictures' }).click();
+  await expect.poll(() => thumbnail.innerHTML()).not.toBe(before);
+  await page.getByRole('link', { name: /^Network partition/ }).click();
+  for (let i = 0; i < 4; i++) await page.locator('.explainer-picture').click();
+  await expect(page.getByRole('heading', { level: 2 })).toContainText('Two leaders at once');
+  await expect(page.locator('[data-role="leader"]')).toHaveCount(2);
+  expect(await layoutProblems(page, '.gallery', { minPx: 12, hasObjects: false })).toEqual([]);
+  await accessible(page, 'all');
+  expect(page.workers()).toEqual([]);
+});

@@ -1,0 +1,52 @@
+/** Verification of a failure demo: it is played on a new cluster, and each beat must go as scripted. */
+import { SECOND_US } from '../../lib/base';
+import type { DemoBeat } from '../../api';
+import { InlineCluster, type InlineOptions } from '../../host/inline';
+import { linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
+
+export interface PlayedDemo {
+  readonly beats: readonly DemoBeat[];
+  /** What went wrong, with the line in the demo's file. `beat` is -1 for the setup. */
+  readonly failures: readonly { readonly beat: number; readonly line: number; text: string }[];
+}
+
+interface Observer {
+  /** Called at each pause, before the next beat starts. */
+  readonly onBeat?: (cluster: InlineCluster, beat: DemoBeat) => void;
+  /** Called about ten times per virtual second. */
+  readonly onTick?: (cluster: InlineCluster) => void;
+}
+
+const TICK_US = SECOND_US / 10;
+
+export function playDemo(demo: Demo, options: InlineOptions, observer: Observer = {}): PlayedDemo {
+  const nodes = demo.managers + demo.workers;
+  const cluster = new InlineCluster({ seed: demo.seed, nodes, hub: 'real', ...options });
+  cluster.runFor(SECOND_US);
+  const { text, exitCode } = cluster.chaos(playCommand(demo));
+  if (exitCode !== 0) throw new Error(text.trim());
+  const beats: DemoBeat[] = [];
+  let [state, last] = ['running', ''];
+  const isOver = () => {
+    for (const { record } of cluster.takeXray()) {
+      if (record.kind !== 'demo') continue;
+      ({ state } = record);
+      for (const line of record.lines) {
+        last = line.text;
+        if (line.kind !== 'beat') continue;
+        beats.push(line);
+        observer.onBeat?.(cluster, line);
+      }
+    }
+    return state !== 'running';
+  };
+  while (!cluster.runUntil(isOver, TICK_US)) observer.onTick?.(cluster);
+  const lineOf = (at: number) => linesOf(demo)[at]!.line;
+  const failures = beats.flatMap(({ problem, wasMet }, beat) => {
+    if (problem) return { beat, line: lineOf(problem.at), text: problem.text };
+    const early = 'this condition is already true when the beat starts';
+    return wasMet === undefined ? [] : { beat, line: lineOf(wasMet), text: early };
+  });
+  if (beats.length === 0) failures.push({ beat: -1, line: demo.setup[0]?.line ?? 1, text: last });
+  return { beats, failures };
+}

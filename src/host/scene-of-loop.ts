@@ -1,0 +1,16 @@
+/** The scene of a cluster that runs on this thread. */
+import { describeAction, type SimulationLoop } from '../sim/loop';
+import { sceneOf, type Scene, type SceneSource } from './scene';
+
+export function sceneOfLoop(loop: SimulationLoop, screens: SceneSource['screens']): Scene {
+  return sceneOf({
+    screens,
+    nodes: loop.nodes.map(({ config: { name, address }, power, frozen }) => ({
+      ...{ name, address, power, frozen },
+      faults: loop.faults(name),
+    })),
+    links: loop.lan.network.changed().map(({ from, to, settings }) => ({ from, to, ...settings })),
+    requests: loop.clients.report(),
+    commands: loop.inputs().map(({ id, action }) => ({ id, text: describeAction(action) })),
+  });
+}

@@ -1,0 +1,107 @@
+/** The service and the tasks of a scene (scene.ts). */
+import type { NodeScreen, Service, Task } from '../api';
+
+export interface SceneTask {
+  readonly id: string;
+  /** `stale`: its container still runs, but it has been replaced. `lost`: it is gone, but the managers don't know. */
+  readonly state: 'running' | 'starting' | 'pending' | 'failed' | 'lost' | 'stale';
+  /** Why it failed or is pending, or else its version during an update, or ''. */
+  readonly label: string;
+}
+
+export interface SceneService {
+  readonly name: string;
+  /** Replica counts, as the managers see them. */
+  readonly running: number;
+  readonly desired: number;
+  /** The state of its last update, or else its memory limit, or ''. */
+  readonly update: string;
+  readonly pending: readonly SceneTask[];
+}
+
+const UPDATE_STATES: Readonly<Record<string, string>> = {
+  updating: 'updating',
+  paused: 'update paused',
+  completed: 'updated',
+  rollback_started: 'rolling back',
+  rollback_paused: 'rollback paused',
+  rollback_completed: 'rolled back',
+};
+
+const REASONS: readonly (readonly [error: RegExp, label: string])[] = [
+  [/insufficient resources/, 'no node has room'],
+  [/port already in use/, 'port in use'],
+  [/no suitable node/, 'no suitable node'],
+  [/no such image|pull/i, 'no image'],
+  [/unhealthy/, 'unhealthy'],
+];
+
+const isWanted = ({ DesiredState }: Task) => DesiredState === 'running' || DesiredState === 'ready';
+const isRunning = ({ Status }: Task) => Status.State === 'running';
+const hasFailed = ({ Status }: Task) => Status.State === 'failed' || Status.State === 'rejected';
+const tagOf = (image = '') => /:([^:/]+)$/.exec(image.replace(/@.*/, ''))?.[1] ?? 'latest';
+
+/** Tasks of all services are drawn. The counts are those of the newest service. */
+export function serviceOf(
+  cluster: NodeScreen['cluster'],
+  screens: Readonly<Record<string, NodeScreen>>,
+) {
+  const { services = [], tasks = [], nodes: records = [] } = cluster ?? {};
+  const newest = services.toSorted((a, b) => (a.CreatedAt < b.CreatedAt ? -1 : 1)).at(-1);
+  const shown = shownTasks(tasks);
+  // Ended tasks count too, so that the new version is still shown after an update.
+  const versions = new Set(tasks.map(({ Spec }) => tagOf(Spec.ContainerSpec?.Image)));
+  const hostOf = ({ NodeID }: Task) =>
+    records.find(({ ID }) => ID === NodeID)?.Description.Hostname;
+  const tasksOn = (name: string | undefined) =>
+    shown
+      .filter((task) => hostOf(task) === name)
+      .map((task): SceneTask => {
+        const screen = screens[name ?? ''];
+        const version = versions.size > 1 ? tagOf(task.Spec.ContainerSpec?.Image) : '';
+        return { id: task.ID, state: stateOf(task, screen), label: reasonOf(task) ?? version };
+      });
+  const wanted = tasks.filter((task) => task.ServiceID === newest?.ID && isWanted(task));
+  const service: SceneService | undefined = newest && {
+    name: newest.Spec.Name ?? '',
+    running: wanted.filter(isRunning).length,
+    desired: newest.Spec.Mode.Replicated?.Replicas ?? wanted.length,
+    update: UPDATE_STATES[newest.UpdateStatus?.State ?? ''] ?? limitOf(newest),
+    pending: tasksOn(undefined),
+  };
+  return { service, tasksOn };
+}
+
+function limitOf({ Spec }: Service): string {
+  const bytes = Spec.TaskTemplate.Resources?.Limits?.MemoryBytes;
+  return bytes ? `${Math.round(bytes / 2 ** 20)}MB memory limit` : '';
+}
+
+/** The tasks that are wanted or still running, and a failed one until its slot runs again. */
+function shownTasks(tasks: readonly Task[]): Task[] {
+  const slotOf = ({ ServiceID, Slot, NodeID }: Task) => `${ServiceID} ${Slot ?? NodeID}`;
+  const byAge = tasks.toSorted((a, b) => (a.CreatedAt < b.CreatedAt ? -1 : 1));
+  const healthy = new Set(tasks.filter((task) => isWanted(task) && isRunning(task)).map(slotOf));
+  const lastFailed = new Map(byAge.filter(hasFailed).map((task) => [slotOf(task), task]));
+  return byAge
+    .filter((task) =>
+      hasFailed(task)
+        ? lastFailed.get(slotOf(task)) === task && !healthy.has(slotOf(task))
+        : isWanted(task) || isRunning(task),
+    )
+    .sort((a, b) => (a.Slot ?? 0) - (b.Slot ?? 0));
+}
+
+function stateOf(task: Task, screen: NodeScreen | undefined): SceneTask['state'] {
+  if (hasFailed(task)) return 'failed';
+  if (!task.NodeID) return 'pending';
+  const id = task.Status.ContainerStatus?.ContainerID;
+  const isUp = screen?.containers.some(({ Id, State }) => Id === id && State === 'running');
+  if (screen?.power !== 'on' || (isRunning(task) && !isUp)) return 'lost';
+  return isRunning(task) ? (isWanted(task) ? 'running' : 'stale') : 'starting';
+}
+
+function reasonOf({ Status: { Err = '' } }: Task): string | undefined {
+  const code = /exit \((\d+)\)/.exec(Err)?.[1];
+  return REASONS.find(([error]) => error.test(Err))?.[1] ?? (code && `exit ${code}`);
+}

@@ -1,0 +1,202 @@
+/**
+ * A cluster reduced to what a projector can show: plain data, without addresses or IDs. Failure demos draw it.
+ */
+import { sumOfCounts, type NodeScreen, type RaftScreen, type RequestReport } from '../api';
+import { clusterOf, leaderOf } from '../sim/conditions/view';
+import type { LinkState, NodeState } from './cluster-host';
+import { serviceOf, type SceneService, type SceneTask } from './scene-tasks';
+
+export interface SceneSource {
+  readonly nodes: readonly NodeState[];
+  readonly links: readonly LinkState[];
+  readonly screens: Readonly<Record<string, NodeScreen>>;
+  readonly requests?: RequestReport | undefined;
+  /** The commands that were entered, by input ID. Log entries are named after them. */
+  readonly commands: readonly { readonly id: number; readonly text: string }[];
+}
+
+export interface SceneNode {
+  readonly name: string;
+  readonly power: 'on' | 'off' | 'frozen';
+  /** A manager without power is a `manager`. A node that isn't in the swarm has no role. */
+  readonly role: 'leader' | 'candidate' | 'follower' | 'manager' | 'worker' | '';
+  /** Its fault or unusual state, in a word or two, or ''. */
+  readonly note: string;
+  readonly term?: number;
+  /** How much of its election timeout has passed, from 0 to 1. */
+  readonly timer?: number;
+  /** The leader that it follows, or the candidate that it voted for. */
+  readonly follows?: string | undefined;
+  readonly votes?: number;
+  /** The last writes in its Raft log that a command made. */
+  readonly writes: readonly { readonly text: string; readonly isCommitted: boolean }[];
+  readonly tasks: readonly SceneTask[];
+  /** What became of the last requests that entered the swarm here. */
+  readonly entry?: 'answered' | 'failed' | undefined;
+  /** Its Docker version, if the nodes differ. */
+  readonly version?: string | undefined;
+}
+
+export interface Scene {
+  /** The sides of a network partition. A healthy network has one. */
+  readonly partitions: readonly (readonly SceneNode[])[];
+  /** Cut links within a partition, each in one direction. */
+  readonly cuts: readonly (readonly [from: string, to: string])[];
+  /** The worst delay or loss of any link, or ''. */
+  readonly network: string;
+  readonly isRegistryDown: boolean;
+  readonly service: SceneService | undefined;
+  /** Totals, and the answered and failed requests of each recent second. */
+  readonly requests?: {
+    readonly answered: number;
+    readonly failed: number;
+    readonly seconds: readonly (readonly [answered: number, failed: number])[];
+  };
+}
+
+const STRIP_SECONDS = 40;
+/** Smaller delays and lags are normal. */
+const [SLOW_US, FAR_BEHIND] = [5000, 100];
+
+export function sceneOf(source: SceneSource): Scene {
+  const { nodes, links, screens, requests } = source;
+  const cluster = clusterOf({ screens, printed: {} });
+  const { service, tasksOn } = serviceOf(cluster, screens);
+  const all = nodes.map((node) => ({ ...nodeOf(node, source), tasks: tasksOn(node.name) }));
+  const partitions = partitionsOf(all, links);
+  const isTogether = (a: string, b: string) =>
+    partitions.some((side) => [a, b].every((name) => side.some((node) => node.name === name)));
+  const open = links.filter(({ cut }) => !cut);
+  const loss = Math.max(0, ...open.map(({ lossPermille }) => lossPermille));
+  const delay = Math.max(0, ...open.map(({ delayUs }) => delayUs));
+  return {
+    partitions,
+    cuts: links.flatMap(({ from, to, cut }) => (cut && isTogether(from, to) ? [[from, to]] : [])),
+    network:
+      loss > 0
+        ? `${loss / 10}% loss`
+        : delay > SLOW_US
+          ? `${Math.round(delay / 1000)}ms delay`
+          : '',
+    isRegistryDown: nodes.some(({ faults }) => faults.some(({ of }) => of === 'registry')),
+    service,
+    ...(requests && { requests: requestsOf(requests) }),
+  };
+}
+
+function requestsOf({ answered, failed, seconds }: RequestReport) {
+  return {
+    answered: sumOfCounts(answered),
+    failed: sumOfCounts(failed),
+    seconds: seconds
+      .slice(-STRIP_SECONDS)
+      .map((second) => [sumOfCounts(second.answered), sumOfCounts(second.failed)] as const),
+  };
+}
+
+/** Groups the nodes that can reach each other in at least one direction, directly or not. */
+function partitionsOf(nodes: readonly SceneNode[], links: readonly LinkState[]): SceneNode[][] {
+  const cuts = new Set(links.flatMap(({ from, to, cut }) => (cut ? `${from} ${to}` : [])));
+  const isLinked = (a: SceneNode, b: SceneNode) =>
+    !cuts.has(`${a.name} ${b.name}`) || !cuts.has(`${b.name} ${a.name}`);
+  const left = new Set(nodes);
+  const sides: SceneNode[][] = [];
+  for (const first of left) {
+    const side = new Set([first]);
+    for (const member of side) {
+      left.delete(member);
+      for (const other of left) if (isLinked(member, other)) side.add(other);
+    }
+    sides.push(nodes.filter((node) => side.has(node)));
+  }
+  return sides;
+}
+
+function nodeOf(node: NodeState, source: SceneSource): Omit<SceneNode, 'tasks'> {
+  const { name, power, frozen } = node;
+  const { screens, requests } = source;
+  const records = clusterOf({ screens, printed: {} })?.nodes ?? [];
+  const record = records.findLast(({ Description }) => Description.Hostname === name);
+  const raft = power === 'on' ? screens[name]?.raft : undefined;
+  const versions = new Set(records.map(({ Description }) => Description.Engine.EngineVersion));
+  const entered = requests?.recent?.filter(({ entry }) => entry === name).slice(-3) ?? [];
+  const hasFailed = entered.some(({ failure }) => failure !== undefined);
+  const { Status, Spec } = record ?? {};
+  const isMember = leaderOf(screens)?.raft?.members.some((member) => member.name === name) ?? true;
+  const state = Status?.State === 'down' ? 'Down' : Spec?.Availability === 'drain' ? 'Drain' : '';
+  return {
+    name,
+    power: power === 'off' ? power : frozen ? 'frozen' : 'on',
+    role: Spec?.Role === 'manager' && !isMember ? '' : (Spec?.Role ?? ''),
+    note: faultOf(node) || lagOf(name, screens) || state,
+    writes: [],
+    entry: entered.length === 0 ? undefined : hasFailed ? 'failed' : 'answered',
+    version: versions.size > 1 ? record?.Description.Engine.EngineVersion : undefined,
+    ...(raft && managerOf(raft, screens[name]!, source)),
+  };
+}
+
+function faultOf({ faults }: NodeState): string {
+  const fix = faults.find(({ of }) => of === 'disk' || of === 'clock')?.mend ?? '';
+  if (fix.startsWith('skew')) return 'wrong clock';
+  return fix === '' ? '' : fix.startsWith('disk-full') ? 'disk full' : 'slow disk';
+}
+
+function lagOf(name: string, screens: SceneSource['screens']): string {
+  const { members, progress, lastIndex = 0 } = leaderOf(screens)?.raft ?? {};
+  const id = members?.find((member) => member.name === name)?.raftId;
+  // A new leader starts with a match index of 0 for everyone.
+  const match = progress?.find(({ raftId }) => raftId === id)?.match || lastIndex;
+  return lastIndex - match >= FAR_BEHIND ? `${lastIndex - match} behind` : '';
+}
+
+function managerOf(
+  raft: RaftScreen,
+  { cluster }: NodeScreen,
+  { commands }: SceneSource,
+): Partial<SceneNode> {
+  const { role, term, members, electionElapsed = 0, electionTimeout = 1 } = raft;
+  const followed = raft.leader || raft.votedFor;
+  return {
+    role: role === 'pre-candidate' ? 'candidate' : role,
+    term,
+    timer: role === 'leader' ? 0 : Math.round((100 * electionElapsed) / electionTimeout) / 100,
+    follows:
+      role === 'follower' ? members.find(({ raftId }) => raftId === followed)?.name : undefined,
+    votes: raft.votes.filter(({ granted }) => granted).length,
+    writes: writesOf(raft, cluster, commands),
+  };
+}
+
+/** The last write in a manager's log, and the one before it if that is from the same term. */
+function writesOf(
+  raft: RaftScreen,
+  cluster: NodeScreen['cluster'],
+  commands: SceneSource['commands'],
+) {
+  const causes = new Set<number>();
+  const writes = raft.log.flatMap(({ index, term, kind, cause }) => {
+    const text = writeNamed(commands.find(({ id }) => id === cause)?.text ?? '');
+    if (kind !== 'command' || text === undefined || causes.has(cause)) return [];
+    causes.add(cause);
+    return { text, term, isCommitted: index <= (raft.commit ?? 0) };
+  });
+  // A lost write can still be the cause of later entries, so a committed one must also show in the state.
+  const values = [
+    ...(cluster?.nodes ?? []).flatMap(({ Spec }) => Object.values(Spec.Labels)),
+    ...(cluster?.services ?? []).map(({ Spec }) => `scale=${Spec.Mode.Replicated?.Replicas}`),
+  ];
+  const end = writes.findLastIndex(
+    ({ text, isCommitted }) => !isCommitted || values.includes(text),
+  );
+  return writes
+    .slice(Math.max(0, end - 1), end + 1)
+    .filter(({ term }) => term === writes[end]!.term)
+    .map(({ text, isCommitted }) => ({ text, isCommitted }));
+}
+
+/** A write is named after the label's value that it sets, or the replica count. */
+function writeNamed(command: string): string | undefined {
+  const scale = /\bservice scale\b.*=(\d+)/.exec(command)?.[1];
+  return scale ? `scale=${scale}` : /--label-add [\w.-]+=([\w.-]+)/.exec(command)?.[1];
+}

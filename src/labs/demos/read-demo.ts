@@ -1,0 +1,145 @@
+/**
+ * The parser for failure demos. A demo is a lab file with `type: demo`, whose steps are its beats. It is compiled to
+ * the script language that the simulator plays.
+ */
+import type { Beat, Demo, ScriptLine } from '../../sim/loop/demos/demo';
+import { MAX_DEMO_NODES, parseLine } from '../../sim/loop/demos/script';
+import { plainSentence, similarSentence } from '../check';
+import { readSettings } from '../format/front-matter';
+import { markdownNodes } from '../format/markdown-nodes';
+import { piecesOf, type Block } from '../format/pieces';
+import { plainText } from '../format/plain-text';
+import { LAB_FILE, Problems, type LabProblem } from '../format/problems';
+import { readShow } from '../format/show';
+
+export interface DemoReading {
+  /** Undefined if there are errors. */
+  readonly demo: Demo | undefined;
+  readonly problems: readonly LabProblem[];
+}
+
+interface Draft {
+  readonly caption: string;
+  readonly notes: string[];
+  readonly actions: ScriptLine[];
+  readonly facts: ScriptLine[];
+  view: Beat['view'] | undefined;
+  highlight: string;
+}
+
+const MAX_BEATS = 50;
+const MAX_LENGTH = 50_000;
+/** A longer caption leaves too few of the screen's 40 words for the picture. */
+const CAPTION_WORDS = 14;
+
+const draftOf = (caption: string): Draft => ({
+  ...{ caption, notes: [], actions: [], facts: [] },
+  ...{ view: undefined, highlight: '' },
+});
+
+/** Returns undefined if the text isn't a demo. */
+export function readDemo(name: string, source: string): DemoReading | undefined {
+  const problems = new Problems(LAB_FILE);
+  const all = plainText(source, problems).split('\n');
+  const { settings, title, length, swarm } = readSettings(all, problems);
+  if (!swarm) return undefined;
+  if (swarm.managers + swarm.workers > MAX_DEMO_NODES)
+    problems.error(1, `a demo can have at most ${MAX_DEMO_NODES} nodes`);
+  if (source.length > MAX_LENGTH) {
+    problems.error(1, `a demo can have at most ${MAX_LENGTH} characters`);
+    return { demo: undefined, problems: problems.all };
+  }
+  const lines = all.fill('', 0, length);
+  const { title: heading, pieces } = piecesOf(
+    lines,
+    markdownNodes(lines, problems),
+    problems,
+    true,
+  );
+  const drafts = [draftOf('')];
+  for (const piece of pieces) {
+    const draft = drafts.at(-1)!;
+    if (piece.kind === 'prose') draft.notes.push(piece.markdown);
+    else if (piece.kind === 'block') takeBlock(draft, piece, drafts.length === 1, problems);
+    else {
+      drafts.push(draftOf(piece.text.replace(/\s+/g, ' ')));
+      if (piece.text.split(/\s+/).length > CAPTION_WORDS)
+        problems.advise(piece.line, `shorten this caption to ${CAPTION_WORDS} words`);
+    }
+  }
+  const [start, ...steps] = drafts as [Draft, ...Draft[]];
+  if (steps.length === 0 || steps.length > MAX_BEATS)
+    problems.error(1, `a demo needs 1 to ${MAX_BEATS} beats, such as "## The leader crashes."`);
+  steps[0]?.notes.unshift(...start.notes);
+  const view = sceneNamed(settings.view, 1, problems) ?? (swarm.managers > 1 ? 'raft' : 'overview');
+  const demo: Demo = {
+    ...{ name, title: title ?? heading ?? name, summary: settings.summary ?? '' },
+    ...{ group: settings.path ?? '', seed: settings.seed, ...swarm, setup: start.actions },
+    beats: steps.map((step) => beatOf(step, view, problems)),
+  };
+  const isValid = !problems.all.some(({ isError }) => isError);
+  const sorted = problems.all.toSorted((a, b) => a.line - b.line);
+  return { demo: isValid ? demo : undefined, problems: sorted };
+}
+
+function beatOf(draft: Draft, view: Beat['view'], problems: Problems): Beat {
+  const { caption, notes, highlight, actions, facts } = draft;
+  const last = actions.at(-1);
+  if (last?.text.startsWith('wait '))
+    problems.error(
+      last.line,
+      'a beat pauses on a condition, not after a delay: add "wait CONDITION"',
+    );
+  const script = [...actions, ...facts];
+  return { caption, notes: notes.join('\n\n'), view: draft.view ?? view, highlight, script };
+}
+
+function takeBlock(draft: Draft, block: Block, isSetup: boolean, problems: Problems): void {
+  const { block: kind, line, rest } = block;
+  const allowed = isSetup ? ['play'] : ['play', 'check', 'show'];
+  if (!allowed.includes(kind)) {
+    const where = isSetup ? 'the setup of a demo' : 'a beat';
+    problems.error(line, `${where} can have only these blocks: ${allowed.join(', ')}`);
+  } else if (kind === 'show') {
+    const { view, split, inside, highlight } = readShow(block, problems);
+    if (split || inside || highlight.length > 1)
+      problems.error(line, 'a beat can show only a view and one highlight');
+    draft.view = sceneNamed(view, line, problems);
+    draft.highlight = highlight[0] ?? '';
+  } else if (rest !== '') problems.error(line, `put "${rest}" on a line of its own`);
+  else if (kind === 'play') draft.actions.push(...readScript(block, actionOf, problems));
+  else draft.facts.push(...readScript(block, (text) => `check ${plainSentence(text)}`, problems));
+}
+
+function sceneNamed(view: string | undefined, line: number, problems: Problems) {
+  const name = view?.toLowerCase();
+  if (name === undefined || name === 'raft' || name === 'overview') return name;
+  return void problems.error(line, `a demo's view is Raft or Overview, not ${view}`);
+}
+
+/** Translates a line of a `play` block, which is written like a line of a lab's solution. */
+function actionOf(text: string): string {
+  const awaited = /^wait +(.+)$/.exec(text)?.[1];
+  if (awaited === undefined) return /^(\w+[$&]|chaos|add) /.test(text) ? text : '';
+  return /^[\d.]+m?s$/.test(awaited) ? `wait ${awaited}` : `until ${plainSentence(awaited)}`;
+}
+
+function readScript(
+  { line: first, lines }: Block,
+  translate: (text: string) => string,
+  problems: Problems,
+): ScriptLine[] {
+  return lines.flatMap((written, i) => {
+    if (written.trim() === '') return [];
+    const [text, line] = [translate(written.trim()), first + 1 + i];
+    if (parseLine(text)) return { text, line };
+    const sentence = /^(?:until|check) (.*)/.exec(text)?.[1];
+    const similar = sentence && similarSentence(sentence);
+    const what = sentence === undefined ? 'not understood' : 'unknown condition';
+    problems.error(
+      line,
+      `${what}: ${written.trim()}${similar ? `. A similar one: ${similar}` : ''}`,
+    );
+    return [];
+  });
+}

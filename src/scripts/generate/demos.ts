@@ -1,0 +1,29 @@
+/** Compiles the built-in failure demos from Markdown into the data that the simulator reads. */
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { require as requireSource } from 'tsx/cjs/api';
+import type * as DemoReader from '../../labs/demos/read-demo.ts';
+import { writeAtomically } from './write.ts';
+
+const SOURCE = join(import.meta.dirname, '../..');
+const CONTENT = join(SOURCE, 'sim/loop/demos/content');
+const COMPILED = join(SOURCE, 'sim/loop/demos/compiled.json');
+const COMPILER = join(SOURCE, 'labs/demos/read-demo.ts');
+/** The number in front of a demo's name sets its place in lists. */
+const FILE = /^\d+-(.+)\.md$/;
+
+/** Throws the first error in a demo. Loading the parser takes a second, so that is skipped if nothing changed. */
+export function writeDemos(): void {
+  const files = readdirSync(CONTENT).filter((file) => FILE.test(file));
+  const inputs = [COMPILER, CONTENT, ...files.map((file) => join(CONTENT, file))];
+  const changedAt = Math.max(...inputs.map((path) => statSync(path).mtimeMs));
+  if (existsSync(COMPILED) && statSync(COMPILED).mtimeMs > changedAt) return;
+  const { readDemo } = requireSource(COMPILER, import.meta.url) as typeof DemoReader;
+  const demos = files.sort().map((file) => {
+    const reading = readDemo(FILE.exec(file)![1]!, readFileSync(join(CONTENT, file), 'utf8'));
+    if (reading?.demo) return reading.demo;
+    const { line = 1, text = 'add "type: demo"' } = reading?.problems.find((p) => p.isError) ?? {};
+    throw new Error(`${join(CONTENT, file)}:${line}: ${text}`);
+  });
+  writeAtomically(COMPILED, `${JSON.stringify(demos, null, 2)}\n`);
+}

@@ -1,0 +1,426 @@
+/**
+ * The sentences that lab checks can state about the cluster. To add a kind of sentence, add one entry to
+ * `SENTENCES`; its example goes in docs/labs.md.
+ */
+import { sumOfCounts, type ImageSummary, type Node, type Service, type Task } from '../../api';
+import { clusterOf, type CheckResult, type LabView } from './view';
+
+export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
+
+export const yes = (done: boolean): CheckResult => ({ done, progress: '', begun: done });
+/** Passes if `done`, and otherwise says what is `missing`. */
+const unless = (done: boolean, missing: string): CheckResult =>
+  done ? yes(true) : { done, progress: missing, begun: false };
+export const count = (have: number, want: number): CheckResult => ({
+  done: have === want,
+  progress: have === want ? '' : have > want ? `${have} now` : `${have} of ${want} so far`,
+  begun: have > 0 && want > 0,
+});
+
+const atLeast = (have: number, want: number) => (have >= want ? yes(true) : count(have, want));
+
+/** When a check expects no containers, the remaining ones are listed by name if there are at most this many. */
+const NAMED = 4;
+
+/** Powered-on nodes that consider themselves the leader. */
+function leaders(view: LabView): readonly string[] {
+  const on = Object.entries(view.screens).filter(([, screen]) => screen.power === 'on');
+  return on.flatMap(([name, screen]) => (screen.raft?.role === 'leader' ? [name] : []));
+}
+
+const whoLeads = (view: LabView): string =>
+  clusterOf(view) ? `${leaders(view).at(0) ?? 'no manager'} is the leader` : 'there is no swarm';
+
+export function nodeNamed(view: LabView, name: string): Node | undefined {
+  const nodes = (clusterOf(view)?.nodes ?? []).filter((n) => n.Description.Hostname === name);
+  // A node that left and rejoined has two records; use the live one.
+  return nodes.find((n) => n.Status.State === 'ready') ?? nodes[nodes.length - 1];
+}
+
+export function serviceNamed(view: LabView, name: string): Service | undefined {
+  return clusterOf(view)?.services.find((s) => s.Spec.Name === name);
+}
+
+export function tasksOf(view: LabView, name: string): readonly Task[] {
+  const id = serviceNamed(view, name)?.ID;
+  return (clusterOf(view)?.tasks ?? []).filter((t) => id !== undefined && t.ServiceID === id);
+}
+
+/** Tasks that are running and whose desired state is running. */
+function running(view: LabView, name: string): readonly Task[] {
+  return tasksOf(view, name).filter(
+    (t) => t.DesiredState === 'running' && t.Status.State === 'running',
+  );
+}
+
+/** The image name as a user writes it, without the pinned digest. */
+function imageOf(task: Task): string {
+  return (task.Spec.ContainerSpec?.Image ?? '').replace(/@sha256:.*$/, '');
+}
+
+function namesPrinted(view: LabView, node: string): number {
+  const lines = new Set((view.printed[node] ?? '').split(/\r?\n/).map((line) => line.trim()));
+  return Object.keys(view.screens).filter((name) => lines.has(name)).length;
+}
+
+function nodeIdsOf(view: LabView, names: readonly string[]): ReadonlySet<string> {
+  return new Set(names.flatMap((name) => nodeNamed(view, name)?.ID ?? []));
+}
+
+function imageNamed(view: LabView, node: string, name: string): ImageSummary | undefined {
+  const tag = /:[^/]*$/.test(name) ? name : `${name}:latest`;
+  return view.screens[node]?.images.find((image) => image.RepoTags?.includes(tag));
+}
+
+/** Evaluates a sentence about an object, or says that there is no such object. */
+const about =
+  <T>(find: (words: readonly string[], view: LabView) => T | undefined, absent: string) =>
+  (evaluate: (found: T, words: readonly string[], view: LabView) => CheckResult): Evaluate =>
+  (words, view) => {
+    const found = find(words, view);
+    return found
+      ? evaluate(found, words, view)
+      : unless(
+          false,
+          absent.replace('NAME', () => words[0]!),
+        );
+  };
+
+/** The container's name is the sentence's first word, and its node is the last. */
+const containerIn = (words: readonly string[], { screens }: LabView) =>
+  screens[words.at(-1)!]?.containers.find(({ Names }) => Names.includes(`/${words[0]}`));
+
+const aboutContainer = about(containerIn, 'no container is named NAME');
+const aboutNode = about(([name], view) => nodeNamed(view, name!), "NAME isn't in the swarm");
+const aboutService = about(([name], view) => serviceNamed(view, name!), 'no service is named NAME');
+
+function publishes(ports: readonly (number | undefined)[], wanted: string): CheckResult {
+  const own = [...new Set(ports.filter((port) => port !== undefined))];
+  return unless(own.includes(Number(wanted)), `it publishes ${own.join(', ') || 'no port'}`);
+}
+
+const AVAILABILITY: Readonly<Record<string, string>> = {
+  active: 'active',
+  paused: 'pause',
+  drained: 'drain',
+};
+
+/**
+ * The supported check sentences. Each has an example, a regular expression, and a function that receives the
+ * captured groups and evaluates the check.
+ */
+export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
+  [
+    'the swarm has 3 nodes',
+    /^the swarm has (\d+) nodes?$/,
+    ([n], view) => count(clusterOf(view)?.nodes.length ?? 0, Number(n)),
+  ],
+  [
+    'the swarm has 3 ready nodes',
+    /^the swarm has (\d+) ready nodes?$/,
+    ([n], view) => {
+      const ready = clusterOf(view)?.nodes.filter((x) => x.Status.State === 'ready') ?? [];
+      return count(ready.length, Number(n));
+    },
+  ],
+  [
+    'the swarm has 3 managers',
+    /^the swarm has (\d+) managers?$/,
+    ([n], view) => {
+      const managers = clusterOf(view)?.nodes.filter((x) => x.Spec.Role === 'manager') ?? [];
+      return count(managers.length, Number(n));
+    },
+  ],
+  [
+    'node1 is the leader',
+    /^(\w+) is the leader$/,
+    ([name], view) => unless(view.screens[name!]?.raft?.role === 'leader', whoLeads(view)),
+  ],
+  [
+    'a manager other than node1 leads',
+    /^a manager other than (\w+) leads$/,
+    ([name], view) =>
+      unless(
+        leaders(view).some((leader) => leader !== name),
+        whoLeads(view),
+      ),
+  ],
+  [
+    'no manager leads',
+    /^no manager leads$/,
+    (_, view) =>
+      unless(leaders(view).length === 0 && clusterOf(view) !== undefined, whoLeads(view)),
+  ],
+  [
+    'node2 is a worker',
+    /^(\w+) is a (manager|worker)$/,
+    aboutNode(({ Spec }, [, role]) => unless(Spec.Role === role, `it's a ${Spec.Role}`)),
+  ],
+  [
+    'node3 is down',
+    /^(\w+) is (down|ready|unknown)$/,
+    aboutNode(({ Status }, [, state]) => unless(Status.State === state, `it's ${Status.State}`)),
+  ],
+  [
+    'node3 has Docker 28',
+    /^(\w+) has Docker (\d+(?:\.\d+)*)$/,
+    aboutNode(({ Description }, [, version]) => {
+      const engine = Description.Engine.EngineVersion;
+      return unless(`${engine}.`.startsWith(`${version}.`), `it has Docker ${engine}`);
+    }),
+  ],
+  [
+    'service web has 5 running tasks',
+    /^service (\S+) has (\d+) running tasks?$/,
+    ([name, n], view) => count(running(view, name!).length, Number(n)),
+  ],
+  [
+    'service web has 5 running tasks on node2 and node3',
+    /^service (\S+) has (\d+) running tasks? on ((?:\w+, )*\w+(?: and \w+)?)$/,
+    ([name, n, list], view) => {
+      const ids = nodeIdsOf(view, list!.split(/, | and /));
+      return count(running(view, name!).filter((t) => ids.has(t.NodeID ?? '')).length, Number(n));
+    },
+  ],
+  [
+    'service web has 2 tasks that were shut down',
+    /^service (\S+) has (\d+) tasks? that (?:was|were) shut down$/,
+    ([name, n], view) => {
+      const old = tasksOf(view, name!).filter((t) => t.Status.State === 'shutdown').length;
+      return old >= Number(n) ? yes(true) : count(old, Number(n));
+    },
+  ],
+  [
+    'service web publishes port 80',
+    /^service (\S+) publishes port (\d+)$/,
+    aboutService(({ Endpoint: { Ports = [] } }, [, port]) =>
+      publishes(
+        Ports.map((each) => each.PublishedPort),
+        port!,
+      ),
+    ),
+  ],
+  [
+    'service web is in network back',
+    /^service (\S+) is (not )?in network (\S+)$/,
+    aboutService(({ Spec }, [, not, name], view) => {
+      const id = clusterOf(view)?.networks.find((network) => network.Spec.Name === name)?.ID;
+      if (id === undefined) return unless(not !== undefined, `no network is named ${name}`);
+      const isIn = (Spec.TaskTemplate.Networks ?? []).some(({ Target }) => Target === id);
+      return unless(
+        isIn === (not === undefined),
+        isIn ? "it's still attached" : "it isn't attached",
+      );
+    }),
+  ],
+  [
+    'service web exists',
+    /^service (\S+) (exists|is gone)$/,
+    ([name, how], view) => {
+      const there = serviceNamed(view, name!) !== undefined;
+      return yes(clusterOf(view) !== undefined && there === (how === 'exists'));
+    },
+  ],
+  [
+    'every running task of web uses nginx:1.13',
+    /^every running task of (\S+) uses (\S+)$/,
+    ([name, image], view) => {
+      const tasks = running(view, name!);
+      const right = tasks.filter((t) => imageOf(t) === image).length;
+      const want = serviceNamed(view, name!)?.Spec.Mode.Replicated?.Replicas ?? tasks.length;
+      return count(right, Math.max(want, 1));
+    },
+  ],
+  [
+    'no running task of web is wanted on node2',
+    /^no running task of (\S+) is wanted on (\w+)$/,
+    ([name, node], view) => {
+      const id = nodeNamed(view, node!)?.ID;
+      const tasks = tasksOf(view, name!);
+      const wanted = tasks.filter((t) => t.NodeID === id && t.DesiredState === 'running');
+      return yes(id !== undefined && tasks.length > 0 && wanted.length === 0);
+    },
+  ],
+  [
+    'image app:1 exists on node1',
+    /^image (\S+) (?:exists on|(is gone from)) (\w+)$/,
+    ([name, gone, node], view) =>
+      yes(node! in view.screens && !imageNamed(view, node!, name!) === (gone !== undefined)),
+  ],
+  [
+    'image localhost:5000/app:1 has been pushed from node1',
+    /^image (\S+) has been pushed from (\w+)$/,
+    ([name, node], view) => {
+      const repository = name!.replace(/:[^/]*$/, '');
+      const digests = imageNamed(view, node!, name!)?.RepoDigests ?? [];
+      const missing = imageNamed(view, node!, name!)
+        ? "it isn't pushed yet"
+        : 'no image has that name';
+      return unless(
+        digests.some((digest) => digest.startsWith(`${repository}@`)),
+        missing,
+      );
+    },
+  ],
+  [
+    'node1 runs 2 containers of redis',
+    /^(\w+) (?:runs|has) (no|\d+) (running |stopped )?containers?(?: of (\S+))?$/,
+    ([node, n, state, image], view) => {
+      const all = view.screens[node!]?.containers ?? [];
+      const wanted = all.filter(
+        (c) =>
+          (image === undefined || c.Image === image) &&
+          (state === undefined || (c.State === 'running') === (state === 'running ')),
+      );
+      const result = count(wanted.length, n === 'no' ? 0 : Number(n));
+      if (n !== 'no' || result.done || wanted.length > NAMED) return result;
+      const names = wanted.map(({ Names }) => Names[0]!.slice(1));
+      return { ...result, progress: `still ${names.join(', ')}` };
+    },
+  ],
+  // A Docker Compose project, identified by its containers' labels. `compose run` containers don't count
+  // toward its services.
+  [
+    'project shop runs 3 containers of web',
+    /^project (\S+) (?:runs|has) (no|\d+) containers?(?: of (\S+))?$/,
+    ([project, n, service], view) => {
+      const all = Object.values(view.screens).flatMap((screen) => screen.containers);
+      const wanted = all.filter(
+        ({ Labels, State }) =>
+          Labels['com.docker.compose.project'] === project &&
+          (service === undefined || Labels['com.docker.compose.service'] === service) &&
+          (n === 'no' || (State === 'running' && Labels['com.docker.compose.oneoff'] === 'False')),
+      );
+      return count(wanted.length, n === 'no' ? 0 : Number(n));
+    },
+  ],
+  // This check accepts alternatives, because output can differ between Docker versions: `node1 printed "Using
+  // cache" or "CACHED"`.
+  [
+    'node1 printed "Welcome to nginx!" or "welcome"',
+    /^(\w+) printed "(.+)"$/,
+    ([node, texts], view) =>
+      yes(texts!.split('" or "').some((text) => view.printed[node!]?.includes(text))),
+  ],
+  [
+    'node1 printed the names of 2 nodes',
+    /^(\w+) printed the names? of (\d+) nodes?$/,
+    ([node, n], view) => {
+      const have = namesPrinted(view, node!);
+      return have >= Number(n) ? yes(true) : count(have, Number(n));
+    },
+  ],
+  [
+    'node2 is drained',
+    /^(\w+) is (active|paused|drained)$/,
+    aboutNode(({ Spec: { Availability } }, [, how]) =>
+      unless(Availability === AVAILABILITY[how!], `its availability is ${Availability}`),
+    ),
+  ],
+  [
+    'node2 has the label zone=a',
+    /^(\w+) has the label ([^\s=]+)=(\S*)$/,
+    aboutNode(({ Spec: { Labels } }, [, key, value]) =>
+      Object.hasOwn(Labels, key!)
+        ? unless(Labels[key!] === value, `its label is ${key}=${Labels[key!]}`)
+        : unless(false, `it has no label ${key}`),
+    ),
+  ],
+  [
+    'node2 is switched off',
+    /^(\w+) is switched (on|off)$/,
+    ([name, power], view) => yes(view.screens[name!]?.power === power),
+  ],
+  [
+    'container web is running on node1',
+    /^container (\S+) is (running|paused|exited|created|healthy|unhealthy|gone) (?:on|from) (\w+)$/,
+    (words, view) => {
+      const [name, how, node] = words;
+      const own = containerIn(words, view);
+      if (how === 'gone') return unless(node! in view.screens && !own, "it's still there");
+      if (!own) return unless(false, `no container is named ${name}`);
+      const health = /\((?:health: )?(starting|\w*healthy)\)/.exec(own.Status)?.[1];
+      const state = how!.endsWith('healthy') && own.State === 'running' ? health : own.State;
+      const missing =
+        state === 'exited' ? 'it has exited' : state ? `it's ${state}` : 'it has no health check';
+      const result = unless(state === how, missing);
+      // Even a container that exits immediately runs for a few milliseconds, so require the check to pass
+      // twice in a row.
+      return how === 'running' && result.done ? { ...result, isUnsure: true } : result;
+    },
+  ],
+  [
+    'container web publishes port 8080 on node1',
+    /^container (\S+) publishes port (\d+) on (\w+)$/,
+    aboutContainer(({ Ports }, [, port]) =>
+      publishes(
+        Ports.map((each) => each.PublicPort),
+        port!,
+      ),
+    ),
+  ],
+  [
+    'container web is in network front on node1',
+    /^container (\S+) is (not )?in network (\S+) on (\w+)$/,
+    aboutContainer(({ NetworkSettings }, [, not, network]) => {
+      const own = Object.keys(NetworkSettings.Networks ?? {});
+      const missing = `it's in ${own.join(', ') || 'no network'}`;
+      return unless(own.includes(network!) === (not === undefined), missing);
+    }),
+  ],
+  [
+    'container db mounts volume data at /var/lib/db on node1',
+    /^container (\S+) mounts (?:volume (\S+)|(\/\S*))(?: at (\S+))? on (\w+)$/,
+    aboutContainer(({ Mounts }, [, volume, path, target]) => {
+      const own = Mounts.filter(({ Type, Name, Source }) =>
+        volume === undefined ? Type === 'bind' && Source === path : Name === volume,
+      );
+      if (own.length === 0) return unless(false, `it doesn't mount ${volume ?? path}`);
+      const targets = own.map(({ Destination }) => Destination);
+      return unless(
+        target === undefined || targets.includes(target),
+        `it's mounted at ${targets[0]}`,
+      );
+    }),
+  ],
+  [
+    'network front exists on node1',
+    /^network (\S+) (?:exists on|(is gone from)) (\w+)$/,
+    ([name, gone, node], view) =>
+      yes(view.screens[node!]?.networks.some(({ Name }) => Name === name) === (gone === undefined)),
+  ],
+  [
+    'secret password exists',
+    /^(secret|config) (\S+) (?:exists|(is gone))$/,
+    ([kind, name, gone], view) => {
+      const cluster = clusterOf(view);
+      const all = kind === 'secret' ? cluster?.secrets : cluster?.configs;
+      return yes(all?.some(({ Spec }) => Spec.Name === name) === (gone === undefined));
+    },
+  ],
+  [
+    'traffic is flowing to port 80',
+    /^traffic is flowing to port (\d+)$/,
+    ([port], { requests }) =>
+      requests && requests.rate > 0
+        ? unless(requests.port === Number(port), `it's going to port ${requests.port}`)
+        : unless(false, 'no traffic is being sent'),
+  ],
+  [
+    'at least 50 requests were answered by nginx:1.25',
+    /^at least (\d+) requests? (?:was|were) answered(?: by (\S+?))?( and none failed)?$/,
+    ([n, image, none], { requests }) => {
+      const failed = sumOfCounts(requests?.failed);
+      if (none && failed > 0) return { done: false, progress: `${failed} failed`, begun: true };
+      const answered = Object.entries(requests?.answered ?? {}).filter(
+        ([name]) => image === undefined || name === image || name === `${image}:latest`,
+      );
+      return atLeast(sumOfCounts(Object.fromEntries(answered)), Number(n));
+    },
+  ],
+  [
+    'at least 5 requests failed',
+    /^at least (\d+) requests? failed$/,
+    ([n], { requests }) => atLeast(sumOfCounts(requests?.failed), Number(n)),
+  ],
+];

@@ -1,0 +1,49 @@
+/** Inputs and results of lab checks. */
+import type { NodeScreen, RequestReport } from '../../api';
+
+/** The cluster state that a lab check inspects. */
+export interface LabView {
+  readonly screens: Readonly<Record<string, NodeScreen>>;
+  /** Output of each node's terminals since the step started. */
+  readonly printed: Readonly<Record<string, string>>;
+  /** The results of the requests that `chaos traffic` has sent, if any. */
+  readonly requests?: RequestReport | undefined;
+  /** Exit codes of check scripts, by `scriptKey`. Scripts that haven't exited have no entry. */
+  readonly scripts?: Readonly<Record<string, number>>;
+}
+
+export interface CheckResult {
+  readonly done: boolean;
+  /** Progress text such as "2 of 5 so far"; '' for an all-or-nothing check. */
+  readonly progress: string;
+  /** Whether the learner has made partial progress on the check. */
+  readonly begun: boolean;
+  /**
+   * True if the check could be passing only briefly, by accident. It then counts only if it also passes the
+   * next evaluation.
+   */
+  readonly isUnsure?: boolean;
+}
+
+export const NOT_YET: CheckResult = { done: false, progress: '', begun: false };
+
+type Cluster = NonNullable<NodeScreen['cluster']>;
+
+/**
+ * The current leader. A partitioned leader still considers itself the leader for a while, but in an older
+ * term.
+ */
+export function leaderOf(screens: LabView['screens']): NodeScreen | undefined {
+  let leader: NodeScreen | undefined;
+  for (const screen of Object.values(screens)) {
+    if (screen.power !== 'on' || screen.raft?.role !== 'leader') continue;
+    if (screen.raft.term > (leader?.raft?.term ?? -1)) leader = screen;
+  }
+  return leader;
+}
+
+/** The leader's view of the cluster or, while there is no leader, a manager's last known view. */
+export function clusterOf({ screens }: LabView): Cluster | undefined {
+  const last = () => Object.values(screens).find((s) => s.power === 'on' && s.cluster);
+  return leaderOf(screens)?.cluster ?? last()?.cluster;
+}

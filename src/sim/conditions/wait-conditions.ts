@@ -1,0 +1,94 @@
+/**
+ * Lab checks written as wait conditions, such as `service web 3/3` or `node node2 Down`. `swarm.wait` and
+ * transcript tests evaluate these conditions by running docker commands (bin/serve/conditions.ts). A lab
+ * check only reads the nodes' state, so it leaves no trace in the run. A condition about containers applies
+ * to node1, unless it starts with the name of another node.
+ */
+import type { Task } from '../../api';
+import { count, nodeNamed, serviceNamed, tasksOf, yes, type Evaluate } from './sentences';
+import { clusterOf, leaderOf, type LabView } from './view';
+
+const FIRST_NODE = 'node1';
+const ENDED = ['complete', 'failed', 'rejected', 'shutdown'];
+const ACTIVE = ['running', 'starting', 'preparing', 'ready', 'assigned'];
+
+const isRunning = ({ DesiredState, Status }: Task) =>
+  DesiredState === 'running' && Status.State === 'running';
+
+/** The task has not reached its desired state yet. */
+function isChanging(task: Task): boolean {
+  const { DesiredState, Status } = task;
+  if (DesiredState !== 'running' && DesiredState !== 'ready') return ACTIVE.includes(Status.State);
+  return !isRunning(task) && !ENDED.includes(Status.State);
+}
+
+const updateOf = (view: LabView, name: string) => serviceNamed(view, name)?.UpdateStatus?.State;
+
+/**
+ * The supported conditions, each with an example, the regular expression that matches it, and the function
+ * that evaluates it. State names are case-insensitive.
+ */
+export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
+  [
+    'service web 3/3',
+    /^service (\S+) (\d+)(?:\/\d+)?$/,
+    ([name, wanted], view) => {
+      const down = clusterOf(view)?.nodes.filter(({ Status }) => Status.State === 'down') ?? [];
+      const tasks = tasksOf(view, name!).filter((t) => !down.some(({ ID }) => ID === t.NodeID));
+      const result = count(tasks.filter(isRunning).length, Number(wanted));
+      const isUpdating = ['updating', 'rollback_started'].includes(updateOf(view, name!) ?? '');
+      const isSettled = serviceNamed(view, name!) && !isUpdating && !tasks.some(isChanging);
+      return isSettled ? result : { ...result, done: false };
+    },
+  ],
+  [
+    'tasks web Failed 1',
+    /^tasks (\S+) (new|pending|assigned|accepted|preparing|ready|starting|running|complete|shutdown|failed|rejected|remove|orphaned) (\d+)$/i,
+    ([name, state, least], view) => {
+      const tasks = tasksOf(view, name!).filter((t) => t.Status.State === state!.toLowerCase());
+      return tasks.length >= Number(least) ? yes(true) : count(tasks.length, Number(least));
+    },
+  ],
+  [
+    'update web paused',
+    /^update (\S+) (updating|paused|completed|rollback_(?:started|paused|completed))$/i,
+    ([name, state], view) => yes(updateOf(view, name!) === state!.toLowerCase()),
+  ],
+  [
+    'node node2 Down',
+    /^node (\w+) (ready|down|unknown|disconnected)$/i,
+    ([name, state], view) => yes(nodeNamed(view, name!)?.Status.State === state!.toLowerCase()),
+  ],
+  [
+    'manager node1 Leader',
+    /^manager (\w+) (leader|reachable|unreachable)$/i,
+    ([name, state], view) => {
+      const isLeader = leaderOf(view.screens)?.name === name;
+      const status = isLeader ? 'leader' : nodeNamed(view, name!)?.ManagerStatus?.Reachability;
+      return yes(status === state!.toLowerCase());
+    },
+  ],
+  ['leader', /^leader$/, (_, view) => yes(leaderOf(view.screens) !== undefined)],
+  ['lost', /^lost$/, (_, view) => yes(!leaderOf(view.screens) && clusterOf(view) !== undefined)],
+  [
+    'container c1 healthy',
+    /^(?:(node\d+) )?container (\S+) (created|running|paused|restarting|removing|exited|dead|starting|healthy|unhealthy|gone)$/i,
+    ([node = FIRST_NODE, name, written], view) => {
+      const state = written!.toLowerCase();
+      const all = view.screens[node]?.containers;
+      const own = all?.find(({ Names }) => Names.includes(`/${name}`));
+      if (!own) return yes(all !== undefined && state === 'gone');
+      const health = /\((?:health: )?(\w+)\)$/.exec(own.Status)?.[1];
+      return yes(own.State === state || health === state);
+    },
+  ],
+  [
+    'containers 2',
+    /^(?:(node\d+) )?containers (\d+)$/,
+    ([node = FIRST_NODE, wanted], view) => {
+      const all = view.screens[node]?.containers ?? [];
+      const listed = all.filter(({ State }) => ['running', 'paused', 'restarting'].includes(State));
+      return count(listed.length, Number(wanted));
+    },
+  ],
+];

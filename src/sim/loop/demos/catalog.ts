@@ -1,0 +1,15 @@
+/** The built-in failure demos. The build compiles them from the Markdown files in `content`. */
+import compiled from './compiled.json' with { type: 'json' };
+import type { Demo } from './demo';
+
+export const DEMOS = compiled as readonly Demo[];
+
+export const demoNamed = (name: string): Demo | undefined =>
+  DEMOS.find((demo) => demo.name === name);
+
+/** The demos under their headings. */
+export const demoGroups = (): (readonly [title: string, demos: readonly Demo[]])[] =>
+  [...new Set(DEMOS.map(({ group }) => group))].map((title) => [
+    title,
+    DEMOS.filter(({ group }) => group === title),
+  ]);

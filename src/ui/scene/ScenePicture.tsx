@@ -1,0 +1,48 @@
+/** A cluster drawn for the last row of a lecture hall. No label is smaller than 30 of its 1920 units. */
+import type { Beat, Scene } from '../../host';
+import { HEIGHT, layOut, NARROW, WIDE, type IsLit } from './columns';
+import { RaftScene } from './RaftScene';
+import './scene.css';
+import { SwarmScene } from './SwarmScene';
+
+interface Props {
+  readonly scene: Scene;
+  readonly view: Beat['view'];
+  /** `KIND:NAME`. For a kind that a scene has only one of, the name is ignored. */
+  readonly highlight?: string | undefined;
+  readonly isNarrow?: boolean;
+}
+
+export function ScenePicture({ scene, view, highlight = '', isNarrow = false }: Props) {
+  const layout = layOut(scene, isNarrow ? NARROW : WIDE);
+  const isLit: IsLit = (kind, name) =>
+    name === undefined ? highlight.startsWith(`${kind}:`) : highlight === `${kind}:${name}`;
+  const Picture = view === 'raft' ? RaftScene : SwarmScene;
+  return (
+    <svg
+      className="scene-picture"
+      viewBox={`0 0 ${layout.width} ${HEIGHT}`}
+      role="img"
+      aria-label={describe(scene)}
+    >
+      {layout.columns.length > 0 && <Picture {...{ scene, layout, isLit }} />}
+    </svg>
+  );
+}
+
+function describe({ partitions, service, requests }: Scene): string {
+  const sides = partitions.map((nodes) =>
+    nodes
+      .map(({ name, role, power, note }) =>
+        [name, role, power === 'on' ? '' : power, note].filter(Boolean).join(', '),
+      )
+      .join('; '),
+  );
+  return [
+    sides.join('. Cut off from them: '),
+    service && `${service.name} runs ${service.running} of ${service.desired} replicas`,
+    requests && `${requests.answered} requests answered, ${requests.failed} failed`,
+  ]
+    .filter(Boolean)
+    .join('. ');
+}
