@@ -9,7 +9,7 @@ import { sample } from '../src/testing/sample';
 import { accessible } from './accessible';
 import { drop } from './folder-drop';
 import { layoutProblems } from './layout';
-import { openPage, prompt } from './terminal';
+import { openPage, prompt, type } from './terminal';
 import { FULL_ONLY, inThird } from './thirds';
 
 const MAX_WORDS = 40;
@@ -143,3 +143,61 @@ test('the gallery works on a phone, without a cluster', async ({ page }) => {
   await accessible(page, 'all');
   expect(page.workers()).toEqual([]);
 });
+
+test(
+  "a demo's what-if is dragged, repeated with other seeds, and shared",
+  inThird(0),
+  async ({ page }) => {
+    await page.setViewportSize(PROJECTORS[0]);
+    await page.goto('./?demos=leader-crash');
+    await page.getByRole('button', { name: 'What if…' }).click();
+    const outage = async (title: string) =>
+      parseInt(
+        await page.getByRole('region', { name: title }).getByText('without a leader').innerText(),
+      );
+    const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
+    expect(short).toBeLessThan(usual);
+    const options = { minPx: 28, hasObjects: false };
+    expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
+    await accessible(page, 'all');
+    await page.getByRole('slider', { name: 'timeout' }).fill('25');
+    expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
+    await page.getByRole('button', { name: 'Many seeds' }).click();
+    await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
+      /\(([3-9]|1\d) of 12/,
+    );
+    await page.getByRole('button', { name: 'Copy a link' }).click();
+    await page.goto(await page.getByLabel('Link to this what-if').inputValue());
+    expect(await outage('10s timeout')).toBe(usual);
+  },
+);
+
+test(
+  "a lab's what-if forks the learner's cluster, and its link opens at that moment",
+  inThird(1),
+  async ({ page, context }) => {
+    await openPage(page, './?nodes=1');
+    await prompt(page);
+    const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
+    const whatIf =
+      'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
+    const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
+    await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
+    await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
+    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
+    await page.getByRole('button', { name: 'Compare both' }).click();
+    await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
+      /\d\d answered0 failed/,
+    );
+    const removed = page.getByRole('region', { name: 'Removed' });
+    await expect(removed).toContainText(/[1-9]\d* failed/);
+    await page.getByRole('button', { name: 'Copy a link' }).click();
+    const other = await context.newPage();
+    await other.goto(await page.getByLabel('Link to this what-if').inputValue());
+    await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
+      (await removed.textContent())!,
+    );
+    await page.keyboard.press('Escape');
+    await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
+  },
+);

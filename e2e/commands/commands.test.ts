@@ -57,6 +57,7 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   [`${DRYDOCK} --version`, new RegExp(about.version)],
   [`${DRYDOCK} real --help`, /--sessions/],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
+  [`${DRYDOCK} labs src/sim/loop/demos/content/01-leader-crash.md`, /^1 proved, 0 failed$/m],
   [`${DRYDOCK} site "${scratch}/site"`, /\d+ files/],
   [`${DRYDOCK} site --single "${scratch}/one.html"`, /one\.html \([\d.]+ MB\)/],
 ];

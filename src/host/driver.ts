@@ -9,6 +9,8 @@ import { attempt } from './attempt';
 import type { ClockState, RunPart, Speed, Topic } from './cluster-host';
 import { ExecRecord } from './execs';
 import type { Eventually, Fleet } from './fleet';
+import { fork } from './fork';
+import type { Fork, ForkRequest } from './fork-data';
 import { changesNothing } from './known-run';
 import type {
   ClusterControl,
@@ -168,10 +170,19 @@ export class ClusterDriver implements ClusterControl {
     return record!.answer;
   }
 
-  async attempt(request: ExecRequest): Promise<ExecAnswer> {
-    let answer: ExecAnswer | undefined;
+  attempt(request: ExecRequest): Promise<ExecAnswer> {
+    return this.aside(() => attempt(this.runner.loop, this.runner.fleet, request));
+  }
+
+  fork(request: ForkRequest): Promise<Fork | string> {
+    return this.aside(() => fork(this.runner.loop, this.runner.fleet, request));
+  }
+
+  /** Runs a job between two windows. The cluster doesn't try to make up the time afterward. */
+  private async aside<T>(job: () => Promise<T>): Promise<T> {
+    let answer: T | undefined;
     await this.runner.perform(async () => {
-      answer = await attempt(this.runner.loop, this.runner.fleet, request);
+      answer = await job();
       this.runner.pacer.anchor(performance.now(), this.runner.loop.now);
     });
     return answer!;

@@ -10,6 +10,7 @@ export type { SimulatedHost } from './sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
 export type { FromCluster, RawUpdate, ToCluster } from './messages';
 export { onTodaysMachines } from './machines';
+export * from './fork-data';
 export { FlowControl } from './flow-control';
 export { sceneOf, type Scene, type SceneNode } from './scene';
 export type { SceneService, SceneTask } from './scene-tasks';
@@ -20,6 +21,7 @@ export {
   demoGroups,
   demoNamed,
   playCommand,
+  setupCommand,
   isSavedRun,
   tryParseRun,
   parseRun,

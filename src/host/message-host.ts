@@ -18,6 +18,7 @@ import type {
   SeekHandlers,
   Topic,
 } from './cluster-host';
+import type { Fork, ForkRequest } from './fork-data';
 import type { ClusterControl, ClusterPlan, FromCluster, ToCluster } from './messages';
 import { NoMachines, TODAYS, machinesOf } from './machines';
 import type { Ask } from './questions';
@@ -233,6 +234,11 @@ export class MessageHost implements SimulatedHost {
 
   attempt(request: ExecRequest): Promise<ExecAnswer> {
     return this.control.attempt(request);
+  }
+
+  async fork(request: ForkRequest): Promise<Fork | string> {
+    if (this.isOlder) return 'A what-if needs a run that was made with this release.';
+    return this.control.fork(request);
   }
 
   refresh(): Promise<void> {

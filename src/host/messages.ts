@@ -5,6 +5,7 @@
 import type { ApiHead, ApiRequest, LookAnswer, MachineConfig } from '../api';
 import type { NodeResult, NodeWork, Scenario } from '../sim/loop';
 import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host';
+import type { Fork, ForkRequest } from './fork-data';
 import type { Question, Reply } from './questions';
 import type { Observation, ScreenPatch } from './screens';
 import type { TerminalText } from './terminal-log';
@@ -184,6 +185,8 @@ export interface ClusterControl {
   exec(request: ExecRequest): Promise<ExecAnswer>;
   /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
+  /** Records one side of a what-if in a copy of the cluster. Resolves to an error message if it can't. */
+  fork(request: ForkRequest): Promise<Fork | string>;
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void>;
   /** Queries a node's state without side effects. */
   look(node: string, request: ApiRequest): Promise<LookAnswer>;

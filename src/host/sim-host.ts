@@ -3,6 +3,7 @@
  * completion, advance to a time at full speed, and compare runs by hash.
  */
 import type { ClockState, ClusterHost } from './cluster-host';
+import type { Fork, ForkRequest } from './fork-data';
 import type { ExecAnswer, ExecRequest } from './messages';
 import type { Ask } from './questions';
 
@@ -13,6 +14,8 @@ export interface SimulatedHost extends ClusterHost {
   exec(request: ExecRequest): Promise<ExecAnswer>;
   /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
+  /** Records one side of a what-if in a copy of the cluster. Resolves to an error message if it can't. */
+  fork(request: ForkRequest): Promise<Fork | string>;
   /** Runs the simulation to virtual time `at` as fast as possible, regardless of the speed setting. */
   runTo(at: number): Promise<void>;
   /** Sends subscribers a complete state update now, without waiting for the next periodic one. */

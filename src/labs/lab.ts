@@ -98,6 +98,8 @@ export type LabPart =
   | { readonly kind: 'command'; readonly command: LabCommand }
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'picture'; readonly rows: readonly (readonly PictureBox[])[] }
+  /** The text of a what-if that forks the learner's cluster (demos/what-if.ts). */
+  | { readonly kind: 'whatif'; readonly text: string }
   | { readonly kind: 'question'; readonly question: LabQuestion }
   /** A question that the output of the next command answers. */
   | { readonly kind: 'prediction'; readonly question: LabQuestion };

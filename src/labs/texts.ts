@@ -3,7 +3,9 @@
  */
 export * from './check';
 export * from './collection';
+export * from './demos/play-what-if';
 export * from './demos/read-demo';
+export * from './demos/what-if';
 export * from './format/problems';
 export * from './format/read-lab';
 export * from './library';

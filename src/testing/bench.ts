@@ -8,6 +8,7 @@ import { measureCluster } from './bench/cluster';
 import { measureCompose } from './bench/compose';
 import { measureElections } from './bench/elections';
 import { measureEmbed } from './bench/embed';
+import { measureFork } from './bench/fork';
 import { measureFirstRun } from './bench/first-run';
 import { measureGossip } from './bench/gossip';
 import { measureImages } from './bench/images';
@@ -40,6 +41,7 @@ const MEASUREMENTS: Readonly<Record<(typeof BENCHMARKS)[number], Measurement>> =
   page: measurePage,
   'first-run': measureFirstRun,
   embed: measureEmbed,
+  fork: measureFork,
   reload: measureReload,
   serve: measureServe,
 };

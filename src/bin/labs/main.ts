@@ -21,7 +21,7 @@ import { typeBlocks } from './blocks';
 import { findLabs, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 import { print, printError } from './print';
-import { playDemo } from './verify-demo';
+import { playDemo, playWhatIf } from './verify-demo';
 
 const usage = (command: string) => `Usage:  ${command} [OPTIONS] PATH...
 
@@ -129,7 +129,10 @@ async function judge(
     for (const problem of reading.problems) print(problemLine(problem, file));
     const { demo } = reading;
     if (!demo || read) return demo !== undefined;
-    return (engine ? [engine] : RELEASES).map((name) => verifyDemo(demo, name)).every(Boolean);
+    let isRight = true;
+    for (const name of engine ? [engine] : RELEASES)
+      isRight = (await verifyDemo(demo, name).catch(failed)) && isRight;
+    return isRight;
   }
   const { lab, problems } = readLab(id, text, beside);
   print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
@@ -182,7 +185,7 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
   return true;
 }
 
-function verifyDemo(demo: Demo, engine: string): boolean {
+async function verifyDemo(demo: Demo, engine: string): Promise<boolean> {
   print(`  Docker ${engine}`);
   const { beats, failures } = playDemo(demo, { engineVersion: versionNamed(engine)! });
   const printFailures = (at: number) => {
@@ -196,6 +199,8 @@ function verifyDemo(demo: Demo, engine: string): boolean {
     print(`    ${verdict} ${text} (${((to - from) / 1e6).toFixed(1)} s)`);
     printFailures(i);
   }
+  if (demo.whatIf !== '' && failures.length === 0)
+    print(`    ok     What if (${await playWhatIf(demo, versionNamed(engine)!)})`);
   return failures.length === 0;
 }
 

@@ -1,6 +1,9 @@
 /** Verification of a failure demo: it is played on a new cluster, and each beat must go as scripted. */
 import { SECOND_US } from '../../lib/base';
 import type { DemoBeat } from '../../api';
+import { createHost } from '../../host/create';
+import { damageOf, playSide, prepareDemo } from '../../labs/demos/play-what-if';
+import { readWhatIf } from '../../labs/demos/what-if';
 import { InlineCluster, type InlineOptions } from '../../host/inline';
 import { linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
 
@@ -49,4 +52,26 @@ export function playDemo(demo: Demo, options: InlineOptions, observer: Observer 
   });
   if (beats.length === 0) failures.push({ beat: -1, line: demo.setup[0]?.line ?? 1, text: last });
   return { beats, failures };
+}
+
+/** Plays both sides of a demo's what-if, and describes the result. Rejects if a side can't be played. */
+export async function playWhatIf(demo: Demo, engineVersion: string): Promise<string> {
+  const host = createHost('inline', {
+    seed: 1,
+    nodes: 1,
+    hub: 'real',
+    paused: true,
+    engineVersion,
+  });
+  await host.start();
+  try {
+    await prepareDemo(host, demo, demo.seed);
+    const whatIf = readWhatIf(demo.whatIf.split('\n'))!;
+    const value = whatIf.parameter?.value ?? 0;
+    const left = damageOf(await playSide(host, whatIf, false, value));
+    const right = damageOf(await playSide(host, whatIf, true, value));
+    return `${left.unit}: ${left.value} and ${right.value}`;
+  } finally {
+    await host.stop();
+  }
 }

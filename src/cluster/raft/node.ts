@@ -43,6 +43,9 @@ export class RaftNode {
   campaign(): void {
     this.raft.campaign();
   }
+  setElectionTicks(ticks: number): void {
+    this.raft.setElectionTicks(ticks);
+  }
   step(m: RaftMessage): void {
     this.raft.step(m);
   }

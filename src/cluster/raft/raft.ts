@@ -102,7 +102,7 @@ export class Raft {
   private earlyReads: RaftMessage[] = [];
 
   constructor(
-    private readonly config: RaftConfig,
+    private config: RaftConfig,
     stored: StoredState,
   ) {
     this.term = stored.hardState.term;
@@ -114,6 +114,12 @@ export class Raft {
 
   get id(): RaftId {
     return this.config.id;
+  }
+
+  /** Changes the election timeout of a running member, for experiments. */
+  setElectionTicks(electionTicks: number): void {
+    this.config = { ...this.config, electionTicks };
+    this.electionTimeout = electionTicks + this.config.random.below(electionTicks);
   }
   get leadTransferee(): RaftId {
     return this.transferTo;

@@ -11,6 +11,7 @@ import { piecesOf, type Block } from '../format/pieces';
 import { plainText } from '../format/plain-text';
 import { LAB_FILE, Problems, type LabProblem } from '../format/problems';
 import { readShow } from '../format/show';
+import { readWhatIf } from './what-if';
 
 export interface DemoReading {
   /** Undefined if there are errors. */
@@ -25,6 +26,7 @@ interface Draft {
   readonly facts: ScriptLine[];
   view: Beat['view'] | undefined;
   highlight: string;
+  whatIf: string;
 }
 
 const MAX_BEATS = 50;
@@ -34,7 +36,7 @@ const CAPTION_WORDS = 14;
 
 const draftOf = (caption: string): Draft => ({
   ...{ caption, notes: [], actions: [], facts: [] },
-  ...{ view: undefined, highlight: '' },
+  ...{ view: undefined, highlight: '', whatIf: '' },
 });
 
 /** Returns undefined if the text isn't a demo. */
@@ -75,6 +77,7 @@ export function readDemo(name: string, source: string): DemoReading | undefined 
   const demo: Demo = {
     ...{ name, title: title ?? heading ?? name, summary: settings.summary ?? '' },
     ...{ group: settings.path ?? '', seed: settings.seed, ...swarm, setup: start.actions },
+    whatIf: start.whatIf,
     beats: steps.map((step) => beatOf(step, view, problems)),
   };
   const isValid = !problems.all.some(({ isError }) => isError);
@@ -96,7 +99,7 @@ function beatOf(draft: Draft, view: Beat['view'], problems: Problems): Beat {
 
 function takeBlock(draft: Draft, block: Block, isSetup: boolean, problems: Problems): void {
   const { block: kind, line, rest } = block;
-  const allowed = isSetup ? ['play'] : ['play', 'check', 'show'];
+  const allowed = isSetup ? ['play', 'whatif'] : ['play', 'check', 'show'];
   if (!allowed.includes(kind)) {
     const where = isSetup ? 'the setup of a demo' : 'a beat';
     problems.error(line, `${where} can have only these blocks: ${allowed.join(', ')}`);
@@ -106,6 +109,10 @@ function takeBlock(draft: Draft, block: Block, isSetup: boolean, problems: Probl
       problems.error(line, 'a beat can show only a view and one highlight');
     draft.view = sceneNamed(view, line, problems);
     draft.highlight = highlight[0] ?? '';
+  } else if (kind === 'whatif') {
+    if (draft.whatIf !== '') problems.error(line, 'a demo can have only one what-if');
+    readWhatIf(block.lines, line + 1, problems);
+    draft.whatIf = block.lines.join('\n').trim();
   } else if (rest !== '') problems.error(line, `put "${rest}" on a line of its own`);
   else if (kind === 'play') draft.actions.push(...readScript(block, actionOf, problems));
   else draft.facts.push(...readScript(block, (text) => `check ${plainSentence(text)}`, problems));

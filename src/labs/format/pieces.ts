@@ -22,7 +22,7 @@ const SPELL_CHECKED = [
   'picture',
 ] as const;
 /** Released labs may have fences that resemble the other types, such as `bash`, which resembles `task`. */
-export const BLOCKS = [...SPELL_CHECKED, 'show', 'task', 'recap'] as const;
+export const BLOCKS = [...SPELL_CHECKED, 'show', 'task', 'recap', 'whatif'] as const;
 /** Only failure demos have `play` blocks. */
 type BlockKind = (typeof BLOCKS)[number] | 'play';
 

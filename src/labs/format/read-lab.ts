@@ -3,6 +3,7 @@
  * at once, with line numbers. A lab is returned as long as there is at least one step, so that a preview can
  * show what exists.
  */
+import { readWhatIf } from '../demos/what-if';
 import type { Check, Lab, LabAct, LabPart, LabShow, LabStep, SolutionLine } from '../lab';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readSettings } from './front-matter';
@@ -135,6 +136,9 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
     }
     case 'picture':
       return void step.parts.push({ kind: 'picture', rows: readPicture(block, problems) });
+    case 'whatif':
+      readWhatIf(block.lines, block.line + 1, problems);
+      return void step.parts.push({ kind: 'whatif', text });
     case 'check':
       return append(step.checks, readChecks(block, reading));
     case 'hint':

@@ -324,6 +324,35 @@ const campaign: Verb = {
   },
 };
 
+const SWARM_ELECTION_TICKS = 10;
+
+const electionTimeout: Verb = {
+  usage: 'election-timeout TIME',
+  summary: 'change the election timeout of all managers ("10s") until they restart',
+  run(words, cluster): Outcome {
+    const ticks = words.value('number of seconds from 2 to 60', '5s', (word) =>
+      /^([2-9]|[1-5]\d|60)s$/.test(word) ? parseInt(word) : undefined,
+    );
+    words.end();
+    const set = (to: number): Input => ({
+      kind: 'fault',
+      fault: { kind: 'election-ticks', ticks: to },
+    });
+    const changes = cluster.names
+      .filter((node) => cluster.power(node) === 'on')
+      .map((node): Change => ({
+        kind: 'input',
+        node,
+        input: set(ticks),
+        undo: set(SWARM_ELECTION_TICKS),
+      }));
+    return {
+      changes,
+      text: `followers now wait ${ticks} to ${2 * ticks - 1} seconds for a leader`,
+    };
+  },
+};
+
 const registry: Verb = {
   usage: 'registry down|limit|up',
   summary: 'make Docker Hub unreachable, rate-limit anonymous pulls, or restore it',
@@ -425,6 +454,7 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['kill', killVerb('kill', 'kill a container', false)],
   ['oom', killVerb('oom', 'kill a container as if it had run out of memory', true)],
   ['campaign', campaign],
+  ['election-timeout', electionTimeout],
   ['registry', registry],
   ['power-cut', powerCut],
 ]);

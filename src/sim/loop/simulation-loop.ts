@@ -297,6 +297,12 @@ export class SimulationLoop {
     this.digestsOfRemoved.push(digest);
   }
 
+  /** Work that changes nothing, and returns the state of every node. */
+  observation(): NodeWork[] {
+    const idle = { immediate: [], entries: [], until: this.now, maxSteps: 0, observe: true };
+    return this.nodes.map(({ index }) => ({ ...idle, node: index }));
+  }
+
   /** A node's faults that last until they are fixed. */
   faults(name: string): readonly Fault[] {
     return this.chaos.faults(name);
@@ -436,11 +442,7 @@ export class SimulationLoop {
     const act = player.next(this.now, { machines, mends: this.chaos.mends() });
     const note = (action: OutsideAction) => this.log.derive(this.now, player.by, action);
     if (!act) return this.runNow([], player.by);
-    if (act.kind === 'observe') {
-      const idle = { immediate: [], entries: [], until: this.now, maxSteps: 0, observe: true };
-      const work = this.nodes.map(({ index }) => ({ ...idle, node: index }));
-      return { until: this.now, work, single: false };
-    }
+    if (act.kind === 'observe') return { until: this.now, work: this.observation(), single: false };
     if (act.kind === 'add') {
       const number = this.nextNumber;
       const { engineVersion } = act;

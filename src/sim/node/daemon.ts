@@ -206,6 +206,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
 
   fault(fault: MachineFault): void {
     if (fault.kind === 'election-timeout') this.consensus.campaignNow();
+    else if (fault.kind === 'election-ticks') this.consensus.setElectionTicks(fault.ticks);
     else this.engine.fault(fault);
   }
 

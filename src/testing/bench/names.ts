@@ -8,6 +8,7 @@ export const BENCHMARKS = [
   'busy',
   'scale',
   'updates',
+  'fork',
   'images',
   'build-context',
   'compose',

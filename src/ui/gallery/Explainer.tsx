@@ -8,13 +8,17 @@ import { stillsOf } from './stills';
 
 const KEYS = new Map(Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }));
 
+export const showWhatIf = (text: string, demo: Demo): void =>
+  void import('../what-if/open').then(({ openWhatIf }) => openWhatIf(text, demo));
+
 export function Explainer({ demo }: { readonly demo: Demo }) {
   const stills = stillsOf(demo);
   const last = stills.length - 1;
   const [at, setAt] = useState(0);
   const move = (by: number) => setAt(Math.max(0, Math.min(last, at + by)));
   useEffect(() => {
-    const listen = ({ key, altKey }: KeyboardEvent) => move((!altKey && KEYS.get(key)) || 0);
+    const listen = ({ key, altKey }: KeyboardEvent) =>
+      move((!altKey && !document.querySelector('dialog') && KEYS.get(key)) || 0);
     addEventListener('keydown', listen);
     return () => removeEventListener('keydown', listen);
   });
@@ -24,6 +28,11 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
     <div className="gallery explainer">
       <header>
         <a href="?demos">All demos</a>
+        {demo.whatIf !== '' && (
+          <button type="button" onClick={() => showWhatIf(demo.whatIf, demo)}>
+            What if…
+          </button>
+        )}
         <a href={`?stage=${demo.name}`}>Run it live</a>
       </header>
       <main>

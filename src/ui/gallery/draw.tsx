@@ -3,12 +3,13 @@ import { createRoot } from 'react-dom/client';
 import { demoNamed } from '../../host';
 import { Boundary } from '../faults/Boundary';
 import { usePage } from '../state/page-store';
-import { Explainer } from './Explainer';
+import { Explainer, showWhatIf } from './Explainer';
 import { Gallery } from './Gallery';
 import './gallery.css';
 
 export function draw(place: HTMLElement): void {
-  const name = new URLSearchParams(location.search).get('demos') ?? '';
+  const options = new URLSearchParams(location.search);
+  const name = options.get('demos') ?? '';
   const demo = demoNamed(name);
   document.title = `${demo?.title ?? 'Failure demos'} · Drydock`;
   document.documentElement.dataset['theme'] = usePage.getState().theme;
@@ -17,4 +18,5 @@ export function draw(place: HTMLElement): void {
       {demo ? <Explainer demo={demo} /> : <Gallery unknown={name} />}
     </Boundary>,
   );
+  if (demo && options.has('whatif')) showWhatIf(options.get('whatif') || demo.whatIf, demo);
 }

@@ -13,6 +13,7 @@ import { htmlOf, ProseHtml } from './Prose';
 import { Question } from './Question';
 import { RealScripts } from './RealScripts';
 import { useLab } from './lab-store';
+import { WhatIfButton } from './WhatIfButton';
 
 const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
 
@@ -56,6 +57,7 @@ function Part({ step, at, html }: PartProps) {
   if (part.kind === 'command') return <CommandBlock command={part.command} />;
   if (part.kind === 'file') return <FileBlock file={part.file} />;
   if (part.kind === 'picture') return <Picture rows={part.rows} isGoal={isChallenge} />;
+  if (part.kind === 'whatif') return <WhatIfButton text={part.text} />;
   if (part.kind !== 'task') return <Question {...{ step, at }} question={part.question} />;
   return (
     <div className="guide-task">

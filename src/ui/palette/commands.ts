@@ -217,6 +217,11 @@ function pageItems(): PaletteItem[] {
   return [
     { group: 'Page', label: `Switch to ${other} theme`, run: () => setTheme(other) },
     { group: 'Page', label: 'Present on the stage', run: takeStage },
+    {
+      group: 'Page',
+      label: 'What if: fork the cluster and compare',
+      run: () => void import('../what-if/open').then(({ openWhatIf }) => openWhatIf()),
+    },
     { group: 'Page', label: 'Show or hide the guide', run: toggleGuide },
     {
       group: 'Page',

@@ -1,4 +1,5 @@
 /** Opens a run from a link, or from a file that contains one. */
+import { parseRun } from '../../host';
 import { whileRunLoads } from '../guide/lab-loading';
 import { changeRun } from '../runs/go-on';
 import { showView } from '../runs/view';
@@ -9,7 +10,17 @@ import { repeating, useSeek } from '../state/seek';
 import { readRun } from './read-run';
 import type { SharedRun } from './run-link';
 
-export const openLink = (hash: string): Promise<void> => openRun(readRun(hash));
+/** The link of a what-if also has its text, and the time at which it forks the run. */
+export async function openLink(hash: string): Promise<void> {
+  const options = new URLSearchParams(location.search);
+  const [text, at] = [options.get('whatif'), Number(options.get('at') ?? NaN)];
+  const shared = readRun(hash);
+  await openRun(shared);
+  if (text === null || typeof shared === 'string') return;
+  if (Number.isSafeInteger(at) && at >= 0 && at <= parseRun(shared.run)!.until)
+    await repeating(host().seek(at), at);
+  (await import('../what-if/open')).openWhatIf(text);
+}
 
 /** `shared`: the run, or the reason why it cannot be read. */
 export async function openRun(shared: SharedRun | string): Promise<void> {

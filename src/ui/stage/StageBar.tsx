@@ -7,13 +7,14 @@ import {
   NotebookText,
   RotateCcw,
   Share2,
+  Split,
   X,
 } from 'lucide-react';
 import { Clock } from '../bar/Clock';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setShare } from '../state/page-store';
-import { back, leaveStage, next, openNotes, togglePanel } from './actions';
+import { askWhatIf, back, leaveStage, next, openNotes, togglePanel } from './actions';
 import { BeatTime } from './Beat';
 import { playAgain, TITLE, useStage } from './stage-store';
 
@@ -23,6 +24,7 @@ const BUTTONS = [
   ['Replay this moment', RotateCcw, () => void playAgain(), true],
   ['What to show', List, () => togglePanel('programme'), false],
   ['Share this moment', Share2, () => setShare(true), true],
+  ['What if', Split, askWhatIf, true],
   ['Speaker notes', NotebookText, openNotes, false],
   ['Keys', Keyboard, () => togglePanel('keys'), false],
   ['Leave the stage', X, leaveStage, false],

@@ -13,6 +13,7 @@ import {
 } from '../state/page-store';
 import { chaos, leaderName } from '../state/session';
 import { frontTerminal } from '../terminal/terminal-session';
+import { openWhatIf } from '../what-if/open';
 import { goTo, playAgain, putOn, TITLE, turn, useStage, type StageState } from './stage-store';
 
 export interface Action {
@@ -64,6 +65,7 @@ const ACTIONS: readonly Action[] = [
     },
   },
   letter('0', 'Return to the demo’s picture', () => set({ isSimple: true, parts: 'picture' })),
+  letter('W', 'What if: compare two copies of the cluster', askWhatIf, 'rewind'),
   letter('N', 'Open the speaker notes', openNotes),
   letter('C', 'Show the view, the terminal or both', () =>
     set((s) => ({ parts: after(PARTS, s.parts) })),
@@ -128,6 +130,13 @@ function escape(): void {
   if (panel !== undefined || isBlank) set({ panel: undefined, isBlank: false });
   else if (usePage.getState().selection) select(undefined);
   else leaveStage();
+}
+
+/** Opens the demo's own what-if, or else forks the cluster at this moment. */
+export function askWhatIf(): void {
+  const demo = useStage.getState().show?.demo;
+  if (demo?.whatIf) openWhatIf(demo.whatIf, demo);
+  else openWhatIf();
 }
 
 export function openNotes(): void {

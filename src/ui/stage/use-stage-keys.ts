@@ -24,6 +24,7 @@ export function routeKey(event: KeyboardEvent): void {
     return void (key === 'Escape' && useStage.setState({ isRecordingVideo: false }));
   const { shareOpen, paletteOpen, catalogOpen, helpOpen, runsOpen } = usePage.getState();
   if (shareOpen || paletteOpen || catalogOpen || helpOpen || runsOpen) return;
+  if (document.querySelector('.what-if')) return;
   if (isTyping && (key === 'F6' || REMOTE.includes(key))) stopTyping();
   if (panel === 'programme' && CHOOSING.includes(key))
     return document

@@ -40,6 +40,7 @@ const BLOCK_DETAILS: Readonly<Record<(typeof BLOCKS)[number], string>> = {
   show: 'the view and the objects to highlight',
   task: 'a goal without its command',
   recap: 'a summary after the last step',
+  whatif: 'two copies of the cluster, side by side',
 };
 
 /** The possible values of settings and of `show` lines. */

@@ -30,6 +30,8 @@ export interface Demo {
   readonly workers: number;
   readonly setup: readonly ScriptLine[];
   readonly beats: readonly Beat[];
+  /** The text of a what-if that starts from the end of the setup, or ''. */
+  readonly whatIf: string;
 }
 
 /** The lines that the simulator plays. Those that aren't in the Markdown file have the line number 1. */
@@ -52,6 +54,10 @@ export const scriptOf = (demo: Demo): string =>
   linesOf(demo)
     .map(({ text }) => text)
     .join('\n');
+
+/** Plays only the setup, and leaves its traffic running. */
+export const setupCommand = (demo: Demo): string =>
+  `demo play ${encodeURIComponent(scriptOf({ ...demo, beats: [] }).replace(/(\nchaos traffic (stop|reset))+$/, ''))}`;
 
 /** The `chaos` arguments that play a demo that isn't built in. They become an input, so saved runs contain it. */
 export const playCommand = (demo: Demo): string =>

@@ -56,6 +56,10 @@ export class RaftConsensusFactory implements ConsensusFactory {
     this.current?.campaignNow();
   }
 
+  setElectionTicks(ticks: number): void {
+    this.current?.setElectionTicks(ticks);
+  }
+
   /** Prepares the on-disk state that the log starts from. */
   private prepare(start: ConsensusStart): readonly ConsensusMember[] {
     const { disk } = this;

@@ -194,6 +194,10 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
+  setElectionTicks(ticks: number): void {
+    this.node.setElectionTicks(ticks);
+  }
+
   get quorumIsLost(): boolean {
     return this.leaderlessTicks > LOST_QUORUM_TICKS;
   }

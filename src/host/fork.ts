@@ -1,0 +1,106 @@
+/** One side of a what-if: timed actions are played in a copy of the cluster, and its scenes are recorded. */
+import { leaderOf } from '../sim/conditions/view';
+import type { Exported, SimulationLoop } from '../sim/loop';
+import { withCopy } from './copy';
+import type { Fleet } from './fleet';
+import {
+  FRAME_US,
+  type Fork,
+  type ForkAction,
+  type ForkedCommand,
+  type ForkRequest,
+} from './fork-data';
+import type { Scene } from './scene';
+import { sceneOfLoop } from './scene-of-loop';
+
+/** A scene has room for this many nodes. */
+const MAX_NODES = 7;
+/** The page has to wait for the recording. */
+const WALL_MS = 60_000;
+const OUTPUT_MAX = 300;
+const EXEC = 'fork/';
+
+/** Resolves to an error message if the fork can't be played. */
+export async function fork(
+  original: SimulationLoop,
+  fleet: Fleet,
+  { actions, from, to }: ForkRequest,
+): Promise<Fork | string> {
+  if (original.nodes.length > MAX_NODES) return `A what-if can show at most ${MAX_NODES} nodes.`;
+  const startMs = performance.now();
+  return withCopy(original, fleet, async (loop, advance) => {
+    const start = loop.edge();
+    // After a rewind, the rest of the run is still scheduled, and a failure demo may be playing.
+    loop.log.takeAhead(Infinity);
+    loop.giveChaos('demo stop');
+    await screensOf(loop, fleet);
+    const forkMs = performance.now() - startMs;
+    const commands: ForkedCommand[] = [];
+    const runTo = async (at: number) => {
+      for (let got = await advance(at); got; got = await advance(at)) {
+        for (const exported of got) note(commands, exported, start);
+        if (performance.now() > startMs + WALL_MS) return false;
+      }
+      return true;
+    };
+    const frames: Scene[] = [];
+    const frameTimes = Array.from(
+      { length: Math.floor((to - from) / FRAME_US) + 1 },
+      (_, i) => from + i * FRAME_US,
+    );
+    for (const at of [...new Set([...frameTimes, ...actions.map((a) => a.at)])].sort(
+      (a, b) => a - b,
+    )) {
+      if (!(await runTo(start + at))) return 'This what-if takes too long to compute.';
+      if (at === from) loop.giveChaos('traffic reset');
+      if (frameTimes.includes(at)) {
+        await runTo(loop.edge());
+        frames.push(sceneOfLoop(loop, await screensOf(loop, fleet)));
+      }
+      for (const action of actions.filter((each) => each.at === at)) {
+        const leader = leaderOf(await screensOf(loop, fleet))?.name ?? 'leader';
+        const problem = await perform(loop, action, leader, commands, () => runTo(loop.edge()));
+        if (problem) return problem;
+      }
+    }
+    return { frames, commands, forkMs };
+  });
+}
+
+/** Returns an error message for an action that can't be started. */
+async function perform(
+  loop: SimulationLoop,
+  action: ForkAction,
+  leader: string,
+  commands: ForkedCommand[],
+  settle: () => Promise<unknown>,
+): Promise<string | undefined> {
+  const text = action.text.replaceAll('{leader}', leader);
+  if (action.node === '') {
+    const id = loop.giveChaos(text);
+    await settle();
+    const answer = loop.takeAnswers().find((each) => each.id === id)!;
+    return answer.exitCode === 0 ? undefined : answer.text.trim();
+  }
+  const node = action.node === 'leader' ? leader : action.node;
+  if (!loop.node(node)) return `There is no ${node} to run "${text}" on.`;
+  loop.give(node, { kind: 'exec', exec: `${EXEC}${commands.length}`, command: text, stdin: '' });
+  commands.push({ ...action, output: '' });
+  await settle();
+  return undefined;
+}
+
+function note(commands: ForkedCommand[], { at, output }: Exported, start: number): void {
+  if (!('exec' in output) || !output.exec.startsWith(EXEC)) return;
+  const i = Number(output.exec.slice(EXEC.length));
+  const command = commands[i]!;
+  commands[i] =
+    output.kind === 'exec-output'
+      ? { ...command, output: (command.output + output.data).slice(-OUTPUT_MAX) }
+      : { ...command, end: { at: at - start, isOk: output.exitCode === 0 } };
+}
+
+async function screensOf(loop: SimulationLoop, fleet: Fleet) {
+  const results = await fleet.run(loop.observation());
+  return Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
+}

@@ -1,0 +1,74 @@
+import { afterAll, expect, test } from 'vitest';
+import { DEMOS, demoNamed, type Fork } from '../../host';
+import { createHost } from '../../host/create';
+import { sample } from '../../testing/sample';
+import { Problems } from '../format/problems';
+import { damageOf, playSide, prepareDemo } from './play-what-if';
+import { readWhatIf } from './what-if';
+
+const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
+const started = host.start();
+afterAll(() => host.stop());
+
+async function play(name: string, text = demoNamed(name)!.whatIf): Promise<[Fork, Fork]> {
+  await started;
+  await prepareDemo(host, demoNamed(name)!, 1);
+  const whatIf = readWhatIf(text.split('\n'))!;
+  const value = whatIf.parameter?.value ?? 0;
+  return [await playSide(host, whatIf, false, value), await playSide(host, whatIf, true, value)];
+}
+
+const damage = (fork: Fork) => damageOf(fork).value;
+const duration = ({ commands: [write] }: Fork) => write!.end!.at - write!.at;
+
+/** What each demo's what-if teaches, as a claim about its two sides. */
+const LESSONS: Readonly<Record<string, (left: Fork, right: Fork) => boolean>> = {
+  'leader-crash': (left, right) => damage(left) >= 9 && damage(right) < damage(left),
+  'four-managers': (left, right) => damage(left) === 20 && damage(right) === 20,
+  'slow-network': (left, right) => duration(left) < 100_000 && duration(right) > 800_000,
+  'lossy-network': (left, right) => damage(left) === 0 && damage(right) > 0,
+  'worker-crash': (left, right) => damage(left) > 0 && damage(right) > 0,
+  'no-rebalancing': (left, right) => damage(right) > damage(left),
+  'container-killed': (left, right) => damage(right) > damage(left) + 10,
+  'registry-down': (left, right) => damage(left) > 50 && damage(right) === 0,
+  'bad-update': (left, right) => damage(left) > 50 && damage(right) === 0,
+};
+
+test('every built-in what-if has a lesson', () => {
+  const names = DEMOS.flatMap(({ name, whatIf }) => (whatIf === '' ? [] : name));
+  expect(names).toEqual(Object.keys(LESSONS));
+});
+
+test.each(sample('what-ifs', Object.keys(LESSONS), { oneIn: 9 }))('%s', async (name) => {
+  const [left, right] = await play(name);
+  expect(LESSONS[name]!(left, right), `${damage(left)} and ${damage(right)}`).toBe(true);
+});
+
+test('without a change both sides are identical, and the cluster itself is untouched', async () => {
+  const text = 'A | B\nchaos loss all 20%\nchaos crash node1\nwait 30s';
+  const [left, right] = await play('split-vote', text);
+  expect(right.frames).toEqual(left.frames);
+  expect(left.frames.at(-1)).not.toEqual(left.frames[0]);
+  const hash = await host.traceHash();
+  await playSide(host, readWhatIf(text.split('\n'))!, true, 0);
+  expect(await host.traceHash()).toBe(hash);
+  const wrong = (lines: string) =>
+    playSide(host, readWhatIf(`A | B\n${lines}\nwait 1s`.split('\n'))!, true, 0);
+  await expect(wrong('node9$ true')).rejects.toThrow('There is no node9');
+  await expect(wrong('chaos election-timeout 1s')).rejects.toThrow('from 2 to 60');
+  await expect(wrong('change node1$ false\nwait 1s\nwatch')).rejects.toThrow('"false" failed');
+});
+
+test.each([
+  ['chaos crash node1\nwait 5s', 1, 'titles of both sides'],
+  ['A | B\ndocker ps\nwait 5s', 2, 'not understood'],
+  ['A | B\nchange wait 5s\nwait 5s', 2, 'not understood'],
+  ['A | B\nparameter n 9 from 1 to 5\nwait 5s', 2, 'not understood'],
+  ['A | B\nchaos crash node1', 1, 'wait 30s'],
+  ['A | B\nwait 301s', 1, 'up to 300 seconds'],
+  [`A | B${'\nwait 1s'.repeat(51)}`, 1, 'at most 50 lines'],
+])('%j is refused', (text, line, message) => {
+  const problems = new Problems('');
+  expect(readWhatIf(text.split('\n'), 1, problems)).toBeUndefined();
+  expect(problems.all[0]).toMatchObject({ line, text: expect.stringContaining(message) as string });
+});

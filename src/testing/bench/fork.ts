@@ -1,0 +1,25 @@
+/** Benchmark of what-ifs: copying a swarm of five managers, and recording a minute of the copy. */
+import { demoNamed } from '../../host';
+import { createHost } from '../../host/create';
+import { playSide, prepareDemo } from '../../labs/demos/play-what-if';
+import { readWhatIf } from '../../labs/demos/what-if';
+import { effort, median, type Measurement } from './row';
+
+export const measureFork: Measurement = async () => {
+  const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
+  await host.start();
+  await prepareDemo(host, demoNamed('split-vote')!, 1);
+  const whatIf = readWhatIf(['A | B', 'chaos crash node1', 'wait 60s'])!;
+  const [copies, sides]: [number[], number[]] = [[], []];
+  for (let round = 0; round < effort(7); round++) {
+    const start = performance.now();
+    copies.push((await playSide(host, whatIf, false, 0)).forkMs);
+    sides.push(performance.now() - start);
+  }
+  await host.stop();
+  const ms = (values: number[]) => `${Math.round(median(values))} ms`;
+  return [
+    { what: 'forking a five-node cluster', value: ms(copies), aim: 'under 1 s' },
+    { what: 'recording a minute of the fork', value: ms(sides), aim: '' },
+  ];
+};

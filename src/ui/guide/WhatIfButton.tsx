@@ -1,0 +1,12 @@
+/** A lab's what-if, which forks the learner's cluster as it is now. */
+import { Split } from 'lucide-react';
+
+export function WhatIfButton({ text }: { readonly text: string }) {
+  const open = () => import('../what-if/open').then(({ openWhatIf }) => openWhatIf(text));
+  return (
+    <button type="button" className="guide-on" onClick={() => void open()}>
+      <strong>Compare both side by side</strong>
+      <Split size={16} aria-hidden />
+    </button>
+  );
+}
