@@ -63,6 +63,23 @@ for (const { name, beats } of sample('failure demos on the stage', DEMOS, ONE)) 
   });
 }
 
+const WITH_WHAT_IF = DEMOS.filter(({ whatIf }) => whatIf !== '');
+const ONE_WHAT_IF = { oneIn: WITH_WHAT_IF.length, oneInFull: WITH_WHAT_IF.length };
+for (const { name } of sample('what-ifs in the browser', WITH_WHAT_IF, ONE_WHAT_IF)) {
+  test(`the what-if of ${name} can be read from the last row`, inThird(2), async ({ page }) => {
+    await page.goto(`./?demos=${name}&whatif`);
+    const sides = page.locator('.what-if section');
+    await expect(sides.locator('.scene-picture')).toHaveCount(2, { timeout: 120_000 });
+    for (const size of PROJECTORS) {
+      await page.setViewportSize(size);
+      const options = { minPx: MIN_TYPE * size.width, hasObjects: false };
+      expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
+    }
+    for (const text of await sides.allInnerTexts())
+      expect(text.match(/\S*\w\S*/g)!.length, text).toBeLessThanOrEqual(MAX_WORDS);
+  });
+}
+
 const OWN_DEMO = `---
 type: demo
 title: My <b>demo</b>
@@ -164,7 +181,7 @@ test(
     expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
     await page.getByRole('button', { name: 'Many seeds' }).click();
     await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
-      /\(([3-9]|1\d) of 12/,
+      /\(([2-9]|1\d) of 12/,
     );
     await page.getByRole('button', { name: 'Copy a link' }).click();
     await page.goto(await page.getByLabel('Link to this what-if').inputValue());

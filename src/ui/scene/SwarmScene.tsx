@@ -26,17 +26,8 @@ export function SwarmScene({ scene, layout, isLit }: Props) {
   return (
     <>
       {service && <Service {...{ service, layout, isLit }} />}
-      {scene.isRegistryDown && (
-        <g data-object="registry:hub" data-tone="broken">
-          {isLit('registry') && (
-            <Ring x={layout.width - 230} y={HEADER} width={330} height={TILE} />
-          )}
-          <Box x={layout.width - 230} y={HEADER} width={330} height={TILE} />
-          <Label x={layout.width - 230} y={HEADER} size={38}>
-            registry down
-          </Label>
-        </g>
-      )}
+      {/* A pending task takes the same corner. */}
+      {scene.isRegistryDown && !service?.pending[0] && <Registry {...{ layout, isLit }} />}
       <Walls layout={layout} isLit={isLit('wall')} />
       {cuts.map(([from, to]) => {
         const [a, b] = [xOf(layout, from)!, xOf(layout, to)!];
@@ -57,6 +48,21 @@ export function SwarmScene({ scene, layout, isLit }: Props) {
       ))}
       {requests && <Requests {...{ requests, layout }} top={700} isLit={isLit('port')} />}
     </>
+  );
+}
+
+function Registry({ layout, isLit }: Omit<Props, 'scene'>) {
+  const [size, margin] = layout.width < WIDE ? [32, 20] : [38, 90];
+  const width = 8.4 * size;
+  const box = { x: layout.width - margin - width / 2, y: HEADER, width, height: TILE };
+  return (
+    <g data-object="registry:hub" data-tone="broken">
+      {isLit('registry') && <Ring {...box} />}
+      <Box {...box} />
+      <Label x={box.x} y={HEADER} size={size}>
+        registry down
+      </Label>
+    </g>
   );
 }
 
