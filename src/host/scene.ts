@@ -33,7 +33,7 @@ export interface SceneNode {
   readonly tasks: readonly SceneTask[];
   /** What became of the last requests that entered the swarm here. */
   readonly entry?: 'answered' | 'failed' | undefined;
-  /** Its Docker version, if the nodes differ. */
+  /** The node's Docker version. Set only if the nodes run different versions. */
   readonly version?: string | undefined;
 }
 

@@ -59,10 +59,9 @@ export interface KernelOptions {
 export interface StartOptions {
   /** The executable file to run, as a path in the new process's own mount namespace. */
   readonly path?: string;
-  /**
-   * The name of a simulated program to run instead of the file at `path`. It receives `image` as its data.
-   */
+  /** The name of a simulated program to run instead of the file at `path`. */
   readonly program?: string;
+  /** Any value to pass to that program when it starts, in place of an executable file's contents. */
   readonly image?: unknown;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;

@@ -70,8 +70,8 @@ async function runQuickJs(worker: Worker): Promise<readonly Mark[]> {
 }
 
 /**
- * Runs the workloads on CPython and returns the timing marks, with its self-reported CPU time; undefined if
- * there is no `python3`.
+ * Runs the workloads on CPython. Returns the name of each checkpoint that they pass, with the CPU time in
+ * milliseconds that CPython had used by then. Returns undefined if `python3` isn't installed.
  */
 function runCPython(): readonly Mark[] | undefined {
   const head = `import time
