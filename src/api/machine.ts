@@ -138,7 +138,7 @@ export type MachineFault =
   | { readonly kind: 'kill-container'; readonly container: string; readonly oom: boolean }
   /** Fires a manager's election timer now. */
   | { readonly kind: 'election-timeout' }
-  /** Changes the manager's shortest election timeout, until it restarts. */
+  /** Changes the manager's shortest election timeout, in seconds. */
   | { readonly kind: 'election-ticks'; readonly ticks: number }
   | { readonly kind: 'registry-down'; readonly on: boolean }
   /** The Hub rejects pulls from clients that aren't logged in. */

@@ -80,7 +80,9 @@ export function sceneOf(source: SceneSource): Scene {
           : '',
     isRegistryDown: nodes.some(({ faults }) => faults.some(({ of }) => of === 'registry')),
     service,
-    ...(requests && { requests: requestsOf(requests) }),
+    // Traffic that has been stopped and reset leaves an empty report.
+    ...(requests &&
+      requests.rate + requests.seconds.length > 0 && { requests: requestsOf(requests) }),
   };
 }
 
@@ -139,7 +141,7 @@ function nodeOf(node: NodeState, source: SceneSource): Omit<SceneNode, 'tasks'> 
 function faultOf({ faults }: NodeState): string {
   const fix = faults.find(({ of }) => of === 'disk' || of === 'clock')?.mend ?? '';
   if (fix.startsWith('skew')) return 'wrong clock';
-  return fix === '' ? '' : fix.startsWith('disk-full') ? 'disk full' : 'slow disk';
+  return fix.startsWith('disk-full') ? 'disk full' : fix.startsWith('slow-disk') ? 'slow disk' : '';
 }
 
 function lagOf(name: string, screens: SceneSource['screens']): string {

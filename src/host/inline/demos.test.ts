@@ -114,7 +114,28 @@ describe('a beat that goes wrong', () => {
   });
 });
 
+it('a changed election timeout outlasts a restart, is listed, and is repaired', () => {
+  const cluster = freshCluster();
+  cluster.exec('node1', 'docker swarm init');
+  const timeout = () => cluster.screen('node1').raft!.electionTimeout!;
+  for (const line of ['election-timeout 30s', 'restart node1']) cluster.chaos(line);
+  cluster.runFor(10_000_000);
+  expect(timeout()).toBeGreaterThanOrEqual(30);
+  expect(cluster.chaos('list').text).toContain('node1: the election timeout is 30s');
+  cluster.chaos('mend');
+  expect(timeout()).toBeLessThan(20);
+});
+
 describe('chaos demo', () => {
+  it('ends on a cluster without nodes, and refuses too many nodes', () => {
+    const cluster = new InlineCluster({ seed: 1, nodes: 0 });
+    const play = (script: string) => cluster.chaos(`demo play ${encodeURIComponent(script)}`).text;
+    expect(play('add 28\n'.repeat(8))).toContain('at most 7 nodes');
+    play('beat\nuntil node1 is the leader\n# Never.');
+    cluster.runFor(130_000_000);
+    expect(cluster.chaos('demo more').text).toContain('not as scripted');
+  });
+
   it('shows progress in the terminal that started it, and can be stopped', () => {
     const cluster = freshCluster();
     const run = cluster.startExec('node3', 'chaos demo leader-crash');

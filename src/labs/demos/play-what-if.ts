@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../lib/base';
 import { FRAME_US, parseRun, serialiseRun, setupCommand } from '../../host';
 import type { Demo, Fork, Scene, SimulatedHost } from '../../host';
-import { requestOf, type WhatIf } from './what-if';
+import { fillParameter, requestOf, type WhatIf } from './what-if';
 
 /** Replaces the host's run with a demo's swarm, as it is before the first beat. */
 export async function prepareDemo(host: SimulatedHost, demo: Demo, seed: number): Promise<void> {
@@ -29,8 +29,15 @@ export async function playSide(
   const request = requestOf(whatIf, isChanged, value);
   const fork = await host.fork(request);
   if (typeof fork === 'string') throw new Error(fork);
-  // A command may fail as a result of the fault, but not before it.
-  const failed = fork.commands.find(({ at, end }) => end?.isOk === false && at < whatIf.from);
+  // A command may fail as a result of the fault, but not before it, and a change must work.
+  const isChange = (text: string) =>
+    whatIf.actions.some(
+      (each) => each.isChange && fillParameter(whatIf, each.text, value) === text,
+    );
+  const failed = fork.commands.find(
+    ({ at, text, end }) =>
+      end?.isOk === false && (at < whatIf.from || (isChanged && isChange(text))),
+  );
   if (failed) throw new Error(`"${failed.text}" failed: ${failed.output.trim()}`);
   return fork;
 }

@@ -26,6 +26,7 @@ interface Draft {
   readonly facts: ScriptLine[];
   view: Beat['view'] | undefined;
   highlight: string;
+  showLine: number;
   whatIf: string;
 }
 
@@ -34,9 +35,16 @@ const MAX_LENGTH = 50_000;
 /** A longer caption leaves too few of the screen's 40 words for the picture. */
 const CAPTION_WORDS = 14;
 
+/** The objects that each picture can highlight. */
+const DRAWN = {
+  raft: /^((node|entry|partition):(node\d+|leader)|(wall|link):.+)$/,
+  overview:
+    /^((node|link):(node\d+|leader)|(wall|service|registry|port):.+|task:(running|starting|pending|failed|lost|stale))$/,
+};
+
 const draftOf = (caption: string): Draft => ({
   ...{ caption, notes: [], actions: [], facts: [] },
-  ...{ view: undefined, highlight: '', whatIf: '' },
+  ...{ view: undefined, highlight: '', showLine: 0, whatIf: '' },
 });
 
 /** Returns undefined if the text isn't a demo. */
@@ -45,8 +53,6 @@ export function readDemo(name: string, source: string): DemoReading | undefined 
   const all = plainText(source, problems).split('\n');
   const { settings, title, length, swarm } = readSettings(all, problems);
   if (!swarm) return undefined;
-  if (swarm.managers + swarm.workers > MAX_DEMO_NODES)
-    problems.error(1, `a demo can have at most ${MAX_DEMO_NODES} nodes`);
   if (source.length > MAX_LENGTH) {
     problems.error(1, `a demo can have at most ${MAX_LENGTH} characters`);
     return { demo: undefined, problems: problems.all };
@@ -72,21 +78,29 @@ export function readDemo(name: string, source: string): DemoReading | undefined 
   const [start, ...steps] = drafts as [Draft, ...Draft[]];
   if (steps.length === 0 || steps.length > MAX_BEATS)
     problems.error(1, `a demo needs 1 to ${MAX_BEATS} beats, such as "## The leader crashes."`);
+  const added = drafts
+    .flatMap(({ actions }) => actions)
+    .filter(({ text }) => text.startsWith('add '));
+  const nodes = swarm.managers + swarm.workers + added.length;
+  if (nodes > MAX_DEMO_NODES) problems.error(1, `a demo can have at most ${MAX_DEMO_NODES} nodes`);
   steps[0]?.notes.unshift(...start.notes);
   const view = sceneNamed(settings.view, 1, problems) ?? (swarm.managers > 1 ? 'raft' : 'overview');
   const demo: Demo = {
     ...{ name, title: title ?? heading ?? name, summary: settings.summary ?? '' },
     ...{ group: settings.path ?? '', seed: settings.seed, ...swarm, setup: start.actions },
     whatIf: start.whatIf,
-    beats: steps.map((step) => beatOf(step, view, problems)),
+    beats: steps.map((step) => beatOf(step, view, nodes, problems)),
   };
   const isValid = !problems.all.some(({ isError }) => isError);
   const sorted = problems.all.toSorted((a, b) => a.line - b.line);
   return { demo: isValid ? demo : undefined, problems: sorted };
 }
 
-function beatOf(draft: Draft, view: Beat['view'], problems: Problems): Beat {
-  const { caption, notes, highlight, actions, facts } = draft;
+function beatOf(draft: Draft, usual: Beat['view'], nodes: number, problems: Problems): Beat {
+  const { caption, notes, highlight, showLine, actions, facts, view = usual } = draft;
+  const node = Number(/^\w+:node(\d+)$/.exec(highlight)?.[1] ?? 1);
+  if (highlight !== '' && (!DRAWN[view].test(highlight) || node < 1 || node > nodes))
+    problems.error(showLine, `this beat's picture has no ${highlight}`);
   const last = actions.at(-1);
   if (last?.text.startsWith('wait '))
     problems.error(
@@ -94,7 +108,7 @@ function beatOf(draft: Draft, view: Beat['view'], problems: Problems): Beat {
       'a beat pauses on a condition, not after a delay: add "wait CONDITION"',
     );
   const script = [...actions, ...facts];
-  return { caption, notes: notes.join('\n\n'), view: draft.view ?? view, highlight, script };
+  return { caption, notes: notes.join('\n\n'), view, highlight, script };
 }
 
 function takeBlock(draft: Draft, block: Block, isSetup: boolean, problems: Problems): void {
@@ -109,12 +123,13 @@ function takeBlock(draft: Draft, block: Block, isSetup: boolean, problems: Probl
       problems.error(line, 'a beat can show only a view and one highlight');
     draft.view = sceneNamed(view, line, problems);
     draft.highlight = highlight[0] ?? '';
-  } else if (kind === 'whatif') {
+    draft.showLine = line;
+  } else if (rest !== '') problems.error(line, `put "${rest}" on a line of its own`);
+  else if (kind === 'whatif') {
     if (draft.whatIf !== '') problems.error(line, 'a demo can have only one what-if');
     readWhatIf(block.lines, line + 1, problems);
     draft.whatIf = block.lines.join('\n').trim();
-  } else if (rest !== '') problems.error(line, `put "${rest}" on a line of its own`);
-  else if (kind === 'play') draft.actions.push(...readScript(block, actionOf, problems));
+  } else if (kind === 'play') draft.actions.push(...readScript(block, actionOf, problems));
   else draft.facts.push(...readScript(block, (text) => `check ${plainSentence(text)}`, problems));
 }
 

@@ -56,7 +56,7 @@ test('without a change both sides are identical, and the cluster itself is untou
     playSide(host, readWhatIf(`A | B\n${lines}\nwait 1s`.split('\n'))!, true, 0);
   await expect(wrong('node9$ true')).rejects.toThrow('There is no node9');
   await expect(wrong('chaos election-timeout 1s')).rejects.toThrow('from 2 to 60');
-  await expect(wrong('change node1$ false\nwait 1s\nwatch')).rejects.toThrow('"false" failed');
+  await expect(wrong('change node1$ false')).rejects.toThrow('"false" failed');
 });
 
 test.each([
@@ -65,6 +65,7 @@ test.each([
   ['A | B\nchange wait 5s\nwait 5s', 2, 'not understood'],
   ['A | B\nparameter n 9 from 1 to 5\nwait 5s', 2, 'not understood'],
   ['A | B\nchaos crash node1', 1, 'wait 30s'],
+  ['A | B\nwait 5s\nchaos crash node1', 1, 'wait 30s'],
   ['A | B\nwait 301s', 1, 'up to 300 seconds'],
   [`A | B${'\nwait 1s'.repeat(51)}`, 1, 'at most 50 lines'],
 ])('%j is refused', (text, line, message) => {

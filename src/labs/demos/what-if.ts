@@ -60,7 +60,10 @@ export function readWhatIf(
       actions.push({ at, node: step.on, text: step.command, isChange });
     else problems.error(line, `not understood: ${text}`);
   }
-  if (problems.all.length === count && (at <= from || at > MAX_SECONDS * SECOND_US))
+  if (
+    problems.all.length === count &&
+    (at <= Math.max(from, actions.at(-1)?.at ?? 0) || at > MAX_SECONDS * SECOND_US)
+  )
     problems.error(
       first,
       `end with a line such as "wait 30s"; all waits together can take up to ${MAX_SECONDS} seconds`,

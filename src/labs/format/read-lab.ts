@@ -137,6 +137,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
     case 'picture':
       return void step.parts.push({ kind: 'picture', rows: readPicture(block, problems) });
     case 'whatif':
+      if (block.rest !== '') problems.error(block.line, `put "${block.rest}" on a line of its own`);
       readWhatIf(block.lines, block.line + 1, problems);
       return void step.parts.push({ kind: 'whatif', text });
     case 'check':

@@ -16,6 +16,8 @@ export interface Condition {
   readonly registryDown: boolean;
   /** Docker Hub rejects clients that are not logged in. */
   readonly registryLimited: boolean;
+  /** The shortest election timeout in seconds, or 0 for Swarm's own. */
+  readonly electionTicks: number;
 }
 
 export const HEALTHY: Condition = Object.freeze({
@@ -24,6 +26,7 @@ export const HEALTHY: Condition = Object.freeze({
   skewUs: 0,
   registryDown: false,
   registryLimited: false,
+  electionTicks: 0,
 });
 
 export type PowerAction = 'crash' | 'boot' | 'shutdown' | 'freeze' | 'thaw';
@@ -324,28 +327,18 @@ const campaign: Verb = {
   },
 };
 
-const SWARM_ELECTION_TICKS = 10;
+export const SWARM_ELECTION_TICKS = 10;
 
 const electionTimeout: Verb = {
   usage: 'election-timeout TIME',
-  summary: 'change the election timeout of all managers ("10s") until they restart',
+  summary: 'change the election timeout on all nodes ("10s" to reset)',
   run(words, cluster): Outcome {
     const ticks = words.value('number of seconds from 2 to 60', '5s', (word) =>
       /^([2-9]|[1-5]\d|60)s$/.test(word) ? parseInt(word) : undefined,
     );
     words.end();
-    const set = (to: number): Input => ({
-      kind: 'fault',
-      fault: { kind: 'election-ticks', ticks: to },
-    });
-    const changes = cluster.names
-      .filter((node) => cluster.power(node) === 'on')
-      .map((node): Change => ({
-        kind: 'input',
-        node,
-        input: set(ticks),
-        undo: set(SWARM_ELECTION_TICKS),
-      }));
+    const condition = { electionTicks: ticks === SWARM_ELECTION_TICKS ? 0 : ticks };
+    const changes = cluster.names.map((node): Change => ({ kind: 'condition', node, condition }));
     return {
       changes,
       text: `followers now wait ${ticks} to ${2 * ticks - 1} seconds for a leader`,

@@ -6,7 +6,13 @@ import { assert } from '../../lib/base';
 import type { Input } from '../../api';
 import type { Control } from './entry';
 import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
-import { CHAOS_VERBS, HEALTHY, type Change, type Condition } from './chaos-verbs';
+import {
+  CHAOS_VERBS,
+  HEALTHY,
+  SWARM_ELECTION_TICKS,
+  type Change,
+  type Condition,
+} from './chaos-verbs';
 import type { Deliveries } from './agenda';
 import { TRAFFIC_ROW, trafficCommand, trafficHelp, type TrafficSource } from './clients/command';
 import { demoCommand } from './demos/command';
@@ -207,6 +213,10 @@ export class Chaos {
     if (registryLimited !== undefined) {
       fault({ kind: 'fault', fault: { kind: 'registry-limit', on: registryLimited } });
     }
+    if (change.electionTicks !== undefined) {
+      const ticks = change.electionTicks || SWARM_ELECTION_TICKS;
+      fault({ kind: 'fault', fault: { kind: 'election-ticks', ticks } });
+    }
     return entries;
   }
 
@@ -328,6 +338,10 @@ function faultsOf(node: string, condition: Condition): Fault[] {
   if (skewUs !== 0) {
     const text = `the clock is off by ${formatDelay(skewUs)}`;
     faults.push({ of: 'clock', text, mend: `skew ${node} 0s` });
+  }
+  if (condition.electionTicks) {
+    const text = `the election timeout is ${condition.electionTicks}s`;
+    faults.push({ of: 'clock', text, mend: `election-timeout ${SWARM_ELECTION_TICKS}s` });
   }
   const registry = { of: 'registry', mend: 'registry up' } as const;
   if (registryDown) faults.push({ ...registry, text: 'the registry is unreachable' });

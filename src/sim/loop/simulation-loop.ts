@@ -42,6 +42,8 @@ export interface Plan {
   readonly until: number;
   /** Whether only one event is processed (single-stepping). */
   readonly single: boolean;
+  /** Whether the results have the nodes' state, for a failure demo. */
+  readonly observes?: boolean;
   /** A node to create before the work runs. */
   readonly add?: { readonly index: number; readonly config: MachineConfig };
   /** A node to discard after the work has run; its digest must be passed to `keepDigest`. */
@@ -221,7 +223,7 @@ export class SimulationLoop {
         told.push({ at, action: { kind: 'answer', node: node.config.name, ...answer } });
     }
     for (const { at, action } of told.sort((a, b) => a.at - b.at)) this.log.note(at, action);
-    if (plan.work[0]?.observe) {
+    if (plan.observes) {
       const screens = Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
       this.chaos.player.observed({ screens, requests: this.clients.report() });
     }
@@ -442,7 +444,8 @@ export class SimulationLoop {
     const act = player.next(this.now, { machines, mends: this.chaos.mends() });
     const note = (action: OutsideAction) => this.log.derive(this.now, player.by, action);
     if (!act) return this.runNow([], player.by);
-    if (act.kind === 'observe') return { until: this.now, work: this.observation(), single: false };
+    if (act.kind === 'observe')
+      return { until: this.now, work: this.observation(), single: false, observes: true };
     if (act.kind === 'add') {
       const number = this.nextNumber;
       const { engineVersion } = act;

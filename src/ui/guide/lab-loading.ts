@@ -1,5 +1,5 @@
 /** Opening a lab: by its ID, from a saved run, or as a draft. */
-import { EDITION, goToStep, inSequel, startLab, type Lab } from '../../labs';
+import { EDITION, goToStep, inSequel, startLab, type Lab, type LabEntry } from '../../labs';
 import { openTabRun } from '../runs/tab-run';
 import { currentMode } from '../state/cluster';
 import { usePage } from '../state/page-store';
@@ -47,7 +47,7 @@ export async function loadText(): Promise<void> {
     if (currentLab() !== asked) return;
     if (demo) {
       (await import('../stage/stage-store')).presentDemo(demo);
-      chooseLab(FIRST);
+      showLab(entryOf(FIRST)!);
     } else if (lab) takeText(lab, files, reader?.readSavedLab(saved, lab, isForeign));
     else useLab.setState({ isLoading: false });
   } catch (error) {
@@ -154,11 +154,15 @@ export function showDraft(
 export function chooseLab(id: string): void {
   const entry = entryOf(id);
   if (!entry) return;
+  store(LAST_LAB, id);
+  showLab(entry);
+}
+
+function showLab(entry: LabEntry): void {
   forgetOutput();
   restored = undefined;
   useLab.setState(beginning(withoutText(entry), false));
   useScreen.setState({ offersAll: false });
-  store(LAST_LAB, id);
   void loadText();
 }
 

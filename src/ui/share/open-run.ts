@@ -14,6 +14,12 @@ import type { SharedRun } from './run-link';
 export async function openLink(hash: string): Promise<void> {
   const options = new URLSearchParams(location.search);
   const [text, at] = [options.get('whatif'), Number(options.get('at') ?? NaN)];
+  if (text !== null) {
+    // Otherwise they would end up in every link that is shared from this page.
+    const address = new URL(location.href);
+    for (const name of ['whatif', 'at']) address.searchParams.delete(name);
+    history.replaceState(history.state, '', address);
+  }
   const shared = readRun(hash);
   await openRun(shared);
   if (text === null || typeof shared === 'string') return;

@@ -19,7 +19,7 @@ export function Spread({ source, whatIf, value, titles }: Props) {
   useEffect(() => {
     if (results.length >= SEEDS) return undefined;
     let isWanted = true;
-    playBoth(source, whatIf, value, results.length).then(
+    playBoth(source, { whatIf, value, seedOffset: results.length }, () => isWanted).then(
       (forks) => isWanted && setResults([...results, forks.map(damageOf)]),
       ({ message }: Error) => isWanted && setError(message),
     );

@@ -28,7 +28,7 @@ export function WhatIfDialog({ source, firstText, close }: Props) {
     return { whatIf: readWhatIf(text.split(/\r?\n/), 1, problems), problem: problems.all[0] };
   }, [text]);
   const share = async () => {
-    const address = await source.link(text).catch((error: Error) => error.message);
+    const address = await source.link!(text).catch((error: Error) => error.message);
     setLink(address);
     if (address.startsWith('http')) await copyText(address);
   };
@@ -39,6 +39,7 @@ export function WhatIfDialog({ source, firstText, close }: Props) {
         {link !== '' && <input readOnly aria-label="Link to this what-if" value={link} />}
         <button
           type="button"
+          disabled={!source.link}
           aria-label="Copy a link"
           title="Copy a link"
           onClick={() => void share()}

@@ -11,8 +11,8 @@ export interface Source {
   /** Runs a job on the cluster to fork. Jobs run one at a time. Only a demo can use another seed. */
   use<T>(job: (host: SimulatedHost) => Promise<T>, seedOffset?: number): Promise<T>;
   readonly hasSeeds: boolean;
-  /** A link to this what-if. Rejects if the run is too large for one. */
-  link(text: string): Promise<string>;
+  /** A link to this what-if. Rejects if the run is too large for one. A teacher's demo has none. */
+  readonly link?: (text: string) => Promise<string>;
   close(): void;
 }
 
@@ -23,9 +23,14 @@ function addressWith(options: Record<string, string>): string {
 export function pageSource(): Source {
   const host = simulated();
   const wasPaused = useCluster.getState().clock.paused;
+  let queue: Promise<unknown> = Promise.resolve();
   host.pause();
   return {
-    use: (job) => job(host),
+    use(job) {
+      const result = queue.then(() => job(host));
+      queue = result.catch(() => undefined);
+      return result;
+    },
     hasSeeds: false,
     async link(whatif) {
       const at = String((await host.clock()).now);
@@ -53,9 +58,9 @@ export function demoSource(demo: Demo): Source {
       return result;
     },
     hasSeeds: true,
-    // A teacher's demo is in the page's own address.
-    link: async (whatif) =>
-      demoNamed(demo.name) === demo ? addressWith({ demos: demo.name, whatif }) : location.href,
+    ...(demoNamed(demo.name) === demo && {
+      link: (whatif: string) => Promise.resolve(addressWith({ demos: demo.name, whatif })),
+    }),
     close: () => void host.stop(),
   };
 }

@@ -7,15 +7,21 @@ import type { Source } from './sources';
 /** While the slider moves, only the value that it rests on is computed. */
 const REST_MS = 200;
 
-export const playBoth = (source: Source, whatIf: WhatIf, value: number, seedOffset = 0) =>
-  source.use(
-    async (host) =>
-      [
-        await playSide(host, whatIf, false, value),
-        await playSide(host, whatIf, true, value),
-      ] as const,
-    seedOffset,
-  );
+/** Resolves to no sides if the result stops being wanted, since the cluster can do nothing else meanwhile. */
+export function playBoth(
+  source: Source,
+  { whatIf, value, seedOffset = 0 }: { whatIf: WhatIf; value: number; seedOffset?: number },
+  isWanted: () => boolean,
+): Promise<readonly Fork[]> {
+  return source.use(async (host) => {
+    const forks: Fork[] = [];
+    for (const isChanged of [false, true]) {
+      if (!isWanted()) return [];
+      forks.push(await playSide(host, whatIf, isChanged, value));
+    }
+    return forks;
+  }, seedOffset);
+}
 
 /** Undefined while they are being computed. */
 export function useForks(source: Source, whatIf: WhatIf, value: number) {
@@ -23,7 +29,10 @@ export function useForks(source: Source, whatIf: WhatIf, value: number) {
   useEffect(() => {
     let isWanted = true;
     const take = (result: readonly Fork[] | Error) => isWanted && setDone({ value, result });
-    const timer = setTimeout(() => void playBoth(source, whatIf, value).then(take, take), REST_MS);
+    const timer = setTimeout(
+      () => void playBoth(source, { whatIf, value }, () => isWanted).then(take, take),
+      REST_MS,
+    );
     return () => {
       isWanted = false;
       clearTimeout(timer);

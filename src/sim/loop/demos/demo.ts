@@ -56,8 +56,10 @@ export const scriptOf = (demo: Demo): string =>
     .join('\n');
 
 /** Plays only the setup, and leaves its traffic running. */
-export const setupCommand = (demo: Demo): string =>
-  `demo play ${encodeURIComponent(scriptOf({ ...demo, beats: [] }).replace(/(\nchaos traffic (stop|reset))+$/, ''))}`;
+export function setupCommand({ managers, workers, setup }: Demo): string {
+  const lines = [`swarm ${managers} managers ${workers} workers`, ...setup.map(({ text }) => text)];
+  return `demo play ${encodeURIComponent(lines.join('\n'))}`;
+}
 
 /** The `chaos` arguments that play a demo that isn't built in. They become an input, so saved runs contain it. */
 export const playCommand = (demo: Demo): string =>

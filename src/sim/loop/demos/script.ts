@@ -59,12 +59,17 @@ const SWARM = /^swarm (\d) managers (\d) workers$/;
 export function parseScript(text: string): Step[] {
   if (text.length > MAX_SCRIPT)
     throw new ChaosError(`a demo can have at most ${MAX_SCRIPT} characters`);
-  return text.split('\n').flatMap((line, at) => {
+  const steps = text.split('\n').flatMap((line, at): Step | [] => {
     if (line === '') return [];
     const step = parseLine(line);
     if (!step) throw new ChaosError(`invalid demo step: ${line}`);
     return { ...step, at };
   });
+  const nodesOf = (step: Step) =>
+    step.kind === 'restore' ? step.managers + step.workers : Number(step.kind === 'add');
+  if (steps.reduce((sum, step) => sum + nodesOf(step), 0) > MAX_DEMO_NODES)
+    throw new ChaosError(`a demo can have at most ${MAX_DEMO_NODES} nodes`);
+  return steps;
 }
 
 /** Undefined if the line is invalid. */

@@ -19,6 +19,8 @@ import { RaftConsensus, newRaftId } from './raft-consensus';
 export class RaftConsensusFactory implements ConsensusFactory {
   /** The most recently created Raft log, so that injected faults can reach it. */
   private current: RaftConsensus | undefined;
+  /** Set by an injected fault, which also applies if the node becomes a manager later. */
+  private electionTicks: number | undefined;
 
   constructor(
     private readonly runtime: Runtime,
@@ -48,6 +50,7 @@ export class RaftConsensusFactory implements ConsensusFactory {
   create(owner: ConsensusOwner, start: ConsensusStart): Consensus {
     const members = this.prepare(start);
     this.current = new RaftConsensus(this.runtime, this.ports, this.disk, owner, members);
+    if (this.electionTicks) this.current.setElectionTicks(this.electionTicks);
     return this.current;
   }
 
@@ -57,6 +60,7 @@ export class RaftConsensusFactory implements ConsensusFactory {
   }
 
   setElectionTicks(ticks: number): void {
+    this.electionTicks = ticks;
     this.current?.setElectionTicks(ticks);
   }
 
