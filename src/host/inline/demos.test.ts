@@ -1,6 +1,6 @@
 /**
- * Plays every failure demo with five seeds. Each awaited condition must be false when its beat starts and come true in
- * time, and the facts of each caption must hold at the pause.
+ * Plays every failure demo with five seeds. Each awaited condition must be false when its beat starts and come
+ * true in time, and the facts of each caption must hold at the pause.
  */
 import { describe, expect, it } from 'vitest';
 import { playDemo } from '../../bin/labs/verify-demo';

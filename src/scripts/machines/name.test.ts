@@ -26,6 +26,9 @@ test('files outside the simulator build do not affect its name', () => {
     /^src\/(ui|labs|backend|bin|testing|scripts)\/|\.test\.ts$/.test(file),
   );
   expect(others.length).toBeGreaterThan(100);
-  expect(others.filter(isPart)).toEqual(['src/scripts/generate/guest-texts.ts']);
+  expect(others.filter(isPart)).toEqual([
+    'src/labs/demos/read-demo.ts',
+    'src/scripts/generate/guest-texts.ts',
+  ]);
   expect(isPart('src/base/.DS_Store')).toBe(false);
 });

@@ -24,22 +24,8 @@ export function Comparison({
   const [hasSpread, setSpread] = useState(false);
   const forks = useForks(source, whatIf, value);
   const last = Math.floor((to - from) / FRAME_US);
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  const [frame, setFrame] = useState(isStill ? last : 0);
-  const [wantsToPlay, setPlaying] = useState(true);
-  const isPlaying = wantsToPlay && frame < last;
-  const isReady = Array.isArray(forks);
-  useEffect(() => {
-    if (!isPlaying || !isReady) return undefined;
-    const ms = Math.min(FRAME_US / 1000, PLAY_MS / last);
-    const timer = setInterval(() => setFrame((at) => Math.min(last, at + 1)), ms);
-    return () => clearInterval(timer);
-  }, [isPlaying, isReady, last]);
+  const { frame, isPlaying, toggle, seek } = usePlayback(last, Array.isArray(forks));
   const titles = whatIf.titles.map((title) => fillParameter(whatIf, title, value));
-  const toggle = () => {
-    setPlaying(!isPlaying);
-    if (frame === last) setFrame(0);
-  };
   return (
     <>
       <div className="what-if-sides">
@@ -61,10 +47,7 @@ export function Comparison({
             aria-label="Time"
             max={last}
             value={frame}
-            onChange={(event) => {
-              setPlaying(false);
-              setFrame(event.target.valueAsNumber);
-            }}
+            onChange={(event) => seek(event.target.valueAsNumber)}
           />
           {Math.floor((frame * FRAME_US) / SECOND_US)}s
         </label>
@@ -88,4 +71,27 @@ export function Comparison({
       </footer>
     </>
   );
+}
+
+/** The frame that both sides show. With reduced motion, playback starts at the end. */
+function usePlayback(last: number, isReady: boolean) {
+  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const [frame, setFrame] = useState(isStill ? last : 0);
+  const [wantsToPlay, setPlaying] = useState(true);
+  const isPlaying = wantsToPlay && frame < last;
+  useEffect(() => {
+    if (!isPlaying || !isReady) return undefined;
+    const ms = Math.min(FRAME_US / 1000, PLAY_MS / last);
+    const timer = setInterval(() => setFrame((at) => Math.min(last, at + 1)), ms);
+    return () => clearInterval(timer);
+  }, [isPlaying, isReady, last]);
+  const toggle = () => {
+    setPlaying(!isPlaying);
+    if (frame === last) setFrame(0);
+  };
+  const seek = (to: number) => {
+    setPlaying(false);
+    setFrame(to);
+  };
+  return { frame, isPlaying, toggle, seek };
 }

@@ -1,6 +1,6 @@
 /**
- * The language that failure demos are compiled to. In a script, node1 is the leader at the start, the other managers
- * come next, and the workers last. The player replaces these names with the nodes that have those roles.
+ * The language that failure demos are compiled to. In a script, node1 is the leader at the start, the other
+ * managers come next, and the workers last. The player replaces these names with the nodes that have those roles.
  *
  *   swarm 3 managers 0 workers    forms the swarm
  *   beat                          starts a beat
