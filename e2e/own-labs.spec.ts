@@ -180,7 +180,7 @@ test("a scenario's second terminal is a second shell, and its solution is collap
   const third = page.getByRole('button', { name: 'Run on node1 3' });
   await third.first().click();
   await expect(rows('node1, terminal 3')).toContainText('Every 2.0s');
-  await guide(page).getByRole('button', { name: /^Hint/ }).click();
+  await page.getByRole('button', { name: 'Hint', exact: true }).click();
   await guide(page).getByRole('button', { name: 'Solution' }).click();
   await page.getByRole('button', { name: 'Run on node1 2' }).click();
   await expect(rows('node1, terminal 2')).toContainText('Ahoy');

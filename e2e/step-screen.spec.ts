@@ -65,8 +65,9 @@ test('a prediction works by keyboard, and is judged only by a command that ran a
   await expect(step).not.toContainText('Held back');
   await page.keyboard.press('Enter');
   await expect(status).toBeFocused();
-  await expect(step).toContainText('Held back');
+  await expect(step).not.toContainText('Held back');
   await step.locator('.command-run').click();
+  await expect(step).toContainText('Held back');
   await expect(status).toContainText('didn’t run as this step intends');
   await enter(page, START);
   await expect(page.locator('[data-object="container:web"]')).toContainText('running');
