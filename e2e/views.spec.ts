@@ -201,7 +201,7 @@ test('request: traces each hop and shows where a request stopped', async ({ page
     .getByRole('button', { name: /timed out/ })
     .click();
   await expect(view.locator('.hops-result')).toContainText(
-    'node3 sent the request to node2, but that link is cut',
+    'node3 sent the request to node2, but that link was cut',
   );
   await accessible(page);
 });

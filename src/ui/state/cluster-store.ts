@@ -14,6 +14,7 @@ import type {
 import type { MessageKind, NodeScreen, RaftScreen } from '../../api';
 import { contained, noteFaults } from '../faults/fault-store';
 import { noteInputs } from './command-store';
+import { withFaults, type FaultHistory } from './fault-history';
 import { playOf, playUntil, type Play } from './play';
 import { resetSafetyChecks, checkSafety, type Broken } from './safety';
 import { storyOf, type StoryEvent } from './story';
@@ -34,6 +35,7 @@ export interface ClusterState {
   readonly clockAt: number;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
+  readonly faultHistory: FaultHistory;
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly flights: readonly Flight[];
   /** Messages that ask for votes and answer, kept for longer. */
@@ -77,6 +79,7 @@ export const useCluster = create<ClusterState>(() => ({
   clockAt: 0,
   nodes: [],
   links: [],
+  faultHistory: [],
   screens: {},
   flights: [],
   votes: [],
@@ -107,6 +110,7 @@ export function applyUpdate(update: ClusterUpdate): void {
     clockAt: performance.now(),
     nodes: sameNodes(state.nodes, update.nodes) ? state.nodes : update.nodes,
     links: update.links.length === 0 && state.links.length === 0 ? state.links : update.links,
+    faultHistory: withFaults(state.faultHistory, update.clock.now, update),
     ...mergeScreens(state, update),
     flights: mergeFlights(state.flights, update),
     votes: mergeVotes(state.votes, update.flights),

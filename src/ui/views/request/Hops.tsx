@@ -3,17 +3,17 @@ import { useEffect, useRef, useState } from 'react';
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { commandById, useCommands } from '../../state/command-store';
+import { faultsAt } from '../../state/fault-history';
 import { hopText } from '../../state/hop-words';
 import type { ChosenRequest } from './chosen';
 import { formatTime } from './flows';
 import { STEPS, hopValue, statusOf, verdictOf } from './words';
 
 export function Hops({ request }: { readonly request: ChosenRequest }) {
-  const nodes = useCluster((s) => s.nodes);
-  const links = useCluster((s) => s.links);
+  const faults = useCluster((s) => faultsAt(s.faultHistory, request.hops.at(-1)!.at));
   const command = useCommands((s) => commandById(s.commands, request.cause));
   const [hasDetails, setHasDetails] = useState(false);
-  const { title, reason } = verdictOf(request, { nodes, links });
+  const { title, reason } = verdictOf(request, faults);
   const { flow, hops, failure } = request;
   const list = useRef<HTMLDivElement>(null);
   const hasFailed = failure !== undefined;

@@ -59,7 +59,7 @@ test('names the failing hop and the reason', () => {
   };
   const lost = [...HOPS.slice(0, 3), hop(3_000_000, 'node1', { ...TIMEOUT, step: 'timeout' })];
   expect(explain(lost, { nodes: [], links: [{ from: 'node1', to: 'node3', cut: true }] })).toBe(
-    '3 Timed out: node1 sent the request to node3, but that link is cut.',
+    '3 Timed out: node1 sent the request to node3, but that link was cut.',
   );
   const bridge = { bridge: 'br0', to: '10.0.0.7', into: 'web.1', container: ID };
   const refusal = hop(500, 'node3', { step: 'refused', why: 'no-listener', ...SERVED });

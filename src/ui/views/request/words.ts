@@ -1,13 +1,8 @@
 /** The text of the Request panel: a request's result, and a label for each hop. */
-import type { LinkState, NodeState } from '../../../host';
+import type { Faults } from '../../state/fault-history';
 import { lookupResult } from '../../state/hop-words';
 import type { ChosenRequest, PathFailure } from './chosen';
 import { targetOf, type Hop } from './flows';
-
-interface Faults {
-  readonly nodes: readonly Pick<NodeState, 'name' | 'power' | 'frozen'>[];
-  readonly links: readonly Pick<LinkState, 'from' | 'to' | 'cut'>[];
-}
 
 export type Status = 'ok' | 'failed' | 'pending';
 
@@ -56,17 +51,17 @@ function explain({ hops, to, port }: ChosenRequest, failure: PathFailure, faults
   return isOnNode ? `${closed}. The port isn't published there.` : `${closed}.`;
 }
 
-/** Names the fault between the two nodes, if it is still active. */
+/** Names the fault between the two nodes, if there was one when the request timed out. */
 function explainTimeout({ node: from, lostTo: to }: PathFailure, { nodes, links }: Faults): string {
   if (to === undefined || to === from)
     return 'No response arrived. The destination may be down, or on a network that is unreachable.';
   const node = nodes.find(({ name }) => name === to);
   const sent = `${from} sent the request to ${to}`;
-  if (node?.power === 'off') return `${sent}, which is powered off.`;
-  if (node?.frozen) return `${sent}, which is frozen.`;
+  if (node?.power === 'off') return `${sent}, which was powered off.`;
+  if (node?.frozen) return `${sent}, which was frozen.`;
   const isCut = (a: string, b: string) => links.some((l) => l.cut && l.from === a && l.to === b);
-  if (isCut(from, to)) return `${sent}, but that link is cut.`;
-  if (isCut(to, from)) return `${sent}, but the link back is cut.`;
+  if (isCut(from, to)) return `${sent}, but that link was cut.`;
+  if (isCut(to, from)) return `${sent}, but the link back was cut.`;
   return `${sent}, but no response arrived.`;
 }
 
