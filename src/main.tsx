@@ -20,7 +20,7 @@ const begin = () => {
     void startSession(options, run?.nodes);
     void drawPage(place, run);
   };
-  // Only who has a kept run waits for the answer.
+  // Startup waits only if there is an autosaved run to resume: another tab may still be using that run.
   const run = options.kind === 'real' ? undefined : runToGoOn();
   if (run instanceof Promise) void run.then(start);
   else start(run);

@@ -21,7 +21,7 @@ export const parsed: Date = new Date('1 May');
 export const local: Date = new Date(2026, 0);
 // @ts-expect-error no timers
 export const timer = setTimeout;
-// @ts-expect-error no page
+// @ts-expect-error no DOM
 export const page = document;
 // @ts-expect-error no Node
 export const env = process;

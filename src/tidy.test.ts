@@ -213,7 +213,7 @@ test('oxlint finds planted engine-dependent operations', () => {
   expect(String(stdout).match(/no-restricted-/g)).toHaveLength(planted.length * PURE_GROUPS.length);
 });
 
-/** Files outside of the kernel that may catch a SysError, and why. */
+/** Files outside of the simulated kernel that may catch a SysError (a failed system call), and why. */
 const SEVERAL = 'one catch for several kinds of failure';
 const CATCHES_SYS_ERROR: Readonly<Record<string, string>> = {
   'docker/cli/fake-kernel.ts': 'it makes the calls',

@@ -72,7 +72,7 @@ function decodeStrictly(
     return refuse(parsed.failure === 'eof' ? 'got EOF while reading request body' : parsed.message);
   const decoded = shapeValue(parsed.value, shape);
   if ('mismatch' in decoded) return refuse(call.inRelease(MISFIT)(decoded.mismatch));
-  // Go's `Decoder.More` treats a closing bracket as the end of the enclosing value.
+  // Reject trailing content, except a stray `]` or `}`: Go's `Decoder.More` takes that as the end of the input.
   const hasMore = /^[ \t\r\n]*[^ \t\r\n\]}]/.test(text.slice(parsed.end));
   return hasMore ? { status: 400, message: 'unexpected content after JSON' } : decoded;
 }

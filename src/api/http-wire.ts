@@ -28,8 +28,8 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 export const reasonPhrase = (status: number): string => STATUS_TEXTS[status] ?? '';
 
 /**
- * Formats a response head, including its empty line. `extra` holds the lines that the server adds after the
- * handler's.
+ * Formats a response's status line and headers, including the empty line that ends them. `extra` holds header
+ * lines to append after the sorted `headers`.
  */
 export function answerHead({ status, headers }: ApiHead, extra: readonly string[] = []): string {
   const reason =

@@ -198,7 +198,7 @@ export class ApiCall {
     this.sink.head({ status, headers: whole, hijacked: false });
   }
 
-  /** Starts a response with only the given headers. Used for "page not found" and for ping. */
+  /** Starts a response with only the given headers, without the engine's own (`Api-Version`, `Server`, ...). */
   beginRaw(status: number, headers: Readonly<Record<string, string>>): void {
     if (this.state !== 'open') return;
     this.state = 'begun';

@@ -142,7 +142,7 @@ export function answerNotFound(call: ApiCall): void {
   call.end();
 }
 
-/** The version middleware. Returns true if it rejected the call. */
+/** Rejects a call whose API version the engine doesn't support. Returns true if it rejected the call. */
 function refuseVersion(call: ApiCall): boolean {
   const { 'Docker-Experimental': _experimental, ...headers } = call.engineHeaders;
   const { version, minimum } = call.inRelease(API);

@@ -149,7 +149,7 @@ export type DemoLine =
       readonly until: string;
     }
   | DemoBeat;
-/** A pause of a failure demo. */
+/** A beat: one step of a failure demo, which acts on the cluster and then pauses with a caption. */
 export interface DemoBeat {
   readonly kind: 'beat';
   /** The caption. */
@@ -157,11 +157,11 @@ export interface DemoBeat {
   /** The virtual times at which the beat started and paused. */
   readonly from: number;
   readonly to: number;
-  /** The node that `{leader}` stands for at the pause. */
+  /** The node that the demo script's `{leader}` placeholder refers to when the beat pauses. */
   readonly leader: string;
   /** Why the beat didn't go as scripted. `at` is the line of the script, counted from 0. */
   readonly problem?: { readonly at: number; readonly text: string };
-  /** The line of the awaited condition, if it was already true when the beat started. */
+  /** The script line of the beat's last `wait`, if its condition was already true when the beat started. */
   readonly wasMet?: number;
 }
 /** Progress of a failure demo: the commands and output since the last record. */

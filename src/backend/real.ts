@@ -181,7 +181,8 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
   console.log(visits ? 'Press Ctrl-C to stop. The swarm keeps running.' : adviceFor(offer.options));
   const ending = await stopped;
   try {
-    // Pages are notified of a deletion before they are disconnected. Otherwise they try to reconnect.
+    // When deleting clusters, don't close the server first: pages must hear of the deletion before they are
+    // disconnected, or they try to reconnect.
     if (ending === 'keep') await server.close();
     await Promise.all([offer.end(ending), ending === 'delete' && server.close()]);
     process.exit(0);

@@ -82,7 +82,7 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   if (engineVersion !== undefined) args.push('--engine-version', engineVersion);
   for (const folder of writable) args.push('--writable', folder);
   for (const address of registries) args.push('--registry', address);
-  // Don't pass the test runner's Node flags to this process.
+  // Don't pass the test runner's Node.js flags to the child process.
   const plain = { silent: true, execArgv: [] };
   const server = fork(COMMAND, ['serve', '--port', '0', ...args], plain);
   let said = '';

@@ -134,8 +134,9 @@ export interface ClusterUpdate {
 }
 
 /**
- * Something that a subscriber can ask for: a part of the nodes' screens, or `events` (LAN messages and X-ray records).
- * The clock, the list of nodes, links, inputs and request counts are always sent.
+ * Data that a subscriber can ask for: one part of the nodes' displayed state, or `events` (LAN messages and
+ * internal events for the views). The clock, the list of nodes, links, inputs and request counts are always
+ * sent.
  */
 export type Topic = ScreenPart | 'events';
 

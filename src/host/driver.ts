@@ -51,7 +51,7 @@ export class ClusterDriver implements ClusterControl {
     this.seeker = new Seeker(this.runner);
   }
 
-  // --- control
+  // --- control calls from the page
 
   async start(plan: ClusterPlan): Promise<void> {
     this.runner.prepare(plan, await this.makeFleet(plan, this.questions.ask));
@@ -178,7 +178,7 @@ export class ClusterDriver implements ClusterControl {
     return this.aside(() => fork(this.runner.loop, this.runner.fleet, request));
   }
 
-  /** Runs a job between two windows. The cluster doesn't try to make up the time afterward. */
+  /** Runs a job while no node is running. The clock doesn't catch up on the wall time that the job took. */
   private async aside<T>(job: () => Promise<T>): Promise<T> {
     let answer: T | undefined;
     await this.runner.perform(async () => {
@@ -247,7 +247,7 @@ export class ClusterDriver implements ClusterControl {
     return true;
   }
 
-  // --- streams
+  // --- streamed messages: terminal input and API requests
 
   /** Receives the page's messages, in order. */
   receive(batch: readonly ToCluster[]): void {
@@ -267,7 +267,8 @@ export class ClusterDriver implements ClusterControl {
       void this.runner.perform(() => {
         if (number <= this.outdated) return;
         if (!changesNothing(message)) this.seeker.branch();
-        // Resizing a terminal doesn't branch the run, but it does change the output.
+        // Resizing a terminal doesn't branch the run, but it changes the output, so later checksums no longer
+        // apply.
         else if ('terminal' in message)
           this.runner.marks.leave(this.runner.loop.now, this.runner.terminals);
         if (input.kind === 'terminal-data')

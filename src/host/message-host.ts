@@ -83,8 +83,8 @@ export class MessageHost implements SimulatedHost {
    * of the active connection fails this host.
    */
   private async reach(connect: Connect) {
-    // The connection is stored in an object because a backend may send messages before `connect` has returned
-    // it.
+    // The callbacks read the connection from this object, because a backend may send messages before `connect`
+    // has returned.
     const made: { connection?: Connection } = {};
     const isInUse = () => made.connection === this.connection;
     let rejectBroken: (error: Error) => void;

@@ -185,7 +185,10 @@ export interface ClusterControl {
   exec(request: ExecRequest): Promise<ExecAnswer>;
   /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
-  /** Records one side of a what-if in a copy of the cluster. Resolves to an error message if it can't. */
+  /**
+   * Runs timed actions in a copy of the cluster and records what happens, for one side of a what-if comparison.
+   * Resolves to an error message on failure.
+   */
   fork(request: ForkRequest): Promise<Fork | string>;
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void>;
   /** Queries a node's state without side effects. */

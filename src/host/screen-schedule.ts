@@ -1,6 +1,7 @@
 /**
- * The schedule for reading the nodes' screens (the state that the page displays). A node that has run gets a quick
- * read at every update, which skips unchanged parts, and a periodic exact read, which also rereads the engine.
+ * The schedule for reading the nodes' screens (the state that the page displays). A node that has run gets a
+ * `quick` read at every update, which skips the parts that report no change. The Docker engine doesn't report
+ * every change, so a periodic `exact` read rereads its state regardless.
  */
 import type { ScreenPart } from '../api';
 import type { NodeEntry } from '../sim/loop';

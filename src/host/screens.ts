@@ -16,8 +16,8 @@ export interface ScreenPatch {
 export interface Observation {
   readonly parts: readonly ScreenPart[];
   /**
-   * `quick` reads only the parts whose revision changed, `exact` also reads the engine (see `Machine.revision`),
-   * and `whole` reads and resends every part, changed or not.
+   * `quick` reads only the parts whose revision counter changed. `exact` also reads the Docker engine's state,
+   * whose counter misses some changes (see `Machine.revision`). `whole` reads and resends every part.
    */
   readonly depth: 'quick' | 'exact' | 'whole';
 }

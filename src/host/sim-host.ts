@@ -14,7 +14,10 @@ export interface SimulatedHost extends ClusterHost {
   exec(request: ExecRequest): Promise<ExecAnswer>;
   /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
-  /** Records one side of a what-if in a copy of the cluster. Resolves to an error message if it can't. */
+  /**
+   * Runs timed actions in a copy of the cluster and records what happens, for one side of a what-if comparison.
+   * Resolves to an error message on failure.
+   */
   fork(request: ForkRequest): Promise<Fork | string>;
   /** Runs the simulation to virtual time `at` as fast as possible, regardless of the speed setting. */
   runTo(at: number): Promise<void>;

@@ -83,7 +83,7 @@ export class WebHasher {
     if (!globalThis.crypto?.subtle) throw new Error('no WebCrypto');
     clearTimeout(this.rest);
     this.rest = setTimeout(() => this.end(), REST_MS);
-    // The first job is hashed entirely on this thread, which finishes before a worker could start.
+    // The first job is hashed entirely on this thread, which is faster than waiting for a worker to start.
     const [own, others] = this.worker ? halves(contents) : [contents, []];
     if (contents.length > 1) this.worker ??= this.start();
     const [theirs, ours] = await Promise.all([this.ask(others), this.digestAll(own)]);

@@ -23,7 +23,7 @@ const KNOWN_PATHS = new Map([
   ['challenges', ['Challenges', 'A goal, and no commands']],
 ]);
 
-/** The learning paths in display order. Other paths follow under their own names. */
+/** The learning paths in display order: those in `KNOWN_PATHS`, then any others, with their ID as the title. */
 export const LAB_PATHS: readonly LabPath[] = [
   ...new Set([...KNOWN_PATHS.keys(), ...CARDS.map(({ path }) => path)]),
 ].map((id) => {

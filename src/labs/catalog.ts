@@ -9,7 +9,9 @@ export interface LabEntry {
   readonly seed: number;
   readonly engine?: string;
   readonly path?: string;
-  /** These two map stored progress to the current steps (editions.ts). */
+  /**
+   * `renumbered` and `stepCount` map progress saved in a lab's first edition to its current steps (editions.ts).
+   */
   readonly renumbered?: readonly number[];
   readonly stepCount?: number;
 }

@@ -14,7 +14,10 @@ export function commandCondition(sentence: string): Check | undefined {
 
 export const VOLUME_SENTENCE = /^volume ([\w.-]+) (exists|is gone) (?:on|from) (\w+)$/;
 
-/** A node's screen doesn't list its volumes, so this sentence asks the engine. */
+/**
+ * Builds the check for a sentence such as "volume data exists on node1". It runs `docker volume inspect`,
+ * because a node's displayed state doesn't list volumes.
+ */
 export function volumeCheck(sentence: string): Check | undefined {
   const [, name, how, node = FIRST_NODE] = VOLUME_SENTENCE.exec(sentence) ?? [];
   if (name === undefined) return undefined;

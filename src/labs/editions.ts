@@ -1,6 +1,7 @@
 /**
- * Step numbers across editions of the built-in labs. Stored progress names the edition that it counts steps in.
- * Progress without an edition is from the first, and each lab's `renumbered` setting maps it to the current one.
+ * Step numbers across editions (rewrites) of the built-in labs. Saved progress records which edition its step
+ * numbers refer to. Progress without an edition is from the first one, and each lab's `renumbered` setting maps
+ * those steps to the current ones.
  */
 export const EDITION = 2;
 

@@ -35,7 +35,7 @@ export interface LabSketch {
   /** The number of nodes that the lab crashes or freezes. */
   readonly crashes: number;
   readonly actions: readonly Action[];
-  /** A challenge's goal. */
+  /** For a challenge: the diagram of the goal. */
   readonly picture?: readonly (readonly PictureBox[])[];
 }
 
@@ -65,11 +65,11 @@ export function cardOf(lab: Lab): LabCard {
   };
 }
 
-/** The first words of a command that say what it does. Docker's management commands have a subcommand. */
+/** Matches a command's name without its arguments, such as `curl`, `docker run` or `docker service create`. */
 const COMMAND_NAME =
   /^(?:docker (?:(?:builder|buildx|compose|config|container|context|image|network|node|secret|service|stack|swarm|system|volume) )?|chaos )?[a-z][\w-]*(?= |$)/;
 
-/** Lists each command of some shell lines once, with all its flags and without arguments. */
+/** Lists each distinct command in these shell lines, with all the flags used with it but no arguments. */
 export function commandsIn(lines: readonly string[]): string[] {
   const flags = new Map<string, readonly string[]>();
   const commands = lines.flatMap((line) =>
@@ -87,7 +87,10 @@ export function commandsIn(lines: readonly string[]): string[] {
   return [...flags].map(([name, own]) => [name, ...own].join(' '));
 }
 
-/** Most labs show the Overview at some point, so a step in another view says more about the topic. */
+/**
+ * Weight of an Overview step when choosing a lab's main view. Most labs show the Overview at some point, so
+ * steps in other views count for more.
+ */
 const OVERVIEW_WEIGHT = 0.6;
 const OVERVIEWS = ['Overview', 'Services', 'Request', 'Compose'];
 

@@ -98,7 +98,7 @@ export type LabPart =
   | { readonly kind: 'command'; readonly command: LabCommand }
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'picture'; readonly rows: readonly (readonly PictureBox[])[] }
-  /** The text of a what-if that forks the learner's cluster (demos/what-if.ts). */
+  /** The source of a what-if: a comparison of two copies of the learner's cluster (demos/what-if.ts). */
   | { readonly kind: 'whatif'; readonly text: string }
   | { readonly kind: 'question'; readonly question: LabQuestion }
   /** A question that the output of the next command answers. */
@@ -143,7 +143,7 @@ export interface LabWrite {
   readonly earlier?: number;
 }
 
-/** What a step puts on the screen. The guide chooses whatever the step leaves out. */
+/** The view, layout and highlights that a step asks for. The guide picks defaults for omitted fields. */
 export interface LabShow {
   /** Line number of the block in the lab's text. */
   readonly line: number;
@@ -151,9 +151,9 @@ export interface LabShow {
   readonly view?: string;
   /** Which pane gets most of the height. */
   readonly split?: 'picture' | 'even' | 'terminal';
-  /** The node that the Overview shows from inside. */
+  /** The node that the Overview zooms in on. By default, it shows all nodes. */
   readonly inside?: string;
-  /** Objects in the picture, as `KIND:NAME`. */
+  /** The objects to highlight in the view, as `KIND:NAME`. */
   readonly highlight: readonly string[];
 }
 
@@ -191,7 +191,7 @@ export interface LabSettings {
   readonly keywords?: readonly string[];
   /** IDs of the labs to take first. */
   readonly requires?: readonly string[];
-  /** The views that the lab offers, from `VIEW_NAMES`. By default, those that it names. */
+  /** The views that the lab offers, from `VIEW_NAMES`. Defaults to the views that the lab mentions. */
   readonly views?: readonly string[];
   /** The controls that the lab offers, from `CONTROL_NAMES`. By default, those that it needs. */
   readonly controls?: readonly string[];

@@ -1,9 +1,9 @@
-/** The cluster's objects, under the names by which a step highlights them. */
+/** Lookup of cluster objects by the `KIND:NAME` that a lab step uses to highlight them. */
 import { clusterOf, type LabView } from '../sim/conditions/view';
 
 /**
- * Whether the cluster has an object such as `container:web`. Undefined for the kinds that only a view can
- * tell, such as a layer or a process.
+ * Whether the cluster has an object such as `container:web`. Returns undefined for kinds that can't be looked up
+ * here, such as a layer or a process.
  */
 export function hasObject(view: LabView, object: string): boolean | undefined {
   const colon = object.indexOf(':');

@@ -27,7 +27,7 @@ interface CommandRun {
 
 export interface LabProgress {
   readonly step: number;
-  /** A check stays passed even if the cluster changes afterward. */
+  /** The result of each of the step's checks. A check stays passed even if the cluster changes afterward. */
   readonly results: readonly CheckResult[];
   readonly printed: Readonly<Record<string, string>>;
   /**
@@ -40,13 +40,13 @@ export interface LabProgress {
    * again.
    */
   readonly given?: Readonly<Record<number, GivenAnswer>>;
-  /** The first answer to each question, right or wrong, by the same index. */
+  /** The first answer to each question, right or wrong, keyed like `given`. */
   readonly first?: Readonly<Record<number, FirstAnswer>>;
   /** The commands that the learner has run, by their index in the step's content. */
   readonly runs?: Readonly<Record<number, CommandRun>>;
   /**
-   * For each prediction: 'unmet' while its expectation is false, and 'known' for good once the learner has seen
-   * the outcome.
+   * For each prediction: 'unmet' while its `expect` check fails, and permanently 'known' once the learner has
+   * seen the outcome.
    */
   readonly outcomes?: Readonly<Record<number, 'unmet' | 'known' | undefined>>;
   readonly finished: boolean;
@@ -79,7 +79,7 @@ export function notePrinted(progress: LabProgress, node: string, text: string): 
   return next;
 }
 
-/** Whether a prompt follows the output. A bare `> ` only asks for the rest of the command. */
+/** Whether the output ends in a prompt. A bare `> ` doesn't count, since it is the continuation prompt. */
 const hasFinished = ({ output }: CommandRun) =>
   /\n.*([#$]|\S>) $/.test(output.replaceAll('\r', ''));
 
@@ -87,8 +87,9 @@ const hasFinished = ({ output }: CommandRun) =>
 const squeeze = (text: string) => text.replace(/\{\w+-token\}|SWMTKN\S+|[\s\\'"]/g, '');
 
 /**
- * Records that the learner pressed Return on `node`, if that ran one of the step's commands. `lines` are
- * readings of the entered line, which may start with a prompt. Only the first line of a long command arrives.
+ * Records that the learner pressed Return on `node`, if that ran one of the step's commands. `lines` holds one
+ * or more guesses at what was entered, each of which may start with a prompt. A multiline command is also
+ * recognized by its first line.
  */
 export function noteEntered(
   step: LabStep,
@@ -102,7 +103,8 @@ export function noteEntered(
     const { text } = part.command;
     return entered.has(squeeze(text)) || entered.has(squeeze(text.split('\n')[0]!)) ? i : [];
   });
-  // A step may repeat a command, such as one `curl` before a change and one after it.
+  // A step may repeat a command, such as `curl` before and after a change. Prefer the occurrence that a
+  // prediction is waiting for, then the first one that hasn't run.
   const awaited = progress.answered
     .filter((part) => step.parts[part]?.kind === 'prediction')
     .flatMap((part) => (progress.outcomes?.[part] === 'known' ? [] : commandsAfter(step, part)));
@@ -148,7 +150,10 @@ export function evaluateStep(
   return next;
 }
 
-/** The indexes of a prediction's commands: the first ones below it, unless a question or a task comes first. */
+/**
+ * The indexes of the commands that test the prediction at `at`: the first consecutive commands below it. Empty
+ * if a question or a task comes first.
+ */
 function commandsAfter({ parts }: LabStep, at: number): number[] {
   const commands: number[] = [];
   for (const [i, part] of parts.entries()) {
@@ -174,9 +179,9 @@ function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabVi
   if (command === undefined)
     return expect || progress.results.every(({ done }) => done) ? 'known' : undefined;
   const run = progress.runs?.[command];
-  // A fault can also be injected with the mouse, which enters no command.
+  // The learner may have injected the fault with the mouse instead of running the `chaos` command.
   if (!run) return before === 'unmet' && isFault(step.parts[command]!) ? 'known' : undefined;
-  // An expectation that was true all along says nothing until the command has finished.
+  // If the `expect` check was true all along, the outcome is known only once the command has finished.
   if (expect) return before === 'unmet' || hasFinished(run) ? 'known' : undefined;
   return hasFinished(run) && !lacksPrerequisite(step, at, run) ? 'known' : undefined;
 }
@@ -184,7 +189,7 @@ function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabVi
 const MISSING_PREREQUISITE =
   /no such (container|image|service|network|volume|object)|command not found|not a swarm manager|pull access denied|cannot connect to the docker daemon|is already in use/i;
 
-/** Whether a command failed because of an earlier slip, and not with the error that the step is about. */
+/** Whether a command failed because of an earlier mistake, rather than with the error that the step teaches. */
 function lacksPrerequisite(step: LabStep, at: number, { output }: CommandRun): boolean {
   const error = MISSING_PREREQUISITE.exec(output)?.[0].toLowerCase();
   const { ask, choices, after, expect } = questionAt(step, at);
@@ -193,8 +198,10 @@ function lacksPrerequisite(step: LabStep, at: number, { output }: CommandRun): b
 }
 
 /**
+ * The state of a prediction, which ends as `right` or `wrong`. The other states are:
  * - `open`: not answered.
- * - `run`: a command below the prediction has yet to run. `later`: there is none, and the step's work will tell.
+ * - `run`: a command below the prediction has yet to run.
+ * - `later`: the prediction has no command, so the outcome shows as the learner works through the step.
  * - `waiting`: the command or the cluster is still busy.
  * - `off-track`: the command didn't run as the step intends, so its result proves nothing.
  */
@@ -265,7 +272,7 @@ export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
 export function shownParts(step: LabStep, progress: LabProgress): number {
   const { parts } = step;
   const { answered, results, runs, outcomes } = progress;
-  // The learner may reach a goal with a command of their own.
+  // The learner may pass a check with a command of their own, which also counts as trying the prediction.
   const hasReachedGoal = results.some(({ done }) => done);
   const isTried = (at: number) => {
     const commands = commandsAfter(step, at);

@@ -129,7 +129,10 @@ function* factsOf(container: ContainerSummary): Generator<string> {
   for (const network of networksOf(container)) yield `is in network ${network}`;
 }
 
-/** These checks run a script, so they can't be evaluated here. The lists are compared instead. */
+/**
+ * Suggests volume checks by comparing the two snapshots' volume lists. Volume checks run a script, so they can't
+ * be evaluated here like the others.
+ */
 function* ofVolumes(before: ClusterSnapshot, after: ClusterSnapshot): Generator<string> {
   const added = (from: readonly string[], to: readonly string[]) =>
     to.filter((name) => !from.includes(name) && !ANONYMOUS_VOLUME.test(name));

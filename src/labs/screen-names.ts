@@ -17,7 +17,10 @@ export const FORMER_VIEW_NAMES: readonly string[] = [
   ...['Topology', 'Containers', 'Beyond', 'Runtimes', 'Control loops'],
 ];
 
-/** `clock` is pause, step and speed. `faults` is **Cut links**. `nodes` adds a node. */
+/**
+ * The controls that a lab can offer: `clock` (pause, step and speed), `rewind`, `faults` (the **Cut links**
+ * button) and `nodes` (adding a node).
+ */
 export const CONTROL_NAMES: readonly string[] = ['clock', 'rewind', 'faults', 'nodes'];
 
 /** The kinds of object that the views draw. Each has a `data-object="KIND:NAME"` attribute. */

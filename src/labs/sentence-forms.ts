@@ -2,7 +2,7 @@
 import { ALL_CONDITIONS, SENTENCES } from '../sim/conditions';
 import { VOLUME_SENTENCE } from './conditions';
 
-/** Examples of the forms that the first example of a sentence doesn't show. */
+/** More example sentences, for the wordings that each pattern's example in `SENTENCES` doesn't cover. */
 const VARIANTS = [
   'volume data exists on node1',
   'volume data is gone from node1',
@@ -27,7 +27,7 @@ const PATTERNS = [...ALL_CONDITIONS.map(([, pattern]) => pattern), VOLUME_SENTEN
 /** The start and end of each part of a sentence that its author fills in, such as a name, a number or a state. */
 export function valueRanges(sentence: string): [number, number][] {
   const match = PATTERNS.find((pattern) => pattern.test(sentence))?.exec(sentence);
-  // A group that is a phrase, such as "is gone from", selects a form of the sentence.
+  // Skip regex groups that capture fixed wording, such as "is gone from", rather than a value.
   return (match?.indices?.slice(1) ?? []).flatMap((range) =>
     range && !/^(exists|is gone( from)?|gone|not |secret|config)$/.test(sentence.slice(...range))
       ? [range]

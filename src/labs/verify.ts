@@ -74,7 +74,7 @@ export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator
   }
 }
 
-/** Something that a step relies on, which must be true at some point during the step. */
+/** A condition that must be true at some point during a step, such as that a highlighted object exists. */
 interface Assumption {
   readonly line: number;
   readonly failure: string;

@@ -21,8 +21,8 @@ export function installPackages() {
   const isThere = (path) => found[path] === wanted[path] && existsSync(join(root, path));
   if (Object.keys(wanted).every(isThere)) return;
   console.log('Installing packages ...');
-  // Through a shell, because npm is a batch file on Windows. The flags undo what an outer `npm pack --dry-run` or
-  // `npm install --global` passes down, and keep `prepare` from starting another build.
+  // Run npm through a shell, because it is a batch file on Windows. The flags undo what an outer `npm pack
+  // --dry-run` or `npm install --global` passes down, and keep `prepare` from starting another build.
   const flags = '--ignore-scripts --include=dev --no-global --no-dry-run --no-audit --no-fund';
   execSync(`npm ci ${flags} --loglevel=error`, { cwd: root, stdio: 'inherit' });
 }

@@ -25,7 +25,7 @@ export function browserCandidates(platform: string, env: NodeJS.ProcessEnv): str
   }
   const folders = [...(env.PATH ?? '').split(':').filter(Boolean), '/usr/bin'];
   return [
-    // It has no browser window to draw, so each test starts faster.
+    // Prefer the headless shell: it has no browser window to draw, so each test starts faster.
     'chromium-headless-shell',
     'chromium',
     'chromium-browser',
@@ -39,8 +39,8 @@ const systemBrowser = () =>
   browserCandidates(process.platform, process.env).find((path) => existsSync(path));
 
 /**
- * The path of a browser for the tests, or undefined for Playwright's own. If there is none, it installs Debian's
- * Chromium (as root) or else Playwright's.
+ * Returns the path of a browser for the tests, or undefined to use Playwright's own. If no browser is installed,
+ * installs Debian's Chromium when running as root, or else Playwright's.
  */
 export async function findBrowser(): Promise<string | undefined> {
   if (process.env.DRYDOCK_BROWSER) return process.env.DRYDOCK_BROWSER;

@@ -1,9 +1,9 @@
 /**
- * `npm run real:roundtrip`: moves images from Drydock to a real dockerd and back. An image built in Drydock
- * on an archive with Debian's static busybox is saved, then loaded and run by the real engine; images built
- * by the real engine are loaded and run in Drydock. In both directions `docker history`, the layer digests,
- * the settings and the files must match. Needs root and the Debian packages docker.io and busybox-static.
- * Ends with `N passed, N failed`.
+ * `npm run real:roundtrip`: moves images from Drydock to a real dockerd and back. An image built in Drydock, on a
+ * base image with Debian's static busybox, is saved, then loaded and run by the real engine; images built by the
+ * real engine are loaded and run in Drydock. In both directions `docker history`, the layer digests, the settings
+ * and the files must match. Needs root and the Debian packages docker.io and busybox-static. Ends with `N passed,
+ * N failed`.
  */
 import { existsSync } from 'node:fs';
 import { differences, listArchive } from './roundtrip/listing';

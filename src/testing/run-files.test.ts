@@ -1,4 +1,6 @@
-/** Tests that the commands that read runs from disk accept saved runs as Windows tools write them. */
+/**
+ * Tests that saved run files open in the encodings that Windows tools write: UTF-8 or UTF-16, with BOM and CRLF.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -79,7 +79,10 @@ export const WRONG_FLAG: ByRelease<
     `${problem}\n\nUsage:  ${usage}${GROUP_USES[path] ?? ''}\n\n${runForMore(path)}`,
 };
 
-/** The error for `docker nosuch` and `docker image nosuch`. The latter used to print only the group's help. */
+/**
+ * The error for `docker nosuch` and `docker image nosuch`. For the latter, Docker 20.10 prints only the help
+ * for `docker image`.
+ */
 export const UNKNOWN_COMMAND: ByRelease<
   (group: string, word: string, groupHelp: string) => string
 > = {

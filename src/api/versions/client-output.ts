@@ -217,7 +217,7 @@ export const MISSING_FIELDS: ByRelease<Readonly<Record<string, readonly string[]
   '28': { ContainerJSONBase: ['Node'] },
 };
 
-/** Whether `docker run -a stdin` waits for the container to exit. It used to print the ID and return. */
+/** Whether `docker run -a stdin` waits for the container to exit, instead of printing its ID and returning. */
 export const IS_ATTACHED_BY_STDIN: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** The ssh command that the client uses to reach a remote host, and its advice when that fails. */

@@ -62,7 +62,7 @@ export const PUSH_NEEDS_AUTH: ByRelease<boolean> = { '20.10': true, '28': false 
 
 /**
  * Handling of an image search's `limit` parameter: the error for a non-numeric value, and the values that
- * count as unset. If a negative limit is rejected, the response has a status but no error message.
+ * count as unset. A negative limit that counts as unset gets an empty 200 response.
  */
 export const SEARCH_LIMIT: ByRelease<{
   readonly isUnsaid: (limit: number) => boolean;

@@ -18,11 +18,11 @@ const LOOKS: readonly RegExp[] = [
   `(services|tasks)/${NAME}/logs`,
 ].map((route) => new RegExp(`^(?:${route})$`));
 
-/** This route is allowed because waiting for a container to exit changes nothing. */
+/** Allowed even though it is a POST, because waiting for a container to exit changes nothing. */
 const WAIT = new RegExp(`^containers/${NAME}/wait$`);
-/** This route returns a file's size and mode, not its contents. */
+/** Allowed only as HEAD, which returns a file's size and mode. GET would return the file's contents. */
 const STAT = new RegExp(`^containers/${NAME}/archive$`);
-/** These routes are read-only, but their responses grant control over the swarm. */
+/** Read-only routes that are blocked because their responses grant control over the swarm, with the reasons. */
 const KEYS: Readonly<Record<string, string>> = {
   swarm: 'its join tokens would let you add managers',
   'swarm/unlockkey': "its unlock key would let you read the managers' disks",

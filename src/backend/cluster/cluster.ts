@@ -233,7 +233,7 @@ export class ManagedCluster {
   private async switchOn(member: ClusterNode): Promise<void> {
     await member.machine.boot();
     member.start();
-    // The node has a new link, so reapply the network faults.
+    // Booting recreated the node's link to the LAN, so reapply the network faults.
     await this.breakLinks();
   }
 
@@ -490,7 +490,7 @@ export class ManagedCluster {
       .map(({ from, to, settings }) => ({ from: numberOf(from), to: numberOf(to), settings }));
     await this.lan.change(['nft', '-f', '-'], filterRules(broken));
     if (!this.driver.netem) return;
-    // A node in which someone ran `reboot` has lost its link to the LAN.
+    // Shape traffic only on bridge ports that still exist: running `reboot` in a node removes its link.
     const cables = await this.lan.change(['ip', '-oneline', 'link']);
     const running = this.members.filter(({ power }) => power === 'on');
     const ports = running

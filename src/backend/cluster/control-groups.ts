@@ -149,7 +149,8 @@ export class ControlGroups {
   make(path: string): void {
     for (const hierarchy of this.hierarchies) {
       let folder = hierarchy.path;
-      // In cgroup v2, a cgroup that has enabled controllers for its children can't contain processes.
+      // Enable controllers only on the parents. In cgroup v2, a cgroup that has enabled controllers for its
+      // children can't contain processes.
       for (const part of join(this.name, path).split('/')) {
         spread(folder, hierarchy);
         folder = join(folder, part);

@@ -157,7 +157,8 @@ export class HostBody implements Body {
   async powerOff(): Promise<void> {
     this.pid = 0;
     await this.ground.groups.remove(this.plan.group);
-    // Mounting the same disk twice would corrupt it.
+    // Wait until the disk's loop device is released. Otherwise the next boot would mount the disk a second
+    // time and corrupt it.
     for (let tries = 0; tries < STOP_TRIES; tries++) {
       if ((await run(['losetup', '-j', this.disk])) === '') return;
       await setTimeout(TRY_MS);

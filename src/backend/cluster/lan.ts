@@ -80,8 +80,8 @@ export class Lan {
       `addr add ${BRIDGE_ADDRESS}/24 dev lan`,
       'link set lan up',
     );
-    // Disable ICMP rate limiting, so that without a DNS server every query is refused immediately instead of
-    // one per second.
+    // Without a DNS server, each DNS query is refused with an ICMP error. Disable ICMP rate limiting, which
+    // would allow only one such error per second.
     await this.change(['sh', '-c', 'echo 0 >/proc/sys/net/ipv4/icmp_ratelimit']);
   }
 

@@ -49,9 +49,10 @@ const SCRIPT = readFileSync(fileURLToPath(new URL('mesh.sh', import.meta.url)), 
 const IPVS = readFileSync(fileURLToPath(new URL('ipvs.pl', import.meta.url)), 'utf8');
 const INGRESS = 'ingress_sbox';
 /**
- * A script that tests IPVS in a separate network namespace. Replies are routed back only with the
- * `vs/conntrack` sysctl, which older kernels reserve for the host. A node that is a container shares the
- * host's user namespace, so its engine can configure IPVS itself.
+ * A script that tests who can configure IPVS, run in a throwaway network namespace. It prints "engine" if the
+ * node shares the host's user namespace, so that its engine can, and "ipvs" if the backend can. It prints
+ * nothing if neither can, as when an older kernel reserves the `vs/conntrack` sysctl for the host. Without
+ * that sysctl, replies aren't routed back.
  */
 const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine
@@ -144,9 +145,10 @@ export function meshOrder(
 }
 
 /**
- * An engine stops sending connections to a task two seconds before stopping it, but keeps listing the task
- * until it has stopped. Only a manager reports which tasks are stopping, and a node that is cut off hasn't
- * heard about them.
+ * Returns the IDs of the tasks that are being stopped, so that load balancing can skip them. An engine stops
+ * sending connections to a task two seconds before stopping it, but keeps listing the task until it has
+ * stopped, so this uses a manager's task list. Tasks on nodes that aren't Ready are excluded, because those
+ * nodes haven't received the order to stop.
  */
 export function leavingOf({ tasks, nodes }: Pick<Cluster, 'tasks' | 'nodes'>): string[] {
   const ready = nodes.flatMap(({ ID, Status }) => (Status.State === 'ready' ? [ID] : []));

@@ -13,7 +13,7 @@ export interface PacketCount {
   readonly packets: number;
 }
 
-/** Replies are counted under the original destination port. */
+/** nftables rules that count packets by sender, receiver and port. TCP replies count under the server's port. */
 const COUNTERS = `table bridge drydock_packets
 delete table bridge drydock_packets
 table bridge drydock_packets {

@@ -1,7 +1,8 @@
 /**
  * Access to the engines on a Swarm's nodes, through the one manager named by `DOCKER_HOST`. Swarm services
  * can't have the privileges that our nodes need, but they can mount their Swarm node's engine socket. So a
- * launcher on every Swarm node exposes that engine on a network that only this backend's containers join.
+ * container on every Swarm node (the launcher) exposes that engine on a network that only this backend's
+ * containers join.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';

@@ -207,7 +207,7 @@ class Way {
     );
   }
 
-  /** Whether this is the second of the two connections that docker-proxy uses for a published port. */
+  /** Whether this connection goes from docker-proxy to the container, relaying one to a published port. */
   private isProxied({ Ports }: ContainerSummary): boolean {
     const { port } = this.connection;
     return Ports.some(

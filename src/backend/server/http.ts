@@ -74,7 +74,7 @@ export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance
   return server;
 }
 
-/** Tells the page that there is a backend, so that it offers real engines. */
+/** Serves the web page, with a `data-backend` attribute that makes it offer real engines. */
 function servePage(server: FastifyInstance, setup: HttpSetup): void {
   const { page, access, audit, options, clusters } = setup;
   const text = readFileSync(join(page, 'index.html'), 'utf8');

@@ -195,7 +195,7 @@ function forward(
         ...(others.length > 0 ? { 'set-cookie': others } : {}),
       });
     } catch (error) {
-      // A learner's program may respond with any number as its status.
+      // `writeHead` throws on an invalid status code, which a learner's server may send.
       sent.destroy();
       return fail(response, error);
     }

@@ -128,7 +128,8 @@ export class RealTraffic implements TrafficSource {
 
   private finish(node: TrafficNode, sentAt: number, result: HttpResult): void {
     const finishedAt = nowUs();
-    // A server on the host network doesn't publish its port, so a response counts as a passed check.
+    // Any response also counts as a passed load balancer health check. `check` looks only for published
+    // ports, so it misses a server on the host network.
     if (!result.reason) this.passedAt.set(node, finishedAt);
     const entry = { entry: node.config.name, isEntryDown: node.power === 'off' };
     this.uncounted.push({ ...result, ...entry, sentAt, finishedAt, tally: this.tally });

@@ -27,7 +27,7 @@ import { stateAt, waitOn } from './wait';
 /** The default timeout, in seconds of cluster time. */
 const PATIENCE = 90;
 
-/** Output of each node's last command, which `printed` checks search. */
+/** The output of each node's last command, for lab checks that test what a command printed. */
 const lastOutput = new WeakMap<SimulatedHost, Readonly<Record<string, string>>>();
 
 interface Answer {

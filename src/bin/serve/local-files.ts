@@ -97,7 +97,7 @@ export interface Written {
   readonly data: Uint8Array;
 }
 
-/** Creates a file's parent folders. None of them may be a link, which would lead elsewhere. */
+/** Creates a file's parent folders. Throws if one is a symbolic link, which could lead outside `top`. */
 function makeWay(top: string, path: string): void {
   const parts = path.split('/').slice(1, -1);
   if (path === '') return void fs.mkdirSync(dirname(top), { recursive: true });

@@ -27,7 +27,7 @@ import { Prober, type PacketMessage, type ProbingNode } from './prober';
 import { Roster, isGone, memberOf, type Member } from './roster';
 import { Suspicions } from './suspicion';
 
-/** The delegate for the layer above, networkdb. */
+/** The callbacks from memberlist to networkdb, the layer above it (memberlist's "delegate"). */
 export interface MemberDelegate {
   onMemberJoin(member: Member): void;
   /** `left` means that the member announced its own departure. */

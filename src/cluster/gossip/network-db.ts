@@ -115,7 +115,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return this.options.runtime;
   }
 
-  // --- life
+  // --- starting and stopping
   start(): void {
     this.memberlist.start();
     this.runtime.setTimer(this.random.below(LAN_CONFIG.pushPullIntervalUs), this, 'bulk-sync');
@@ -231,7 +231,8 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   }
 
   /**
-   * Nodes that were declared dead but haven't been dropped yet. memberlist forgets them after half a minute.
+   * Nodes that were declared dead. They stay here for a day, while memberlist forgets them after half a
+   * minute.
    */
   get lostMembers(): readonly Member[] {
     return [...this.failed.values()];
@@ -311,7 +312,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     if (more) this.tableTimer = this.runtime.setTimer(this.memberlist.untilTick(), this, 'tables');
   }
 
-  // --- news
+  // --- incoming gossip updates
   onNews(news: ClusterNews | EntryNews): void {
     if (news.news === 'entry') {
       if (this.takeEntry(news, false)) this.rebroadcast(news);
@@ -429,7 +430,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.reconnectTimer ??= this.runtime.setTimer(RECONNECT_US, this, 'reconnect');
   }
 
-  /** Removes a node's entries and attachments. */
+  /** Removes a node's table entries and network memberships. */
   private forget(name: string): void {
     this.attachments.delete(name);
     this.dropEntries(({ owner }) => owner === name);

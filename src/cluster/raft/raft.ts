@@ -241,7 +241,7 @@ export class Raft {
     this.broadcastAppend();
   }
 
-  // --- time
+  // --- clock ticks
 
   /** One clock tick (a second, in swarm). */
   tick(): void {
@@ -348,7 +348,7 @@ export class Raft {
     else this.stepCandidate(m);
   }
 
-  /** While a leader's lease is valid, vote requests are ignored (checkQuorum). */
+  /** Whether to ignore a vote request because we heard from a leader within the election timeout (its lease). */
   private ignoresHigherTerm(m: RaftMessage): boolean {
     if (m.type !== 'vote' && m.type !== 'pre-vote') return false;
     if (m.context === 'transfer') return false;
@@ -359,8 +359,8 @@ export class Raft {
   private answerLowerTerm(m: RaftMessage): void {
     const { checkQuorum, preVote } = this.config;
     if ((checkQuorum || preVote) && (m.type === 'heartbeat' || m.type === 'append')) {
-      // Make a leader from an older term step down, because its lease may cause our vote requests to be
-      // ignored.
+      // Reply with our higher term, so that the old leader steps down. As long as the other members hear from
+      // it, they ignore our vote requests.
       this.send(message('append-response', this.id, m.from, this.term));
     } else if (m.type === 'pre-vote') {
       const refusal = message('pre-vote-response', this.id, m.from, this.term);

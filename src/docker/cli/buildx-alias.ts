@@ -42,7 +42,8 @@ export function leadToBuildx(
   const words = [...meant, ...args.slice(typed.length)];
   const isNamed =
     (env['BUILDX_BUILDER'] ?? '') !== '' || args.some((w) => /^--builder(=|$)/.test(w));
-  // `docker build` must produce an image in this engine, regardless of the selected builder.
+  // Unless a builder is named explicitly, use the context's own builder and ignore `docker buildx use`, so that
+  // the image ends up in this engine.
   return { args: words, env: isNamed ? env : { ...env, BUILDX_BUILDER: context }, warning: '' };
 }
 

@@ -97,8 +97,8 @@ const byName = (items: readonly (Command | Group)[]) =>
   items.toSorted((a, b) => compareText(a.name, b.name));
 
 /**
- * The help text of a command group. For the root group (`docker`), it includes the global flags and the
- * pointer to the guides.
+ * The help text of a command group. For the root group (`docker`), it includes the global flags and the link to
+ * Docker's online guides.
  */
 export function groupUsage(
   path: string,

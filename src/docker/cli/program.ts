@@ -151,7 +151,7 @@ class Run {
       if (plugin && plugin.errorMark === undefined) throw new CliError(error.message);
       let usage = '';
       const found = find(path.split(' ').slice(1));
-      // The real client adds its `completion` group only after flag parsing.
+      // Remove `completion` from the help, because the real client adds that command only after flag parsing.
       if (found?.[1].kind === 'group')
         usage = helpText(path, unhidden(found[1]), this.home, 80).replace(
           /\n {2}completion .*/,

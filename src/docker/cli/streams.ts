@@ -74,14 +74,14 @@ export class FrameReader {
 
 /**
  * Writes each frame to stdout or stderr, batching consecutive frames of the same stream. `roundUs` is the
- * virtual time that one iteration of the program's copy loop takes, at one frame per iteration.
+ * virtual time to charge per frame, as if the frames were copied one at a time.
  */
 export function* show(frames: readonly Frame[], roundUs = 0): Sys<void> {
   for (let from = 0, to = 0; from < frames.length; from = to) {
     const { stream } = checked(frames[from]!);
     while (frames[to]?.stream === stream) to++;
     const parts = frames.slice(from, to).map(({ data }) => data);
-    // The time for the first frame was already charged to the system call that began this loop iteration.
+    // Don't charge for the very first frame: the system call that read it already did.
     const us = roundUs * (from === 0 ? parts.length - 1 : parts.length);
     yield* sys.writeParts(stream === 2 ? 2 : 1, parts, us);
   }

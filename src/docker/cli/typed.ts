@@ -94,7 +94,7 @@ export class TypedStruct implements GoObject {
     readonly goType: string,
     private readonly shape: string,
     private readonly data: Readonly<Record<string, unknown>>,
-    /** The field path from the inspected object to this struct. */
+    /** The object's ID and the field path to this struct, from which printed pointer addresses are derived. */
     private way: string = textOf(data['Id'] ?? data['ID']),
     readonly address?: string,
   ) {}

@@ -1,7 +1,8 @@
 /**
- * User and group names in archives. Debian's engine (without the later `NoLookups`) writes them into the
- * archives it creates, so they affect diff IDs. They are the host's names, except when the engine reads from
- * inside a container's directory (export, cp). IDs without a name get none.
+ * User and group names in archives. Debian's build of the Docker engine predates moby's `NoLookups` option, so
+ * it writes owner names into the archives it creates, and the names affect diff IDs. They are the host's names,
+ * except when the engine reads from inside a container's directory (export, cp). An ID with no known name is
+ * written without one.
  */
 import { groupOf, passwdOf } from './rootfs/users';
 

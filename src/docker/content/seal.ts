@@ -25,7 +25,8 @@ export function treeTar(tree: LayerNode): Uint8Array {
 /** Creates a layer from a locally produced tree (commit, build). */
 export function sealLayer(tree: LayerNode): Layer {
   if (looksHiding(tree)) {
-    // A file named like a whiteout acts as one for any reader of the layer, including this engine.
+    // A file named like a whiteout (`.wh.NAME`) acts as one once the layer is unpacked. Archive and unpack the
+    // tree, so that this engine sees the same files as any other reader of the layer.
     const tar = treeTar(tree);
     return { ...layerFromTar(tar, unpackLayer(readTar(tar))), size: treeBytes(tree) };
   }

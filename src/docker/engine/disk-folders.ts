@@ -1,7 +1,4 @@
-/**
- * The contents of /var/lib/docker other than the files that the engine writes (moby `daemon/daemon.go:
- * NewDaemon`).
- */
+/** The directories that the daemon creates in /var/lib/docker at startup (moby `daemon/daemon.go: NewDaemon`). */
 import type { Kernel } from '../../linux/kernel';
 
 const FOLDERS: readonly (readonly [string, number])[] = [

@@ -212,7 +212,10 @@ function matchesAction(event: EngineEvent, filters: Filters): boolean {
   );
 }
 
-/** Names are compared regardless of event type, so a service filter also matches the service's containers. */
+/**
+ * Applies a filter such as `container=` or `service=`, by ID or name prefix. The event's type is not checked,
+ * so a service filter also matches the service's containers, whose names start with the service's name.
+ */
 function matchesObject(event: EngineEvent, filters: Filters, type: string): boolean {
   if (!hasFilter(filters, type)) return true;
   const name = event.attributes['name'] ?? '';

@@ -163,7 +163,10 @@ const isDeleted = (shown: Shown): boolean =>
 
 const typeOf = (shown: Shown): FileType => (isDeleted(shown) ? 'char' : shown.type);
 
-/** Generated inodes are recreated on every access. */
+/**
+ * Whether two inodes count as the same. Generated directories are recreated on every access and can't be
+ * compared by identity, so any two of them match.
+ */
 const isSame = (a: Shown, b: Shown): boolean =>
   a === b || (a instanceof Made && b instanceof Made && a.type === b.type && a.type === 'dir');
 

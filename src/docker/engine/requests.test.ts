@@ -50,7 +50,7 @@ function lineOf({ method, pattern }: Route<unknown>): string {
   return `${method} ${path.replace(/\\(.)/g, '$1')}`;
 }
 
-/** Only every nth body is sent, because sending all of them takes minutes. */
+/** Only one in this many generated request bodies is sent, because sending all of them takes minutes. */
 const EVERY = 50;
 
 it('handles any request to any route without an internal error', () => {

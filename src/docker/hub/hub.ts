@@ -78,7 +78,8 @@ export function findManifest(hub: Hub, reference: ImageReference): Manifest | Hu
   const isTagged = ({ tags }: Offered) => tags.includes(tag ?? 'latest');
   const tagged = offers.find(isTagged) ?? hub.offersByRule(repository).find(isTagged);
   if (digest === undefined) return tagged ? manifestOf(tagged) : 'manifest-unknown';
-  // Try the tag that came with the digest first, because computing a digest requires building the image.
+  // Check the image with the reference's tag first. It is the likeliest match, and computing each candidate's
+  // digest requires building that image.
   for (const offer of tagged ? [tagged, ...offers] : offers)
     if (manifestOf(offer).digest === digest) return manifestOf(offer);
   if (tag === undefined || !tagged) return 'manifest-unknown';

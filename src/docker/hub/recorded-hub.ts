@@ -1,6 +1,7 @@
 /**
- * The Hub that the conformance recordings were made with. It served placeholder images from a server close to
- * the swarms, so pulls were faster, and it supported neither login nor search.
+ * The Docker Hub mock that the conformance recordings were made with. It served placeholder images from a server
+ * close to the recorded swarms, so pulls were faster than from the real Hub. It supported neither login nor
+ * search.
  */
 import { DEFAULT_DOMAIN } from '../../api';
 import type { Hub } from './hub';

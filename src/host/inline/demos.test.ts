@@ -61,7 +61,7 @@ describe('a built-in demo', () => {
     // The only violation allowed is one that real Swarm has too: stale reads from a deposed leader.
     expect(broken.delete('linearizable') || demo.name !== 'two-leaders').toBe(true);
     expect([...broken]).toEqual([]);
-    // The gallery shows these without starting a cluster.
+    // The demo gallery draws these saved scenes, so that it doesn't have to start a cluster.
     await expect(`[\n${stills.join(',\n')}\n]\n`).toMatchFileSnapshot(
       `../../ui/gallery/stills/${demo.name}.json`,
     );

@@ -105,7 +105,7 @@ export class InlineCluster {
     return stepped;
   }
 
-  // --- programs
+  // --- running command lines
 
   /** Starts `sh -c COMMAND` at the current time without waiting for it. */
   startExec(node: string, command: string, options: ExecOptions = {}): ExecRun {
@@ -287,7 +287,7 @@ export class InlineCluster {
     this.settle();
   }
 
-  // --- looking
+  // --- reading the cluster's state
 
   screen(node: string): NodeScreen {
     return this.local.observe(node);
@@ -347,7 +347,7 @@ export class InlineCluster {
     return copy;
   }
 
-  // --- within
+  // --- private helpers
 
   private newId(prefix: string): string {
     return `${prefix}${++this.lastId}`;

@@ -124,7 +124,7 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
  */
 const SUGGESTIONS_MAX = 100;
 
-/** `[nginx answered your request] node1 printed "Welcome"` */
+/** Matches a check that starts with the text shown to the learner: `[nginx answered] node1 printed "Welcome"`. */
 const GOAL = /^\s*(?:[-*+] +)?\[([^\]]+)\]([^]*)$/;
 
 /**

@@ -49,7 +49,10 @@ interface Value {
   readonly line: number;
 }
 
-/** `length` is the number of lines in the front matter. Only a failure demo has a `swarm`. */
+/**
+ * Parses the front matter. In the result, `length` is its number of lines, and `swarm` (the numbers of managers
+ * and workers) is set only for a failure demo.
+ */
 export function readSettings(lines: readonly string[], problems: Problems) {
   const { values, length } = valuesOf(lines, problems);
   const word = (name: Field) => values.get(name)?.text;
@@ -100,7 +103,7 @@ function readLists(values: ReadonlyMap<Field, Value>, problems: Problems) {
     const items = text.toLowerCase() === 'none' ? [] : listOf(text);
     return items.flatMap((item) => read(item) ?? (problems.error(line, why(item)), []));
   };
-  // One view has a comma in its name, so it arrives as two items.
+  // One view's name contains a comma, so splitting the list yields two items. Both map back to that view.
   const orchestrators = VIEW_NAMES.find((name) => name.includes(','))!;
   const views = list(
     'views',

@@ -58,7 +58,7 @@ function count(state: StateBlock, line: number): void {
     throw new MarkdownLimit(line, 'the text has too many paragraphs, list items or quotes');
 }
 
-/** Past `maxNesting`, the library silently drops text. */
+/** A block rule that enforces our limits. Without it, markdown-it would silently drop text nested too deeply. */
 function limits(state: StateBlock, line: number, _end: number, isProbe: boolean): boolean {
   count(state, line);
   if (!isProbe && state.level > NESTING_MAX)

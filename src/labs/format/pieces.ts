@@ -21,7 +21,10 @@ const SPELL_CHECKED = [
   'chaos',
   'picture',
 ] as const;
-/** Released labs may have fences that resemble the other types, such as `bash`, which resembles `task`. */
+/**
+ * All lab block types. The last four aren't spell-checked, because existing labs may use similar words as code
+ * languages: `bash` would be reported as a typo of `task`.
+ */
 export const BLOCKS = [...SPELL_CHECKED, 'show', 'task', 'recap', 'whatif'] as const;
 /** Only failure demos have `play` blocks. */
 type BlockKind = (typeof BLOCKS)[number] | 'play';

@@ -1,4 +1,4 @@
-/** The `show` block: the view, the split and the highlighted objects of a step. */
+/** Parser for the `show` block, which sets a step's view, pane sizes and highlighted objects. */
 import type { LabShow } from '../lab';
 import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../screen-names';
 import { nearest } from './near';

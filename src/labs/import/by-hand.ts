@@ -13,8 +13,8 @@ const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
 const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
 /**
- * The input that exits each kind of prompt. `exit` runs only inside a container: if the container failed to
- * start, it would close the node's own shell.
+ * The input that exits each kind of prompt. `exit` is guarded by a test for /.dockerenv: if the container failed
+ * to start, a plain `exit` would close the node's own shell.
  */
 const LEAVE: Readonly<Record<Prompt, string>> = {
   shell: '> test ! -e /.dockerenv || exit',

@@ -44,8 +44,8 @@ export function fileOfBlock(
     return { path: begun, text };
   if (!isToCopy) return undefined;
   const name = fileAskedFor(asked, text, true);
-  // Unless the lesson's text says so, there is no way to tell whether a code block is a whole file or only a
-  // fragment of one.
+  // The block may be only a fragment, so it replaces an existing file only if it looks like a whole Dockerfile
+  // or Compose file.
   if (name !== undefined && (usual !== undefined || !lab.files.has(lab.pathOf(name))))
     return { path: sameFile(lab, name) ?? lab.pathOf(name), text };
   if (usual === undefined) return undefined;

@@ -27,8 +27,8 @@ const FILE = /<pre\b([^<>]*class="file"[^<>]*)>/gi;
 const PRE_END = /<\/pre>/gi;
 
 /**
- * Returns the marker that a word names, allowing for typos. Returns undefined for other words, since Go
- * templates use the same braces.
+ * Returns the marker that the word in `{{word}}` names, allowing for typos. Returns undefined for other words,
+ * because Go templates (`--format`) also use `{{ }}`.
  */
 const markOf = (word: string): string | undefined => {
   const name = word.toLowerCase();

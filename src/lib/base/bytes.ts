@@ -1,7 +1,7 @@
 /**
- * Conversion between bytes and text. The pure code has no TextEncoder (a DOM and Node type), so UTF-8 is
- * implemented here. By convention, a Uint8Array is an immutable value: once shared, it is never written to,
- * so clones of a node can share it.
+ * Conversion between bytes and text. UTF-8 is implemented here, because the simulator can't use DOM or Node.js
+ * APIs such as TextEncoder. By convention, a Uint8Array is an immutable value: once shared, it is never written
+ * to, so clones of a node can share it.
  */
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);

@@ -31,7 +31,10 @@ const KEPT = 100;
 let kept: ContainedFault[] = [];
 let count = 0;
 
-/** Each JavaScript engine words its errors differently. To stay deterministic, a run shows only their names. */
+/**
+ * The message to show for a fault. Each JavaScript engine words built-in errors such as TypeError differently,
+ * so their text is left out to keep runs deterministic.
+ */
 export function faultMessage(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
   if (!/^(?:Type|Range|Syntax|Reference|URI|Internal)Error$/.test(thrown.name))

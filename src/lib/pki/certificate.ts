@@ -204,7 +204,7 @@ export function readCertificates(text: string): Certificate[] {
   });
 }
 
-// --- requests
+// --- certificate signing requests
 
 export function makeRequest(subject: Uint8Array, key: PrivateKey): string {
   const body = sequence(integer(0n), subject, publicInfo(key), der(0xa0));
@@ -306,7 +306,7 @@ export function alternativeNames(certificate: Certificate): AlternativeName[] {
 
 export function isAuthority(certificate: Certificate): boolean {
   const value = extensionOf(certificate, EXTENSION.constraints);
-  // Version 1 certificates have no extensions.
+  // A certificate without any extensions is version 1, which can't mark a CA, so it is accepted as one.
   if (!value) return certificate.extensions.length === 0;
   return parts(elements(value)[0])[0]?.content[0] === 255;
 }

@@ -105,7 +105,7 @@ export function verifySignature(
   }
 }
 
-// --- files
+// --- private key files
 
 function rsaBody(key: RsaPrivate): Uint8Array {
   const { n, e, d, p, q, dp, dq, qInverse } = key;

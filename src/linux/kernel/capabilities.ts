@@ -1,6 +1,7 @@
 /**
- * Linux capabilities, the units of root's privileges (`include/uapi/linux/capability.h`). Only the bounding
- * set is stored: root has all of it, and other users have none. File capabilities are not modeled.
+ * Linux capabilities, the units of root's privileges (`include/uapi/linux/capability.h`). Only a process's
+ * bounding set is stored: root has every capability in that set, and other users have none. File capabilities
+ * are not modeled.
  */
 import type { Credentials } from './process';
 import { SysError } from './syscalls';

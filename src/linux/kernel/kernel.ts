@@ -492,7 +492,7 @@ export class Kernel {
     return this.lastDevice++;
   }
 
-  // --- requests to the outside
+  // --- requests to code outside the kernel
 
   /**
    * Registers a request to something outside the kernel. The reply is delivered by calling `answer` with the

@@ -26,7 +26,8 @@ export function newNamespaces(
   process: Process,
   kinds: readonly NamespaceKind[],
 ): NewNamespaces {
-  // Docker's seccomp filter lets clone and unshare create namespaces only with CAP_SYS_ADMIN.
+  // Creating namespaces needs CAP_SYS_ADMIN, unless one of them is a user namespace. Docker's seccomp filter
+  // removes that exception.
   const free = kinds.includes('user') && !process.confinement.filtered;
   if (kinds.length > 0 && !free) requireCapability(process.credentials, 'SYS_ADMIN');
   const old = process.namespaces;

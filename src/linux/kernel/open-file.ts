@@ -16,8 +16,8 @@ export interface OpenFile {
   /** Reads up to `max` bytes. Returns an empty array at EOF, or undefined if no data is available yet. */
   read(max: number, caller: Process): Uint8Array | undefined;
   /**
-   * Number of available bytes up to and including the byte `last`, at most `max`. A file without this method
-   * must be read one byte at a time.
+   * Returns the number of available bytes up to and including the first byte equal to `last`, at most `max`. A
+   * file without this method must be read one byte at a time.
    */
   lengthTo?(last: number, max: number): number;
   /** Returns the number of bytes written; 0 for non-empty data means the buffer is full. */

@@ -17,8 +17,8 @@ import type { Tracing } from './tracing';
 import type { Waiter, WaitQueue } from './wait-queue';
 
 /**
- * Thrown when a process's exit listener fails, rather than the process itself. The node cannot continue after
- * that.
+ * Wraps an error thrown by a process's exit listener, to distinguish it from an error in the process itself.
+ * The node cannot continue after such an error.
  */
 export class ListenerFault extends Error {
   override readonly name = 'ListenerFault';

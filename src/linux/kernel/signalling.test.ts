@@ -46,7 +46,10 @@ function* middle(): Sys<number> {
   return 0;
 }
 
-/** The first process of a pipeline may exit before the second joins its group. */
+/**
+ * Test program that joins a process group after its leader has exited, as the second process of a pipeline may.
+ * It tries again after the whole group has been reaped, and prints the error.
+ */
 function* late(): Sys<number> {
   const first = yield* sys.spawn(child('say', { pgid: 0 }));
   yield* sys.sleep(20_000);

@@ -194,7 +194,7 @@ class Translator {
       if (this.isAtStart) this.warn?.(operator);
       return;
     }
-    // In POSIX, `a+?` applies to all of `a+`; in JavaScript it would be a lazy quantifier.
+    // Group an already repeated atom: POSIX reads `a+?` as `(a+)?`, but JavaScript reads it as a lazy quantifier.
     if (this.repeated && ++this.wrapped > DEPTH_MAX) throw new RegexFault('ESIZE');
     if (this.repeated) this.out = `${this.out.slice(0, this.atom)}(?:${this.out.slice(this.atom)})`;
     this.out += operator;

@@ -65,8 +65,8 @@ export interface Tool {
   /** The applet treats `--help` as an ordinary argument. */
   readonly plainHelp?: true;
   /**
-   * Set if the applet parses its own arguments. Its parser would reject `--help` as unknown, but real BusyBox
-   * accepts it.
+   * Set if the tool parses its own arguments and would reject `--help`, which the real program accepts. Where no
+   * BusyBox help text applies, `--help` is then reported as not simulated.
    */
   readonly readsOwnWords?: true;
   /** The applet opens files with fopen(3), which gives different error messages than open(2). */

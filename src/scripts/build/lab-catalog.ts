@@ -10,8 +10,8 @@ import type { LabEntry } from '../../labs/catalog.ts';
 import type * as LabReader from '../../labs/format/read-lab.ts';
 import type * as LabCards from '../../labs/lab-card.ts';
 
-// Load these at run time: they have imports without file extensions, which Vite warns about in code that its
-// configuration imports.
+// Load these two modules at run time. Vite's configuration imports this file, and Vite would warn about their
+// imports, which have no file extensions.
 const load = (file: string): unknown => requireSource(`../../labs/${file}`, import.meta.url);
 const { readLab } = load('format/read-lab.ts') as typeof LabReader;
 const { cardOf } = load('lab-card.ts') as typeof LabCards;
@@ -26,8 +26,9 @@ function filesIn(folder: string): Map<string, string> {
 }
 
 /**
- * Returns the constants for Vite's `define` option: the settings for the first load, and the cards that load with
- * the catalog. A lab without steps is left out. Errors in a lab don't stop the build; labs/lab.test.ts reports them.
+ * Returns the constants for Vite's `define` option: each lab's settings, which the page needs at startup, and
+ * each lab's summary card, which loads with the lab catalog. A lab without steps is left out. Errors in a lab
+ * don't stop the build; labs/lab.test.ts reports them.
  */
 export function labConstants(root: string) {
   const content = join(root, 'src/labs/content');

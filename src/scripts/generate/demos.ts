@@ -12,7 +12,10 @@ const COMPILER = join(SOURCE, 'labs/demos/read-demo.ts');
 /** The number in front of a demo's name sets its place in lists. */
 const FILE = /^\d+-(.+)\.md$/;
 
-/** Throws the first error in a demo. Loading the parser takes a second, so that is skipped if nothing changed. */
+/**
+ * Compiles the demos to JSON, and throws on the first invalid one. Does nothing if the JSON is up to date,
+ * because loading the parser takes a second.
+ */
 export function writeDemos(): void {
   const files = readdirSync(CONTENT).filter((file) => FILE.test(file));
   const inputs = [COMPILER, CONTENT, ...files.map((file) => join(CONTENT, file))];

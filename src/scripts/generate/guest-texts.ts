@@ -61,7 +61,7 @@ function bundlesOf(language: Language): readonly (readonly [path: string, text: 
   });
 }
 
-/** Rewrites only the files that are out of date, so that watchers and caches stay quiet. */
+/** Rewrites only outdated `texts.json` files, to avoid triggering file watchers and invalidating caches. */
 export function writeGuestTexts(): void {
   for (const language of Object.keys(LANGUAGES) as Language[])
     for (const [path, text] of bundlesOf(language))

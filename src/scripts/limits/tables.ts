@@ -23,8 +23,8 @@ import type { LayerNode } from '../../docker/content';
 import { limitOfProgram } from '../../sim/node/limits/programs';
 
 /**
- * For a module that is missing entirely (`uwsgi_pass`, `uwsgi_param`, ...), lists only the prefix of its
- * directives.
+ * Returns the nginx directives that aren't simulated. An nginx module that is missing entirely is listed by the
+ * prefix of its directives, such as `uwsgi_*`.
  */
 export function nginxDirectives(): string[] {
   const familyOf = (name: string) => name.slice(0, name.indexOf('_') + 1);

@@ -109,8 +109,8 @@ async function runSuite(): Promise<void> {
   env['DRYDOCK_SUITE'] = folder;
   writeFileSync(join(folder, 'changed'), changedFiles().join('\n'));
   writeFileSync(join(folder, 'samples'), '');
-  // The full suite also tests `npm run check` and `npm run gen:packs`, by using them. Naming the lint rules
-  // makes the check cover every file.
+  // The full suite also tests `npm run check` and `npm run gen:packs`, by using them. Passing .oxlintrc.json as a
+  // changed file makes the linter check every file.
   if (isFull())
     await checkChanges(
       ['.oxlintrc.json', 'src/scripts/suite/reports.ts'],

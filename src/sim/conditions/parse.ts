@@ -4,7 +4,7 @@ import { SENTENCES } from './sentences';
 import type { CheckResult, LabView } from './view';
 import { CONDITIONS } from './wait-conditions';
 
-/** Maximum length of a sentence, because some patterns take quadratic time. */
+/** Maximum length of a check sentence, because some of the regular expressions take quadratic time. */
 const SENTENCE_MAX = 4000;
 
 export const ALL_CONDITIONS: typeof SENTENCES = [...SENTENCES, ...CONDITIONS, ...DEMO_SENTENCES];

@@ -72,7 +72,9 @@ function imageNamed(view: LabView, node: string, name: string): ImageSummary | u
   return view.screens[node]?.images.find((image) => image.RepoTags?.includes(tag));
 }
 
-/** Evaluates a sentence about an object, or says that there is no such object. */
+/**
+ * Wraps a check that needs an object, such as a container. If `find` finds none, the check fails with `absent`.
+ */
 const about =
   <T>(find: (words: readonly string[], view: LabView) => T | undefined, absent: string) =>
   (evaluate: (found: T, words: readonly string[], view: LabView) => CheckResult): Evaluate =>
@@ -86,7 +88,7 @@ const about =
         );
   };
 
-/** The container's name is the sentence's first word, and its node is the last. */
+/** Finds the container that a check sentence names. `words` starts with its name and ends with its node. */
 const containerIn = (words: readonly string[], { screens }: LabView) =>
   screens[words.at(-1)!]?.containers.find(({ Names }) => Names.includes(`/${words[0]}`));
 

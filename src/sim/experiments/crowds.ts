@@ -1,6 +1,6 @@
 /**
- * Gossip experiments with more members than a cluster has nodes: how a rumor spreads round by round, and how
- * overloaded members affect the others, with and without Lifeguard.
+ * Gossip experiments on groups larger than a simulated cluster: how a rumor spreads round by round, and how
+ * overloaded members affect the others, with and without Lifeguard (memberlist's defense against false alarms).
  */
 import { RandomStream, SECOND_US } from '../../lib/base';
 import { Crowd, LAN_CONFIG, PLAIN_SWIM, predictSpread } from '../../cluster/gossip';

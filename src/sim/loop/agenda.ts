@@ -84,8 +84,8 @@ export class InputLog {
   private readonly taken: OutsideInput[] = [];
   private readonly pending = new TimeQueue<OutsideInput>();
   /**
-   * The recorded results of computations that the host ran for nodes, by time. They are kept separately
-   * because during a replay, a node may need one before it is dequeued.
+   * The recorded results of computations that the host ran for nodes, by time. During a replay, a node may need a
+   * result that is still queued in `pending`, so they are also indexed here.
    */
   private readonly answers = new Map<number, readonly OutsideInput[]>();
   private lastId = 0;

@@ -71,7 +71,7 @@ export function nodeName(number: number): string {
   return `node${number}`;
 }
 
-/** 192.168.0.11 for node1, and so on; the fourth byte overflows into the third. */
+/** A node's LAN address: 192.168.0.11 for node1, and so on. After 192.168.0.254 comes 192.168.1.1. */
 export function nodeAddress(number: number): string {
   const index = 9 + number;
   return `192.168.${Math.floor(index / 254)}.${(index % 254) + 1}`;

@@ -299,7 +299,7 @@ export class SimulationLoop {
     this.digestsOfRemoved.push(digest);
   }
 
-  /** Work that changes nothing, and returns the state of every node. */
+  /** Returns work items that only ask each node to report its state, without running it. */
   observation(): NodeWork[] {
     const idle = { immediate: [], entries: [], until: this.now, maxSteps: 0, observe: true };
     return this.nodes.map(({ index }) => ({ ...idle, node: index }));
@@ -314,7 +314,7 @@ export class SimulationLoop {
     return this.nodes.find((entry) => entry.config.name === name);
   }
 
-  // --- within
+  // --- private helpers
 
   /**
    * Returns the virtual time at which the next typed `chaos` command, failure demo step or `chaos traffic`

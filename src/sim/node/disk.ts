@@ -19,7 +19,7 @@ export class Disk {
    * after a crash.
    */
   leftSwarm: Uint8Array | undefined;
-  /** Network interfaces that were added later, with their addresses in CIDR notation. */
+  /** Network interfaces added after the node was created, with their addresses in CIDR notation. */
   readonly interfaces: { readonly name: string; readonly address: string }[] = [];
 
   /** Version of the installed package; the running daemon may be older. */

@@ -220,7 +220,7 @@ export class DockerService implements Completion {
 
   // --- files
 
-  /** The last effective `ExecStart=`; an empty one clears those before it. */
+  /** Reads dockerd's command line: the last `ExecStart=` in the unit file and its drop-ins. */
   private readCommand(): string {
     const { kernel } = this.system;
     const texts = [readHostFile(kernel, UNIT_FILE), ...this.dropIns()];

@@ -1,7 +1,7 @@
 /**
- * Runs swarm tasks on this node's engine; implements `Executor`, the interface between swarm/ and engine/.
- * Models moby `daemon/cluster/executor/container` (controller.go, adapter.go, container.go). Results are
- * never reported before the command has returned.
+ * Runs swarm tasks on this node's engine; implements `Executor`, the interface between swarm/ and engine/. Models
+ * moby `daemon/cluster/executor/container` (controller.go, adapter.go, container.go). The agent gets the result
+ * of a call such as `start` as an event, and never before that call has returned.
  */
 import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../lib/base';
 import {

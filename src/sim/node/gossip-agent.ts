@@ -1,7 +1,7 @@
 /**
- * Gossip on one node: connects networkdb (gossip/) to the LAN and to the engine's networking. Models
- * libnetwork's `agent.go`: a new 12-digit name on every start, tables joined per network, and a leave message
- * when the node leaves or its daemon stops.
+ * Gossip on one node: connects networkdb (gossip/) to the LAN and to the engine's networking. As in libnetwork's
+ * `agent.go`, the node picks a new 12-digit gossip name on every start, joins the tables of each network
+ * separately, and sends a leave message when it leaves the swarm or its daemon stops.
  */
 import type { Channel, GossipScreen, NoteRecord } from '../../api';
 import type { Runtime } from '../../lib/base';

@@ -114,7 +114,7 @@ export function mountError(mounts: readonly Mount[]): string | undefined {
   return undefined;
 }
 
-/** "IP HOST" in the spec becomes "HOST:IP". */
+/** Converts an extra /etc/hosts entry from the service spec's "IP HOST" to the engine's "HOST:IP". */
 function extraHost(line: string): string {
   const [address = '', ...names] = line.split(/\s+/);
   return `${names[0] ?? ''}:${address}`;

@@ -1,4 +1,4 @@
-/** Benchmark of what-ifs: copying a swarm of five managers, and recording a minute of the copy. */
+/** Benchmark of what-if comparisons: cloning a five-manager swarm, and recording a minute of the clone's run. */
 import { demoNamed } from '../../host';
 import { createHost } from '../../host/create';
 import { playSide, prepareDemo } from '../../labs/demos/play-what-if';

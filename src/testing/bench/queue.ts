@@ -1,7 +1,7 @@
 /**
- * Benchmark of the kernel's queue against flatqueue with a given number of pending events: each operation
- * pops the earliest event and pushes a later one. Unlike flatqueue, the kernel's queue is also stable for
- * equal times.
+ * Benchmark of the simulator's event queue, `TimeQueue`, against the flatqueue package with a given number of
+ * pending events. Each operation pops the earliest event and pushes a later one. Unlike flatqueue, `TimeQueue`
+ * also keeps events with equal times in insertion order.
  */
 import FlatQueue from 'flatqueue';
 import { RandomStream, TimeQueue } from '../../lib/base';

@@ -156,7 +156,7 @@ export function readerOf(name: string, text: string): Typist & { readonly lines:
   };
 }
 
-/** Help and error text repeats throughout the file, so the compression window covers the whole file. */
+/** Compresses a recording. The window is large because the same help and error text repeats throughout. */
 function packed(text: string): Uint8Array {
   const { BROTLI_PARAM_LGWIN: window, BROTLI_PARAM_SIZE_HINT: size } = constants;
   return brotliCompressSync(text, { params: { [window]: 24, [size]: text.length } });

@@ -79,7 +79,7 @@ export const DOCKER: readonly ClientStep[] = [
   { cmd: 'stack ps shop', says: /shop_app\.1/ },
   { cmd: 'stack rm shop', says: /Removing service shop_app/ },
   { cmd: 'swarm leave --force', says: /left the swarm/ },
-  // The client's `until` has one-second resolution, so the expected event must be older than that.
+  // The client rounds `--until` to whole seconds, so these steps look for events that are over a second old.
   { cmd: 'events --since 10m --until 0s --filter container=web', says: /container start/ },
   { cmd: 'events --since 10m --until 0s --filter container=ill', says: /health_status: unhealthy/ },
   { cmd: 'run --rm nosuch/image', fails: true, says: /pull access denied/ },

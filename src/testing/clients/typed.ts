@@ -31,7 +31,7 @@ export interface TypedRound {
   readonly typed: readonly TypedStep[];
 }
 
-/** The node's clock advances only while a command runs. */
+/** Creates a simulated node in the scene's initial state. It is paused, so only the caller advances its clock. */
 export async function typedMachine(
   scene: SceneName,
   place?: SharedFolder,

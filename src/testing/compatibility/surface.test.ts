@@ -129,7 +129,10 @@ it.each(Object.entries(offered.labs))('the lab format: %s', (id, lab) => {
   expect(allLabs().map((each) => each.id)).toContain(id);
 });
 
-/** The step titles of every lab as of 4365c99b. Stored progress without an edition counts these steps. */
+/**
+ * The step titles of every lab in its first edition (commit 4365c99b). Saved progress that names no edition
+ * refers to these steps by number.
+ */
 const firstEdition = JSON.parse(fileOf('first-edition-steps.json')) as Record<string, string[]>;
 
 it.each(Object.keys(offered.labs))(

@@ -1,7 +1,7 @@
 /**
- * Realistic Compose projects in a plain-text format: `### NAME`, the arguments preceded by any variables,
- * then `=== FILE` and its contents. The file "-" is stdin; "crlf" after a name gives the file Windows line
- * endings.
+ * Realistic Compose projects in a plain-text format. Each has a `### NAME` line, a line of environment variables
+ * and command arguments, then `=== FILE` and the contents of each file. The file "-" is stdin; "crlf" after a
+ * file name gives the file Windows line endings.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

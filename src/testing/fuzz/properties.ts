@@ -7,8 +7,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { tool } from '../tools';
 
 /**
- * Identifies the property tests to run: those that import fast-check through this module don't set their own
- * seed.
+ * The import path that marks a test file as property-based. Such a test gets its seed from testing/properties.ts,
+ * so this fuzzer can change the seed.
  */
 const SOURCE = "testing/properties'";
 

@@ -1,4 +1,4 @@
-/** Converts an Engine API response to the recording format (that of `oracle/api`). */
+/** Conversion of an Engine API response to the format of the recordings in `e2e/recordings/api`. */
 import type { OpenExchange } from './driver';
 
 export interface Answer {
@@ -69,7 +69,7 @@ function ndjson(text: string): Record<string, unknown> {
   return { ndjson: parsed, eol: text.endsWith('\r\n') ? '\r\n' : text.endsWith('\n') ? '\n' : '' };
 }
 
-/** A multiplexed stream without its headers. */
+/** Splits Docker's multiplexed stdout/stderr stream into frames, each with its stream number and text. */
 function framesOf(bytes: Buffer): unknown[] {
   const frames: unknown[] = [];
   let at = 0;

@@ -1,6 +1,6 @@
 /**
- * `npm run test:conformance -- dockerfile`: builds Dockerfiles with both builders and compares output, exit
- * codes, cache hits and images with those of the real builders. A case passes if both match.
+ * `npm run test:conformance -- dockerfile`: builds Dockerfiles with the classic builder and with BuildKit, and
+ * compares output, exit codes, cache hits and images with the recordings. A case passes if both builders match.
  */
 import {
   checkBuildKitCache,

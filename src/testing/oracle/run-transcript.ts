@@ -72,8 +72,8 @@ export class Replay {
   }
 
   /**
-   * The recording continued only once the daemon had exited, which takes at most its containers' grace
-   * period.
+   * Waits for the node's daemon to exit, as the recording tool did. That takes at most the stop grace period of
+   * its containers.
    */
   private awaitEnd(node: string): void {
     for (let seconds = 0; seconds < 15; seconds++) {

@@ -7,7 +7,7 @@ export class Checks {
   private held = 0;
   private failed = 0;
 
-  /** `found` is printed if the check fails. */
+  /** Records whether the check named `what` passed. `found`, the actual result, is printed if it failed. */
   readonly check = (what: string, holds: boolean, found = ''): void => {
     if (holds) this.held++;
     else this.failed++;

@@ -24,8 +24,9 @@ export interface Attempt {
   /** The error expected when the attempt is blocked; absent if nothing blocks it. */
   readonly refusal?: RegExp;
   /**
-   * The way the guard is removed for the second run. By default, root on the host runs the command; otherwise
-   * it runs in the node with the secret placed inside, or in the other cluster.
+   * How the control run, which must succeed, avoids the guard. By default, root on the host runs the command.
+   * 'secret inside' copies the secret into the node and runs it there; 'other cluster' runs it in a second
+   * cluster.
    */
   readonly unguarded?: 'secret inside' | 'other cluster';
   /**

@@ -109,8 +109,8 @@ async function tryMesh(cluster: ManagedCluster): Promise<void> {
     await expect(`the routing mesh reaches both tasks from ${node}`, () => reaches(2, node));
   const hops = JSON.stringify(finder.find(await cluster.connections(), cluster.screens()));
   checks.check("the request's path is traced", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
-  // Since Linux 6.10, the settings that IPVS needs can be changed inside a user namespace. Debian 12 has
-  // Linux 6.1, and Debian 13 has 6.12.
+  // Nodes can use IPVS only since Linux 6.10, which lets a user namespace change the settings that IPVS needs.
+  // Debian 12 has Linux 6.1, and Debian 13 has 6.12.
   const [major = 0, minor = 0] = release().split('.').map(Number);
   const hasIpvs = major * 100 + minor >= 610;
   const found = await tables();

@@ -18,8 +18,8 @@ exitOnHelp(`Usage:  npm run real:labs -- [LAB...]
 Verify labs on real engines, all of them by default (requires root)`);
 
 /**
- * Number of labs to run at once. A lab spends most of its time waiting, but a busy host runs fewer, because
- * their health checks would run late.
+ * Number of labs to run at once. Labs mostly wait, but a busy host runs fewer, because load would delay the
+ * health checks of their containers.
  */
 const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
 

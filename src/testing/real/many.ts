@@ -1,7 +1,7 @@
 /**
- * `npm run real:many`: runs more containers than the kernel's keyring quota allows for one user. Each
- * container uses one kernel key, and each cluster runs as its own user. The test then deliberately runs one
- * more cluster as another cluster's user.
+ * `npm run real:many`: runs more containers than the kernel's keyring quota allows for one user. Each container
+ * uses one kernel key, so this works only because each cluster runs as its own user. As a negative control, one
+ * more cluster then shares another cluster's user, and must exceed the quota.
  */
 import { hostLimits } from '../../backend/host-limits';
 import { HostDriver } from '../../backend/cluster/host-driver';

@@ -25,7 +25,7 @@ export async function joinBackend(
   const address = `${origin.replace(/^http/, 'ws')}/cluster`;
   return createRealHost(address, nodes, 'rooms', (url) => {
     const socket = new WebSocket(url, { headers: { cookie, origin } });
-    // The client tries to reconnect when it loses its connection to the backend.
+    // Ignore socket errors: the client reconnects by itself when it loses its connection to the backend.
     socket.on('error', () => undefined);
     return socket as unknown as globalThis.WebSocket;
   });

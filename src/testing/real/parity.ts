@@ -1,7 +1,7 @@
 /**
- * `npm run real:parity -- FILE...`: runs the commands of transcripts on real and simulated nodes, and
- * compares them by the conformance suite's rules. The real nodes' Hub has different images, so IDs and sizes
- * differ. Passing `faults` instead of a file prints how long each takes to detect faults and recover.
+ * `npm run real:parity -- FILE...`: runs the commands of transcripts on real and simulated nodes, and compares
+ * them by the conformance suite's rules. The real nodes' Hub has different images, so IDs and sizes differ.
+ * Passing `faults` instead of a file prints how long real and simulated swarms take to detect faults and recover.
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';

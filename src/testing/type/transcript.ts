@@ -62,7 +62,7 @@ export interface Settings {
   readonly limit: number;
 }
 
-/** Comments, blank lines and front matter are kept as they are. */
+/** One part of a transcript: a step, or a line that is kept verbatim (a comment, a blank line or front matter). */
 export type Part = Step | string;
 
 export interface TranscriptTest {

@@ -69,7 +69,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     else this.endSession(frame.reset);
   }
 
-  // --- StreamPort
+  // --- callbacks from the message stream to the manager (`StreamPort`)
   transmit(_stream: Stream, label: string, frame: StreamFrame): void {
     if (this.remote) this.context.sendToManager(this.remote, label, frame);
   }
@@ -115,7 +115,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     const description = this.context.describe();
     if (deepEqual(description, this.description)) return;
     this.description = description;
-    // Reopen the same session with the new description.
+    // Reconnect with the same session ID, so that the manager gets the new node description.
     this.hangUp();
     this.closeSession();
     this.openSession(0);
@@ -321,7 +321,7 @@ function hostOf(remote: Remote): string {
   return colon < 0 ? remote.address : remote.address.slice(0, colon);
 }
 
-/** Ignores differences in status and version, which a node doesn't act on. */
+/** Compares two node objects, ignoring status, version and timestamps, which the agent doesn't act on. */
 function nodesEqual(a: StoredNode, b: StoredNode): boolean {
   const { Status: _a, Version: _b, CreatedAt: _c, UpdatedAt: _d, ...left } = a;
   const { Status: _e, Version: _f, CreatedAt: _g, UpdatedAt: _h, ...right } = b;

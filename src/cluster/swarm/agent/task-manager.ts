@@ -153,8 +153,8 @@ export class TaskManager implements Wakeable {
   }
 
   /**
-   * Advances the task through as many states as possible now. `result` comes from an executor command that
-   * was canceled.
+   * Advances the task through as many states as possible now. `result` is an executor result that arrived
+   * while the retry timer was pending.
    */
   private pump(result?: TaskEvent): void {
     this.cancelRetry();

@@ -78,7 +78,7 @@ export class Worker implements TaskOwner {
     manager?.onExecutor(event);
   }
 
-  // --- TaskOwner
+  // --- callbacks from the task managers (`TaskOwner`)
   taskStatusChanged(task: StoredTask): void {
     if (!this.managers.has(task.ID)) return;
     this.storage.put(task);

@@ -88,7 +88,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     if (!this.queued) this.queueWork();
   }
 
-  // --- BatchWriter
+  // --- batched writes to the store (`BatchWriter`)
   planBatch(tag: string, tx: WriteView): readonly unknown[] {
     this.queued = false;
     if (tag === 'init') this.restore(tx);
@@ -119,7 +119,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     if (!this.queued) this.queueWork();
   }
 
-  // --- events
+  // --- handling of store events
   private queueWork(): void {
     const { runtime, store } = this.context;
     if (this.somethingFreed || runtime.now - this.lastRetry > RETRY_INTERVAL_US) {
@@ -181,7 +181,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     this.somethingFreed = true;
   }
 
-  // --- start
+  // --- restoring allocations at startup
   /** Reserves everything that the store records as allocated, then lists what isn't allocated yet. */
   private restore(tx: WriteView): void {
     const ingress = tx.all('network').find(isIngressNetwork);

@@ -80,7 +80,8 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   const { listen, advertise } = addresses;
   if (force && canForce(owner)) return forceNewCluster(owner, call, listen, advertise);
   if (owner.life) return call.fail(texts.ERR_SWARM_EXISTS);
-  // An earlier forced init left encrypted state on disk. This init fails too, but erases that state.
+  // A failed `init --force-new-cluster` with autolock on leaves encrypted state on disk. The next init fails
+  // too, but erases that state.
   if ((owner.parts.disk.identity?.unlockKey ?? '') !== '') {
     owner.leave();
     return call.fail(texts.ERR_LOCKED);

@@ -168,7 +168,10 @@ export class Manager
     this.host.managerReady();
   }
 
-  /** The daemon starts watching the store shortly after the control socket appears. */
+  /**
+   * Whether the daemon is watching the store for `docker events`. It starts shortly after the manager is
+   * ready.
+   */
   private get isWatched(): boolean {
     return this.isReady && this.runtime.now >= this.readyAt + WATCH_US;
   }

@@ -138,7 +138,7 @@ export class NodeLife
     this.keeper = new CertificateRenewer(this);
   }
 
-  // --- beginnings
+  // --- startup: init, resume and unlock
 
   /** Starts the node as the first manager of a new cluster. */
   initialise(identity: NodeIdentity, settings: NewClusterSettings): void {

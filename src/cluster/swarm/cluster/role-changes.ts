@@ -2,8 +2,8 @@
  * Promotion and demotion of a running node (swarmkit `node/node.go` superviseManager, `ca/renewer.go`). When
  * its role changes, the node renews its certificate, then joins or leaves the Raft cluster.
  *
- * Known difference: it asks any manager. A real node asks the manager that it joined through, until its
- * daemon restarts.
+ * Known difference: the node sends these requests to any manager. A real node sends them to the manager that
+ * it joined through, until its daemon restarts.
  */
 import type { NodeRole } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';

@@ -51,7 +51,10 @@ export const ERR_NO_LEADER: RpcError = rpcError(
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more " +
     'than half of the managers are online.',
 );
-/** Returned by a manager that is addressed as the leader but isn't. The caller looks for another one. */
+/**
+ * Returned by a manager that gets a request for the leader but isn't the leader. The caller tries another
+ * manager.
+ */
 export const ERR_NOT_LEADER: RpcError = rpcError('Unavailable', 'raft: not the leader');
 
 /** The reason a manager can't simply leave (`Leave`, with the rules in `utils.go`); undefined if it can. */

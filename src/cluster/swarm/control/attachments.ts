@@ -1,6 +1,6 @@
 /**
- * Standalone containers on swarm networks (swarmkit `manager/resourceapi/allocator.go`). A task without a
- * container reserves their address on the node.
+ * Standalone containers on swarm networks (swarmkit `manager/resourceapi/allocator.go`). Each attachment is
+ * stored as a task that runs nothing and only reserves the container's address on the network.
  */
 import { wordTable } from '../../../lib/base';
 import { rpcError, type StoredTask, type WriteView } from '../store';

@@ -66,7 +66,7 @@ function getService(owner: ControlFrontend, call: ApiCall, { id }: Params): void
   ask(owner, call, 'service.get', { id, insertDefaults }, answerJson);
 }
 
-/** The networks in the spec that the local engine has, but the swarm might not. */
+/** Returns the spec's networks that exist on this engine as non-swarm networks, each with its kind. */
 function localNetworks(owner: ControlFrontend, spec: ServiceSpec): LocalNetworks {
   const local: Record<string, 'predefined' | 'local'> = {};
   for (const { Target } of [...(spec.TaskTemplate.Networks ?? []), ...(spec.Networks ?? [])]) {

@@ -299,8 +299,8 @@ function missing(kind: string, names: readonly string[]): RpcError {
 }
 
 /**
- * Enforces the task limit. swarmkit has none: it creates tasks, 200 per transaction, until its managers run
- * out of memory.
+ * Enforces the simulator's limit on a swarm's total number of tasks. swarmkit has no such limit: it creates
+ * tasks until its managers run out of memory.
  */
 export function tooManyTasks(
   view: ReadView,

@@ -55,7 +55,7 @@ export class AgentStreams implements LeaderComponent, StreamPort {
     if (connection?.stream.session === message.session) connection.stream.send(label, message);
   }
 
-  // --- StreamPort
+  // --- sending and receiving on agent streams (StreamPort interface)
   transmit(stream: Stream, label: string, frame: StreamFrame): void {
     const connection = this.connections.get(stream.nodeId);
     if (connection?.stream === stream) this.context.sendToAgent(connection.route, label, frame);

@@ -146,7 +146,7 @@ export class Dispatcher
     }
   }
 
-  // --- ExpiryListener
+  // --- heartbeat timeouts (ExpiryListener interface)
   nodeExpired(nodeId: string, unknown: boolean): void {
     if (!this.context.store.get('node', nodeId)) return this.registry.delete(nodeId);
     this.startDownPeriod(nodeId);
@@ -160,7 +160,7 @@ export class Dispatcher
     this.registry.delete(nodeId);
   }
 
-  // --- BatchWriter
+  // --- batched store writes (BatchWriter interface)
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[] {
     if (tag === 'unknown') return tx.all('node').map((node) => node.ID);
     if (tag === 'orphan') return tx.tasksOfNode(data as string).map((task) => task.ID);

@@ -112,7 +112,8 @@ export class NodeRegistry implements Wakeable {
   }
 
   wake(tag: string, data: unknown): void {
-    // Clear the traced cause, so that the timeout isn't attributed to whatever caused the last heartbeat.
+    // Clear the cause that the event trace records, so that the timeout isn't shown as an effect of the last
+    // heartbeat.
     this.context.runtime.cause = 0;
     this.listener.nodeExpired(data as string, tag === 'unknown');
   }

@@ -22,7 +22,7 @@ interface Reading {
 interface Listener {
   readonly route: AgentRoute;
   readonly session: number;
-  /** Subscriptions that this node hasn't finished. */
+  /** IDs of the subscriptions for which this agent hasn't finished sending logs. */
   readonly open: Set<string>;
 }
 
@@ -44,7 +44,7 @@ export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
     for (const [, { sink }] of readings) sink.end('context canceled');
   }
 
-  /** Starts reading. Lines are always delivered asynchronously. */
+  /** Starts streaming the requested logs to `sink`, always asynchronously. Returns the subscription's ID. */
   subscribeLogs({ serviceId, taskId, options }: LogRequest, sink: LogSink): string {
     const message: LogSubscription = {
       id: this.context.newId(),
@@ -60,7 +60,7 @@ export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
     return message.id;
   }
 
-  /** Called when the reader disconnects. */
+  /** Ends a subscription. Called when the client that requested the logs disconnects. */
   unsubscribeLogs(id: string): void {
     const reading = this.readings.get(id);
     if (!reading) return;

@@ -76,7 +76,7 @@ export class GlobalOrchestrator
       if (event.table === 'task' && event.op === 'update') this.updates.onTaskUpdate(event.object);
   }
 
-  // --- InitHandler
+  // --- checking existing tasks when this manager becomes leader (InitHandler interface)
   isRelated(service: StoredService): boolean {
     return serviceKind(service) === 'global';
   }
@@ -91,7 +91,7 @@ export class GlobalOrchestrator
     return undefined;
   }
 
-  // --- BatchWriter
+  // --- batched store writes (BatchWriter interface)
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[] {
     if (tag === 'init') return checkTasks(this.context, tx, this, this.restarts);
     if (tag === 'restart') return data as readonly string[];

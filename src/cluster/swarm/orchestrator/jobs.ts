@@ -57,7 +57,7 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
     }
   }
 
-  // --- InitHandler
+  // --- checking existing tasks when this manager becomes leader (InitHandler interface)
   isRelated(service: StoredService): boolean {
     return isJob(service);
   }
@@ -70,7 +70,7 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
     return undefined;
   }
 
-  // --- BatchWriter
+  // --- batched store writes (BatchWriter interface)
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[] {
     if (tag === 'init') return checkTasks(this.context, tx, this, this.restarts);
     const serviceId = data as string;
@@ -134,8 +134,8 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
         if (rank > COMPLETE) later.unshift({ kind: 'restart', taskId: task.ID, service });
       }
     }
-    // If either difference is negative, no tasks are created, as in swarmkit, where the unsigned subtraction
-    // underflows.
+    // Create no tasks if the job already exceeds its concurrency limit or its total number of completions.
+    // swarmkit doesn't create any either: it gives up when its unsigned subtraction underflows.
     const room = concurrent - active;
     const missing = total - completed - active;
     if (room < 0 || missing < 0) return later;

@@ -1,6 +1,6 @@
 /**
- * Ordering of task states. Like swarmkit's numbers (`api/types.proto`), ours have gaps; only the relative
- * order matters.
+ * Ordering of task states. Each state has a numeric rank, as in swarmkit (`api/types.proto`). The ranks aren't
+ * consecutive, and only their order matters.
  */
 import type { TaskState } from '../../../api';
 

@@ -82,7 +82,7 @@ export function byTimestamp(tasks: readonly StoredTask[]): StoredTask[] {
 
 /**
  * True if the task no longer matches its service's spec. If only the placement constraints changed, the task
- * stays clean as long as its node satisfies the new ones.
+ * still counts as up to date as long as its node satisfies the new constraints.
  */
 export function isTaskDirty(
   service: StoredService,

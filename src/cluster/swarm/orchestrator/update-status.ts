@@ -21,7 +21,7 @@ export function writeStatus(tx: WriteView, change: StatusChange): RpcError | und
       UpdateStatus: { State: 'updating', StartedAt: change.at, Message: 'update in progress' },
     });
   }
-  // If the service has no update status, it was updated again after this change was queued.
+  // Updating a service clears its update status, so a missing status means that this change is out of date.
   if (!status) return undefined;
   const rollingBack = status.State === 'rollback_started';
   if (change.kind === 'pause') {

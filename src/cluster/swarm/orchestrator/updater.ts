@@ -287,8 +287,9 @@ export class Updater implements DelayListener, Wakeable, Writer {
       this.stopped = true;
       this.writeStatus({ kind: 'pause', serviceId, message: `update paused ${because}` });
     } else if (isRollback(this.service)) {
-      // A failed rollback is paused, not rolled back. As in swarmkit, `stopped` stays false, so the status
-      // still becomes "completed" later. (Only the API can give a rollback the failure action "rollback".)
+      // A failed rollback is paused, not rolled back again. (Only the API can give a rollback the failure
+      // action "rollback".) As in swarmkit, the updater isn't marked as stopped here, so when it finishes, it
+      // overwrites the paused status with "completed".
       this.writeStatus({ kind: 'pause', serviceId, message: `rollback paused ${because}` });
     } else {
       this.stopped = true;

@@ -82,7 +82,10 @@ function property(lowerKey: string, key: string, node: ConstraintNode): string |
   return undefined;
 }
 
-/** Returns a label's value, or '' if it isn't set. Unlike other constraint keys, names are case-sensitive. */
+/**
+ * Returns a label's value, or '' if it isn't set. Label names are case-sensitive, unlike the rest of a
+ * constraint's key.
+ */
 export function label(labels: Readonly<Record<string, string>> | undefined, name: string): string {
   return labels !== undefined && Object.hasOwn(labels, name) ? labels[name]! : '';
 }

@@ -38,7 +38,7 @@ export class NodeInfo {
     for (const task of this.tasks.values()) this.reserve(task, -1);
   }
 
-  /** Adds or updates a task. Returns true if that affects the node's ranking. */
+  /** Adds or updates a task. Returns true if the task is new on this node, or became active or inactive. */
   addTask(task: StoredTask): boolean {
     const old = this.tasks.get(task.ID);
     if (old) {

@@ -90,7 +90,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
     this.schedule();
   }
 
-  // --- Placer
+  // --- assigning a task to a node (Placer interface)
   place(task: StoredTask, node: NodeInfo): void {
     const assigned: StoredTask = {
       ...task,
@@ -107,7 +107,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
     this.decisions.push({ task: assigned, preassigned: false });
   }
 
-  // --- BatchWriter
+  // --- batched store writes (BatchWriter interface)
   planBatch(_tag: string, _tx: WriteView, data: unknown): readonly unknown[] {
     return data as readonly Decision[];
   }
@@ -307,8 +307,8 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
       const Timestamp = this.context.clock.timestamp();
       let waits = false;
       if (task.SpecVersion && service.SpecVersion.Index > task.SpecVersion.Index) {
-        // A pending task from an older service spec is marked as shut down only if its desired state is
-        // shutdown or later.
+        // The task is from an older service spec, so stop trying to place it. If its desired state is Shutdown
+        // or later, mark it as shut down here, because it has no node that could report that.
         if (Status.State === 'pending' && stateRank(task.DesiredState) >= SHUTDOWN)
           Status = { ...Status, State: 'shutdown', Err: '' };
       } else {

@@ -159,7 +159,7 @@ export class TransactionView implements WriteView {
 
   constructor(
     private readonly base: StoreTables,
-    /** Commit index when the transaction began. */
+    /** The Raft commit index when the transaction began, used as the version of the records that it writes. */
     private readonly versionIndex: number,
     private readonly timestamp: string,
   ) {}

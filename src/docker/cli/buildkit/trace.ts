@@ -28,7 +28,7 @@ export class TracedVertex {
   readonly warnings: VertexWarning[] = [];
   /** Number of warnings already shown. */
   warned = 0;
-  /** The most recently shown log lines, repeated at the end of the build. */
+  /** The step's most recently shown log lines, which may be repeated at the end of the build if the step fails. */
   readonly lastLogs: string[] = [];
 
   constructor(public vertex: BuildVertex) {}

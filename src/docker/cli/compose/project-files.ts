@@ -86,8 +86,8 @@ class Search {
   }
 
   /**
-   * Reads the project's `.env`. This runs twice, since the Compose files may turn out to be in another
-   * directory.
+   * Reads the project's `.env`. This runs both before and after the Compose files are located, because they may
+   * turn out to be in another directory.
    */
   *readDotEnv(): Sys<void> {
     yield* this.findDotEnv();

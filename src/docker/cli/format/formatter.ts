@@ -93,8 +93,8 @@ class Header<T> implements GoObject {
   readonly isGoObject = true;
   readonly goType = 'formatter.SubHeaderContext';
   /**
-   * The header's text is empty because template functions only work on individual column titles. Applied to
-   * the whole header, they produce nothing.
+   * Empty, so that a template function applied to the whole header row, rather than to one column title, prints
+   * nothing.
    */
   readonly text = '';
   constructor(private readonly spec: Columns<T>) {}

@@ -156,8 +156,8 @@ export class TtyWriter {
 }
 
 /**
- * Returns the width of the column that holds each line's ID and text. This is the running maximum of the line
- * widths, minus two after each child line.
+ * Returns the width of the column that holds each line's ID and text. Each child line (such as a layer under
+ * its service) reduces the widest width found so far by two.
  */
 function paddingOf(lines: readonly Line[]): number {
   let padding = 0;

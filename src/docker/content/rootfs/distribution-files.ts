@@ -46,7 +46,10 @@ alias la='ls -A'
 alias l='ls -CF'
 `;
 
-/** Since Debian 12 and Ubuntu 24.04, the package sources have a different format and location. */
+/**
+ * Adds the distribution files of Debian or Ubuntu to a layer. Since Debian 12 and Ubuntu 24.04, the apt sources
+ * are in `sources.list.d/*.sources` instead of `sources.list`.
+ */
 export function debianFiles(layer: LayerBuilder, osRelease: string, version: string): void {
   const isUbuntu = valueOf(osRelease, 'ID') === 'ubuntu';
   const release = valueOf(osRelease, 'VERSION_ID');

@@ -21,7 +21,7 @@ export interface StreamReader {
 /** Receives a client's input and is notified when the client disconnects. */
 export interface AttachTarget {
   input(data: Uint8Array): void;
-  /** Called when the client closes its input. If it returns false, the client's output ends too. */
+  /** Called when the client closes its input. Returns true to keep the client attached, false to detach it. */
   inputClosed(): boolean;
   detached(attachment: Attachment): void;
 }

@@ -90,7 +90,7 @@ export interface ContainerExec {
 
 /** A listener that is notified when a container exits. */
 export interface ExitWaiter {
-  /** Called when the container exits or will never start (see moby's `StateStatus` with an error). */
+  /** Called when the container exits, or when it is certain that the container will never start. */
   containerExited(container: Container): void;
   containerRemoved(container: Container): void;
 }

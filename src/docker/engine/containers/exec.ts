@@ -116,7 +116,7 @@ function execEnvironment(
 ): Record<string, string> {
   const env = containerEnvironment(container, home, links);
   if (tty) env['TERM'] = 'xterm';
-  // The runtime adds HOME last, after all other variables.
+  // Unless the container's config sets HOME, remove it here so that it is added last, as runc does.
   if (environmentOf(container.config.Env ?? [])['HOME'] === undefined) delete env['HOME'];
   for (const name of given) if (!name.includes('=')) delete env[name];
   Object.assign(env, environmentOf(given));

@@ -240,7 +240,7 @@ function fillBindings(
   return out;
 }
 
-// --- shapes of the request bodies
+// --- JSON schemas of the request bodies
 
 export const ULIMITS_SHAPE: Shape = {
   list: { struct: 'units.Ulimit', fields: { Name: 'string', Hard: 'int64', Soft: 'int64' } },

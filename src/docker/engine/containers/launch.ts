@@ -73,7 +73,7 @@ export function launch(
     ? networks.openContainer(container.id)
     : networks.startContainer(container.id);
   if (isApiError(sandbox)) {
-    // A network shared with another container needs no setup.
+    // Joining another container's network involves no setup, so that error isn't worded as a setup failure.
     const isShared = container.networkMode.startsWith('container:');
     return { error: isShared ? sandbox : networkFailure(core, sandbox), exitCode: 128 };
   }

@@ -21,7 +21,7 @@ export function registerLinks(core: EngineCore, container: Container): void {
   }
 }
 
-/** A linked container must be running, since only then does it have an address. */
+/** Returns an error if a linked container isn't running, since only a running one has an address. */
 export function linkFlaw(container: Container): ApiError | undefined {
   const down = container.links.find(({ child }) => !child.isRunning);
   if (!down) return undefined;

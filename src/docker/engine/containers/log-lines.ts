@@ -70,9 +70,9 @@ class LogBlock {
   }
 
   /**
-   * Returns the position at which to insert a line. Each stream is logged with a small delay, so the line
-   * goes before lines of the other stream whose delay has not yet passed. Setting the clock back does not
-   * reorder lines.
+   * Returns the position at which to insert a line with timestamp `at`. Timestamps include a small delay for
+   * each stream, so the line goes before any lines of the other stream that are stamped up to `LAG_US_MAX`
+   * later. A larger gap means that the clock was set back, which does not reorder lines.
    */
   private placeFor(flag: number, at: number): number {
     let place = this.count;

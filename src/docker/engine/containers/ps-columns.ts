@@ -171,8 +171,8 @@ export function psTable(args: string): PsTable | { readonly message: string } {
     if (typeof columns === 'string') return { message: `ps: ${columns}` };
     return withPid({ columns, pids });
   }
-  // In forest mode (`f`), ps accepts no PID list, and its default selection excludes processes without a
-  // terminal.
+  // In forest mode (`f`), ps accepts no PID list and by default lists only processes that have a terminal. It
+  // therefore finds nothing and fails, unless an option such as `a`, `x` or `-e` selects more.
   if (bsd.includes('f') && !/[ax]/.test(bsd) && !/[eA]/.test(unix))
     return { message: 'ps: exit status 1' };
   const isBsd = bsd !== '' || unix.includes('x');

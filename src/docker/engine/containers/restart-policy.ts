@@ -22,8 +22,9 @@ export function forgetRestarts(container: Container): void {
 }
 
 /**
- * Decides whether to restart, like moby's `RestartManager.ShouldRestart`. Only `unless-stopped` checks whether
- * the container was sent any signal. The other policies are canceled only by its stop signal.
+ * Decides whether the policy calls for a restart, like moby's `RestartManager.ShouldRestart`. Sending the
+ * container any signal disables `unless-stopped`. Its stop signal disables every policy, which the caller
+ * checks (`restartCanceled`).
  */
 export function wantsRestart(container: Container): boolean {
   const { Name: name, MaximumRetryCount: max } = container.hostConfig.RestartPolicy;

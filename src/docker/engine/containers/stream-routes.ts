@@ -57,8 +57,8 @@ function refuseAttach(call: ApiCall, error: ApiError): void {
 }
 
 /**
- * Our client sends its terminal size with the request. The real client resizes once the process is running,
- * so the process usually, but not always, sees the right size.
+ * Returns the terminal size that the simulator's client sends in the `console-size` header. The real client
+ * instead resizes the terminal once the process is running, so the process can briefly see the wrong size.
  */
 function consoleSize(call: ApiCall): { readonly rows: number; readonly cols: number } | undefined {
   const match = /^(\d{1,5})x(\d{1,5})$/.exec(call.headers['console-size'] ?? '');

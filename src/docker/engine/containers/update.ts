@@ -19,7 +19,7 @@ export function updateHostConfig(
   change: Partial<HostConfig>,
   hardware: Hardware,
 ): HostConfig | ApiError {
-  // A swap limit given on its own applies together with the existing memory limit.
+  // Skip validating a swap limit that comes without a memory limit: the container's existing one applies.
   const limits = change.Memory ? change : { ...change, MemorySwap: 0 };
   const flaw = validateRestart(change.RestartPolicy, false) ?? validateResources(limits, hardware);
   if (flaw) return flaw;

@@ -97,7 +97,10 @@ function setMembers(list: string): readonly number[] | string {
   return members;
 }
 
-/** Removes settings that the kernel does not support from `host`. `asked` holds the original request. */
+/**
+ * Returns warnings about the requested limits, and removes settings that the kernel does not support from
+ * `host`. `asked` holds the original request.
+ */
 export function resourceWarnings(
   host: HostConfig,
   warnsOfKernelMemory: boolean,

@@ -286,7 +286,7 @@ export class UnionFs implements FileSystem {
     this.touch(parent);
   }
 
-  // --- changing
+  // --- changing attributes and contents
 
   setAttributes(inode: Inode, attributes: Attributes): void {
     const node = this.copyUp(inode as UnionInode);

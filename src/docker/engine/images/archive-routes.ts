@@ -83,7 +83,8 @@ function knownLayers(core: EngineCore): Map<string, Layer> {
 }
 
 /**
- * A running `docker load`: reads the archive, has the host hash its files, then verifies and adds the images.
+ * A running `docker load`: reads the archive, has its files hashed outside the simulation, then verifies and
+ * adds the images.
  */
 class Loading implements HashesTaker {
   private files: ArchiveFiles | undefined;

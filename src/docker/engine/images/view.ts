@@ -191,7 +191,7 @@ export function graphDriver(
 
 export function inspectImage(store: ImageStore, image: Image): Record<string, unknown> {
   const names = store.namesOf(image.id);
-  // With containerd, only the image list reports the unpacked size.
+  // With the containerd image store, inspect reports the compressed size; only the list has the unpacked size.
   const size = store.keepsManifests ? packedBytes(image) : store.sizeOf(image);
   const folders = chainsOf(image).map(layerFolder).reverse();
   return {

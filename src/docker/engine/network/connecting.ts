@@ -169,7 +169,7 @@ export function disconnectContainer(
   state.attachments.delete(network.name);
   if (attachment.granted) on.swarm?.detach(attachment.granted.taskId);
   if (face.running) on.refreshFiles(state);
-  // For a running container, the disconnect event was already emitted; the real daemon also emits it twice.
+  // A running container has already emitted this event once. The real daemon emits it twice too.
   on.event('disconnect', network, face.id);
   return undefined;
 }

@@ -368,7 +368,10 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     }
   }
 
-  /** The error for a container on an overlay network that assigned it no address. */
+  /**
+   * Returns the "not manually attachable" error if a standalone container names an overlay network on which the
+   * swarm has given it no address.
+   */
   private attachRefusal(reference: string, state: ContainerState): ApiError | undefined {
     if (state.config.service || state.attachments.get(reference)?.granted) return undefined;
     const local = this.findNetwork(reference);

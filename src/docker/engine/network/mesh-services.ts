@@ -138,7 +138,7 @@ export class ServiceRegistry {
     else this.add(network, event.key, record);
   }
 
-  // --- bindings
+  // --- adding and removing load balancer backends
   private add(network: NetworkRecord, id: string, record: EndpointRecord): void {
     this.addNames(network, id, record);
     const { serviceId, virtualIp, ingressPorts } = record;

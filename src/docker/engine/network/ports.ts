@@ -67,8 +67,8 @@ export class PortBook {
   }
 
   /**
-   * If the host itself is using the port, only an ephemeral allocation is retried (libnetwork
-   * `allocatePort`).
+   * Allocates and opens one host port. If a process on the host is already using it, tries another port, but
+   * only if the request allows any port (libnetwork `allocatePort`).
    */
   private mapOne(request: PortRequest, hostIp: string, target: PortTarget): PortMapping | ApiError {
     for (let tries = 1; ; tries++) {

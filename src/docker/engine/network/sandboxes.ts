@@ -37,7 +37,7 @@ export interface SandboxHost extends NameSource {
   networkById(id: string): NetworkRecord | undefined;
   /** Returns docker_gwbridge, creating it on first use. */
   gatewayBridge(): NetworkRecord | ApiError;
-  /** Publishes the peer record when an endpoint joins an overlay network; leaving withdraws it. */
+  /** Publishes the peer record of an endpoint that joins an overlay network. `overlayLeft` withdraws it. */
   overlayJoined(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
   overlayLeft(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
 }

@@ -76,7 +76,7 @@ export interface Dialler {
 
 const DIAL_TIMEOUT_US = 30_000_000;
 const OWNER = { pid: 0, program: 'dockerd' } as const;
-/** The start of a TLS ClientHello record: as much as a plain HTTP server reads. */
+/** A stub of a TLS ClientHello record. It ends in a blank line, so that a plain HTTP server responds to it. */
 const CLIENT_HELLO = encodeUtf8('\u0016\u0003\u0001\u0000\u0005\u0001\r\n\r\n');
 /** The first byte of a plain HTTP response. */
 const LETTER_H = 72;

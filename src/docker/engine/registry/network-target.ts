@@ -94,7 +94,7 @@ export class NetworkTarget extends RegistrySession implements PushTarget {
     this.ask(`mount ${digest}`, { method: 'POST', path });
   }
 
-  /** A registry that can't mount the blob starts an upload instead. */
+  /** Handles the response to a blob mount request. A registry that can't mount the blob starts an upload. */
   private mounted(digest: string, answer: HttpAnswer): void {
     const { mounting = '' } = this.offers.get(digest)!;
     if (answer.status === 201) this.done(digest, { mountedFrom: mounting });

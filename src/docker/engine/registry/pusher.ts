@@ -20,7 +20,7 @@ export type Offered = 'exists' | 'uploaded' | { readonly mountedFrom: string };
 /** The destination of a push: a registry on the network or the simulated Hub. Responses are asynchronous. */
 export interface PushTarget {
   open(sink: PushSink): void;
-  /** `sources` are repositories of the same registry that are known to have the blob. */
+  /** Pushes one blob. `sources` lists repositories of the same registry from which it can be mounted. */
   offer(digest: string, bytes: Uint8Array, mayExist: boolean, sources: readonly string[]): void;
   putManifest(text: string, tag: string, image: Image): void;
   abandon(): void;

@@ -146,7 +146,7 @@ function targetOf(core: EngineCore, call: ApiCall, reference: ImageReference): P
   return new HubTarget(core, reference, credentialsOf(call));
 }
 
-// --- distribution
+// --- `GET /distribution/{name}/json`
 
 class DistributionAnswer implements ManifestReader {
   constructor(private readonly call: ApiCall) {}

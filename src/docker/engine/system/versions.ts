@@ -35,7 +35,7 @@ export function infoFor(call: ApiCall, info: Readonly<Fields>): Fields {
     for (const gone of ['BridgeNfIptables', 'BridgeNfIp6tables']) delete shown[gone];
     return shown;
   }
-  // A response with legacy fields passes through a Go map, so its keys are sorted.
+  // The real daemon adds legacy fields by converting the response to a Go map, which sorts its keys.
   return sortedDeeply({ ...shown, BridgeNfIptables: false, BridgeNfIp6tables: false }) as Fields;
 }
 
@@ -85,8 +85,8 @@ export function usageFor(
 }
 
 /**
- * Only later API versions report a record's parents. The leading space in the key is a typo in the real
- * engine.
+ * Formats a build cache record. Its parents are reported since API 1.42, under the key ' Parents'. The leading
+ * space is a typo in the real engine.
  */
 function recordFor(call: ApiCall, record: CacheUsage): Fields {
   const { ID, Parent: parent, ...more } = record;

@@ -162,7 +162,7 @@ function busyboxOf(library: string): string {
   return `= BusyBox %V% (${library}\n  rest &root`;
 }
 
-/** The Red Hat family. A release's NAME is its name in /etc/os-release. */
+/** Defines a distribution of the Red Hat family. `NAME` in `releases` is the name in /etc/os-release. */
 function redhat(name: string, shell: string, releases: string): Family {
   return {
     name,

@@ -67,8 +67,8 @@ class OfficialOffer implements Offered {
     const { version, date, endings } = this.official;
     const { family, release, build } = nearest(this.models(), this.official);
     const on = this.baseIn(endings, family.flavours[build.flavour]!.base) ?? build.on;
-    // An image whose version is a name and a date (`bookworm-20230612`) reuses the version of the explicitly
-    // listed release.
+    // A version that is a codename and a date (`bookworm-20230612`) has no number of its own, so use the
+    // version of the hand-written release that serves as the template.
     const number = /^[a-z]/.test(version) ? release.version : version;
     const day = date < LAST_DAY ? date : LAST_DAY;
     const own = { version: number, date: day, tags: this.tags, values: valuesFor(release, number) };
@@ -96,8 +96,8 @@ export function officialOffers(
 ): OfficialOffer[] {
   let models: readonly Model[] | undefined;
   const modelsOnce = () => (models ??= families.flatMap(modelsOf));
-  // An image whose version is a name and a date (`bookworm-20230612`) exists only if an explicitly listed
-  // release has that name as a tag.
+  // A version that is a codename and a date (`bookworm-20230612`) is offered only if a hand-written release has
+  // that codename (`bookworm`) as a tag.
   const isKnown = ({ version }: OfficialImage) =>
     !/^[a-z]/.test(version) || written.has(version.replace(/-\d+$/, ''));
   return images.filter(isKnown).flatMap((image) => {

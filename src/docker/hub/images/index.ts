@@ -101,7 +101,10 @@ export function offersByRule(repository: string): readonly Offered[] {
   return offers;
 }
 
-/** Maps a repository to the one that it is derived from. It has one image for each image of the original. */
+/**
+ * Repositories that are built on another repository's images, each mapped to that base repository. They get one
+ * image for each image of the base, with the same tags.
+ */
 const FOLLOWED: Readonly<Record<string, string>> = wordTable({
   'nginxinc/nginx-unprivileged': 'library/nginx',
 });

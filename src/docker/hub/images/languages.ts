@@ -115,7 +115,7 @@ CMD ["${program}"]`;
   };
 }
 
-/** Arguments that start with a flag go to the interpreter, as in the real script. */
+/** The PHP image's entrypoint script. If the first argument is a flag, it runs `php` with the arguments. */
 const PHP_ENTRYPOINT =
   '#!/bin/sh\nset -e\n\nif [ "${1#-}" != "$1" ]; then\n\tset -- php "$@"\nfi\n\nexec "$@"\n';
 

@@ -161,7 +161,10 @@ function distribution(layer: LayerBuilder, folder: string, name: string, version
     .file(`${info}/INSTALLER`, 'pip\n');
 }
 
-/** Anything that is not a system command is passed to node, as in the real script. */
+/**
+ * The Node.js image's entrypoint script. If the first argument isn't a command, it runs `node` with the
+ * arguments.
+ */
 const NODE_ENTRYPOINT = `#!/bin/sh
 set -e
 

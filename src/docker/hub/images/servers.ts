@@ -51,7 +51,10 @@ const httpd: Family = {
 `,
 };
 
-/** Arguments that start with a flag go to the server, which doesn't run as root. */
+/**
+ * The Redis image's entrypoint script. If the first argument is a flag or a `.conf` file, it runs
+ * `redis-server` with the arguments. The server runs as the redis user instead of root.
+ */
 const REDIS_ENTRYPOINT = `#!/bin/sh
 set -e
 

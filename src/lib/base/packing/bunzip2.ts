@@ -199,7 +199,7 @@ function addWithRuns(out: Growing, text: Uint8Array): number {
 
 function readBlock(input: BitReader, size: number, out: Growing): number {
   const crc = input.word();
-  // Randomized blocks come from versions before 1.0, which nobody uses.
+  // Reject "randomized" blocks, an obsolete feature that only bzip2 versions before 1.0 wrote.
   if (input.read(1) === 1) throw broken();
   const first = input.read(24);
   const column = lastColumn(input, size);

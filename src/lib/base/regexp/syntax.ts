@@ -40,8 +40,8 @@ const DEPTH_MAX = 500;
 const SPECIAL_GROUPS = /\\[^]|\[(?:\\[^]|[^\]\\])*\]|\(\?(?:([ims-]+:)|<([^=!>][^>]*)>)/g;
 
 /**
- * Returns the pattern if every JavaScript engine accepts it. Node 20 supports neither groups with flags nor
- * duplicate names.
+ * Returns the pattern, or throws if some JavaScript engine would reject it. Node.js 20 supports neither groups
+ * with flags nor duplicate group names.
  */
 export function portable(source: string): string {
   const names = new Set<string>();

@@ -294,7 +294,7 @@ class Executor {
     }
   }
 
-  /** Strings that double on every iteration would soon exceed what the host can hold. */
+  /** Limits total string size, since a template that doubles a string in a loop would soon exhaust memory. */
   private checkSize(values: readonly unknown[]): void {
     let size = 0;
     for (const value of values) if (typeof value === 'string') size += value.length;

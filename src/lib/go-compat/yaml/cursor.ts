@@ -88,7 +88,7 @@ export class Cursor implements Mark {
     return (mark === '---' || mark === '...') && isBlankOrEnd(this.char(3));
   }
 
-  /** Scanner errors use one-based line numbers. */
+  /** Creates a scanner error. Its line numbers are one-based, unlike the cursor's. */
   refuse(words: string, context: Mark = this): YamlError {
     return new YamlError(
       words,

@@ -8,7 +8,7 @@ const OLD_BOOLEANS = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/;
 /** YAML 1.1's base-60 numbers. */
 const BASE_60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const BREAK = /[\n\r\u0085\u2028\u2029]/;
-/** go-yaml also treats characters beyond 16 bits as unprintable. */
+/** Matches characters that go-yaml treats as unprintable, which include all those above U+FFFF. */
 const UNPRINTED = /[^\n -~\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
 
 /** The scalar styles that are allowed for a string. */

@@ -199,8 +199,7 @@ export class YamlDocuments {
     return prefix + suffix;
   }
 
-  // --- items of sequences and mappings: one generator per syntax, so that all collections are built the same
-  // way
+  // --- generators for the items of each sequence and mapping syntax
 
   private *blockSequence(from: Mark): Iterable<YamlNode> {
     while (this.is('-')) {

@@ -13,7 +13,10 @@ import type { Disk } from './disk';
 import type { Attributes, FileSystem, Inode, NewInode } from './filesystem';
 import { Watches } from './watches';
 
-/** A directory's reported size: one block on ext4. tmpfs and mqueue count entries, including '.' and '..'. */
+/**
+ * A directory's reported size is one block on ext4. On tmpfs and mqueue, it is a fixed size per entry, including
+ * '.' and '..'.
+ */
 const DIRECTORY_BYTES = 4096;
 const TMPFS_ENTRY_BYTES = 20;
 /** ext4's limit of hard links. */

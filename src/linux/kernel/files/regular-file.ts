@@ -64,7 +64,7 @@ export class RegularFile implements OpenFile {
     return { read: true, write: true };
   }
 
-  /** True if the file's size differs from the current offset. */
+  /** For a reader that had reached the end of the file: true if the file has since grown or been truncated. */
   get hasChanged(): boolean {
     return this.stat().size !== this.offset;
   }

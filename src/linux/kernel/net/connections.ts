@@ -264,7 +264,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (track.client.kind === 'lan') this.tracks.delete(track.key);
   }
 
-  // --- segments
+  // --- sending and delivering segments
   carry(socket: StreamSocket, segment: Segment): void {
     const track = this.tracks.get(socket.trackKey);
     if (track) this.toward(track, socket.isClient, segment);
@@ -361,7 +361,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     this.tracks.finish(track, this.runtime.now);
   }
 
-  // --- from the LAN
+  // --- traffic arriving from the LAN
   receiveConnect(from: string, payload: NetPayload & { net: 'connect' }): void {
     const { leg, vni } = payload;
     const { flow } = payload.packet;

@@ -7,8 +7,8 @@
 export type RecordType = 'A' | 'AAAA' | 'PTR';
 
 /**
- * A DNS server. A lookup returns addresses (none if the name exists but has no such record), or undefined if
- * the name does not exist. `fromUpstream` means the query was forwarded to the LAN's server.
+ * A DNS server. A lookup returns addresses (none if the name exists but has no such record), or undefined if the
+ * name does not exist.
  */
 export interface NameServer {
   lookup(name: string, type: RecordType): NameAnswer | undefined;

@@ -69,7 +69,7 @@ export class NetNamespace implements NetworkNamespace {
   readonly ipvs = new Map<number, IpvsService>();
   readonly listeners = new Set<ListenSocket>();
   readonly sockets = new Set<StreamSocket>();
-  /** Whether packets are forwarded between its interfaces (`ip_forward`). */
+  /** Whether the namespace forwards packets between its interfaces (`ip_forward`). */
   forwarding = false;
   /** The DNS server at 127.0.0.11. */
   nameServer: NameServer | undefined;

@@ -43,7 +43,7 @@ export type NatRule =
       readonly port: number;
       readonly toPort: number;
     }
-  /** In a load balancer's namespace: SNATs outgoing IPVS traffic to the node's own address. */
+  /** In a load balancer's namespace: SNATs outgoing IPVS traffic to the load balancer's overlay address. */
   | { readonly kind: 'ipvs-snat'; readonly subnet: string; readonly source: string };
 
 /** A rule of the mangle table that marks a connection for IPVS. */

@@ -156,8 +156,8 @@ function toPublished(on: PathHost, packet: Packet, rule: NatRule & { kind: 'publ
 }
 
 /**
- * Applies IPVS load balancing to a locally delivered packet. A connection with a firewall mark gets a backend
- * as its destination, and the node's own address as its source.
+ * Applies IPVS load balancing to a locally delivered packet. A connection with a firewall mark gets a backend as
+ * its destination; `walkBalanced` then rewrites its source.
  */
 function balance(on: PathHost, ns: NetNamespace, packet: Packet): 'local' | 'none' | 'sent' {
   if (ns.ipvs.size === 0 || packet.kind !== 'connect') return 'local';

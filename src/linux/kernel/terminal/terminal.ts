@@ -81,7 +81,7 @@ export class Terminal implements LineDriver {
     this.createdUs = kernel.wallClock.now();
   }
 
-  /** "/dev/pts/0" */
+  /** The terminal's device path, such as "/dev/pts/0". */
   get path(): string {
     return `/dev/pts/${this.index}`;
   }

@@ -168,7 +168,7 @@ function* local(
   return 0;
 }
 
-/** bash lists the local names; the ash family prints nothing. */
+/** Runs `local` without arguments: bash lists the local variables, while dash and ash print nothing. */
 function* listLocals(sh: Shell): Sys<number> {
   if (!sh.isBash) return 0;
   let text = '';

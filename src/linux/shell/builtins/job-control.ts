@@ -415,7 +415,8 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
   }
   if (job?.state === 'stopped' && sh.isBash && (signal === 'TERM' || signal === 'HUP')) {
     yield* sys.kill(target, 'CONT');
-    // Report the job as stopped, unless an earlier `kill` has just signaled it.
+    // An interactive bash prints the job's "Stopped" line here, unless an earlier `kill` has just signaled the
+    // job.
     const stopped = sh.interactive && !sh.killedJobs.has(job.id);
     if (stopped) yield* sh.stderr(`\n${jobLine(sh, job)}\n`);
   }

@@ -173,7 +173,10 @@ function* builtinBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   return yield* runAgain(sh, 'builtin', rest);
 }
 
-/** `command command ls` is the same as `command ls`, however often it is repeated. */
+/**
+ * Runs the command in `words`, skipping leading repeats of `own`, the calling builtin's name. For example,
+ * `command command ls` is the same as `command ls`.
+ */
 function* runAgain(sh: Shell, own: string, words: readonly string[]): Sys<number> {
   const last = words.findIndex((word, i) => word !== own || /^(-|$)/.test(words[i + 1] ?? ''));
   const how = { functions: false, builtins: true };

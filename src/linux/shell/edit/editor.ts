@@ -113,7 +113,7 @@ export class LineEditor {
   }
 
   private *resized(): Sys<void> {
-    // readline runs traps while it waits for a key; ash discards the signal.
+    // If a signal such as SIGWINCH interrupts the wait for a key, readline runs its trap and ash discards it.
     const { runTraps } = this.onInterrupt ?? {};
     if (!runTraps) yield* sys.sigpending();
     else if (yield* runTraps()) return;

@@ -77,7 +77,10 @@ const SEQUENCE_US = 50_000;
 /** Number of bytes BusyBox buffers after an escape. */
 const BUSYBOX_BUFFER = 15;
 
-/** Reads a key as BusyBox does: an unknown sequence swallows the bytes that arrived with it. */
+/**
+ * Reads a key as BusyBox does: an unknown escape sequence is discarded, along with the bytes that arrived with
+ * it.
+ */
 export function* readBusyboxKey(fd: number): Sys<Key> {
   for (;;) {
     const first = yield* readByte(fd);

@@ -271,7 +271,7 @@ function* runCase(sh: Shell, node: CaseNode, run: Run): Sys<number> {
   return status;
 }
 
-/** Reads one line from stdin, byte by byte, as builtins must. */
+/** Reads one line from `fd`. It never reads past the newline, so later commands get the remaining input. */
 export function* readLineBytes(fd: number): Sys<string | undefined> {
   const parts: Uint8Array[] = [];
   for (;;) {

@@ -10,8 +10,8 @@ import type { Shell } from './shell';
 import { spawnSubshell } from './spawning';
 
 /**
- * Moves the shell's two pipe ends to the descriptors that bash uses. bash moves all four pipe ends to the
- * highest free descriptors, then closes the middle two.
+ * Moves the shell's two pipe ends to the descriptors that bash uses, normally 63 and 60. bash moves all four
+ * ends of the two pipes to the highest free descriptors below 64, then closes the coprocess's two.
  */
 function* moveTop(sh: Shell, ends: readonly [number, number]): Sys<[number, number]> {
   const free: number[] = [];

@@ -149,7 +149,7 @@ export function* waitForeground(sh: Shell, id: number): Sys<number> {
     if (!sh.isBash) yield* mournProcess(sh, result);
   }
   const job = findJob(sh, id)!;
-  // A program killed or stopped in raw mode leaves the terminal unusable.
+  // Restore the terminal settings if the job was killed or stopped, since it may have left raw mode on.
   const broken = job.state === 'stopped' || job.results.some((result) => (result ?? 0) > 128);
   if (modes && broken && sh.terminal !== undefined) {
     yield* giveTerminal(sh, sh.ownPgid);

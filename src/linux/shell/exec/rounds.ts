@@ -14,7 +14,7 @@ const ROUNDS_KEPT = 32;
 /** bash's measured time per iteration of a short loop, excluding system calls: 2 to 5 us. */
 const ROUND_US = 4;
 
-/** A loop body counts as short if it has at most this many commands, words or word parts. */
+/** Lists of commands, words or word parts up to this length cost no extra CPU time in a loop (see `oweFor`). */
 const SHORT = 16;
 
 /**

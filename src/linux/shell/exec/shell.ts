@@ -41,7 +41,7 @@ export class Shell extends ShellState {
   /** The name of the running builtin, for error messages. */
   builtin: string | undefined;
   loopDepth = 0;
-  /** Exit status of a loop ended by `break 0`. */
+  /** The exit status of a loop that was ended by `break 0` or by ^Z. */
   brokenStatus = 0;
   /** Greater than zero while running code to which `set -e` does not apply. */
   noErrExit = 0;
@@ -70,7 +70,10 @@ export class Shell extends ShellState {
   promptsAgain = false;
   /** Set after an EOF inside quotes, which makes bash exit at the next line. */
   leavesNext = false;
-  /** Jobs just signaled with `kill`. In real shells they finish only after the next prompt. */
+  /**
+   * Jobs just signaled with `kill`. The next prompt doesn't report their status, because in a real shell they
+   * would not have exited yet.
+   */
   killedJobs = new Set<number>();
   /** True if the last command may replace this process (exec) instead of forking, as in a subshell. */
   tailProcess = false;

@@ -273,7 +273,8 @@ function* callBuiltin(
     else yield* sh.stderr(`${sh.applet}: write error: ${text}\n`);
     return 1;
   } catch (error) {
-    // In bash, only a plain assignment to a readonly variable aborts the command line.
+    // In bash, a builtin that assigns to a readonly variable just fails. Only a plain assignment (`x=1`) aborts
+    // the command line.
     if (!(error instanceof ReadonlyFault) || !sh.isBash) throw error;
     const speaks = ['declare', 'typeset', 'local'].includes(argv[0]!);
     yield* sh.complain(`${error.variable}: readonly variable`, speaks ? argv[0] : undefined);

@@ -58,7 +58,9 @@ function options(sh: Shell, place: Placement) {
 /** bash doubles its retry delay up to this limit, then gives up (`FORKSLEEP_MAX`). */
 const FORK_PAUSE_MAX_US = 16_000_000;
 
-/** At the process limit, bash retries for a while; the other shells end the script. */
+/**
+ * Starts a child process. At the process limit, bash retries for a while, but dash and ash give up immediately.
+ */
 function* fork(sh: Shell, spawning: SpawnOptions): Sys<number> {
   for (let pauseUs = 1_000_000; ; pauseUs *= 2) {
     const result = yield* sys.attempt(sys.spawn(spawning), 'EAGAIN');

@@ -144,7 +144,10 @@ export class Variables {
     } else if (Number(key) === 0) this.map.delete(target);
   }
 
-  /** Makes a variable local to the running function. dash keeps the outer value; the other shells hide it. */
+  /**
+   * Makes a variable local to the running function. In dash, the local variable starts with the outer
+   * variable's value. In bash and ash, it starts unset.
+   */
   makeLocal(name: string): void {
     const scope = this.scopes.at(-1);
     if (!scope || scope.has(name)) return;

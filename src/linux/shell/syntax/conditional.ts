@@ -14,7 +14,7 @@ const BINARY = new Set([
 function fault(token: Token, text: string): SyntaxFault {
   const { line } = token;
   if (token.type === 'eof') {
-    // EOF after other tokens is reported as a newline.
+    // bash's error message calls the unexpected token `newline`, even though it is EOF.
     const unfinished = { kind: 'structure' } as const;
     return new SyntaxFault(line, [text.replace('%', 'newline')], unfinished);
   }

@@ -95,7 +95,7 @@ export function unclosed(
   if (dialect === 'bash') {
     const close = open === '${' ? '}' : open.endsWith('(') ? ')' : open;
     const text = `unexpected EOF while looking for matching \`${close}'`;
-    // A substitution is parsed as a separate script, so the error is reported at its last line.
+    // bash reports an unclosed `$(` at the last line of the input, and anything else at the line where it opened.
     return new SyntaxFault(open === '$(' ? endLine : startLine, [text], unfinished);
   }
   const capital = dialect === 'dash' ? 'Syntax' : 'syntax';

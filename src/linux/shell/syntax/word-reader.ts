@@ -503,7 +503,10 @@ function readArrayAssign(lexer: Lexer, start: number, at: number): ReadWord | un
   return { word: { parts: [{ t: 'lit', s: text }], text }, end: i + 1, assign };
 }
 
-/** `[key]=value` in an array literal, kept as a word whose text starts with the bracket. */
+/**
+ * Reads `[key]=value` in an array literal as one word. Each bracket is prefixed with a NUL, so that
+ * exec/assign.ts can find the key.
+ */
 function readKeyed(lexer: Lexer, at: number): ReadWord | undefined {
   const close = findBracketEnd(lexer.src, at + 1);
   if (close === undefined || lexer.src[close + 1] !== '=') return undefined;

@@ -56,7 +56,7 @@ function* runMkdir(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** GNU's error for several files with a target that is not a directory. */
+/** Exits with GNU's error message for a target that must be a directory, as in `cp a b target`, but isn't one. */
 export function* refuseTarget(tool: Context, path: string): Sys<never> {
   const stat = yield* sys.attempt(sys.stat(path));
   const reason = errnoText(stat instanceof SysError ? stat.errno : 'ENOTDIR');

@@ -16,7 +16,7 @@ export function compress(
   level: number,
   name: string | undefined,
   mtimeSeconds: number,
-  /** Whether the header marks the fastest and best compression levels, as GNU gzip does. */
+  /** Whether to record compression level 1 or 9 in the header's XFL byte, as GNU gzip does. */
   marked: boolean,
 ): Uint8Array {
   const made = gzipSync(data, { level: level as 6, mtime: 0 });
@@ -43,7 +43,7 @@ export function decompress(data: Uint8Array): Uint8Array | undefined {
 function* complain(work: Work, text: string, status: number): Sys<void> {
   const { tool } = work;
   yield* tool.flush();
-  // GNU's gunzip and zcat are wrapper scripts around gzip.
+  // GNU's gunzip and zcat are wrapper scripts around gzip, so their error messages start with "gzip:" too.
   const gap = !tool.busybox && text.endsWith('not in gzip format') ? '\n' : '';
   yield* sys.write(2, `${gap}${tool.busybox ? tool.name : 'gzip'}: ${text}\n`);
   tool.status = status === 2 && tool.status !== 1 ? 2 : 1;

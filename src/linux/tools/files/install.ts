@@ -46,7 +46,7 @@ function* runInstall(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** link and unlink each make a single system call. */
+/** Runs `link` or `unlink`, depending on the name that the tool was invoked as. */
 function* runLink(tool: Context): Sys<number> {
   const { busybox, name } = tool;
   const { operands } = yield* tool.options({ short: '' });

@@ -58,9 +58,8 @@ export function applyMode(text: string, of: ModeOf): number | undefined {
 }
 
 /**
- * The mode of a directory created by GNU `mkdir -m`. If the sticky bit is the only special bit requested, the
- * directory is created with it and without write permission for others, and no bit is changed afterward.
- * Models gnulib `mkdir-p.c`.
+ * The mode of a directory created by GNU `mkdir -m`. If the sticky bit is the only special bit requested, group
+ * and others lose write permission, unless the mode string grants it explicitly. Models gnulib `mkdir-p.c`.
  */
 export function newFolderMode(text: string, umask: number): number | undefined {
   const from = (mode: number) => applyMode(text, { mode, isDirectory: true, umask });

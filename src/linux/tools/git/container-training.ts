@@ -4,7 +4,10 @@
  */
 import { note } from './go-lessons';
 
-/** The hasher service's source. It does not use Sinatra, which would keep a whole CPU busy with ten workers. */
+/**
+ * The hasher service's source. Unlike the original, it avoids Sinatra, which would keep a whole CPU busy when
+ * the worker service has ten replicas.
+ */
 const HASHER = `require "digest"
 require "socket"
 
@@ -121,7 +124,7 @@ export const containerTraining = {
   files: {
     'README.md': note('container.training'),
     ...below('dockercoins'),
-    // In the real repository, stacks/dockercoins is a symlink.
+    // In the real repository, stacks/dockercoins is a symlink to dockercoins. Here it is a copy.
     ...below('stacks/dockercoins'),
     'dockercoins/docker-compose.yml': file(
       {

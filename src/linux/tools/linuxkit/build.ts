@@ -123,7 +123,7 @@ export class SystemBuild {
     yield* this.tell(`  Create OCI config for ${container.image}`);
     const source = yield* this.fetch(container.image);
     const oci = ociOrFail(container, source);
-    // Containers that run one after another start in name order, so prefix each name with its index.
+    // Containers outside `services` run one after another in name order, so prefix each name with its index.
     const order = section === 'services' ? '' : `${String(index).padStart(3, '0')}-`;
     const bundle = `containers/${section}/${order}${container.name}`;
     const isReadOnly = oci.root.readonly === true;
@@ -153,7 +153,8 @@ export class SystemBuild {
     const [name, mode] = [path.replace(/^\//, ''), Number.parseInt(octal, 8) & 0o7777];
     const data = directory || symlink !== '' ? '' : yield* this.contentsOf(file, name);
     if (data === undefined) return;
-    // Any user class with access to the file may also enter its parent directories.
+    // The mode of the parent directories: the file's mode, plus execute permission for each of owner, group and
+    // others that has any access to the file.
     const entering = [0o700, 0o070, 0o007].reduce(
       (sum, who) => sum | (mode & who ? who & 0o111 : 0),
       mode,

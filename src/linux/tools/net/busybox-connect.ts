@@ -31,7 +31,7 @@ function* addressOf(tool: Context, host: string): Sys<string> {
   return found.addresses[0]!;
 }
 
-/** Connects, or fails with the error message of `xconnect`. */
+/** Connects to a server, or exits with the error message of BusyBox's `xconnect` function. */
 function* connectOrDie(tool: Context, address: string, port: number, us?: number): Sys<number> {
   const result = yield* sys.attemptExcept(sys.connect(address, port, us), 'EINTR');
   if (!(result instanceof SysError)) return result;

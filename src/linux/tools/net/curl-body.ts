@@ -96,7 +96,10 @@ function* dataOf(options: Options): Sys<Body> {
   return { kind: isJson ? 'json' : 'data', bytes: concatBytes(parts), type, fileName: '' };
 }
 
-/** `file2string`: joins lines without their newlines, each cut at its first carriage return or NUL byte. */
+/**
+ * Joins lines without their newlines, cutting each at its first carriage return or NUL byte. Models curl's
+ * `file2string`.
+ */
 function joinedLines(bytes: Uint8Array): Uint8Array {
   let isCut = false;
   return bytes.filter((byte) => {

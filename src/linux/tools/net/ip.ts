@@ -166,7 +166,8 @@ export function* runIp(tool: Context): Sys<number> {
     );
     return 255;
   }
-  // The engine's namespaces have no names under /run/netns, and nothing else creates any.
+  // `ip netns` lists only the namespaces in /run/netns. Docker doesn't register its own there, so the list is
+  // always empty.
   if (fits('netns')) {
     if (words.length < 2 || ['list', 'ls', 'show'].includes(words[1]!)) return 0;
     if (words[1] === 'exec' && words[2] !== undefined)
@@ -253,7 +254,7 @@ function* routeTo(tool: Context, info: NetInfo, address: string): Sys<number> {
 function* routes(tool: Context, info: NetInfo, rest: readonly string[]): Sys<number> {
   if (rest[0] === 'get') return yield* routeTo(tool, info, rest[1] ?? '');
   const destinationOf = (text: string) => (text === '0.0.0.0/0' ? 'default' : text);
-  // BusyBox treats "default" as a prefix that contains every route.
+  // In BusyBox, `ip route show default` lists every route, because "default" is read as the prefix 0.0.0.0/0.
   const wanted = parseWanted(rest).device;
   const device = tool.busybox && wanted === 'default' ? undefined : wanted;
   const list = info.routes

@@ -167,7 +167,7 @@ function* runCrond(tool: Context): Sys<number> {
   const { flags, values } = yield* tool.options({ short: tool.busybox ? 'l:L:fbSc:d:' : 'fl:L:n' });
   const folder = values.get('c') ?? TABLES[tool.busybox ? 'busybox' : 'gnu'];
   if (!flags.has('f')) {
-    // The daemon runs as a separate process, which its caller does not wait for.
+    // Without -f, run in the background: start a detached copy of this program with -f, and exit.
     const path = (yield* findProgram(tool.env, tool.name)) ?? `/usr/sbin/${tool.name}`;
     const rest = tool.args.filter((arg) => arg !== '-b');
     const fd = yield* sys.open('/dev/null', { read: true, write: true });

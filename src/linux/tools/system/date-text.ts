@@ -112,7 +112,10 @@ const BUSYBOX_DATES: readonly RegExp[] = [
   /^\d{1,2}:\d{2}(?::\d{2})?$/,
 ];
 
-/** With `keepsClock`, omitted fields default to the current time instead of 0, as in `touch`. */
+/**
+ * Parses a date in one of BusyBox's formats. With `keepsClock`, omitted time fields default to the current time
+ * instead of 0, as in `touch`.
+ */
 export function parseBusyboxDate(
   text: string,
   nowUs: number,

@@ -184,8 +184,8 @@ function* finishTimeout(
 }
 
 /**
- * BusyBox timeout execs the program, and a separate watcher process (`-p` names its target) kills it. If the
- * program is a container's PID 1, it ignores the signal.
+ * Runs BusyBox timeout, which replaces itself with the program. A second timeout process, started with
+ * `-p PID`, sends the signal. A program that is a container's PID 1 ignores the signal unless it has a handler.
  */
 function* becomeWatched(
   tool: Context,

@@ -59,8 +59,8 @@ function* runChroot(tool: Context): Sys<number> {
 }
 
 /**
- * Runs the program and ignores the options, since the simulated kernel lacks these settings. Options that
- * query a setting are handled separately.
+ * Runs the program that follows the options and `skip` operands. The scheduling options are ignored, because
+ * the simulated kernel has no such settings.
  */
 function* passOn(
   tool: Context,

@@ -46,7 +46,7 @@ function xargsGroups(
   } else {
     const size = Number(values.get('n') ?? 5000);
     const room = Number(values.get('s') ?? Infinity);
-    // Each word counts as its length plus a terminator.
+    // For the -s size limit, each word counts as its length plus a terminating NUL.
     const start = command.reduce((n, w) => n + w.length + 1, 0);
     let used = start;
     for (const item of items) {

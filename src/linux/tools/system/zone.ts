@@ -51,7 +51,7 @@ export function zoneOf(tz: string | undefined, unixUs: number, musl: boolean): Z
   const seconds = sign * (hours * 3600 + Number(match[3] ?? 0) * 60);
   const name = match[1]!.replace(/[<>]/g, '');
   if (match[4] === undefined) return { name, seconds };
-  // Without a rule, musl always applies DST.
+  // If TZ names a DST zone but gives no transition dates, musl applies DST all year.
   const summer = (musl && !tz.includes(',')) || isSummer(tz, unixUs, seconds);
   if (!summer) return { name, seconds };
   // Ireland's rule treats summer time as standard, and winter time as a shift of one hour back.

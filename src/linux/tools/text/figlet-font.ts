@@ -4,8 +4,8 @@ import source from 'figlet/importable-fonts/Standard.js';
 const CHARACTER_COUNT = 95;
 
 /**
- * A font's first line gives its height and the number of comment lines that follow. Each row ends with an end
- * mark, and the last row with two.
+ * Parses the glyphs of a figlet font. The first line gives the glyph height and the number of comment lines
+ * that follow. Each glyph row ends with a marker character, which is doubled in the glyph's last row.
  */
 function lettersOf(font: string): readonly (readonly string[])[] {
   const lines = font.split('\n');

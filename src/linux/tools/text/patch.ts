@@ -17,7 +17,7 @@ interface FileChange {
 
 function nameOf(line: string): string {
   const [name = '', stamp = ''] = line.slice(4).split('\t');
-  // A nonexistent file has the Unix epoch as its timestamp.
+  // In a diff header, a timestamp at the Unix epoch marks a file that doesn't exist.
   return /^19[0-6]\d|^1970/.test(stamp) ? '/dev/null' : name;
 }
 

@@ -119,7 +119,8 @@ function comparer(
   };
   const compare = (a: string, b: string): number => {
     const order = byKeys(a, b);
-    // Even with -u, BusyBox sorts lines with equal keys, then keeps the first one.
+    // With -u, GNU keeps lines with equal keys in input order. BusyBox still compares the whole lines, which
+    // affects which duplicate is kept.
     const isUnique = options.flags.has('u') && !busybox;
     if (order !== 0 || options.flags.has('s') || isUnique) return order;
     return global.includes('r') ? compareText(b, a) : compareText(a, b);

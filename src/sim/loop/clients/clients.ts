@@ -157,7 +157,7 @@ export class Clients implements Wire, TrafficSource {
     this.events.push(at, { kind: 'wake', flow });
   }
 
-  // --- within
+  // --- private helpers
 
   private handle(event: ClientEvent): void {
     if (event.kind === 'down') {

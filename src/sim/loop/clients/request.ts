@@ -65,7 +65,7 @@ export class Request {
     }
     if (segment.kind === 'ack') this.acknowledged = Math.max(this.acknowledged, segment.ack);
     if (segment.kind === 'data') this.takeData(segment);
-    // The FIN takes one sequence number.
+    // Our FIN takes one sequence number, so an ACK beyond the request's length means that the server got it.
     if (this.hasServerFin && this.acknowledged > this.text.length) this.isClosed = true;
   }
 

@@ -49,7 +49,7 @@ export class RaftDisk {
     if (write.hardState) this.saveHardState(write.hardState);
   }
 
-  /** The commit index may lag behind other members', but never exceeds the last entry stored here. */
+  /** Stores the term, vote and commit index. The commit index is capped at the last entry on this disk. */
   saveHardState(hardState: HardState): void {
     const { stored } = this;
     if (!stored) return;

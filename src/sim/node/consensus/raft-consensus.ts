@@ -140,7 +140,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.refuseAll('stopped');
   }
 
-  // --- Proposer
+  // --- proposals from the swarm store (the Proposer interface)
 
   get commitIndex(): number {
     return this.node.core.log.committed;
@@ -320,7 +320,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     }
   }
 
-  // --- rounds
+  // --- processing Raft's output: save to disk, send messages, apply entries
 
   persisted(token: number): void {
     const { saving } = this;

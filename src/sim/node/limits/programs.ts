@@ -1,4 +1,4 @@
-/** Limitations of simulated programs, by the names that executables use for them. */
+/** Limitations of simulated programs, looked up by the name of the program that an executable runs. */
 import { ABSENT_TOOLS } from '../../../linux/tools';
 import { STAND_INS } from '../../../guests';
 import { programs } from '../programs';

@@ -45,10 +45,7 @@ const WHOLE_BYTES_MAX = 2048;
 /** The maximum size of a request's headers (Go's `DefaultMaxHeaderBytes`). */
 const HEAD_BYTES_MAX = 1 << 20;
 
-/**
- * The content type that Go's HTTP server detects for a body without one; it is sent after the server's own
- * headers.
- */
+/** The Content-Type that Go's HTTP server adds, after the other headers, to a response that doesn't set one. */
 const SNIFFED = 'text/plain; charset=utf-8';
 
 function withoutSniffed(head: ApiHead): ApiHead {

@@ -173,7 +173,7 @@ function list(value: unknown): readonly string[] {
   return Array.isArray(value) ? (value as unknown[]).map(String) : [];
 }
 
-/** The error for directives that are unknown or given twice; undefined if there are none. */
+/** The error for daemon.json keys that are unknown or also given as flags; undefined if there are none. */
 function problem(flags: DaemonFlags, file: Readonly<Record<string, unknown>>): string | undefined {
   const flagOf = new Map(Object.keys(FLAGS).map((name) => [FILE_NAMES[name] ?? name, name]));
   const strange = Object.keys(file).filter((key) => !flagOf.has(key) && !FILE_ONLY.has(key));

@@ -1,6 +1,7 @@
 /**
- * quickjs-ng on its own thread, because its compiled code needs more stack than Node's main thread has. Runs
- * the source in each message and replies with what it passed to `at`, with the CPU time at each call.
+ * quickjs-ng on its own thread, because its compiled code needs more stack than Node's main thread has. Each
+ * message is a script, which calls `at(label)` at its checkpoints. The reply lists each label with the CPU time
+ * used so far.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

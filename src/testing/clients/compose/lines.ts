@@ -5,7 +5,7 @@ import { withFlags } from '../plausible';
 
 type Line = readonly string[];
 
-/** A fixed time range for `events`, because the node has its own clock. */
+/** A fixed time range for `events`. A relative one would use this computer's clock, not the simulated node's. */
 const PAST = '--since 2026-01-15T09:00:00 --until 2026-01-15T09:00:45';
 
 /** `@` is replaced with one of the project's services, `?` with one that may not exist. */

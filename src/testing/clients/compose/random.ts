@@ -22,7 +22,7 @@ const RULES: readonly Rule[] = [
     (items = '[]') => JSON.stringify((JSON.parse(items) as string[]).toSorted()),
   ],
   [/(?<="Labels":")[^"]+/g, (labels = '') => sorted(labels, ',')],
-  // The hash of a `run` container includes its name, which is random.
+  // Drop the config hash of a `compose run` container: it depends on the container's random name.
   [/(-run-\w+ \w+ \d+) \w{7}\b/g, (_all, before = '') => before],
   // redis timestamps its log lines.
   [/\b\d\d:\d\d:\d\d\.\d{3}\b/g, () => 'TIME'],

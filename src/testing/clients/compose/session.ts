@@ -46,8 +46,8 @@ const asSimulated = (text: string) =>
     .replaceAll('2.40.1', '2.40.3');
 
 /**
- * Whether the state after this command is nondeterministic. Real Compose keeps either of two old containers
- * created at the same time, and an error aborts all concurrent work at an arbitrary point.
+ * Whether the state after this command is nondeterministic. When real Compose recreates a service and scales it
+ * down at once, it may keep any of the old containers. An error aborts all concurrent work at an arbitrary point.
  */
 function isDrawn({ exit, stderr }: Answer): boolean {
   const begun = (verb: string) =>

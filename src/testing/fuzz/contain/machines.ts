@@ -70,7 +70,9 @@ const FOREGROUND = [
   ...['docker exec -it postgres psql -U postgres', 'docker run -it --rm redis redis-cli -h x'],
 ];
 
-/** Requests that are meant to stop something, and so could legitimately affect other containers. */
+/**
+ * API paths that the fuzzer only reads: changing a node or leaving the swarm would rightly stop other containers.
+ */
 const ENDS_OTHERS = /\/nodes\/|\/swarm\/leave/;
 
 /** A fuzzer finding: an internal simulator error, or an effect on something unrelated to the input. */

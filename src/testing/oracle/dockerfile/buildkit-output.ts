@@ -10,7 +10,7 @@ export interface OutputBlock {
 
 export interface TakenApart {
   readonly blocks: readonly OutputBlock[];
-  /** The lines after the step blocks: the error's own block and message. */
+  /** The lines after the last step's output: a failed build's error report. */
   readonly rest: readonly string[];
 }
 

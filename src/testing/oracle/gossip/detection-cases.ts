@@ -158,8 +158,8 @@ function checkDetection(record: DetectionRecord): readonly string[] {
   const exact = predictFirstProbe(n);
   return [
     ...checkDigits('exact mean', record.exactMean_randomTarget, exact),
-    // Random target selection is the paper's model, not memberlist's behavior, so it can only be compared
-    // with theory.
+    // The SWIM paper's model probes random targets, but memberlist probes round-robin. So compare the recorded
+    // mean for random targets with the formula, not with simulated members.
     ...checkMean('random target', randomTarget.mean, trials, geometric(exact)),
     ...checkPeriods('first', roundRobinFirst, trials, firstProbes(n)),
     ...checkPeriods('one observer', one, trials, found),

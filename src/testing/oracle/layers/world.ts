@@ -91,7 +91,7 @@ function contextArchive(dockerfile: string, context: Context): Uint8Array {
   return layersLab.writeTar([...dirs, ...kept]);
 }
 
-/** The client omits what `.dockerignore` lists, except for the two files that it always sends. */
+/** Omits what `.dockerignore` lists, as the client does. Dockerfile and .dockerignore are always sent. */
 function withoutIgnored(entries: TarEntry[], ignore: ContextEntry | undefined): TarEntry[] {
   const text = typeof ignore === 'string' ? ignore : '';
   const rules = ignoreRules(readIgnoreFile(text));

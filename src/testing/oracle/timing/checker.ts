@@ -1,8 +1,8 @@
 /**
- * The pass criteria for each kind of measurement. For a duration set by timers, the median over at least 20
- * seeds must lie between the real minimum and maximum, with a 20 % margin on each side. If the real system
- * was measured fewer than five times, the wider range implied by its constants applies. For a load test, the
- * recording host was the bottleneck, so we may be faster. A "fact" is a count rather than a time.
+ * The pass criteria for each kind of measurement. For a duration set by timers, the median over at least 20 seeds
+ * must lie between the real minimum and maximum, with a 20 % margin on each side. If the real system was measured
+ * fewer than five times, the wider range implied by Docker's timer settings applies. For a load test, the
+ * recording host was the bottleneck, so the simulator may be faster. A "fact" is a count, not a time.
  */
 export interface Measurement {
   readonly name: string;
@@ -26,7 +26,7 @@ const WIDE_MARGIN = 0.4;
 /** The error that polling adds to a measurement, allowed on either side of the range. */
 const POLL_SECONDS = 0.05;
 
-/** Ranges in seconds that the constants imply: heartbeats, election ticks, grace periods. */
+/** Ranges in seconds that follow from Docker's heartbeat, election and grace periods, by measurement name. */
 const BANDS: readonly (readonly [RegExp, number, number])[] = [
   // A node is marked Down three heartbeat periods (4.5 to 5.5 s each) after its last heartbeat, which is up
   // to one period old when the fault occurs.

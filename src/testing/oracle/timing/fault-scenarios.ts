@@ -70,8 +70,8 @@ const heartbeats: Scenario = {
       }
       return times;
     };
-    // Run a clone of the swarm without the fault, to learn the last heartbeat period that the manager
-    // announces.
+    // Run a clone of the swarm without the fault, to learn when node3 sends its last heartbeat before the
+    // power-off and when the next one would be due.
     const unharmed = world.clone();
     const times = beats(unharmed, 20);
     const [last = NaN, next = NaN] = times.slice(1);

@@ -13,8 +13,8 @@ const FOUR: Base = { managers: 1, workers: 3 };
 const OVERLAY = 'docker network create -d overlay --attachable';
 const OBSERVER = 'node4';
 /**
- * Length of a packet capture. The measured rate is four packets per second, plus a small excess because a
- * capture starts and ends on a packet.
+ * Length of a packet capture. It affects the measured rate, which is slightly above the true four packets per
+ * second because a capture starts and ends on a packet.
  */
 const CAPTURE_SECONDS = 60;
 

@@ -1,6 +1,7 @@
 /**
- * A cluster set up like the one on which the real timings were recorded: images on every node, the registry
- * unreachable, managers first, polled every 50 ms. Times are measured from the last call to `mark`.
+ * A cluster set up like the one on which the real timings were recorded: every node has the images, the registry
+ * is unreachable, the lowest-numbered nodes are the managers, and state is polled every 50 ms. Times are measured
+ * from the last call to `mark`.
  */
 import type { NodeScreen, Node, Service, Task } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
@@ -152,7 +153,7 @@ export class World {
     this.pass(3);
   }
 
-  // --- looking
+  // --- reading cluster state
 
   /**
    * A snapshot of the node's state. Conditions checked at the same instant share one snapshot, because

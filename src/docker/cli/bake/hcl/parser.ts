@@ -35,14 +35,14 @@ export function parseHcl(source: SourceText): Body {
   return new HclParser(source).file();
 }
 
-/** Parses a JSON string, which may also contain expressions. */
+/** Parses a string value from a JSON bake file as a template, which may contain `${...}` expressions. */
 export function parseTemplate(source: SourceText, whole: Span): Expression {
   return new HclParser(source, whole).plainTemplate();
 }
 
 class HclParser {
   private at = 0;
-  /** Inside brackets, a newline counts as whitespace. */
+  /** True inside brackets, where a newline counts as whitespace. */
   private isFree = false;
   private readonly nesting = new Nesting(DEPTH_MAX, () =>
     notSimulated(`HCL nested more than ${DEPTH_MAX} levels deep`),
@@ -324,7 +324,7 @@ class HclParser {
     return { kind: 'for', names, of, key, item, test, span: this.span(from) };
   }
 
-  // --- texts
+  // --- strings and templates
 
   private quoted(): Expression {
     const from = this.at++;
@@ -405,7 +405,7 @@ class HclParser {
     return parseTemplate({ name: this.source.name, text }, this.span(from));
   }
 
-  // --- characters
+  // --- low-level scanning
 
   private peek(text: string): boolean {
     return this.source.text.startsWith(text, this.at);

@@ -80,7 +80,7 @@ function* localPath(path: string): Sys<string> {
 }
 
 interface PathStat {
-  /** Bit masks of Go's `os.FileMode`. */
+  /** The file's type and permission bits, encoded as in Go's `os.FileMode`. */
   readonly mode: number;
   readonly linkTarget: string;
 }

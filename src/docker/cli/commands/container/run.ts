@@ -83,7 +83,7 @@ function* runCreated(c: Invocation, body: CreateBody, id: string, detach: boolea
       detachKeys,
       sigProxy: c.flags.bool('sig-proxy') && !body.Tty,
     });
-  // Print the container ID when none of its output is attached.
+  // True if the client doesn't attach to the container's output, and prints the container ID instead.
   const isSilent = inRelease(IS_ATTACHED_BY_STDIN)
     ? !attach
     : detach || !(body.AttachStdout || body.AttachStderr);

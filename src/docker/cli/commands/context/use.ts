@@ -13,7 +13,8 @@ export const contextUse: Command = {
   usage: 'CONTEXT',
   summary: 'Set the current docker context',
   flags: [],
-  // cobra itself checks the argument count here, so the message differs from all other commands.
+  // The real client leaves this command's argument count to cobra, whose error message differs from docker's.
+  // `run` does the check below, with cobra's wording.
   args: anyArgs,
   *run({ name, args, env }) {
     if (args.length !== 1) throw new CliError(`accepts 1 arg(s), received ${args.length}`);

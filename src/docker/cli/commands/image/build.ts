@@ -55,8 +55,7 @@ export const imageBuild: Command = {
     if (!quiet && context.announced !== true)
       yield* out(`Sending build context to Docker daemon ${size(context.archive)}\r\r\n`);
     const imageId = yield* send(c, context);
-    // In quiet mode, the real client writes the line that it printed to the image ID file, including the
-    // newline.
+    // In quiet mode, the real client includes a trailing newline in the `--iidfile` file.
     if (file !== '') yield* writeIdFile(file, quiet ? `${imageId}\n` : imageId);
   },
 };

@@ -109,7 +109,7 @@ function* poll(id: string, w: Watch): Sys<boolean> {
   }
   const at = (yield* sys.clock()).monotonicUs;
   w.convergedAtUs ??= at;
-  // Subtract a microsecond, because a real clock always advances slightly between two reads.
+  // Subtract a microsecond, as a real clock would have advanced. Otherwise a 5 s countdown would start at 6.
   const wait = w.monitorUs - (at - w.convergedAtUs) - 1;
   if (wait >= 0) {
     const seconds = Math.trunc(wait / 1e6) + 1;

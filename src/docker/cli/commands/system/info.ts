@@ -28,7 +28,10 @@ import { serverInfoText, type Info } from './info-text';
 const LISTS = ['Warnings', 'DefaultAddressPools'];
 type ClientInfo = ReturnType<typeof clientInfo>;
 
-/** The client's section of `docker info`. Releases that ship with CLI plugins also report build details. */
+/**
+ * The client's section of `docker info`. In releases that ship with CLI plugins, it also has the client's
+ * version, Git commit and build time.
+ */
 function clientInfo(isDebug: boolean, context: string) {
   const Plugins = inRelease(CLIENT_PLUGINS);
   const { platform, client, clientCommit, clientBuilt, go } = inRelease(BUILDS);

@@ -44,7 +44,7 @@ interface Board {
   exitCode: number;
   /** True once the command's exit code has been determined. */
   hasCode: boolean;
-  /** The reason for stopping all services. */
+  /** Why all services are being stopped: the user asked for it, or a container exited ('cascade'). */
   stop: 'no' | 'asked' | 'cascade';
   /** True if the stop was triggered by an actual signal rather than by a keypress. */
   isKilled: boolean;

@@ -37,7 +37,7 @@ export class BakeDisplay {
     this.progress = log ? new LoggedProgress(log) : new BuildProgress(terminal, 1);
   }
 
-  /** Reports that the bake file, of the given size, has been read. */
+  /** Shows the build step that reads the bake file from stdin. `bytes` is the file's size. */
   *begin(bytes: number): Sys<void> {
     const { unixUs } = yield* sys.clock();
     const id = `reading from stdin ${unitBytes(bytes)}`;

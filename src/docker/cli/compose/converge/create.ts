@@ -191,8 +191,8 @@ class Convergence {
 
   /**
    * Sorts a service's containers so that the ones to keep (up to date, with low numbers) come first. Real
-   * Compose's comparator puts each outdated container before any other, so outdated ones end up in whatever
-   * order its insertion sort produces.
+   * Compose's comparator doesn't order outdated containers consistently, so this reproduces its insertion sort
+   * to get the same order.
    */
   private ranked(service: ServiceConfig, recreate: Recreate): Container[] {
     const ranked: Container[] = [];

@@ -155,7 +155,7 @@ export function serviceNamed(project: Project, name: string): ServiceConfig {
   throw new CliError(`no such service: ${name}: ${why}`);
 }
 
-/** Throws "no such service" for an unknown service. Used where real Compose adds no reason to that error. */
+/** Throws "no such service: NAME" for an unknown service. Used where real Compose prints just that message. */
 export function checkServices({ services }: Project, names: readonly string[]): void {
   const other = names.find((name) => !services[name]);
   if (other !== undefined) throw new CliError(`no such service: ${other}`);

@@ -143,7 +143,7 @@ export class Session {
     yield* this.writer.say(message);
   }
 
-  /** Creates a group of threads that work on one task. */
+  /** Creates a group of threads. With `isBound`, the first thread to fail cancels the others. */
   group(isBound = true): Group {
     return new Group(this.threads!, isBound);
   }

@@ -135,8 +135,8 @@ function withEscapes(text: string): string {
 }
 
 /**
- * Adds an env file's variables to `found`. When a value refers to a variable, the variables passed in take
- * precedence over the file's own.
+ * Adds an env file's variables to `found`. References such as `$NAME` in values are looked up in `variables`
+ * first, then in the file itself.
  */
 export function readDotEnv(text: string, found: Map<string, string>, variables: Variables): void {
   new DotEnv(text.replace(/^\ufeff/, ''), found, variables).run();

@@ -42,8 +42,8 @@ export function* readYaml(path: string): Sys<string> {
 }
 
 /**
- * Reads `.env` files; later files override earlier ones. When a value refers to a variable, the variables
- * passed in take precedence over those in the files.
+ * Reads `.env` files; later files override earlier ones. References such as `$NAME` in values are looked up in
+ * `variables` first, then in the files.
  */
 export function* readEnvFiles(
   paths: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * A Compose file's source text. Its documents are parsed only once, even though the project name is read
- * first.
+ * A Compose file's source text. The loader reads the file twice, first for the project name and then in full,
+ * so the parsed YAML documents are cached.
  */
 import { NodeDecoder, YamlDocuments, YamlError, type YamlNode } from '../../../../lib/go-compat';
 

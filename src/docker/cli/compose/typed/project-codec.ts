@@ -20,7 +20,7 @@ import { SECTIONS, network, service, volume } from './structs';
 
 type Loaded = Omit<Project, 'profiles' | 'disabledServices' | 'composeFiles'>;
 
-/** Restores each secret's content from the hidden key that kept it from being printed. */
+/** Moves each secret's value from the `SECRET_VALUE` key, where the loader kept it hidden, to `content`. */
 function revealSecrets({ secrets }: TreeDict): void {
   for (const secret of isDict(secrets) ? Object.values(secrets) : []) {
     const extensions = isDict(secret) && secret[EXTENSIONS];

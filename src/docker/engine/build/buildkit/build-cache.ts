@@ -47,7 +47,7 @@ export class BuildCache {
   readonly mounts = new Map<string, UnionFs>();
   /** Layer chain IDs of the base images that were pulled for a build. */
   readonly pulled = new Set<string>();
-  /** Keys of base images that a build has used. */
+  /** Cache keys of the base images whose files a build has needed. Later builds show them as "CACHED". */
   readonly taken = new Set<string>();
 
   canonicalKey(key: string): string | undefined {

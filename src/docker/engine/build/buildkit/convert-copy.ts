@@ -31,8 +31,8 @@ export function dispatchCopy(
     excludes: instruction.excludes,
     dest: destination(state, given),
     owner,
-    // Go's file mode keeps the setuid, setgid and sticky bits in different positions, so BuildKit loses them
-    // here.
+    // BuildKit drops the setuid, setgid and sticky bits of `--chmod`, because it passes the number as a Go file
+    // mode, which keeps those bits in other positions.
     mode: /^[0-7]+$/.test(instruction.chmod) ? parseInt(instruction.chmod, 8) & 0o777 : undefined,
   } as const;
   const name = shownName(state, instruction.original, { env: words.env, escape: options.escape });

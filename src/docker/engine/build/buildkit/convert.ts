@@ -134,7 +134,7 @@ function runTriggers(state: StagePlan, options: ConvertOptions): void {
   state.isTriggered = false;
 }
 
-// --- state
+// --- working directory
 
 function setDir(state: StagePlan, path: string): void {
   state.dir = path.startsWith('/') ? path : joinPath(state.dir === '' ? '/' : state.dir, path);

@@ -66,7 +66,7 @@ export class Exporter implements Wakeable, LayersTaker {
     sender.begin(pseudo!);
   }
 
-  // --- image
+  // --- export to the image store
 
   private done(id: string, beganUs: number): void {
     this.job.status(this.pseudo!.digest, id, 0, 0, this.job.core.unixUs - beganUs, true);
@@ -107,7 +107,10 @@ export class Exporter implements Wakeable, LayersTaker {
     return this.job.core.disk.images.add(image, list, sizes).id;
   }
 
-  /** containerd keeps no unnamed images, so a replaced image is removed. Its containers are unaffected. */
+  /**
+   * Tags the new image. With the containerd image store, the image that had the tag before is removed if it has
+   * no other name. Its containers are unaffected.
+   */
   private replace(reference: ImageReference): void {
     const { images } = this.job.core.disk;
     const before = images.keepsManifests ? images.resolveName(reference) : undefined;

@@ -470,7 +470,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   }
 }
 
-/** A Dockerfile with only ARG instructions crashes the real 20.10 daemon. */
+/** Simulates the crash of the real 20.10 daemon on a Dockerfile that has only ARG instructions. */
 class DaemonDied extends Error {}
 
 const MARSHAL = 'failed to marshal LLB definition: ';
@@ -492,7 +492,7 @@ function isGitContext(text: string): boolean {
   return /^https?:\/\/.*\.git(#.*)?$/.test(text);
 }
 
-/** With the containerd store, local images also have a known digest. */
+/** Returns a local image's digest, which only the containerd image store knows; otherwise ''. */
 function storedDigest({ disk }: EngineCore, found: FoundImage | undefined): string {
   return disk.usesSnapshots ? (found?.image.id ?? '') : '';
 }

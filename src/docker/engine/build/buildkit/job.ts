@@ -148,7 +148,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     this.tell({ logs: [{ vertex: vertex.node.digest, timestamp, stream, data }] });
   }
 
-  // --- steps outside the graph
+  // --- steps that are displayed but are not in the build graph
 
   beginPseudo(name: string): Pseudo {
     const digest = `sha256:${newId(this.core.ids)}`;
@@ -167,7 +167,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     this.tell({ warnings: [warning] });
   }
 
-  // --- the build
+  // --- running and finishing the build
 
   /** Called when the frontend has finished. */
   solve(definition: Definition): void {

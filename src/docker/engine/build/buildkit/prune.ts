@@ -37,8 +37,8 @@ function usageOf(core: EngineCore, record: CacheRecord): CacheUsage {
 }
 
 /**
- * Returns the number of cache bytes to keep, or undefined if no limit is set. `reserved` overrides the other
- * limits.
+ * Returns the number of cache bytes to keep, or undefined if no limit is set. The result is never less than
+ * `limits.reserved`, even if that exceeds the other limits.
  */
 function bytesToKeep(total: number, free: number, limits: SpaceLimits): number | undefined {
   const { reserved, maxUsed, minFree } = limits;

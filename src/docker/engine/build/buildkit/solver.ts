@@ -164,7 +164,7 @@ export class Solver implements StepHost {
       new HttpWork(this, vertex, op).begin();
   }
 
-  // --- keys
+  // --- cache keys
 
   /**
    * Hashes the files that a build step reads from a build context, as soon as the client has sent that

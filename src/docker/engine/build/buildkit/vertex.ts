@@ -74,7 +74,7 @@ export class Vertex {
   work: StepWork | undefined;
   /** The image that a FROM names, if it is local. */
   base: Image | undefined;
-  /** Digest of the selected files of each content-keyed input, by input index. */
+  /** For each input whose file contents are part of the cache key, the digest of those files, by input index. */
   readonly contents = new Map<number, string>();
   /** The files that were hashed for this step's cache key, with their digests. */
   readonly looked = new Map<string, string>();

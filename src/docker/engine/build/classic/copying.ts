@@ -46,7 +46,7 @@ export interface CopySource {
   readonly fs: FileSystem;
   /** True if the source is the build context, which error messages then mention. */
   readonly isContext: boolean;
-  /** User and group names from the archive, by path. */
+  /** Each file's owner as "user:group", by path, as named in the build context's archive. */
   readonly owners: ReadonlyMap<string, string>;
   /** The instruction's downloads, by URL. */
   readonly downloads?: ReadonlyMap<string, UnionFs>;
@@ -141,7 +141,7 @@ function downloaded({ downloads }: CopySource, url: string, toFolder: boolean): 
   return { path: name, hash, fs };
 }
 
-// --- writing
+// --- copying the sources into the image
 
 export interface CopyJob {
   readonly source: CopySource;

@@ -166,7 +166,7 @@ export class StepRunner {
     return true;
   }
 
-  // --- settings
+  // --- instructions that only change settings, such as ENV
 
   private commitSettings(words: readonly string[], folder: string | undefined): StepResult {
     const { state } = this.build;

@@ -72,7 +72,7 @@ function output(exporter: ExporterMessage | undefined): [string, string][] {
   if (!exporter) return [['outputs', JSON.stringify([{ Type: 'cacheonly', Attrs: {} }])]];
   const { type, attributes } = exporter;
   const tags = listed(attributes.get('name')).map((name): [string, string] => ['t', name]);
-  // `/build` exports to the daemon's image store by default.
+  // An image export needs only the tags, because `/build` exports to the image store by default.
   if (type === 'moby' || type === 'image') return tags;
   return [['outputs', JSON.stringify([{ Type: type, Attrs: Object.fromEntries(attributes) }])]];
 }

@@ -34,7 +34,10 @@ export function archiveIn(bytes: Uint8Array): Uint8Array | undefined {
   }
 }
 
-/** Reads an archive into a tree whose root is a directory with mode 0755. `owners` collects user names. */
+/**
+ * Reads an archive into a tree whose root is a directory with mode 0755. If given, `owners` is filled with each
+ * entry's "user:group" names, by path.
+ */
 export function readTree(bytes: Uint8Array, owners?: Map<string, string>): LayerNode {
   const root = openDir({ type: 'dir', mode: 0o755, uid: 0, gid: 0, mtimeUs: 0 });
   for (const entry of entriesOf(bytes)) {

@@ -55,7 +55,10 @@ function* programText(tool: Context, files: readonly string[], operands: string[
   return parts.join('\n');
 }
 
-/** mawk has its own option parser: each option is a single letter, and -W introduces mawk's extensions. */
+/**
+ * Handles mawk's `-W version`, `-W help` and option errors. Returns the exit status, or undefined if the awk
+ * program should run.
+ */
 function* mawkAnswers(tool: Context): Sys<number | undefined> {
   const [first = '', second = ''] = tool.args;
   if (/^-W ?v/.test(first + second)) yield* tool.print(MAWK_VERSION);

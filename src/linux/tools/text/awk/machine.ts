@@ -16,7 +16,7 @@ export class AwkMachine extends AwkEvaluator {
   private nextFile = 1;
   private usedFile = false;
 
-  // --- the whole run
+  // --- running a program
 
   *run(): Sys<number> {
     const { regexes, rules } = this.program;

@@ -55,7 +55,7 @@ export function splitText(
   return splitByRegex(text, awkRegex(paragraph ? `(${source})|\n` : source, wide, 'g'));
 }
 
-/** Splits without the capture groups that JavaScript's split would include. */
+/** Splits text at a regex. Unlike JavaScript's `split`, it leaves capture groups out of the result. */
 export function splitByRegex(text: string, regex: RegExp): string[] {
   const parts: string[] = [];
   let from = 0;

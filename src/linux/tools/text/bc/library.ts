@@ -31,7 +31,7 @@ function series(first: Decimal, next: (term: Decimal, n: number) => Decimal): De
 }
 
 function exponential(x: Decimal, places: number): Decimal {
-  // e^x = (e^(x/2^k))^(2^k)
+  // Halve x until the series converges quickly, then square the result k times: e^x = (e^(x/2^k))^(2^k).
   let halvings = 0;
   let small = x;
   while (compare(small.units < 0n ? negate(small) : small, ONE) > 0) {
@@ -78,7 +78,7 @@ function sine(x: Decimal, places: number): Decimal {
 
 function arcTangent(x: Decimal, places: number): Decimal {
   if (x.units < 0n) return negate(arcTangent(negate(x), places));
-  // atan x = 2 atan(x / (1 + sqrt(1 + x^2)))
+  // Shrink x until the series converges quickly, using atan x = 2 atan(x / (1 + sqrt(1 + x^2))).
   let small = withScale(x, places);
   let factor = 1;
   while (compare(small, divide(ONE, ofInteger(5), 1)) > 0) {

@@ -121,7 +121,8 @@ export function indexValue(of: Json, key: Json): Json {
   }
   if (isObject(key)) return sliceValue(of, key.get('start') ?? null, key.get('end') ?? null);
   if (typeof key === 'string') {
-    // jq 1.6 also names the key's type if the input is a string or an array.
+    // When a string key indexes a string or an array, jq 1.6's error message puts the word "string" before the
+    // key.
     const kind = isArray(of) || typeof of === 'string' ? 'string ' : '';
     throw new JqError(`Cannot index ${typeName(of)} with ${kind}"${key}"`);
   }

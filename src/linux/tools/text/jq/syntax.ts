@@ -105,7 +105,10 @@ const WORDS = new Set([
   'label',
 ]);
 
-/** Parser depth limit. The real bison parser goes deeper, but eventually gives the same error. */
+/**
+ * Maximum nesting depth in the parser. Real jq allows deeper nesting, but fails with the same error at its own
+ * limit.
+ */
 const DEPTH_MAX = 100;
 /** Maximum depth of the filter tree. Operator chains nest on the left, so they are as deep as they are long. */
 const TREE_MAX = 250;

@@ -159,7 +159,7 @@ export class ScriptReader {
       const ch = this.src[this.at]!;
       if (isRegex && ch === '[') {
         const brackets = this.brackets();
-        // An unterminated bracket expression swallows the delimiter too.
+        // An unclosed `[` consumes the rest of the script, including the regex's closing delimiter.
         if (brackets === '') {
           this.at = this.src.length;
           return undefined;
