@@ -73,7 +73,7 @@ for (const { name } of sample('what-ifs in the browser', WITH_WHAT_IF, ONE_WHAT_
     for (const size of PROJECTORS) {
       await page.setViewportSize(size);
       const options = { minPx: MIN_TYPE * size.width, hasObjects: false };
-      expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
+      await expect.poll(() => layoutProblems(page, '.what-if', options)).toEqual([]);
     }
     for (const text of await sides.allInnerTexts())
       expect(text.match(/\S*\w\S*/g)!.length, text).toBeLessThanOrEqual(MAX_WORDS);

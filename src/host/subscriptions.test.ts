@@ -106,3 +106,14 @@ it('shows a new container while the cluster runs', async () => {
     20_000,
   );
 });
+
+it('reports the time after a seek in which no node ran', async () => {
+  host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
+  let shown = -1;
+  host.subscribe(({ clock }) => (shown = clock.now));
+  await host.start();
+  for (const at of [10 * SECOND_US, 10 * SECOND_US + 5, 10 * SECOND_US + 10]) {
+    await host.seek(at);
+    await expect.poll(() => shown, { timeout: 10_000 }).toBe(at);
+  }
+});

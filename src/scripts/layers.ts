@@ -23,8 +23,8 @@ const GROUPS = LAYERS.flat();
 const groupsUpTo = (last: string) => GROUPS.slice(0, GROUPS.indexOf(last) + 1);
 
 /**
- * The groups that must be deterministic: no clock, shared randomness, promises, or math that differs between
- * JavaScript engines.
+ * The folders of `src` that must be deterministic: no clock, shared randomness, promises, or math that differs
+ * between JavaScript engines.
  */
 export const PURE_GROUPS = groupsUpTo('sim');
 /** The groups of modules (top-level folders in src/) that the simulator's workers are built from. */

@@ -155,7 +155,7 @@ class LogFileWriter implements LineVisitor {
   private readonly json: JsonLines;
   private readonly name: string;
   private size: number;
-  /** True if lines were dropped before the next line to be written, so the file must be truncated first. */
+  /** True if more lines are waiting than the file can hold. It is emptied, and gets only the newest of them. */
   isCut = false;
 
   constructor(

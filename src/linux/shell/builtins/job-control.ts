@@ -221,7 +221,7 @@ function* waitNext(sh: Shell): Sys<number> {
     if (now.state !== 'done') continue;
     removeJob(sh, job.id);
     const status = jobStatus(now);
-    // ash returns 129 if the job failed, whatever its exit status.
+    // In BusyBox ash, `wait -n` returns 129 for a failed job, whatever the job's own exit status.
     return sh.isBash || status === 0 ? status : 129;
   }
 }
