@@ -13,7 +13,7 @@ import type { SimulatedHost } from '../host/sim-host';
 import { parseRun } from '../sim/loop';
 import { readRun } from '../ui/share/read-run';
 import { makeMissingPacks } from './generate/packs';
-import { decodeTextFile } from '../ui/share/text-file';
+import { decodeTextFile } from '../labs/files';
 import { nameOfFiles } from './machines/name';
 import { parseCommandLine } from '../testing/usage';
 

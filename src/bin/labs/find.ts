@@ -4,7 +4,7 @@ import { basename, dirname, extname, join, resolve } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
 import type { LabFiles } from '../../labs/format/read-lab';
 import { importLab, INDEX_FILE, isScenarioIndex } from '../../labs/import';
-import { decodeTextFile } from '../../ui/share/text-file';
+import { decodeTextFile } from '../../labs/files';
 import { isPacked, labFolders, unpackTexts } from '../../ui/workshop/unpack';
 
 export interface FoundLab {

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import type { HostKind } from '../../host/create';
 import { versionNamed } from '../../api/versions';
 import { readRun } from '../../ui/share/read-run';
-import { decodeTextFile } from '../../ui/share/text-file';
+import { decodeTextFile } from '../../labs/files';
 
 export interface ServeOptions {
   readonly nodes: number;

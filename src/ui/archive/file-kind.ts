@@ -4,7 +4,7 @@ import { plainArchive } from '../../docker/content';
 import { isTar, readTar } from '../../lib/go-compat';
 import { looksLikeProgress } from '../catalog/progress-file';
 import { looksLikeRun } from '../share/read-run';
-import { readTextFile } from '../share/text-file';
+import { readTextFile } from '../../labs/files';
 
 export type FileKind = 'run' | 'progress' | 'image' | 'other';
 

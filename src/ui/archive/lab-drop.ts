@@ -1,5 +1,5 @@
 /** Detects a dropped lab by its file names, and opens it. */
-import { readTextFile } from '../share/text-file';
+import { readTextFile } from '../../labs/files';
 import { isLab, openDropped, openPacked } from '../workshop/drop-lab';
 import { isPacked } from '../workshop/unpack';
 import { setDrop } from './archive-drop';

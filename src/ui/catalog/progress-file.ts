@@ -7,7 +7,7 @@ import {
   type LabRecord,
   type LabRecords,
 } from '../guide/lab-records';
-import { readTextFile } from '../share/text-file';
+import { readTextFile } from '../../labs/files';
 import { plural } from '../state/words';
 
 const FORMAT = 'drydock-lab-progress';

@@ -3,7 +3,7 @@
  * viewport, and talks to it over a private MessagePort. It is built as a standalone script
  * (`scripts/build/embed-script.ts`).
  */
-import type * as limits from '../share/size-limits';
+import type * as limits from '../../labs/files';
 import { followTheme, themeAround } from './host-theme';
 import type { Call, ClusterCalls, Kept, FrameMessage } from './protocol';
 import type { ClusterState, CommandAnswer, DrydockCluster } from './embed-api';
@@ -332,7 +332,7 @@ async function hashOf(run: string): Promise<string> {
   return /#run=[\w-]+/.exec(text)?.[0] ?? `#saved=${encodeURIComponent(text)}`;
 }
 
-/** Like `share/text-file.ts`: decodes UTF-16 if there is a byte order mark. */
+/** Like `labs/files/text-file.ts`: decodes UTF-16 if there is a byte order mark. */
 async function textOf(answer: Response): Promise<string> {
   const bytes = new Uint8Array(await answer.arrayBuffer());
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';

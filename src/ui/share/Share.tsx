@@ -17,7 +17,7 @@ import { canRecordVideo } from './video';
 import { MAX_CAPTION, type SharedMoment } from './moment';
 import { addressOf, type SharedRun } from './run-link';
 import './share.css';
-import { LINK_MAX_LENGTH } from './size-limits';
+import { LINK_MAX_LENGTH } from '../../labs/files';
 
 /** The lowest message limit among common chat apps. Browsers accept far longer URLs. */
 const LONG_ADDRESS = 2000;

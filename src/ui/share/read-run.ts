@@ -3,8 +3,7 @@
  */
 import { tryParseRun } from '../../host';
 import { unpack, type SharedRun } from './run-link';
-import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
-import { readTextFile } from './text-file';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE, readTextFile } from '../../labs/files';
 
 const NONE =
   'No run found. A saved run is a link that contains “#run=”, or a text file with such a link.';

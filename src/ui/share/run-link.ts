@@ -3,8 +3,13 @@
  * deterministically, and no server sees it.
  */
 import { momentIn, type SharedMoment } from './moment';
-import { packText, unpackText, type Unreadable } from './packed-text';
-import { LINK_MAX_LENGTH, LINK_TOO_LONG } from './size-limits';
+import {
+  packText,
+  unpackText,
+  type Unreadable,
+  LINK_MAX_LENGTH,
+  LINK_TOO_LONG,
+} from '../../labs/files';
 
 /** The output of `ClusterHost.saveRun`, and the typed commands by input ID. */
 export interface SharedRun {

@@ -3,10 +3,15 @@ import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { DEFAULT_SCENARIO, type SavedRun } from '../../sim/loop';
 import { linkOf } from '../workshop/lab-files';
-import { packText, unpackText } from './packed-text';
+import {
+  packText,
+  unpackText,
+  JSON_MAX_BYTES,
+  LINK_TOO_LONG,
+  RUN_TOO_LARGE,
+} from '../../labs/files';
 import { readRun, readRunFile } from './read-run';
 import { addressOf, linkTo } from './run-link';
-import { JSON_MAX_BYTES, LINK_TOO_LONG, RUN_TOO_LARGE } from './size-limits';
 import { writeRun } from './write-run';
 
 function runWith(data: Uint8Array, path = '/root/größe'): SavedRun {

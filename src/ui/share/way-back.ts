@@ -14,7 +14,7 @@ import { wholeRun } from '../state/seek';
 import { everyWhileActive } from '../state/while-active';
 import { parseRun, serialiseRun } from '../../host';
 import { linkTo, type SharedRun } from './run-link';
-import { LINK_MAX_LENGTH } from './size-limits';
+import { LINK_MAX_LENGTH } from '../../labs/files';
 
 const LOOK_MS = 4000;
 

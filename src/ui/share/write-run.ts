@@ -1,6 +1,6 @@
 /** Serialization of a run that leaves the page or the server. It refuses what `readRun` would not open. */
 import { isSavedRun, serialiseRun, type RunPart } from '../../host';
-import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE } from '../../labs/files';
 
 /** Throws an error that tells the user why the run cannot be saved. */
 export function writeRun(run: RunPart['run']): string {

@@ -3,7 +3,7 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../theme/tokens.css';
 import './stage.css';
-import { readTextFile } from '../share/text-file';
+import { readTextFile } from '../../labs/files';
 import { Deck } from './deck';
 import { listenToKeys } from './keys';
 import { readTalk } from './read-talk';

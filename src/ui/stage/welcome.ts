@@ -1,5 +1,5 @@
 /** The talk page's start screen, where the user chooses a file. */
-import { readTextFile } from '../share/text-file';
+import { readTextFile } from '../../labs/files';
 
 const SAMPLE = `# Why a swarm has three managers
 

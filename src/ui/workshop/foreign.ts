@@ -16,7 +16,7 @@ import {
   type LabCollection,
   type LabFiles,
 } from '../../labs/texts';
-import { readTextFile } from '../share/text-file';
+import { readTextFile } from '../../labs/files';
 import { currentMode } from '../state/cluster';
 import { filesOfLink } from './lab-files';
 import { readLabOrDemo } from './read-text';

@@ -1,7 +1,6 @@
 /** Lab links: a lab's files, by path, compressed into a URL fragment. */
 import type { LabFiles } from '../../labs/texts';
-import { packText, unpackText } from '../share/packed-text';
-import { JSON_MAX_BYTES, LINK_MAX_LENGTH } from '../share/size-limits';
+import { packText, unpackText, JSON_MAX_BYTES, LINK_MAX_LENGTH } from '../../labs/files';
 
 const KEY = '#lab=';
 

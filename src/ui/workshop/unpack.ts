@@ -2,7 +2,7 @@
 import { unzipSync } from 'fflate';
 // Not labs/texts, which only Vite can load: `npm run labs` imports this file too.
 import { INDEX_FILE, isScenarioIndex, LAB_FILE, plainPath } from '../../labs/markdown';
-import { decodeTextFile, encodingOf } from '../share/text-file';
+import { decodeTextFile, encodingOf } from '../../labs/files';
 import { readBundle } from './git-bundle';
 
 const FILE_MAX = 4 << 20;
