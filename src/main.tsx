@@ -7,6 +7,7 @@ import {
   drawGallery,
   drawOpening,
   drawPage,
+  drawTeach,
   isFirstVisit,
   optionsFromAddress,
   runToGoOn,
@@ -25,7 +26,9 @@ const begin = () => {
   if (run instanceof Promise) void run.then(start);
   else start(run);
 };
+const query = new URLSearchParams(location.search);
 if (location.search.includes('embed=1')) void drawEmbedded(place);
-else if (new URLSearchParams(location.search).has('demos')) void drawGallery(place);
+else if (query.has('demos')) void drawGallery(place);
+else if (query.has('teach')) void drawTeach(place);
 else if (isFirstVisit()) void drawOpening(place);
 else begin();

@@ -14,6 +14,8 @@ Commands:
   real    Serve the page with real Docker engines (requires root on Linux)
   site    Export the page as a static site or a single HTML file
   labs    Check labs and verify their solutions
+  class   Run a live class, and watch your students' progress
+  grade   Grade students' submissions by replaying them
 
 Options:
       --host ADDRESS   Address to listen on (default 127.0.0.1)
@@ -42,6 +44,8 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
     const { verifyLabs } = await import('./labs/main');
     return verifyLabs(rest, 'drydock labs');
   }
+  if (word === 'class') return (await import('./class/main')).runClass(rest);
+  if (word === 'grade') return (await import('./class/grade')).runGrade(rest);
   if (word === '--version' || word === '-v') return console.log(DRYDOCK_VERSION);
   if (word === '--help' || word === '-h' || word === 'help') return console.log(USAGE);
   if (word === '' || word.startsWith('-')) return servePage(process.argv.slice(2), USAGE);

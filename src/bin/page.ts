@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import files from '@fastify/static';
-import fastify from 'fastify';
+import fastify, { type FastifyInstance } from 'fastify';
 import { reachableName } from '../backend/reachable-name';
 
 /** Folder of the built page. */
@@ -44,18 +44,22 @@ function optionsOf(args: readonly string[], usage: string) {
   }
 }
 
-/** Listens on the first free port, starting at the given one. */
-async function listenFrom(host: string, port: number, tries: number): Promise<number> {
-  const server = fastify();
+/** `cache` is the Cache-Control header of files whose names don't change with their content. */
+export async function servePageFiles(server: FastifyInstance, cache = 'no-cache'): Promise<void> {
   await server.register(files, {
     root: PAGE,
     cacheControl: false,
     setHeaders: (reply, path) => {
       const isLasting = NAMED_BY_CONTENT.test(path);
-      const lasts = isLasting ? 'public, max-age=31536000, immutable' : 'no-cache';
-      void reply.header('Cache-Control', lasts);
+      void reply.header('Cache-Control', isLasting ? 'public, max-age=31536000, immutable' : cache);
     },
   });
+}
+
+/** Listens on the first free port, starting at the given one. */
+async function listenFrom(host: string, port: number, tries: number): Promise<number> {
+  const server = fastify();
+  await servePageFiles(server);
   try {
     await server.listen({ host, port });
     return (server.server.address() as AddressInfo).port;
@@ -72,7 +76,7 @@ async function listenFrom(host: string, port: number, tries: number): Promise<nu
 }
 
 /** If opening the browser fails, the URL is still printed in the terminal. */
-function openBrowser(address: string): void {
+export function openBrowser(address: string): void {
   const { platform, env } = process;
   if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;
   const [command, ...args] =

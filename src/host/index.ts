@@ -9,7 +9,7 @@ export * from './cluster-host';
 export type { SimulatedHost } from './sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
 export type { FromCluster, RawUpdate, ToCluster } from './messages';
-export { onTodaysMachines } from './machines';
+export { machinesOf, onTodaysMachines } from './machines';
 export * from './fork-data';
 export { FlowControl } from './flow-control';
 export { sceneOf, type Scene, type SceneNode } from './scene';

@@ -59,6 +59,7 @@ export class MessageHost implements SimulatedHost {
   private outgoing: ToCluster[] = [];
   private lastCall = 0;
   fetchOutside: Ask = () => Promise.resolve(undefined);
+  onOutput?: (terminal: string, text: string) => void;
 
   constructor(
     private plan: ClusterPlan,
@@ -127,6 +128,11 @@ export class MessageHost implements SimulatedHost {
     if (!connection) return;
     if (this.failure === undefined) await connection.control.stop();
     connection.close();
+  }
+
+  kill(): void {
+    this.connection?.close();
+    this.connection = undefined;
   }
 
   subscribe(listener: (update: ClusterUpdate) => void, topics?: readonly Topic[]): () => void {
@@ -383,6 +389,7 @@ export class MessageHost implements SimulatedHost {
   }
 
   private async print(terminal: string, data: string): Promise<void> {
+    this.onOutput?.(terminal, data);
     const handlers = this.terminals.get(terminal);
     const known = this.unopened.get(terminal);
     if (handlers) await handlers.data(data);

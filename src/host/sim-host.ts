@@ -25,6 +25,10 @@ export interface SimulatedHost extends ClusterHost {
   refresh(): Promise<void>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
+  /** Ends the cluster's worker without waiting for it, unlike `stop`. */
+  kill(): void;
+  /** If assigned, receives the output of every terminal, including those of a loaded run that nobody has opened. */
+  onOutput?: (terminal: string, text: string) => void;
   /**
    * Queries package registries on behalf of nodes, which are paused during the query. Unless the caller
    * assigns this function, no registry is contacted.

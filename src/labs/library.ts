@@ -5,13 +5,18 @@ import type { Lab } from './lab';
 
 const FILES = import.meta.glob<string>('./content/*/**', { query: '?raw', import: 'default' });
 
+/** Loads a built-in lab's files, by their paths in its folder. */
+export async function builtInFiles(id: string): Promise<Map<string, string>> {
+  const folder = `./content/${id}/`;
+  const own = Object.entries(FILES).filter(([path]) => path.startsWith(folder));
+  const loads = own.map(async ([path, load]) => [path.slice(folder.length), await load()] as const);
+  return new Map(await Promise.all(loads));
+}
+
 /** Loads a built-in lab. Rejects if its files can't be loaded. */
 export async function openLab(id: string): Promise<Lab> {
-  const own = Object.entries(FILES).filter(([path]) => path.startsWith(`./content/${id}/`));
-  return labOfFiles(
-    id,
-    await Promise.all(own.map(async ([path, load]) => [path, await load()] as const)),
-  );
+  const files = await builtInFiles(id);
+  return parseLab(id, files.get(LAB_FILE) ?? '', files);
 }
 
 /** Builds a lab from `files`: file contents by path, which may include other labs' files. */

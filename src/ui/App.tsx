@@ -27,6 +27,7 @@ import { usePageKeys } from './state/page-keys';
 const PREFETCH_AFTER_MS = 2500;
 const Help = lazyPart(() => import('./help/Help').then((m) => m.Help));
 const Classroom = lazyPart(() => import('./classroom/Classroom').then((m) => m.Classroom));
+const Desk = lazyPart(() => import('./class/student/Desk').then((m) => m.Desk));
 const Catalog = lazyPart(() => import('./catalog/Catalog').then((m) => m.Catalog));
 const MyRuns = lazyPart(() => import('./runs/MyRuns').then((m) => m.MyRuns));
 const Share = lazyPart(() => import('./share/Share').then((m) => m.Share));
@@ -56,6 +57,7 @@ export function App() {
   const helpOpen = usePage((s) => s.helpOpen);
   const shareOpen = usePage((s) => s.shareOpen);
   const classOpen = usePage((s) => s.classOpen);
+  const hasDesk = usePage((s) => s.desk !== undefined);
   const runsOpen = usePage((s) => s.runsOpen);
   const catalogOpen = usePage((s) => s.catalogOpen && host().can.own);
   const stageOpen = usePage((s) => s.stageOpen);
@@ -93,6 +95,7 @@ export function App() {
         <RunLine />
         <UpdateLine />
         <DropTarget />
+        <Overlay name="The assignment" open={hasDesk} Part={Desk} />
       </div>
       <Overlay name="The search dialog" open={paletteOpen} Part={Palette} />
       <Overlay name="The help" open={helpOpen} Part={Help} />

@@ -9,7 +9,7 @@ import { viewLeft, type TabRun } from './runs/tab-run';
 import { showView } from './runs/view';
 import { host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
-import { CATALOG_HASH, setCatalog } from './state/page-store';
+import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from './state/page-store';
 import { followSeeks } from './state/seek';
 
 const LINK = '#run=';
@@ -42,6 +42,7 @@ async function open(run: TabRun | undefined, left: unknown): Promise<void> {
 function reopen(): void {
   if (/^#(run|lab)=/.test(location.hash)) location.reload();
   else if (location.hash === CATALOG_HASH) setCatalog(true);
+  else if (deskInUrl()) setDesk(deskInUrl());
 }
 
 async function openShared(hash: string): Promise<void> {

@@ -29,3 +29,9 @@ export async function drawGallery(place: HTMLElement): Promise<void> {
   const { draw } = await import('./gallery/draw');
   draw(place);
 }
+
+/** Renders the teacher's page, for assigning, watching and grading. */
+export async function drawTeach(place: HTMLElement): Promise<void> {
+  const { draw } = await import('./class/teacher/draw');
+  draw(place);
+}

@@ -6,7 +6,7 @@ import { looksLikeProgress } from '../catalog/progress-file';
 import { looksLikeRun } from '../share/read-run';
 import { readTextFile } from '../../labs/files';
 
-export type FileKind = 'run' | 'progress' | 'image' | 'other';
+export type FileKind = 'run' | 'progress' | 'assignment' | 'submission' | 'image' | 'other';
 
 /** gzip, bzip2, xz and zstd. */
 const COMPRESSED = /^(1f8b|425a68|fd377a585a00|28b52ffd)/;
@@ -24,6 +24,8 @@ export async function kindOf(file: File, unpackMax: number): Promise<FileKind> {
   if (/\.tar$/i.test(file.name)) return 'image';
   if (!TEXT_TYPE.test(file.type) && !TEXT_NAME.test(file.name)) return 'other';
   const text = await readTextFile(file.slice(0, TEXT_HEAD));
+  const [, ours] = /^\s*\{\s*"drydock":\s*"(assignment|submission)"/.exec(text) ?? [];
+  if (ours) return ours as FileKind;
   if (looksLikeRun(text)) return 'run';
   return looksLikeProgress(text) ? 'progress' : 'other';
 }

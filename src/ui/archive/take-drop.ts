@@ -1,8 +1,9 @@
-/** Routing of dropped files: a lab, a project, a run, lab progress, an image archive, or a plain file. */
+/** Routing of dropped files: a lab, a project, a run, lab progress, an assignment, an image archive, or a plain file. */
 import { offerStoredStep } from '../guide/lab-steps';
 import { importProgress } from '../catalog/progress-file';
 import { openRun } from '../share/open-run';
 import { readRunFile } from '../share/read-run';
+import { setDesk } from '../state/page-store';
 import { loadArchive, setDrop } from './archive-drop';
 import { kindOf } from './file-kind';
 import { BYTES_MAX } from './dropped-files';
@@ -30,6 +31,13 @@ async function takeFile(file: File): Promise<void> {
   setDrop({ kind: 'loading', name: file.name });
   const kind = await kindOf(file, BYTES_MAX);
   if (kind === 'other') return dropFile(file);
+  if (kind === 'submission')
+    throw new Error('it is a submission. To grade it, choose Labs, then Teach a class');
+  if (kind === 'assignment') {
+    await (await import('../class/student/desk-store')).takeAssignmentFile(file);
+    setDrop({ kind: 'none' });
+    return setDesk('open');
+  }
   if (kind === 'progress') {
     setDrop({ kind: 'loaded', text: await importProgress(file) });
     return offerStoredStep();

@@ -1,11 +1,12 @@
 /** Export, import and reset of lab progress. */
-import { Download, RotateCcw, Upload } from 'lucide-react';
+import { ClipboardList, Download, GraduationCap, RotateCcw, Upload } from 'lucide-react';
 import { useState } from 'react';
 import { forgetLabs, type LabRecords } from '../guide/lab-records';
 import { offerStoredStep } from '../guide/lab-steps';
 import { EvictionWarning } from '../runs/EvictionWarning';
 import { requestPersistence } from '../runs/persistence';
 import { download } from '../share/download';
+import { setCatalog, setDesk } from '../state/page-store';
 import { exportProgress, importProgress, PROGRESS_FILE } from './progress-file';
 
 interface Props {
@@ -56,10 +57,21 @@ export function ProgressFooter({ records, onChange }: Props) {
         />
       </label>
       {hasProgress && <Reset onConfirm={reset} />}
+      <button type="button" onClick={openAssignments}>
+        <ClipboardList size={14} aria-hidden /> My assignments
+      </button>
+      <a href="?teach" target="_blank">
+        <GraduationCap size={14} aria-hidden /> Teach a class
+      </a>
       {result && <p role={result.role}>{result.text}</p>}
       {hasProgress && <EvictionWarning what="your progress" />}
     </footer>
   );
+}
+
+function openAssignments(): void {
+  setCatalog(false);
+  setDesk('open');
 }
 
 function Reset({ onConfirm }: { readonly onConfirm: () => void }) {

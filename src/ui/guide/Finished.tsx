@@ -2,25 +2,22 @@
 import { ArrowRight } from 'lucide-react';
 import { isThrough, SEQUELS, type Lab } from '../../labs';
 import { labCard } from '../../labs/catalog-index';
+import { termsIn } from '../../labs/class/terms';
 import { formatMinutes, nextLab } from '../catalog/next-lab';
-import { setCatalog, writeLab } from '../state/page-store';
+import { setCatalog, setDesk, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
 import { beginLab, goOnWithLab } from './lab-loading';
 import { useLab } from './lab-store';
 import { Prose } from './Prose';
 
 export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) {
-  const isForeign = useLab((s) => s.isForeign);
-  const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
+  const isAssigned = termsIn(useLab((s) => s.files)) !== undefined;
   const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
-  const records = readRecords();
-  const next = sequel ?? nextLab(records, isSkipped ? id : undefined);
-  const goOn = sequel ? goOnWithLab : beginLab;
   return (
     <>
       <h1>Lab finished</h1>
       <Prose markdown={ending} />
-      {isSkipped && !records[id]?.isDone && (
+      {isSkipped && !readRecords()[id]?.isDone && (
         <p>You skipped most of the steps, so the lab isn’t marked as done.</p>
       )}
       {recap !== undefined && (
@@ -29,6 +26,25 @@ export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) 
           <Prose markdown={recap} />
         </section>
       )}
+      {isAssigned ? (
+        <button type="button" className="guide-on" onClick={() => setDesk('open')}>
+          <strong>Back to the assignment</strong> <span>Hand in, or go on to the next lab</span>
+          <ArrowRight size={16} aria-hidden />
+        </button>
+      ) : (
+        <NextSteps {...{ id, isSkipped }} />
+      )}
+    </>
+  );
+}
+
+function NextSteps({ id, isSkipped }: { readonly id: string; readonly isSkipped: boolean }) {
+  const isForeign = useLab((s) => s.isForeign);
+  const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
+  const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
+  const goOn = sequel ? goOnWithLab : beginLab;
+  return (
+    <>
       {next && (
         <>
           <h2>Up next, on {sequel ? 'this' : 'a new'} cluster</h2>

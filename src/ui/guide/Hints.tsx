@@ -8,18 +8,18 @@ import { FileBlock } from './FileBlock';
 import { Prose } from './Prose';
 
 /** How many hints of a step are shown. The solution counts as one more. */
-const useShown = create<{ step?: LabStep; count: number }>(() => ({ count: 0 }));
+export const useShownHints = create<{ step?: LabStep; count: number }>(() => ({ count: 0 }));
 
 /** Reveals the step's next hint, unless `most` are shown already. Either way, scrolls to the hints. */
 export function showHint(step: LabStep, most = Infinity): void {
-  useShown.setState(({ step: last, count }) => {
+  useShownHints.setState(({ step: last, count }) => {
     const before = last === step ? count : 0;
     return { step, count: before < most ? before + 1 : before };
   });
 }
 
 export function Hints({ step }: { readonly step: LabStep }) {
-  const request = useShown();
+  const request = useShownHints();
   const shown = request.step === step ? request.count : 0;
   const place = useRef<HTMLDivElement>(null);
   // Hints are at the bottom, so a new one may be out of view.
@@ -29,7 +29,7 @@ export function Hints({ step }: { readonly step: LabStep }) {
     // The button disappears after the last hint.
     if (document.activeElement === document.body) place.current?.focus();
   }, [shown, request]);
-  useEffect(() => () => useShown.setState({ count: 0 }, true), []);
+  useEffect(() => () => useShownHints.setState({ count: 0 }, true), []);
   const { hints } = step;
   const hidden = hiddenSolution(step);
   const total = hints.length + (hidden.length > 0 ? 1 : 0);

@@ -1,6 +1,7 @@
 /** A lab in the guide, one step at a time. */
 import { useEffect, useRef } from 'react';
 import { shownParts, stepDone, type Lab } from '../../labs';
+import { termsIn } from '../../labs/class/terms';
 import { lazyPart } from '../faults/lazy-part';
 import { currentMode } from '../state/cluster';
 import { useDirectedScreen } from './direct-screen';
@@ -13,6 +14,9 @@ import { StepGoals, StepHelp, StepText } from './StepText';
 import { useUnread } from './use-unread';
 
 const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
+const AssignmentBar = lazyPart(() =>
+  import('../class/student/AssignmentBar').then((m) => m.AssignmentBar),
+);
 const Elsewhere = lazyPart(() => import('../workshop/Elsewhere').then((m) => m.Elsewhere));
 const Lacks = lazyPart(() => import('../workshop/Lacks').then((m) => m.Lacks));
 const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
@@ -60,6 +64,8 @@ export function LabGuide() {
 }
 
 function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
+  const isAssigned = termsIn(useLab((s) => s.files)) !== undefined;
+  if (isAssigned) return <AssignmentBar />;
   if (isDraft) return <p className="guide-foreign">Preview of your lab.</p>;
   return (
     <p className="guide-foreign">

@@ -24,8 +24,9 @@ export function StepActions({ body, hasMore }: StepActionsProps) {
   const isPlaying = isCatchingUp(state);
   const isUnsolved = needsSolution(state);
   const isPast = progress.step < reached;
-  const isAsked = step && !isUnsolved && !isPast && !stepDone(step, progress);
-  const isReady = !isUnsolved && (!isAsked || state.assisted.includes(progress.step));
+  const isOpen = step && !isUnsolved && !isPast && !stepDone(step, progress);
+  const isAsked = isOpen && progress.results.every(({ done }) => done);
+  const isReady = !isUnsolved && (!isOpen || state.assisted.includes(progress.step));
   const hasSolution = step && step.solution.length > 0;
   return (
     <div className="step-actions">
@@ -49,7 +50,7 @@ export function StepActions({ body, hasMore }: StepActionsProps) {
             Hint
           </button>
         )}
-        {hasSolution && host().can.rewind && (
+        {(hasSolution || progress.results.length > 0) && host().can.rewind && (
           <Action
             isOff={isWaiting}
             title="Rewind the cluster to the start of this step"

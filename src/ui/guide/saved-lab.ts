@@ -11,6 +11,7 @@ import {
   type Lab,
   type LabProgress,
 } from '../../labs';
+import { TERMS_FILE } from '../../labs/class/terms';
 
 /** A fault that a lab has scheduled. `at` is in virtual microseconds. */
 export interface DueFault {
@@ -196,7 +197,8 @@ export function labToShare(value: unknown): unknown {
   return {
     ...value,
     // A hosted lab's ID is its URL, which may be private.
-    ...(files && { id: '' }),
+    // Whoever opens the link isn't the student whose assignment it was.
+    ...(files && { id: '', files: files.filter(([path]) => path !== TERMS_FILE) }),
     progress: silent(progress),
     visited: visited && Object.fromEntries(Object.entries(visited).map(([i, p]) => [i, silent(p)])),
   };

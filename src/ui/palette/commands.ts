@@ -7,6 +7,7 @@ import type { ClusterState } from '../state/cluster-store';
 import {
   select,
   setCutting,
+  setDesk,
   setHelp,
   setCatalog,
   setRuns,
@@ -242,6 +243,12 @@ function pageItems(): PaletteItem[] {
     ...(currentMode() === 'simulated'
       ? [
           { group: 'Page', label: 'My runs', run: () => setRuns(true) },
+          { group: 'Page', label: 'My assignments', run: () => setDesk('open') },
+          {
+            group: 'Page',
+            label: 'Teach: assign, watch and grade',
+            run: () => window.open('?teach'),
+          },
           { group: 'Page', label: 'Start a new run', run: () => openTabRun('fresh') },
         ]
       : []),

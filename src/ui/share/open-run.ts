@@ -10,11 +10,11 @@ import { repeating, useSeek } from '../state/seek';
 import { readRun } from './read-run';
 import type { SharedRun } from './run-link';
 
-/** The link of a what-if also has its text, and the time at which it forks the run. */
+/** `?at=` is the virtual time to pause at. The link of a what-if also has its text, and forks the run there. */
 export async function openLink(hash: string): Promise<void> {
   const options = new URLSearchParams(location.search);
   const [text, at] = [options.get('whatif'), Number(options.get('at') ?? NaN)];
-  if (text !== null) {
+  if (text !== null || options.has('at')) {
     // Otherwise they would end up in every link that is shared from this page.
     const address = new URL(location.href);
     for (const name of ['whatif', 'at']) address.searchParams.delete(name);
@@ -22,10 +22,10 @@ export async function openLink(hash: string): Promise<void> {
   }
   const shared = readRun(hash);
   await openRun(shared);
-  if (text === null || typeof shared === 'string') return;
+  if (typeof shared === 'string') return;
   if (Number.isSafeInteger(at) && at >= 0 && at <= parseRun(shared.run)!.until)
     await repeating(host().seek(at), at);
-  (await import('../what-if/open')).openWhatIf(text);
+  if (text !== null) (await import('../what-if/open')).openWhatIf(text);
 }
 
 /** `shared`: the run, or the reason why it cannot be read. */

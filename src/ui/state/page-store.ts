@@ -63,6 +63,8 @@ interface PageState {
   readonly helpOpen: boolean;
   readonly shareOpen: boolean;
   readonly classOpen: boolean;
+  /** The student's assignment dialog. Its code isn't running while this is undefined. */
+  readonly desk: 'closed' | 'open' | 'join' | undefined;
   readonly runsOpen: boolean;
   readonly catalogOpen: boolean;
   /** Whether the page is in presentation mode. */
@@ -75,6 +77,17 @@ interface PageState {
 
 /** The URL fragment that opens the lab catalog. */
 export const CATALOG_HASH = '#labs';
+
+/** The storage key of a student's place in a live class. */
+export const CLASS_SEAT = 'drydock.class';
+
+/** The dialog that the URL asks for: `#join`, or an assignment's link. */
+export const deskInUrl = () =>
+  location.hash === '#join'
+    ? 'join'
+    : location.hash.startsWith('#assignment=')
+      ? 'open'
+      : undefined;
 
 export const usePage = create<PageState>(() => ({
   theme: document.documentElement.dataset['theme'] === 'light' ? 'light' : 'dark',
@@ -90,10 +103,11 @@ export const usePage = create<PageState>(() => ({
   card: 'guide',
   cutting: false,
   errorMessage: '',
-  screenReader: readFlag('drydock.screen-reader'),
+  screenReader: readItem('drydock.screen-reader') === 'yes',
   helpOpen: false,
   shareOpen: false,
   classOpen: false,
+  desk: deskInUrl() ?? (readItem(CLASS_SEAT) ? 'closed' : undefined),
   runsOpen: false,
   catalogOpen: location.hash === CATALOG_HASH,
   stageOpen: new URLSearchParams(location.search).has('stage'),
@@ -101,11 +115,11 @@ export const usePage = create<PageState>(() => ({
   web: undefined,
 }));
 
-function readFlag(name: string): boolean {
+function readItem(name: string): string | null {
   try {
-    return localStorage.getItem(name) === 'yes';
+    return localStorage.getItem(name);
   } catch {
-    return false;
+    return null;
   }
 }
 
@@ -143,6 +157,7 @@ export const setCutting = (cutting: boolean): void => usePage.setState({ cutting
 export const showError = (problem: string): void => usePage.setState({ errorMessage: problem });
 export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOpen });
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
+export const setDesk = (desk: PageState['desk']): void => usePage.setState({ desk });
 export const setWorkshop = (workshopOpen: boolean): void => usePage.setState({ workshopOpen });
 /** Opens the lab editor in place of the picture. */
 export function writeLab(): void {

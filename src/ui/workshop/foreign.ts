@@ -5,6 +5,7 @@
 import { create } from 'zustand';
 import type { Demo } from '../../host';
 import type { Lab } from '../../labs';
+import { TERMS_FILE, termsIn, withTerms } from '../../labs/class/terms';
 import {
   CATALOGUE_FILE,
   importLab,
@@ -18,6 +19,7 @@ import {
 } from '../../labs/texts';
 import { readTextFile } from '../../labs/files';
 import { currentMode } from '../state/cluster';
+import { setDesk, usePage } from '../state/page-store';
 import { filesOfLink } from './lab-files';
 import { readLabOrDemo } from './read-text';
 
@@ -49,7 +51,12 @@ export async function openForeignLab(id: string, saved?: LabFiles): Promise<Fore
   const name = mainFile(files);
   const { lab, demo } = readLabOrDemo(id, files.get(name) ?? '', files);
   if (demo) return { demo };
-  return lab && (saved || hasItsMachines(lab)) ? { lab, files: [...files] } : {};
+  if (!lab || !(saved || hasItsMachines(lab))) return {};
+  // Terms count only in the student's own runs, not in a link that someone sent.
+  if (!saved) return { lab, files: [...files].filter(([path]) => path !== TERMS_FILE) };
+  const terms = termsIn(files);
+  if (terms) setDesk(usePage.getState().desk ?? 'closed');
+  return { lab: withTerms(lab, terms), files: [...files] };
 }
 
 const mainFile = (files: LabFiles): string =>

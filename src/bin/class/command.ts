@@ -1,0 +1,47 @@
+/** The parts that `drydock class` and `drydock grade` share: help, errors, and reading the assignment. */
+import { readFileSync, statSync } from 'node:fs';
+import {
+  ASSIGNMENT_HASH,
+  ASSIGNMENT_MAX_BYTES,
+  readAssignment,
+  type Assignment,
+} from '../../labs/class';
+import { decodeTextFile } from '../../labs/files';
+import { print, printError } from '../labs/print';
+
+export class UsageError extends Error {}
+
+/** The exit code is 2 after a usage error, and 1 after any other. */
+export async function runCommand(
+  args: readonly string[],
+  usage: string,
+  run: () => Promise<void>,
+): Promise<void> {
+  if (args.includes('--help') || args.includes('-h')) return print(usage);
+  try {
+    await run();
+  } catch (error) {
+    const { code = '', message } = error as NodeJS.ErrnoException;
+    const isUsage = error instanceof UsageError || code.startsWith('ERR_PARSE_ARGS');
+    printError(isUsage ? `${message}\n\n${usage}` : message);
+    process.exitCode = isUsage ? 2 : 1;
+  }
+}
+
+/** `where` is a file's path, or a link. */
+export function assignmentAt(where: string): Assignment {
+  const isLink = where.includes(ASSIGNMENT_HASH);
+  try {
+    if (isLink) return readAssignment(where);
+    // UTF-16 takes two bytes per character.
+    if (statSync(where).size > 2 * ASSIGNMENT_MAX_BYTES) throw new Error('it is too large');
+    return readAssignment(decodeTextFile(readFileSync(where)));
+  } catch (error) {
+    throw new Error(`${isLink ? 'The link' : where} can't be used: ${causeOf(error)}`);
+  }
+}
+
+export function causeOf(error: unknown): string {
+  const { code, message } = error as NodeJS.ErrnoException;
+  return code === 'ENOENT' ? 'no such file or directory' : message;
+}

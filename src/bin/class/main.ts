@@ -1,0 +1,61 @@
+/** `drydock class`: runs a live class from the teacher's computer. */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { print } from '../labs/print';
+import { openBrowser } from '../page';
+import { assignmentAt, runCommand, UsageError } from './command';
+import { startClass } from './server';
+import { ClassStore } from './store';
+
+const USAGE = `Usage:  drydock class [OPTIONS] [ASSIGNMENT]
+
+Run a live class: serve the page, and watch your students' progress.
+ASSIGNMENT is a file or a link. Without it, make one on the teacher's page.
+
+Options:
+      --host ADDRESS   Address to listen on (default 0.0.0.0, all networks)
+      --port PORT      Port to listen on (default 4180)
+      --state FOLDER   Where to keep the class (default ./drydock-class)
+      --cert FILE      TLS certificate (requires --key)
+      --key FILE       TLS private key (requires --cert)
+      --no-open        Don't open a browser`;
+
+export const runClass = (args: readonly string[]) =>
+  runCommand(args, USAGE, async () => {
+    const { values, positionals } = parseArgs({
+      args: [...args],
+      allowPositionals: true,
+      options: {
+        host: { type: 'string', default: '0.0.0.0' },
+        port: { type: 'string', default: '4180' },
+        state: { type: 'string', default: 'drydock-class' },
+        cert: { type: 'string' },
+        key: { type: 'string' },
+        'no-open': { type: 'boolean' },
+      },
+    });
+    const { host, port, cert, key } = values;
+    if (positionals.length > 1) throw new UsageError('expected at most one ASSIGNMENT');
+    if (!/^\d{1,5}$/.test(port)) throw new UsageError(`invalid port "${port}": expected a number`);
+    if (!cert !== !key) throw new UsageError('--cert and --key must be used together');
+    const assignment = positionals[0] === undefined ? undefined : assignmentAt(positionals[0]);
+    const tls = cert && key ? { cert: readFileSync(cert), key: readFileSync(key) } : undefined;
+    const store = new ClassStore(values.state);
+    const options = { host, port: Number(port), tls };
+    const server = await startClass(store, options).catch((error: NodeJS.ErrnoException) => {
+      if (error.code !== 'EADDRINUSE') throw error;
+      throw new Error(`Port ${port} is already in use. Choose another with --port.`);
+    });
+    await (assignment ? server.classroom.assign(assignment) : store.save()).catch(async (error) => {
+      await server.close();
+      throw error;
+    });
+    print(`Students open   ${server.classroom.address}
+Join code       ${store.state.code}
+Your page       ${server.teacherLink}
+
+Keep the link to your page private. The class is saved in ${resolve(values.state)}.
+Press Ctrl-C to stop. Run the same command again to continue.`);
+    if (!values['no-open'] && process.stdout.isTTY) openBrowser(server.teacherLink);
+  });

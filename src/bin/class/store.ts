@@ -1,0 +1,93 @@
+/**
+ * The state of a live class, in one file. Each save replaces the file atomically, so a crash leaves the old state or
+ * the new one. Changes that arrive during a save share the next one.
+ */
+import { randomBytes, randomInt } from 'node:crypto';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { open, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as z from 'zod/mini';
+import { ASSIGNMENT, STATUS } from '../../labs/class';
+
+const STATE = z.object({
+  version: z.literal(1),
+  code: z.string(),
+  secret: z.string(),
+  assignment: z.optional(ASSIGNMENT),
+  students: z.array(
+    z.object({ id: z.string(), name: z.string(), token: z.string(), status: z.optional(STATUS) }),
+  ),
+  notices: z.array(
+    z.object({
+      ...{ id: z.number(), text: z.string(), isFault: z.boolean(), sentMs: z.number() },
+      to: z.optional(z.string()),
+    }),
+  ),
+});
+export type ClassState = z.infer<typeof STATE>;
+export type Student = ClassState['students'][number];
+
+/** Without the characters that look alike on a projector. */
+const CODE_CHARACTERS = 'ABCDEFGHJKMNPQRSTVWXYZ23456789';
+/** The pause between two saves, which bounds the disk traffic of a large class. */
+const PAUSE_MS = 100;
+
+export const newSecret = () => randomBytes(16).toString('base64url');
+
+function newState(): ClassState {
+  const half = () =>
+    Array.from({ length: 3 }, () => CODE_CHARACTERS[randomInt(CODE_CHARACTERS.length)]).join('');
+  return {
+    version: 1,
+    code: `${half()}-${half()}`,
+    secret: newSecret(),
+    students: [],
+    notices: [],
+  };
+}
+
+export class ClassStore {
+  readonly state: ClassState;
+  private readonly file: string;
+  private next: Promise<void> | undefined;
+  private last: Promise<unknown> = Promise.resolve();
+
+  /** Throws if the folder has a state that can't be read. */
+  constructor(folder: string) {
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    this.file = join(folder, 'class.json');
+    try {
+      this.state = STATE.parse(JSON.parse(readFileSync(this.file, 'utf8')));
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === undefined)
+        throw new Error(`${this.file} is damaged or from a newer release. Use another --state.`);
+      if (code !== 'ENOENT') throw error;
+      this.state = newState();
+    }
+  }
+
+  /** Resolves when the current state is on disk. */
+  save(): Promise<void> {
+    if (this.next) return this.next;
+    const saved = this.last.then(() => {
+      this.next = undefined;
+      return this.write(JSON.stringify(this.state));
+    });
+    this.next = saved;
+    const pause = () => new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    this.last = saved.then(pause, pause);
+    return saved;
+  }
+
+  private async write(text: string): Promise<void> {
+    const draft = await open(`${this.file}.new`, 'w', 0o600);
+    try {
+      await draft.writeFile(text);
+      await draft.sync();
+    } finally {
+      await draft.close();
+    }
+    await rename(`${this.file}.new`, this.file);
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Assignments. An assignment contains the text of its labs, so a later edit or release doesn't change what students
+ * do and what is graded. It travels as a JSON file or in a link.
+ */
+import * as z from 'zod/mini';
+import { Fingerprint } from '../../lib/base';
+import { LINK_MAX_LENGTH, packText, unpackText } from '../files';
+import { LAB_FILE } from '../format/problems';
+import { parseLab } from '../format/read-lab';
+import type { Lab, LabStep } from '../lab';
+import { TERMS_FILE, withTerms, type Terms } from './terms';
+import { VARIATION, varyFiles, type FileList } from './variation';
+
+export const MAX_LABS = 20;
+export const MAX_STEPS = 200;
+export const ASSIGNMENT_MAX_BYTES = 4_000_000;
+export const NAME_MAX = 60;
+export const ASSIGNMENT_HASH = '#assignment=';
+
+export const ASSIGNMENT = z.object({
+  drydock: z.literal('assignment'),
+  version: z.literal(1),
+  id: z.string().check(z.regex(/^[a-z\d]{8,32}$/)),
+  title: z.string().check(z.minLength(1), z.maxLength(200)),
+  allowsHints: z.boolean(),
+  allowsSolutions: z.boolean(),
+  labs: z
+    .array(
+      z.object({
+        files: z.array(z.tuple([z.string(), z.string()])),
+        /** The indexes of the steps that count. */
+        counted: z.array(z.int().check(z.nonnegative())),
+        varies: z.optional(VARIATION),
+      }),
+    )
+    .check(z.minLength(1), z.maxLength(MAX_LABS)),
+});
+export type Assignment = z.infer<typeof ASSIGNMENT>;
+
+/** A student's name has no control characters and no marks that reorder text. */
+export const NAME = z
+  .string()
+  .check(z.maxLength(NAME_MAX), z.regex(/^(?=.*\S)[^\p{Cc}\u202a-\u202e\u2066-\u2069]+$/u));
+
+/** Two spellings of a name are the same student if they differ only in case and spacing. */
+export const plainName = (name: string): string =>
+  name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** Only a step with a check or a question can count. */
+export const isGradable = ({ checks, parts }: LabStep): boolean =>
+  checks.length > 0 || parts.some((part) => 'question' in part);
+
+export function variantOf({ id, labs }: Assignment, name: string): string {
+  if (!labs.some(({ varies }) => varies)) return '';
+  return new Fingerprint().text(id).text(plainName(name)).digest();
+}
+
+/** One lab of an assignment, as one student gets it. */
+export interface Part {
+  readonly terms: Terms;
+  readonly files: FileList;
+  readonly lab: Lab;
+  readonly counted: readonly number[];
+}
+
+/** With `variant` '', the labs are as their author wrote them. Throws if a lab is invalid. */
+export function partsOf({ id, labs, allowsHints, allowsSolutions }: Assignment, variant: string) {
+  return labs.map(({ files: written, counted, varies }, part): Part => {
+    const terms = { id, part, variant, allowsHints, allowsSolutions };
+    const own = new Map(varies && variant ? varyFiles(written, varies, variant) : written);
+    const lab = withTerms(parseLab(`lab ${part + 1}`, own.get(LAB_FILE) ?? '', own), terms);
+    return { terms, lab, counted, files: [...own.set(TERMS_FILE, JSON.stringify(terms))] };
+  });
+}
+
+/** Reads an assignment's file, or its link. Throws an error for the user. */
+export function readAssignment(text: string): Assignment {
+  if (text.length > ASSIGNMENT_MAX_BYTES) throw new Error(TOO_LARGE);
+  const [, packed] = /^\s*[^\s{]*#assignment=(\S*)\s*$/.exec(text) ?? [];
+  let value: { drydock?: unknown; version?: unknown } | null;
+  const json = packed === undefined ? text : unpackLink(packed);
+  try {
+    value = JSON.parse(json) as typeof value;
+  } catch {
+    const isOurs = /"drydock":\s*"assignment"/.test(json);
+    throw new Error(isOurs ? 'the assignment is incomplete or damaged' : 'it isn’t an assignment');
+  }
+  if (value?.drydock !== 'assignment') throw new Error('it isn’t an assignment');
+  if (typeof value.version === 'number' && value.version > 1)
+    throw new Error('the assignment needs a newer release of Drydock');
+  const { data, error } = ASSIGNMENT.safeParse(value);
+  if (!data) throw new Error(`the assignment has an invalid "${error.issues[0]!.path.join('.')}"`);
+  const parts = partsOf(data, '');
+  for (const { lab, counted } of parts) {
+    const isCountable = (step: number, i: number) =>
+      step > (counted[i - 1] ?? -1) && lab.steps[step] && isGradable(lab.steps[step]);
+    if (!counted.every(isCountable))
+      throw new Error(`the assignment counts a step of “${lab.title}” that can’t be graded`);
+  }
+  const steps = parts.flatMap(({ counted }) => counted).length;
+  if (steps < 1 || steps > MAX_STEPS)
+    throw new Error(`an assignment must count 1 to ${MAX_STEPS} steps, not ${steps}`);
+  return data;
+}
+
+const TOO_LARGE = `an assignment can be up to ${ASSIGNMENT_MAX_BYTES / 1e6} MB`;
+
+function unpackLink(packed: string): string {
+  const unpacked = unpackText(packed, ASSIGNMENT_MAX_BYTES);
+  if (typeof unpacked === 'object') return unpacked.text;
+  if (unpacked === 'too large') throw new Error(TOO_LARGE);
+  throw new Error(`the link is ${unpacked === 'cut' ? 'cut off' : 'damaged'}. Ask for it again`);
+}
+
+export const writeAssignment = (assignment: Assignment): string => JSON.stringify(assignment);
+
+/** The URL fragment of an assignment's link; undefined if browsers wouldn't open so long a link. */
+export function assignmentHash(assignment: Assignment): string | undefined {
+  const hash = ASSIGNMENT_HASH + packText(writeAssignment(assignment));
+  return hash.length > LINK_MAX_LENGTH ? undefined : hash;
+}
+
+/** Joins words into a name that every file system accepts. */
+export function fileName(words: readonly string[], extension: string): string {
+  const plain = words.map((word) =>
+    word
+      .match(/[\p{L}\p{N}]+/gu)
+      ?.join('-')
+      .slice(0, 40),
+  );
+  return `${plain.filter(Boolean).join('_') || 'drydock'}.${extension}`;
+}

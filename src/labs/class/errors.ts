@@ -1,0 +1,29 @@
+/** Error messages in terminal output, and their grouping across students. */
+import type { LabStep } from '../lab';
+import { stripControls } from '../progress';
+import { TEXT_MAX } from './work';
+
+const ERROR_LINE =
+  /^(docker: |error\b|unknown (shorthand )?flag|invalid |failed to |curl: \(\d|wget: |"docker [^"]+" (requires|accepts)|service (update|rollback) paused|(ba)?sh: |\S+: .*(no such file or directory|permission denied)$)/i;
+
+/** The first error message in a command's output, unless the step is about that error. */
+export function errorIn(output: string, step: LabStep | undefined): string | undefined {
+  const lines = stripControls(output.slice(-4000)).split(/[\r\n]+/);
+  const message = lines.slice(0, -1).find((line) => ERROR_LINE.test(line));
+  return message === undefined || isExpected(message, step)
+    ? undefined
+    : message.trim().slice(0, TEXT_MAX);
+}
+
+function isExpected(message: string, step: LabStep | undefined): boolean {
+  const predicted = step?.parts.flatMap(
+    (part) => ('question' in part && part.question.expect) || [],
+  );
+  return [...(step?.checks ?? []), ...(predicted ?? [])].some(({ sentence }) =>
+    sentence.match(/(?<=(?:printed|or) ")[^"]+/g)?.some((quoted) => message.includes(quoted)),
+  );
+}
+
+/** A message without its IDs, numbers and variant suffixes, so that the same mistake reads the same for everyone. */
+export const errorKind = (message: string): string =>
+  message.replace(/\b[a-z\d]{25,}\b|\b[\da-f]{12,}\b|(?<=\w)-[a-z\d]{3}\b|\d+/g, '');

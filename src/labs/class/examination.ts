@@ -1,0 +1,204 @@
+/**
+ * The examination of one run. The submission says when each check passed. This replays the run, evaluates the check
+ * again around that time, and keeps only what holds.
+ */
+import { SECOND_US } from '../../lib/base';
+import type { SavedRun } from '../../sim/loop';
+import { goalOf, type Check, type LabStep } from '../lab';
+import { isRightGiven, notePrinted, startLab, type LabProgress } from '../progress';
+import type { Part } from './assignment';
+import { errorIn } from './errors';
+import type { Replayer } from './replayer';
+import { hasSetup, returnsIn } from './run-checks';
+import { cellOf, isComplete, NO_CELL, type Cell } from './sheet';
+import type { SubmittedPart } from './submission';
+import { TEXT_MAX, type StepError, type StepWork } from './work';
+
+/** Seconds around the reported time. The page's clock lags behind the cluster, and more so at a high speed. */
+const LOOKS = [0, -0.5, 0.25, 1, 4, 16, 64, 256];
+/** The seconds after a Return at which to look for an error message. */
+const ERROR_LOOK = 2;
+/** The seconds to replay after the last input. */
+const TAIL = 30;
+
+/** Something that the submission reports, which `holds` must confirm at one of `times`. */
+interface Claim {
+  readonly step: number;
+  times: number[];
+  holds(): Promise<boolean>;
+  isConfirmed?: boolean;
+}
+
+export class Examination {
+  private readonly claims: Claim[] = [];
+  private readonly errors = new Map<number, StepError>();
+  /** Each step's terminal output, from its start until its claims are settled. */
+  private readonly printed = new Map<number, LabProgress>();
+  /** The last command in each terminal, and its output. */
+  private readonly commands = new Map<string, { text: string; output: string; step: number }>();
+  private readonly failing = new Map<number, string>();
+  private now = 0;
+
+  constructor(
+    private readonly part: Part,
+    private readonly submitted: SubmittedPart,
+    private readonly run: SavedRun,
+    private readonly replayer: Replayer,
+  ) {
+    for (const step of part.counted) {
+      const work = submitted.steps[step];
+      if (work) this.addClaims(step, work);
+    }
+  }
+
+  async replay(): Promise<void> {
+    const { run, submitted } = this;
+    const lines = new Map(submitted.lines);
+    const returns = returnsIn(run);
+    const starts = Object.values(submitted.steps).map(({ startedAt }) => startedAt);
+    const end = Math.min(run.until, (run.inputs.at(-1)?.at ?? 0) + TAIL * SECOND_US);
+    const stops = [...starts, ...returns.flatMap(({ at }) => [at - 1, at + ERROR_LOOK * SECOND_US])]
+      .filter((at) => at > 0 && at < end)
+      .concat(end)
+      .sort((a, b) => b - a);
+    returns.reverse();
+    for (;;) {
+      const next = Math.min(stops.at(-1) ?? Infinity, ...this.claims.flatMap(({ times }) => times));
+      if (next === Infinity) return;
+      while (stops.at(-1)! <= next) stops.pop();
+      await this.advance(next);
+      await this.settleClaims();
+      this.noteFailing();
+      while (returns.length > 0 && returns.at(-1)!.at <= next + 1) {
+        const { id, terminal } = returns.pop()!;
+        const text = lines.get(id) || (this.commands.get(terminal)?.text ?? '');
+        this.commands.set(terminal, { text, output: '', step: this.stepAt(next) });
+      }
+    }
+  }
+
+  /** The result so far, which is final once `replay` has ended. */
+  cells(): Cell[] {
+    const { lab, counted } = this.part;
+    return counted.map((index) => {
+      const [step, work] = [lab.steps[index]!, this.submitted.steps[index]];
+      if (!work) return NO_CELL;
+      const error = this.errors.get(index);
+      const cell = { ...cellOf(step, work), error };
+      const claims = this.claims.filter((claim) => claim.step === index);
+      if (!isComplete(step, work))
+        return { ...cell, failing: this.failing.get(index), at: this.endOf(index) };
+      const at = Math.max(work.startedAt, ...work.passedAt.map((time) => time ?? 0));
+      if (!hasSetup(this.run, [...lab.setup, ...step.setup]))
+        return { ...cell, at, state: 'unconfirmed', failing: 'The run lacks this step’s setup' };
+      if (claims.every(({ isConfirmed }) => isConfirmed)) return { ...cell, at };
+      return { ...cell, at, state: 'unconfirmed', failing: this.failing.get(index) };
+    });
+  }
+
+  private addClaims(index: number, { passedAt, answers }: StepWork): void {
+    const { checks, parts }: LabStep = this.part.lab.steps[index]!;
+    const add = (at: number, failing: string, holds: () => Promise<boolean>) => {
+      const times = LOOKS.map((seconds) => Math.max(1, at + seconds * SECOND_US));
+      const looked = async () => (await holds()) || (this.failing.set(index, failing), false);
+      this.claims.push({ step: index, times, holds: looked });
+    };
+    for (const [i, check] of checks.entries()) {
+      const at = passedAt[i];
+      if (typeof at === 'number') add(at, goalOf(check), () => this.passes(check, index));
+    }
+    for (const [i, part] of parts.entries()) {
+      const { given, at = 0 } = answers[i] ?? {};
+      // A prediction only has to be made.
+      if (part.kind !== 'question' || given === undefined) continue;
+      const { question } = part;
+      if (isRightGiven(question, given)) continue;
+      add(at, 'The answer to a question is wrong', async () => {
+        const output = question.asks && (await this.replayer.attempt(question.asks)).stdout;
+        return isRightGiven(question, given, output);
+      });
+    }
+  }
+
+  private async passes(check: Check, step: number): Promise<boolean> {
+    if (check.script)
+      return (await this.replayer.attempt(await this.filled(check.script))).exitCode === 0;
+    return this.evaluate(check, step).done;
+  }
+
+  /** Replaces a script's join token placeholder, as the guide does. */
+  private async filled(script: NonNullable<Check['script']>) {
+    const [placeholder, role] = /\{(worker|manager)-token\}/.exec(script.text) ?? [];
+    const { screens } = this.replayer.view;
+    const node = Object.values(screens).find(({ raft }) => raft?.role === 'leader')?.name;
+    if (placeholder === undefined || node === undefined) return script;
+    const { stdout } = await this.replayer.attempt({
+      node,
+      text: `docker swarm join-token -q ${role}`,
+    });
+    return { ...script, text: script.text.replaceAll(placeholder, stdout.trim()) };
+  }
+
+  private evaluate(check: Check, step: number) {
+    return check.evaluate({
+      ...this.replayer.view,
+      printed: this.printed.get(step)?.printed ?? {},
+    });
+  }
+
+  private async advance(to: number): Promise<void> {
+    const { lab, counted } = this.part;
+    const open = counted.filter((step) => {
+      const isPending = this.claims.some((claim) => claim.step === step && claim.times.length > 0);
+      return isPending && this.submitted.steps[step]!.startedAt < to;
+    });
+    for (const [terminal, text] of await this.replayer.runTo(to)) {
+      const node = terminal.slice(0, terminal.lastIndexOf('.'));
+      for (const step of open)
+        this.printed.set(step, notePrinted(this.printed.get(step) ?? startLab(lab), node, text));
+      const command = this.commands.get(terminal);
+      if (command) command.output = (command.output + text).slice(-4000);
+    }
+    this.now = to;
+    for (const command of this.commands.values()) {
+      const message = errorIn(command.output, lab.steps[command.step]);
+      if (message !== undefined && !this.errors.has(command.step))
+        this.errors.set(command.step, {
+          command: command.text.slice(0, TEXT_MAX),
+          message,
+          at: to,
+        });
+    }
+  }
+
+  private async settleClaims(): Promise<void> {
+    for (const claim of this.claims) {
+      const later = claim.times.filter((time) => time > this.now);
+      if (later.length === claim.times.length) continue;
+      claim.isConfirmed = await claim.holds();
+      claim.times = claim.isConfirmed ? [] : later;
+    }
+  }
+
+  /** Notes what the student's current step still lacks. */
+  private noteFailing(): void {
+    const step = this.stepAt(this.now);
+    const { passedAt = [] } = this.submitted.steps[step] ?? {};
+    const check = this.part.lab.steps[step]?.checks.find((_, i) => typeof passedAt[i] !== 'number');
+    if (check) this.failing.set(step, failingText(check, this.evaluate(check, step).progress));
+  }
+
+  /** The step that the student had most recently started before this time; -1 if none. */
+  private stepAt(at: number): number {
+    const started = Object.entries(this.submitted.steps).filter(([, work]) => work.startedAt <= at);
+    return Number(started.sort(([, a], [, b]) => a.startedAt - b.startedAt).at(-1)?.[0] ?? -1);
+  }
+
+  private endOf(step: number): number {
+    return Math.min(this.submitted.steps[step + 1]?.startedAt ?? Infinity, this.run.until);
+  }
+}
+
+/** A check's goal, followed by what is missing. */
+export const failingText = (check: Check, missing: string): string =>
+  [goalOf(check), missing].filter(Boolean).join(': ').slice(0, TEXT_MAX);

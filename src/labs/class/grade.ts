@@ -1,0 +1,152 @@
+/** Grading: replays submissions in parallel workers, and turns each into a row of the grid. */
+import { machinesOf, onTodaysMachines, parseRun } from '../../host';
+import { partsOf, plainName, variantOf, type Assignment, type Part } from './assignment';
+import { Examination } from './examination';
+import type { Accepted, Refusal } from './intake';
+import { Replayer } from './replayer';
+import { hasSetup, signatureOf } from './run-checks';
+import { cellOf, NO_CELL, type Cell, type Row } from './sheet';
+import { partsIn, type SubmittedPart } from './submission';
+import { stampOf } from './terms';
+
+/** The wall-clock limit for the replay of one lab. */
+export const REPLAY_LIMIT_SECONDS = 120;
+
+export interface Graded extends Row {
+  readonly source: Accepted;
+  /** The simulator builds that the submission names, but that aren't available. */
+  readonly missingBuilds: readonly string[];
+  /** Values that are the same only in copies of a run. */
+  readonly signatures: readonly string[];
+}
+
+export interface GradeOptions {
+  readonly workers: number;
+  /** Replays a run on the current simulator if its own build is missing. */
+  readonly usesToday?: boolean;
+  readonly limitSeconds?: number;
+  readonly onResult: (result: Graded | Refusal) => void;
+  readonly signal?: AbortSignal;
+}
+
+export async function grade(
+  assignment: Assignment,
+  files: readonly Accepted[],
+  options: GradeOptions,
+): Promise<void> {
+  const queue = [...files];
+  const work = async () => {
+    const grader = new Grader(assignment, options);
+    for (let next = queue.shift(); next && !options.signal?.aborted; next = queue.shift()) {
+      const { file } = next;
+      const refuse = ({ message }: Error): Refusal => ({ file, cause: message });
+      options.onResult(await grader.grade(next).catch(refuse));
+    }
+    grader.stop();
+  };
+  await Promise.all(Array.from({ length: Math.min(options.workers, queue.length) }, work));
+}
+
+/** Adds the notes that come from comparing submissions, and sorts by name. */
+export function compared(rows: readonly Graded[]): Graded[] {
+  const noted = rows.map((row) => {
+    const others = rows.filter((other) => other !== row);
+    const isNamesake = ({ name }: Graded) => plainName(name) === plainName(row.name);
+    const copies = others.filter(
+      (other) =>
+        !isNamesake(other) && other.signatures.some((each) => row.signatures.includes(each)),
+    );
+    const notes = [...row.notes];
+    if (copies.length > 0) notes.push(`Same run as ${copies.map(({ name }) => name).join(', ')}.`);
+    if (others.some(isNamesake)) {
+      const { file, submission } = row.source;
+      notes.push(
+        `One of several with this name: ${file}, handed in ${submission.handedIn.slice(0, 30)}.`,
+      );
+    }
+    return { ...row, notes };
+  });
+  return noted.sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));
+}
+
+interface Findings {
+  readonly notes: string[];
+  readonly missingBuilds: string[];
+  readonly signatures: string[];
+}
+
+class Grader {
+  private replayer: Replayer | undefined;
+
+  constructor(
+    private readonly assignment: Assignment,
+    private readonly options: GradeOptions,
+  ) {}
+
+  async grade(source: Accepted): Promise<Graded> {
+    const { name, checksum } = source.submission;
+    const submitted = partsIn(source.submission);
+    const found: Findings = { notes: [], missingBuilds: [], signatures: [] };
+    const cells: Cell[] = [];
+    for (const [i, part] of partsOf(this.assignment, variantOf(this.assignment, name)).entries()) {
+      const own = submitted[i];
+      cells.push(
+        ...(own ? await this.gradePart(part, own, found) : part.counted.map(() => NO_CELL)),
+      );
+    }
+    return { id: checksum, name, cells, source, ...found };
+  }
+
+  stop(): void {
+    this.replayer?.stop();
+  }
+
+  private async gradePart(part: Part, submitted: SubmittedPart, found: Findings): Promise<Cell[]> {
+    const note = (text: string) => found.notes.push(`${part.lab.title}: ${text}.`);
+    const reject = (why: string): Cell[] => {
+      note(why);
+      return part.counted.map((step) => {
+        const cell = cellOf(part.lab.steps[step]!, submitted.steps[step]);
+        return {
+          ...NO_CELL,
+          state: /passed|assisted/.test(cell.state) ? 'unconfirmed' : cell.state,
+        };
+      });
+    };
+    const run = parseRun(submitted.run);
+    if (!run) return reject('the run is damaged');
+    const signature = signatureOf(run);
+    if (signature !== undefined) found.signatures.push(signature);
+    if (!hasSetup(run, [stampOf(part.terms)]))
+      return reject('the run was made for another student or assignment');
+    const { nodes, seed } = run.scenario;
+    if (part.lab.run === undefined && (nodes !== part.lab.nodes || seed !== part.lab.seed))
+      return reject('the run doesn’t use this lab’s cluster');
+
+    const replayer = (this.replayer ??= new Replayer());
+    const examination = new Examination(part, submitted, run, replayer);
+    const build = machinesOf(submitted.run)!;
+    const replay = async () => {
+      if (!(await replayer.load(submitted.run))) {
+        if (!this.options.usesToday) return false;
+        note(`replayed on today’s simulator, because build ${build} is missing`);
+        await replayer.load(onTodaysMachines(submitted.run));
+      }
+      await examination.replay();
+      return true;
+    };
+    try {
+      const { limitSeconds = REPLAY_LIMIT_SECONDS } = this.options;
+      if (!(await replayer.within(limitSeconds * 1000, replay))) {
+        found.missingBuilds.push(build);
+        return reject(`not replayed, because simulator build ${build} is missing`);
+      }
+      if (replayer.strayedAt !== undefined)
+        note('the replay’s output differs from what the student saw');
+    } catch (error) {
+      this.replayer = undefined;
+      note(`the replay was stopped, because ${(error as Error).message}`);
+    }
+    return examination.cells();
+  }
+}

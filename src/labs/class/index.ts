@@ -1,0 +1,15 @@
+/** Entry point for classes: assignments, submissions, grading and the live protocol. See docs/class-formats.md. */
+export * from './assignment';
+export * from './errors';
+export { failingText } from './examination';
+export * from './grade';
+export * from './intake';
+export * from './protocol';
+export { scenarioOf } from './run-checks';
+export * from './sheet';
+export * from './steady-socket';
+export * from './student-link';
+export * from './submission';
+export * from './terms';
+export * from './variation';
+export * from './work';

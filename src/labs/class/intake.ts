@@ -1,0 +1,89 @@
+/** Sorts the files that a teacher hands to the grader into submissions and refusals. Zip files are opened. */
+import { unzipSync } from 'fflate';
+import { decodeTextFile } from '../files';
+import type { Assignment } from './assignment';
+import { readSubmission, SUBMISSION_MAX_BYTES, TOO_LARGE, type Submission } from './submission';
+
+export const MAX_FILES = 2000;
+export const TOTAL_MAX_BYTES = 500_000_000;
+/** An LMS's zip may contain zips that students uploaded. */
+const MAX_ZIP_DEPTH = 2;
+/** Folders, and the metadata that macOS and Windows add to a zip file. */
+const CLUTTER = /\/$|(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;
+
+export interface GivenFile {
+  readonly name: string;
+  readonly size: number;
+  read(): Promise<Uint8Array>;
+}
+
+export interface Refusal {
+  readonly file: string;
+  readonly cause: string;
+}
+
+export interface Accepted {
+  readonly file: string;
+  readonly submission: Submission;
+}
+
+export class Intake {
+  readonly accepted: Accepted[] = [];
+  readonly refused: Refusal[] = [];
+  private bytes = 0;
+
+  constructor(private readonly assignment: Assignment) {}
+
+  async add(file: GivenFile, depth = 0): Promise<void> {
+    const { name, size } = file;
+    const isZip = /\.zip$/i.test(name) && depth < MAX_ZIP_DEPTH;
+    try {
+      if (!isZip && size > SUBMISSION_MAX_BYTES) throw new Error(TOO_LARGE);
+      const count = this.accepted.length + this.refused.length;
+      if (this.bytes + size > TOTAL_MAX_BYTES || count >= MAX_FILES)
+        throw new Error(OVER_THE_TOTAL);
+      const bytes = await file.read();
+      if (isZip) {
+        for (const entry of entriesOf(name, bytes)) await this.add(entry, depth + 1);
+        return;
+      }
+      this.bytes += size;
+      const submission = readSubmission(decodeTextFile(bytes), this.assignment);
+      const same = this.accepted.find((each) => each.submission.checksum === submission.checksum);
+      if (same) throw new Error(`duplicate: the same submission as ${same.file}`);
+      this.accepted.push({ file: name, submission });
+    } catch (error) {
+      this.refused.push({ file: name, cause: (error as Error).message });
+    }
+  }
+}
+
+const OVER_THE_TOTAL = `over the limit: grade up to ${MAX_FILES} files and ${TOTAL_MAX_BYTES / 1e6} MB at a time`;
+
+/** Lists a zip file's entries without unpacking them. */
+function entriesOf(zip: string, bytes: Uint8Array): GivenFile[] {
+  const sizes = new Map<string, number>();
+  unzip(bytes, ({ name, originalSize }) => {
+    if (!CLUTTER.test(name.replaceAll('\\', '/'))) sizes.set(name, originalSize);
+    return false;
+  });
+  if (sizes.size > MAX_FILES) throw new Error(OVER_THE_TOTAL);
+  if (sizes.size === 0) throw new Error('empty: the zip file contains no files');
+  return [...sizes].map(([name, size]) => ({
+    ...{ name: `${zip}/${name}`, size },
+    // A second entry with this name could be of any size.
+    read: async () =>
+      unzip(bytes, (entry) => entry.name === name && entry.originalSize === size)[name]!,
+  }));
+}
+
+function unzip(
+  bytes: Uint8Array,
+  filter: (entry: { name: string; originalSize: number }) => boolean,
+) {
+  try {
+    return unzipSync(bytes, { filter });
+  } catch {
+    throw new Error('unreadable: the zip file is damaged or encrypted');
+  }
+}

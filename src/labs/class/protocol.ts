@@ -1,0 +1,110 @@
+/** The messages of a live class, as JSON over WebSockets, and their limits. The server validates what it receives. */
+import * as z from 'zod/mini';
+import { ASSIGNMENT, MAX_STEPS, NAME, type Assignment } from './assignment';
+import { CELL } from './sheet';
+
+export const STUDENT_PATH = '/class/student';
+export const TEACHER_PATH = '/class/teacher';
+/** A student posts a run here, after agreeing to show it. */
+export const RUN_PATH = '/class/run';
+/** Lists the page's files, for a student's browser to cache. */
+export const FILES_PATH = '/class/files';
+export const JOIN_HASH = '#join';
+
+export const LIMITS = {
+  students: 300,
+  /** A status of the largest assignment fits. */
+  messageBytes: 128 * 1024,
+  messagesPer10Seconds: 50,
+  wrongCodesPerMinute: 10,
+  connectionsPerStudent: 4,
+  connections: 1000,
+  runBytes: 2_000_000,
+  noticeLength: 500,
+} as const;
+
+/** WebSocket close codes. After `REFUSED`, a client doesn't try again. */
+export const REFUSED = 4000;
+export const TRY_LATER = 4001;
+
+const text = (max: number) => z.string().check(z.maxLength(max));
+
+export const STATUS = z.object({
+  assignment: text(32),
+  cells: z.array(CELL).check(z.maxLength(MAX_STEPS)),
+  hasHandUp: z.boolean(),
+  /** The student's nodes, for a thumbnail. */
+  nodes: z
+    .array(
+      z.object({
+        name: text(12),
+        state: z.enum(['off', 'alone', 'worker', 'manager', 'leader']),
+        containers: z.int().check(z.nonnegative()),
+      }),
+    )
+    .check(z.maxLength(24)),
+});
+/** A student's whole progress. Each status replaces the last, so sending one twice is harmless. */
+export type Status = z.infer<typeof STATUS>;
+
+export const FROM_STUDENT = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('join'), code: text(20), name: NAME }),
+  /** `seen` is the ID of the last notice that the student got. */
+  z.object({ type: z.literal('resume'), token: text(64), seen: z.number() }),
+  z.object({ type: z.literal('status'), number: z.number(), status: STATUS }),
+  z.object({ type: z.literal('decline') }),
+]);
+export type FromStudent = z.infer<typeof FROM_STUDENT>;
+
+export interface Notice {
+  readonly id: number;
+  /** A message, or the arguments of a `chaos` command. */
+  readonly text: string;
+  readonly isFault: boolean;
+  /** Whether it is for one student only. */
+  readonly isPersonal: boolean;
+}
+
+export type ToStudent =
+  | {
+      readonly type: 'welcome';
+      readonly token: string;
+      readonly name: string;
+      readonly seen: number;
+      readonly assignment: Assignment | undefined;
+    }
+  /** The status with this number is on disk. */
+  | { readonly type: 'saved'; readonly number: number }
+  | { readonly type: 'notice'; readonly notice: Notice }
+  | { readonly type: 'ask' };
+
+const NOTICE_TEXT = text(LIMITS.noticeLength).check(z.minLength(1));
+export const FROM_TEACHER = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('assign'), assignment: ASSIGNMENT }),
+  z.object({ type: z.literal('message'), text: NOTICE_TEXT, to: z.optional(z.string()) }),
+  z.object({ type: z.literal('fault'), text: NOTICE_TEXT }),
+  z.object({ type: z.literal('ask'), id: z.string() }),
+  z.object({ type: z.literal('remove'), id: z.string() }),
+]);
+export type FromTeacher = z.infer<typeof FROM_TEACHER>;
+
+export interface LiveStudent {
+  readonly id: string;
+  readonly name: string;
+  readonly isOnline: boolean;
+  readonly status: Status | undefined;
+}
+
+export type ToTeacher =
+  | {
+      readonly type: 'class';
+      readonly code: string;
+      /** Where students join. */
+      readonly address: string;
+      readonly assignment: Assignment | undefined;
+      readonly students: readonly LiveStudent[];
+    }
+  | { readonly type: 'student'; readonly student: LiveStudent }
+  /** `hash` is the URL fragment that opens the run; undefined if the student declined. */
+  | { readonly type: 'run'; readonly id: string; readonly hash: string | undefined }
+  | { readonly type: 'error'; readonly text: string };

@@ -1,0 +1,91 @@
+/** A simulated cluster in a worker that replays one saved run after another, and reports its state on the way. */
+import type { ClusterUpdate, SimulatedHost } from '../../host';
+import { createHost } from '../../host/create';
+import type { LabView } from '../../sim/conditions/view';
+import type { LabScript } from '../lab';
+import { scriptCommand } from '../script';
+
+export class Replayer {
+  /** The virtual time from which the output differs from what the student saw. */
+  strayedAt: number | undefined;
+  private readonly host: SimulatedHost;
+  private readonly started: Promise<void>;
+  private screens: LabView['screens'] = {};
+  private last: ClusterUpdate | undefined;
+  private output: [terminal: string, text: string][] = [];
+  private notify: (() => void) | undefined;
+  private fail: ((error: Error) => void) | undefined;
+
+  constructor() {
+    const options = { seed: 1, nodes: 1, hub: 'real', paused: true, workers: 1 } as const;
+    this.host = createHost('pool', options);
+    this.host.subscribe((update) => this.take(update), ['engine', 'swarm', 'raft']);
+    this.host.onOutput = (terminal, text) => this.output.push([terminal, text]);
+    this.host.onFailure((message) => this.fail?.(new Error(message.split('\n')[0])));
+    this.host.onSeek({
+      rewound: () => ([this.last, this.output] = [undefined, []]),
+      branched: () => undefined,
+      strayed: (at) => (this.strayedAt ??= at),
+    });
+    this.started = this.host.start();
+    this.started.catch(() => undefined);
+  }
+
+  /** Runs a job that uses the cluster. If this rejects, the cluster is gone for good. */
+  async within<T>(limitMs: number, job: () => Promise<T>): Promise<T> {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    try {
+      await this.started;
+      return await new Promise<T>((resolve, reject) => {
+        this.fail = reject;
+        const tooLong = new Error(`it took longer than the limit of ${limitMs / 1000} s`);
+        timer = setTimeout(reject, limitMs, tooLong);
+        job().then(resolve, reject);
+      });
+    } catch (error) {
+      this.stop();
+      throw error;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** Goes to the start of a run. Resolves to false if the run's simulator build is missing. */
+  load(run: string): Promise<boolean> {
+    this.strayedAt = undefined;
+    return this.host.loadRun(run, 0);
+  }
+
+  /** Advances to a virtual time, and resolves to the terminal output since the last call. */
+  async runTo(at: number): Promise<readonly (readonly [terminal: string, text: string])[]> {
+    await this.host.runTo(at);
+    // Output and updates share one channel, so this update comes after all the output.
+    const hasArrived = () => this.last !== undefined && this.last.clock.now >= at;
+    if (!hasArrived()) void this.host.refresh();
+    while (!hasArrived()) await new Promise<void>((resolve) => (this.notify = resolve));
+    return this.output.splice(0);
+  }
+
+  get view(): Omit<LabView, 'printed'> {
+    return { screens: this.screens, requests: this.last?.requests };
+  }
+
+  /** Runs a script in a copy of the cluster. */
+  attempt({ node, text }: LabScript) {
+    return this.host.attempt({ node, command: scriptCommand(text) });
+  }
+
+  stop(): void {
+    this.host.kill();
+  }
+
+  private take(update: ClusterUpdate): void {
+    const all = { ...this.screens, ...update.screens };
+    const known = update.nodes.flatMap(({ name }) =>
+      all[name] ? [[name, all[name]] as const] : [],
+    );
+    this.screens = Object.fromEntries(known);
+    this.last = update;
+    this.notify?.();
+  }
+}

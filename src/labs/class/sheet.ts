@@ -1,0 +1,133 @@
+/** The grid of students by steps. Grading, the live class and real mode all fill the same one. */
+import * as z from 'zod/mini';
+import type { LabStep } from '../lab';
+import { isRightGiven } from '../progress';
+import type { Part } from './assignment';
+import { errorKind } from './errors';
+import { STEP_ERROR, TEXT_MAX, type StepWork } from './work';
+
+const count = z.int().check(z.nonnegative());
+
+export const CELL = z.object({
+  /** `assisted`: solved by "Do it for me". `unconfirmed`: reported as passed, but the replay disagrees. */
+  state: z.enum(['none', 'working', 'passed', 'assisted', 'failed', 'unconfirmed']),
+  seconds: count,
+  hints: count,
+  /** The number of questions, not counting predictions, whose first answer was wrong. */
+  misses: count,
+  error: z.optional(STEP_ERROR),
+  failing: z.optional(z.string().check(z.maxLength(TEXT_MAX))),
+  /** The virtual time to open the run at. */
+  at: z.optional(count),
+});
+export type Cell = z.infer<typeof CELL>;
+export const NO_CELL: Cell = { state: 'none', seconds: 0, hints: 0, misses: 0 };
+
+export interface Column {
+  readonly part: number;
+  readonly step: number;
+  readonly lab: string;
+  readonly title: string;
+}
+
+export interface Row {
+  readonly id: string;
+  readonly name: string;
+  readonly cells: readonly Cell[];
+  /** Sentences that the teacher should read, such as "Same run as Ann." */
+  readonly notes: readonly string[];
+  /** Undefined for a graded file. */
+  readonly isOnline?: boolean;
+  readonly hasHandUp?: boolean;
+}
+
+export const columnsOf = (parts: readonly Pick<Part, 'lab' | 'counted'>[]): Column[] =>
+  parts.flatMap(({ lab, counted }, part) =>
+    counted.map((step) => ({ part, step, lab: lab.title, title: lab.steps[step]!.title })),
+  );
+
+/** Whether the record says that all checks passed and all questions were answered. */
+export const isComplete = ({ checks, parts }: LabStep, { passedAt, answers }: StepWork): boolean =>
+  checks.every((_, i) => typeof passedAt[i] === 'number') &&
+  parts.every((part, i) => !('question' in part) || answers[i]?.given !== undefined);
+
+/** `isCurrent`: the student has this step open. */
+export function cellOf(step: LabStep, work: StepWork | undefined, isCurrent = false): Cell {
+  if (!work) return NO_CELL;
+  const { seconds, hints, error, failing, answers } = work;
+  const misses = step.parts.filter((part, i) => {
+    const { first, given } = answers[i] ?? {};
+    if (part.kind !== 'question' || first === undefined) return false;
+    return !isRightGiven(part.question, first) && String(first) !== String(given);
+  }).length;
+  if (isComplete(step, work))
+    return { state: work.isAssisted ? 'assisted' : 'passed', seconds, hints, misses };
+  return { state: isCurrent ? 'working' : 'failed', seconds, hints, misses, error, failing };
+}
+
+/** A student is stuck after this many seconds on one step, or sooner if a command has failed. */
+const STUCK_SECONDS = 300;
+const STUCK_ON_ERROR_SECONDS = 60;
+
+export const isStuck = ({ state, seconds, error }: Cell): boolean =>
+  state === 'working' && seconds >= (error ? STUCK_ON_ERROR_SECONDS : STUCK_SECONDS);
+
+export const passedIn = (cells: readonly Cell[]): number =>
+  cells.filter(({ state }) => state === 'passed').length;
+
+export interface CommonError {
+  readonly message: string;
+  readonly column: number;
+  readonly names: readonly string[];
+}
+
+/** The errors of each step, those that the most students got first. */
+export function commonErrors(rows: readonly Row[]): CommonError[] {
+  const groups = new Map<string, CommonError & { names: string[] }>();
+  for (const { name, cells } of rows) {
+    for (const [column, { error }] of cells.entries()) {
+      if (!error) continue;
+      const key = `${column} ${errorKind(error.message)}`;
+      if (!groups.has(key)) groups.set(key, { message: error.message, column, names: [] });
+      groups.get(key)!.names.push(name);
+    }
+  }
+  return [...groups.values()].sort((a, b) => b.names.length - a.names.length);
+}
+
+export const STATE_WORDS: Readonly<Record<Cell['state'], string>> = {
+  none: 'not started',
+  working: 'working',
+  passed: 'passed',
+  assisted: 'solved by the guide',
+  failed: 'not passed',
+  unconfirmed: 'not confirmed',
+};
+
+/** A CSV file as Excel reads it: with a byte order mark and CRLF. */
+export function csvOf(columns: readonly Column[], rows: readonly Row[]): string {
+  const sum = (cells: readonly Cell[], field: 'seconds' | 'hints' | 'misses') =>
+    cells.reduce((total, cell) => total + cell[field], 0);
+  const lines = [
+    [
+      ...['Name', 'Steps passed', 'Steps', 'Minutes', 'Hints', 'Wrong first answers', 'Notes'],
+      ...columns.map(({ lab, title }) => `${lab}: ${title}`),
+    ],
+    ...rows.map(({ name, cells, notes }) => [
+      ...[name, passedIn(cells), columns.length, Math.round(sum(cells, 'seconds') / 60)],
+      ...[sum(cells, 'hints'), sum(cells, 'misses'), notes.join(' ')],
+      ...columns.map((_, i) => STATE_WORDS[cells[i]?.state ?? 'none']),
+    ]),
+  ];
+  return `\ufeff${lines.map((line) => `${line.map(csvField).join(',')}\r\n`).join('')}`;
+}
+
+/**
+ * The apostrophe keeps a spreadsheet from running text as a formula. Where Excel splits at semicolons, it ignores
+ * the quotes, so a formula could also start after one.
+ */
+function csvField(value: string | number): string {
+  if (typeof value === 'number') return String(value);
+  const inert = value.replace(/(^|[;\t\r\n])(?=[\s"]*[=+\-@＝＋－＠])/g, "$1'");
+  return `"${inert.replaceAll('"', '""')}"`;
+}

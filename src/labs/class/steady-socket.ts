@@ -1,0 +1,71 @@
+/** A WebSocket for JSON messages that reconnects until the server refuses it. */
+import { REFUSED } from './protocol';
+
+export interface SocketHandlers<In> {
+  opened(): void;
+  received(message: In): void;
+  /** `refusal` is the server's reason, if the socket won't reconnect. */
+  closed(refusal: string | undefined): void;
+}
+
+export type OpenSocket = () => Pick<
+  WebSocket,
+  'readyState' | 'send' | 'close' | 'onopen' | 'onmessage' | 'onclose' | 'onerror'
+>;
+
+const OPEN = 1;
+const FIRST_RETRY_MS = 500;
+const LONGEST_RETRY_MS = 5000;
+
+export class SteadySocket<In, Out> {
+  private socket: ReturnType<OpenSocket> | undefined;
+  private retry: ReturnType<typeof setTimeout> | undefined;
+  private retryMs = FIRST_RETRY_MS;
+
+  constructor(
+    private readonly open: OpenSocket,
+    private readonly handlers: SocketHandlers<In>,
+  ) {
+    this.connect();
+  }
+
+  /** Returns false if there is no connection. */
+  send(message: Out): boolean {
+    if (this.socket?.readyState !== OPEN) return false;
+    this.socket.send(JSON.stringify(message));
+    return true;
+  }
+
+  /** Replaces a connection that no longer answers. A browser can take minutes to notice that by itself. */
+  reconnect(): void {
+    this.close();
+    // The random part keeps a whole class from reconnecting at the same instant.
+    this.retry = setTimeout(() => this.connect(), this.retryMs * (0.5 + Math.random()));
+    this.retryMs = Math.min(LONGEST_RETRY_MS, 2 * this.retryMs);
+    this.handlers.closed(undefined);
+  }
+
+  close(): void {
+    clearTimeout(this.retry);
+    const { socket } = this;
+    this.socket = undefined;
+    socket?.close();
+  }
+
+  private connect(): void {
+    const socket = this.open();
+    this.socket = socket;
+    socket.onerror = () => undefined;
+    socket.onopen = () => this.handlers.opened();
+    socket.onmessage = ({ data }) => {
+      if (socket !== this.socket) return;
+      this.retryMs = FIRST_RETRY_MS;
+      this.handlers.received(JSON.parse(data as string) as In);
+    };
+    socket.onclose = ({ code, reason }) => {
+      if (socket !== this.socket) return;
+      if (code === REFUSED) this.handlers.closed(reason);
+      else this.reconnect();
+    };
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Submission files. The checksum reveals accidents and casual edits. It is no signature, so the grader trusts nothing
+ * that the replay doesn't confirm.
+ */
+import { sha256 } from '@noble/hashes/sha2.js';
+import * as z from 'zod/mini';
+import { encodeUtf8, toHex } from '../../lib/base';
+import { packText, unpackText } from '../files';
+import { MAX_LABS, NAME, type Assignment } from './assignment';
+import { LAB_WORK } from './work';
+
+export const SUBMISSION_MAX_BYTES = 20_000_000;
+const WORK_MAX_BYTES = 60_000_000;
+
+const SUBMITTED_PART = z.object({
+  /** A saved run, and its typed commands by input ID. */
+  run: z.string(),
+  lines: z.array(z.tuple([z.number(), z.string()])),
+  steps: LAB_WORK,
+});
+export type SubmittedPart = z.infer<typeof SUBMITTED_PART>;
+/** One entry per lab of the assignment; null if the student didn't start the lab. */
+const PARTS = z.array(z.nullable(SUBMITTED_PART)).check(z.maxLength(MAX_LABS));
+
+const SUBMISSION = z.object({
+  assignment: z.string(),
+  title: z.string(),
+  name: NAME,
+  handedIn: z.string(),
+  checksum: z.string(),
+  /** The parts, as compressed JSON. */
+  work: z.string(),
+});
+export type Submission = z.infer<typeof SUBMISSION>;
+
+const checksumOf = ({ assignment, name, handedIn, work }: Omit<Submission, 'checksum'>) =>
+  toHex(sha256(encodeUtf8(JSON.stringify([assignment, name, handedIn, work]))));
+
+export const TOO_LARGE = `too large: a submission can be up to ${SUBMISSION_MAX_BYTES / 1e6} MB, and unpack to ${WORK_MAX_BYTES / 1e6} MB`;
+
+/** Throws if the grader would refuse the file for its size. */
+export function writeSubmission(
+  { id, title }: Assignment,
+  name: string,
+  parts: readonly (SubmittedPart | null)[],
+  handedIn: Date,
+): string {
+  const json = JSON.stringify(parts);
+  const work = encodeUtf8(json).length > WORK_MAX_BYTES ? undefined : packText(json);
+  if (work === undefined || work.length > SUBMISSION_MAX_BYTES - 2000)
+    throw new Error(`it is ${TOO_LARGE}. Every file that you drop on a node counts`);
+  const head = { assignment: id, title, name, handedIn: handedIn.toISOString() };
+  const checksum = checksumOf({ ...head, work });
+  return JSON.stringify({ drydock: 'submission', version: 1, ...head, checksum, work }, null, 2);
+}
+
+/** Throws the cause if the text isn't an intact submission for this assignment. */
+export function readSubmission(text: string, assignment: Assignment): Submission {
+  let value: { version?: unknown };
+  if (text.trim() === '') throw new Error('empty: the file has no content');
+  if (!/^\s*\{\s*"drydock":\s*"submission"/.test(text)) throw new Error('not a Drydock submission');
+  try {
+    value = JSON.parse(text) as typeof value;
+  } catch {
+    throw new Error(
+      text.trimEnd().endsWith('}') ? EDITED : 'truncated: the end of the file is missing',
+    );
+  }
+  if (typeof value.version === 'number' && value.version > 1)
+    throw new Error('too new: it needs a newer release of Drydock');
+  const { data } = SUBMISSION.safeParse(value);
+  if (!data || data.checksum !== checksumOf(data)) throw new Error(EDITED);
+  if (data.assignment !== assignment.id)
+    throw new Error(`for another assignment: “${data.title.slice(0, 200)}”`);
+  return data;
+}
+
+const EDITED = 'edited: the file was changed after it was handed in';
+
+/** Throws the cause if the work can't be read. */
+export function partsIn({ work }: Submission): (SubmittedPart | null)[] {
+  const unpacked = unpackText(work, WORK_MAX_BYTES);
+  if (unpacked === 'too large') throw new Error(TOO_LARGE);
+  try {
+    return PARTS.parse(JSON.parse(typeof unpacked === 'string' ? '' : unpacked.text));
+  } catch {
+    throw new Error(EDITED);
+  }
+}

@@ -1,0 +1,46 @@
+/**
+ * The terms under which a student takes a lab of an assignment. They are one more file of the lab, so they are
+ * saved and restored with the student's run.
+ */
+import type { Lab, LabAct } from '../lab';
+
+export const TERMS_FILE = '.drydock-assignment.json';
+
+export interface Terms {
+  /** The assignment's ID. */
+  readonly id: string;
+  /** The lab's index in the assignment. */
+  readonly part: number;
+  /** Identifies the student's variant of the lab; '' if all students get the same lab. */
+  readonly variant: string;
+  readonly allowsHints: boolean;
+  readonly allowsSolutions: boolean;
+}
+
+export function termsIn(files: Iterable<readonly [string, string]> = []): Terms | undefined {
+  try {
+    const [, text = ''] = [...files].find(([path]) => path === TERMS_FILE) ?? [];
+    const { id, part, variant, allowsHints, allowsSolutions } = JSON.parse(text) as Terms;
+    const isValid = typeof id === 'string' && typeof variant === 'string' && Number.isInteger(part);
+    return isValid ? { id, part, variant, allowsHints, allowsSolutions } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The first input of a student's run. It ties the run to one lab of one assignment, and to the student's variant. */
+export const stampOf = ({ id, part, variant }: Terms): LabAct => ({
+  kind: 'file',
+  file: { node: 'node1', path: '/etc/drydock-assignment', text: `${id} ${part} ${variant}\n` },
+});
+
+/** The lab without the help that the terms rule out. */
+export function withTerms(lab: Lab, terms: Terms | undefined): Lab {
+  if (!terms) return lab;
+  const steps = lab.steps.map((step) => ({
+    ...step,
+    hints: terms.allowsHints ? step.hints : [],
+    solution: terms.allowsSolutions ? step.solution : [],
+  }));
+  return { ...lab, steps, setup: [stampOf(terms), ...lab.setup] };
+}

@@ -1,0 +1,121 @@
+/**
+ * Variants of a lab. Each student gets other object names and host ports, and the lab's fault may hit another node.
+ * A variant is made by substitution in the lab's text, so `chooseVariation` plays one to see that it still works.
+ */
+import * as z from 'zod/mini';
+import { LAB_FILE } from '../format/problems';
+import { readLab } from '../format/read-lab';
+import { solutionOf, type Lab } from '../lab';
+
+export type FileList = readonly (readonly [path: string, text: string])[];
+
+const MAX_VARIED = 20;
+const upTo = <T extends z.ZodMiniType>(item: T, max: number) =>
+  z.array(item).check(z.maxLength(max));
+
+/** The parts of a lab that differ between students. */
+export const VARIATION = z.object({
+  names: upTo(z.string().check(z.regex(/^[a-z][a-z\d-]{1,30}$/)), MAX_VARIED),
+  ports: upTo(z.int().check(z.gte(1024), z.lte(65_535)), MAX_VARIED),
+  /** Two nodes that swap places for half of the students, or none. */
+  nodes: upTo(z.int().check(z.gte(2), z.lte(200)), 2),
+});
+export type Variation = z.infer<typeof VARIATION>;
+
+/** A variant that changes everything that can change. */
+export const SAMPLE_VARIANT = '9e3779b1';
+/** Varied ports stay below 30000, where Swarm starts assigning its own. */
+const FIRST_PORT = 10_000;
+const PORT_BLOCKS = 199;
+const PROSE_BLOCK = /^(task|hint|recap|question|predict)\b/i;
+
+/** `variant` is hexadecimal. */
+export function varyFiles(files: FileList, { names, ports, nodes }: Variation, variant: string) {
+  const seed = Number.parseInt(variant.slice(0, 8), 16);
+  const suffix = ((seed >>> 1) % 36 ** 3).toString(36).padStart(3, '0');
+  const base = FIRST_PORT + 100 * ((seed >>> 9) % PORT_BLOCKS);
+  const numbers = new Map(ports.map((port, i) => [String(port), String(base + 80 + i)]));
+  if (seed % 2 === 1 && nodes.length === 2) {
+    for (const [from, to] of [nodes, nodes.toReversed()] as [number, number][]) {
+      numbers.set(`node${from}`, `node${to}`);
+      numbers.set(`192.168.0.${10 + from}`, `192.168.0.${10 + to}`);
+    }
+  }
+  const renumber = (text: string) =>
+    text.replace(
+      /(?<![\w.])(192\.168\.0\.\d+|node\d+|\d{4,5}(?!\.\d))(?!\w)/g,
+      (word) => numbers.get(word) ?? word,
+    );
+  const rename = (code: string) =>
+    code.replace(/[\w-]+/g, (word) => (names.includes(word) ? `${word}-${suffix}` : word));
+  return files.map(([path, text]): [string, string] => {
+    if (/\.json$|^run\b/.test(path)) return [path, text];
+    return [path, renumber(path === LAB_FILE ? inCode(text, rename) : rename(text))];
+  });
+}
+
+/** Changes only the code in a lab's Markdown, because a name such as `web` is also an ordinary word. */
+function inCode(markdown: string, change: (code: string) => string): string {
+  let open: { fence: string; isProse: boolean } | undefined;
+  const lines = markdown.split('\n').map((line) => {
+    const [, start = '', fence = '', info = ''] = /^(\s*(`{3,}|~{3,}))\s*(.*)/.exec(line) ?? [];
+    if (fence && !open) {
+      open = { fence, isProse: PROSE_BLOCK.test(info) };
+      return start + info.replace(/\s.*/, change);
+    }
+    if (open && fence.startsWith(open.fence) && info === '') open = undefined;
+    const isCode = open && (!open.isProse || /^(expect:|=) /.test(line));
+    return isCode ? change(line) : line.replace(/`[^`]+`/g, change);
+  });
+  return lines.join('\n');
+}
+
+/** Everything that looks safe to vary. */
+export function candidatesIn(lab: Lab): Variation {
+  const acts = [lab, ...lab.steps].flatMap(({ setup }) => setup);
+  const scripts = acts.flatMap((act) => (act.kind === 'script' ? act.text : []));
+  const code = [
+    ...scripts,
+    ...acts.flatMap((act) => (act.kind === 'chaos' ? `chaos ${act.line}` : [])),
+    ...solutionOf(lab).flatMap((line) => {
+      if (line.kind === 'chaos') return `chaos ${line.line}`;
+      return line.kind === 'command' ? line.command.text : [];
+    }),
+  ].join('\n');
+  const found = (pattern: RegExp) => [...new Set([...code.matchAll(pattern)].map(([, it]) => it!))];
+  // A name that is also an image, a directory or part of a longer name means something else there.
+  const isAmbiguous = (name: string) =>
+    new RegExp(`[^/]/${name}\\b|_${name}\\b|\\b${name}(_|:latest|:\\d+\\.)`).test(code) ||
+    new RegExp(`--name ${name} (-\\S+ (\\S*[\\d=:]\\S* )?)*${name}(:|\\s|$)`).test(code);
+  const names = found(/(?:--name[ =]|(?:volume|network) create )([a-z][a-z\d-]{1,30})(?=\s|$)/g);
+  const ports = found(/(?:-p |--publish(?:-add)?[ =])(?:published=)?([1-9]\d{3})[:,]/g);
+  const hit = found(/chaos (?:crash|freeze|cut|partition|disk-full)\b.*?\bnode([2-9])\b/g)[0];
+  const peer = hit === '2' ? 3 : 2;
+  return {
+    names: names.filter((name) => !isAmbiguous(name)).slice(0, MAX_VARIED),
+    ports: ports
+      .filter((port) => !new RegExp(`(\\d{4}:|target=)${port}\\b`).test(code))
+      .map(Number)
+      .slice(0, MAX_VARIED),
+    nodes: hit !== undefined && lab.nodes >= 3 ? [Number(hit), peer] : [],
+  };
+}
+
+/** Returns the largest variation for which `isSolvable` holds. */
+export async function chooseVariation(
+  files: FileList,
+  isSolvable: (variant: Lab) => Promise<boolean>,
+): Promise<Variation> {
+  const read = (list: FileList) => readLab('', new Map(list).get(LAB_FILE) ?? '', new Map(list));
+  const all = candidatesIn(read(files).lab!);
+  const none: Variation = { names: [], ports: [], nodes: [] };
+  const tried = new Set([JSON.stringify(none)]);
+  for (const variation of [all, { ...all, nodes: [] }, { ...all, names: [] }]) {
+    if (tried.has(JSON.stringify(variation))) continue;
+    tried.add(JSON.stringify(variation));
+    const { lab, problems } = read(varyFiles(files, variation, SAMPLE_VARIANT));
+    if (lab && !problems.some(({ isError }) => isError) && (await isSolvable(lab)))
+      return variation;
+  }
+  return none;
+}

@@ -1,0 +1,68 @@
+/** A student's work on each step. The page records it, and the grader confirms it by replaying the run. */
+import * as z from 'zod/mini';
+import type { LabProgress } from '../progress';
+
+const count = z.int().check(z.nonnegative());
+const text = (max: number) => z.string().check(z.maxLength(max));
+const ANSWER = z.union([text(2000), z.readonly(z.array(count))]);
+export const TEXT_MAX = 160;
+
+/** An error that a command printed. Like every `at` here, the time is in virtual microseconds. */
+export const STEP_ERROR = z.object({ command: text(TEXT_MAX), message: text(TEXT_MAX), at: count });
+export type StepError = z.infer<typeof STEP_ERROR>;
+
+export const STEP_WORK = z.object({
+  startedAt: count,
+  /** For each check, when it passed. */
+  passedAt: z.array(z.nullable(count)),
+  /** By the question's index among the step's parts. `given` is the accepted answer, and `at` is its time. */
+  answers: z.record(z.string(), z.object({ first: ANSWER, given: z.optional(ANSWER), at: count })),
+  hints: count,
+  isAssisted: z.boolean(),
+  /** Wall-clock seconds until the step was done. */
+  seconds: count,
+  error: z.optional(STEP_ERROR),
+  /** The goal of the first check that fails, and what it lacks. */
+  failing: z.optional(text(TEXT_MAX)),
+});
+export type StepWork = z.infer<typeof STEP_WORK>;
+
+/** By step index. Steps that the student never opened have no entry. */
+export const LAB_WORK = z.record(z.string(), STEP_WORK);
+export type WorkByStep = Readonly<Record<number, StepWork>>;
+
+/** The fields of the guide's state that the record follows. */
+export interface GuideState {
+  readonly progress: LabProgress;
+  readonly visited: Readonly<Record<number, LabProgress>>;
+  readonly assisted: readonly number[];
+}
+
+/** Brings the record in line with the guide at virtual time `now`. Hints and time survive a reset of the step. */
+export function recordWork(before: WorkByStep, guide: GuideState, now: number): WorkByStep {
+  const open = { ...guide.visited, [guide.progress.step]: guide.progress };
+  const work: Record<number, StepWork> = {};
+  for (const [step, old] of Object.entries(before))
+    work[Number(step)] = { ...old, passedAt: [], answers: {}, startedAt: now };
+  for (const { step, results, first = {}, given = {}, finished } of Object.values(open)) {
+    if (finished) continue;
+    const old: StepWork = before[step] ?? { ...NO_WORK, startedAt: now };
+    const answers = Object.entries(first).map(([part, { answer }]) => {
+      const known = old.answers[part];
+      const accepted = given[Number(part)];
+      const at = known?.given !== undefined && accepted !== undefined ? known.at : now;
+      return [part, { first: known?.first ?? answer, given: accepted, at }] as const;
+    });
+    const isNew = old.passedAt.length !== results.length;
+    work[step] = {
+      ...old,
+      startedAt: isNew ? now : Math.min(old.startedAt, now),
+      passedAt: results.map(({ done }, i) => (done ? (old.passedAt[i] ?? now) : null)),
+      answers: Object.fromEntries(answers),
+      isAssisted: guide.assisted.includes(step),
+    };
+  }
+  return work;
+}
+
+const NO_WORK = { passedAt: [], answers: {}, hints: 0, isAssisted: false, seconds: 0 };

@@ -1,0 +1,112 @@
+/** The grid of students by steps. */
+import { Check, Hand, TriangleAlert, X } from 'lucide-react';
+import { memo } from 'react';
+import { NO_CELL, passedIn, type Column, type Row } from '../../../labs/class';
+import './grid.css';
+import { cellText, focusOf, lookOf } from './words';
+
+/** A student, by the ID of their row, and one of their steps. */
+export interface Selected {
+  readonly id: string;
+  readonly column: number;
+}
+
+interface Props {
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+  readonly selected: Selected | undefined;
+  readonly onSelect: (selected: Selected) => void;
+}
+
+export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
+  const labs = columns.filter(({ part }, i) => part !== columns[i - 1]?.part);
+  return (
+    <div className="class-grid" role="region" aria-label="Students by steps" tabIndex={0}>
+      <table>
+        <thead>
+          {labs.length > 1 && (
+            <tr className="class-labs">
+              <td />
+              {labs.map(({ part, lab }) => (
+                <th
+                  key={part}
+                  scope="colgroup"
+                  colSpan={columns.filter((c) => c.part === part).length}
+                >
+                  {lab}
+                </th>
+              ))}
+            </tr>
+          )}
+          <tr>
+            <th scope="col">
+              <span className="visually-hidden">Student</span>
+            </th>
+            {columns.map(({ title }, i) => (
+              <th key={i} scope="col">
+                <span>{title}</span>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <Line
+              key={row.id}
+              {...{ row, onSelect, width: columns.length }}
+              column={selected?.id === row.id ? selected.column : undefined}
+            />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+interface LineProps extends Pick<Props, 'onSelect'> {
+  readonly row: Row;
+  readonly width: number;
+  /** The selected column, if the row is selected. */
+  readonly column: number | undefined;
+}
+
+/** A row has one tab stop. The student's panel offers the steps to the keyboard. */
+const Line = memo(function Line({ row, width, column, onSelect }: LineProps) {
+  const { id, name, cells, notes, isOnline, hasHandUp } = row;
+  return (
+    <tr data-selected={column !== undefined}>
+      <th scope="row">
+        <button
+          type="button"
+          aria-pressed={column !== undefined}
+          onClick={() => onSelect({ id, column: Math.max(0, focusOf(row)) })}
+        >
+          {isOnline !== undefined && (
+            <i role="img" aria-label={isOnline ? 'online' : 'offline'} data-online={isOnline} />
+          )}
+          <bdi>{name}</bdi>
+          {hasHandUp && <Hand size={16} role="img" aria-label="hand raised" />}
+          {notes.length > 0 && <TriangleAlert size={16} role="img" aria-label="see the notes" />}
+          <small>
+            {passedIn(cells)}/{width}
+          </small>
+        </button>
+      </th>
+      {Array.from({ length: width }, (_, i) => {
+        const cell = cells[i] ?? NO_CELL;
+        const look = lookOf(cell, row);
+        return (
+          <td key={i} data-look={look} data-selected={i === column}>
+            <div onClick={() => onSelect({ id, column: i })}>
+              {look === 'passed' && <Check size={14} role="img" aria-label="passed" />}
+              {look === 'failed' && <X size={14} aria-hidden />}
+              <span className={look === 'none' ? 'visually-hidden' : undefined}>
+                {cellText(cell, look)}
+              </span>
+            </div>
+          </td>
+        );
+      })}
+    </tr>
+  );
+});

@@ -1,0 +1,105 @@
+/** The panel beside the class grid: one student's step, or else the most common errors. */
+import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { commonErrors, errorKind, NO_CELL, type Column, type Row } from '../../../labs/class';
+import type { Selected } from './ClassGrid';
+import { cellText, counted, lookOf } from './words';
+
+interface Sheet {
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+}
+
+interface Props extends Sheet {
+  readonly row: Row;
+  readonly column: number;
+  readonly onSelect: (selected: Selected | undefined) => void;
+  /** A picture of the student's cluster. */
+  readonly picture?: ReactNode;
+  /** The actions for this student. */
+  readonly children: ReactNode;
+}
+
+const NAMES_SHOWN = 3;
+const ERRORS_SHOWN = 5;
+
+const listed = (names: readonly string[]) =>
+  names.slice(0, NAMES_SHOWN).join(', ') +
+  (names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '');
+
+export function StudentPanel({ columns, rows, row, column, onSelect, picture, children }: Props) {
+  const cell = row.cells[column] ?? NO_CELL;
+  const { error, failing } = cell;
+  const look = lookOf(cell, row);
+  const kindOf = (other: Row) => errorKind(other.cells[column]?.error?.message ?? '');
+  const alike = error ? rows.filter((other) => other !== row && kindOf(other) === kindOf(row)) : [];
+  return (
+    <aside className="class-panel" aria-label="Student">
+      <header>
+        <h2>
+          <bdi>{row.name}</bdi>
+        </h2>
+        <button type="button" aria-label="Close" onClick={() => onSelect(undefined)}>
+          <X size={16} aria-hidden />
+        </button>
+      </header>
+      <select
+        aria-label="Step"
+        value={column}
+        onChange={({ target }) => onSelect({ id: row.id, column: Number(target.value) })}
+      >
+        {columns.map(({ title }, i) => (
+          <option key={i} value={i}>
+            {i + 1}. {title}
+          </option>
+        ))}
+      </select>
+      <p className="class-verdict" data-look={look}>
+        {look === 'passed' && 'passed · '}
+        {cellText(cell, look)}
+        {alike.length > 0 && ` · same error as ${listed(alike.map(({ name }) => name))}`}
+      </p>
+      {picture}
+      {error && (
+        <pre className="class-error">
+          # {error.command}
+          {'\n'}
+          <span>{error.message}</span>
+        </pre>
+      )}
+      {failing !== undefined && (
+        <section>
+          <h3>{look === 'unconfirmed' ? 'The replay doesn’t confirm' : 'Check that fails'}</h3>
+          <p>{failing}</p>
+        </section>
+      )}
+      {row.notes.map((note, i) => (
+        <p key={i} className="class-verdict" data-look="unconfirmed">
+          {note}
+        </p>
+      ))}
+      {children}
+    </aside>
+  );
+}
+
+export function CommonErrors({ columns, rows }: Sheet) {
+  const errors = commonErrors(rows).slice(0, ERRORS_SHOWN);
+  return (
+    <section className="class-common">
+      <h2>Most common errors</h2>
+      {errors.length === 0 && <p>No command has failed.</p>}
+      {errors.map(({ message, column, names }) => (
+        <div key={`${column} ${message}`}>
+          <h3>
+            {counted(names.length, 'student')} · {columns[column]?.title}
+          </h3>
+          <pre className="class-error">
+            <span>{message}</span>
+          </pre>
+          <p>{listed(names)}</p>
+        </div>
+      ))}
+    </section>
+  );
+}

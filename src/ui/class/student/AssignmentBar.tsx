@@ -1,0 +1,35 @@
+/** The line above a lab of an assignment: whether the step counts, a hand to raise, and the way to Hand in. */
+import { Hand } from 'lucide-react';
+import { useLab } from '../../guide/lab-store';
+import { setDesk } from '../../state/page-store';
+import '../class.css';
+import { isOpenPart, useDesk } from './desk-store';
+import { useLive } from './live';
+
+export function AssignmentBar() {
+  const part = useDesk((s) => s.parts).find(isOpenPart);
+  const { step, finished } = useLab((s) => s.progress);
+  const { state, hasHandUp } = useLive();
+  return (
+    <div className="class-bar">
+      <button type="button" className="class-link" onClick={() => setDesk('open')}>
+        Assignment
+      </button>
+      <span role="status">
+        {state === 'away'
+          ? 'Class offline. Keep working.'
+          : part && !finished && !part.counted.includes(step) && 'This step doesn’t count.'}
+      </span>
+      {state !== 'outside' && (
+        <button
+          type="button"
+          className="class-button"
+          aria-pressed={hasHandUp}
+          onClick={() => useLive.setState({ hasHandUp: !hasHandUp })}
+        >
+          <Hand size={14} aria-hidden /> Raise hand
+        </button>
+      )}
+    </div>
+  );
+}

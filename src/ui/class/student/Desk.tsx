@@ -1,0 +1,78 @@
+/** A student's part of the page: the assignment dialog, and the teacher's messages. */
+import { X } from 'lucide-react';
+import { useEffect } from 'react';
+import { Dialog } from '../../controls/Dialog';
+import { currentMode } from '../../state/cluster';
+import { changeMode } from '../../state/mode';
+import { setDesk, usePage } from '../../state/page-store';
+import '../class.css';
+import { AssignmentList, JoinForm } from './Entrance';
+import { takeAssignmentLink, useDesk } from './desk-store';
+import { followWork } from './follow-work';
+import { answerRequest, resumeClass, useLive } from './live';
+import { Worksheet } from './Worksheet';
+
+let hasStarted = false;
+
+function start(): void {
+  // A submission is a run, which only the simulator has.
+  if (currentMode() === 'real') return changeMode('simulated');
+  takeAssignmentLink();
+  if (hasStarted) return;
+  hasStarted = true;
+  addEventListener('hashchange', takeAssignmentLink);
+  followWork();
+  resumeClass();
+}
+
+export function Desk() {
+  const desk = usePage((s) => s.desk);
+  const { assignment, trouble } = useDesk();
+  const isInClass = useLive(({ state }) => state === 'present' || state === 'away');
+  useEffect(start, [desk]);
+  const isJoining = desk === 'join' && !isInClass;
+  const title = isJoining ? 'Join the class' : (assignment?.title ?? 'Assignments');
+  return (
+    <>
+      <Messages />
+      {desk !== 'closed' && (
+        <Dialog title={title} className="class-dialog" isModal onClose={() => setDesk('closed')}>
+          {isJoining ? <JoinForm /> : assignment ? <Worksheet /> : <AssignmentList />}
+          {trouble !== '' && <p role="alert">{trouble}</p>}
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Messages() {
+  const { messages, isAsked } = useLive();
+  const close = (id: number) =>
+    useLive.setState({ messages: messages.filter((message) => message.id !== id) });
+  return (
+    <>
+      {messages.map(({ id, text }) => (
+        <div key={id} className="corner-note class-note" role="alert">
+          <p>{text}</p>
+          <button type="button" aria-label="Close" onClick={() => close(id)}>
+            <X size={14} aria-hidden />
+          </button>
+        </div>
+      ))}
+      {isAsked && (
+        <div className="corner-note class-note class-request" role="alert">
+          <p>
+            Your teacher asks to show your cluster to the class, with everything that you typed in
+            this lab.
+          </p>
+          <button type="button" className="class-button" onClick={() => void answerRequest(true)}>
+            Allow
+          </button>
+          <button type="button" className="class-button" onClick={() => void answerRequest(false)}>
+            Decline
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,93 @@
+/** The ways into an assignment: a class's join code, a file, or an earlier visit. */
+import { useState, type FormEvent } from 'react';
+import { NAME, NAME_MAX } from '../../../labs/class';
+import { FileButton } from '../FileButton';
+import { takeAssignment, takeAssignmentFile } from './desk-store';
+import { joinClass, leaveClass, useLive } from './live';
+import { keptAssignments } from './records';
+
+/** The value of a form's field. */
+export function fieldOf(event: FormEvent<HTMLFormElement>, name: string): string {
+  event.preventDefault();
+  return (new FormData(event.currentTarget).get(name) as string).trim();
+}
+
+export function NameField({ name = '' }: { readonly name?: string }) {
+  return (
+    <label className="class-field">
+      Your name
+      <input
+        name="name"
+        required
+        maxLength={NAME_MAX}
+        defaultValue={name}
+        autoComplete="off"
+        data-autofocus
+        onChange={({ target }) =>
+          target.setCustomValidity(
+            NAME.safeParse(target.value).success ? '' : 'Enter a name without control characters.',
+          )
+        }
+      />
+    </label>
+  );
+}
+
+export function JoinForm() {
+  const { state, refusal } = useLive();
+  return (
+    <form onSubmit={(event) => joinClass(fieldOf(event, 'code'), fieldOf(event, 'name'))}>
+      <NameField />
+      <label className="class-field">
+        Join code
+        <input name="code" required maxLength={20} autoComplete="off" autoCapitalize="characters" />
+      </label>
+      <p>
+        Your teacher will see your name, your progress, and commands that fail. A nickname works
+        too.
+      </p>
+      <button type="submit" className="class-button" data-primary>
+        {state === 'joining' ? 'Joining…' : 'Join'}
+      </button>
+      {refusal !== '' && <p role="alert">{refusal}</p>}
+    </form>
+  );
+}
+
+export function AssignmentList() {
+  const [kept] = useState(keptAssignments);
+  const isInClass = useLive(({ state }) => state !== 'outside');
+  return (
+    <>
+      <p role="status">
+        {isInClass
+          ? 'You’re in the class. The assignment appears here when your teacher starts it.'
+          : 'Open the link or the file that your teacher gave you.'}
+      </p>
+      <ul className="class-list">
+        {kept.map((assignment) => (
+          <li key={assignment.id}>
+            <b>{assignment.title}</b>
+            <button
+              type="button"
+              className="class-button"
+              onClick={() => takeAssignment(assignment)}
+            >
+              Open<span className="visually-hidden"> {assignment.title}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      <div className="class-row">
+        <FileButton accept=".json,application/json" onFiles={([file]) => takeAssignmentFile(file!)}>
+          Open an assignment file
+        </FileButton>
+        {isInClass && (
+          <button type="button" className="class-link" onClick={() => leaveClass()}>
+            Leave the class
+          </button>
+        )}
+      </div>
+    </>
+  );
+}

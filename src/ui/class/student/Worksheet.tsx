@@ -1,0 +1,150 @@
+/** An assignment as the student sees it: the labs with their progress, and Hand in. */
+import { useState } from 'react';
+import { passedIn, termsIn, type Part } from '../../../labs/class';
+import { openRunStore } from '../../runs/go-on';
+import { openTabRun } from '../../runs/tab-run';
+import { labIn } from '../../runs/view';
+import type { SavedLab } from '../../guide/saved-lab';
+import { setDesk } from '../../state/page-store';
+import { cellsOf, takeAssignment, useDesk } from './desk-store';
+import { fieldOf, NameField } from './Entrance';
+import { leaveClass, useLive } from './live';
+import { handIn, openPart } from './parts';
+import { forgetAssignment, hasUnstored, keptWork } from './records';
+
+const report = (what: string) => (error: Error) =>
+  useDesk.setState({ trouble: `${what}: ${error.message}.` });
+
+export function Worksheet() {
+  const { assignment, name, parts } = useDesk();
+  const isInClass = useLive(({ state }) => state !== 'outside');
+  const [isRenaming, setRenaming] = useState(false);
+  const [file, setFile] = useState('');
+  if (name === '' || isRenaming) return <NameForm close={() => setRenaming(false)} />;
+  const submit = () => {
+    useDesk.setState({ trouble: '' });
+    handIn().then(setFile, report('Your work can’t be handed in'));
+  };
+  return (
+    <>
+      <p>
+        Working as <b>{name}</b>.{' '}
+        <button
+          type="button"
+          className="class-link"
+          onClick={() => (isInClass ? leaveClass() : setRenaming(true))}
+        >
+          {isInClass ? 'Leave the class' : 'Change name'}
+        </button>
+      </p>
+      <ul className="class-list">
+        {parts.map((part) => (
+          <PartLine key={part.terms.part} part={part} />
+        ))}
+      </ul>
+      <p>
+        {!assignment!.allowsHints && 'Hints are off. '}
+        {assignment!.allowsSolutions && 'A step that the guide solves for you doesn’t count. '}
+        {hasUnstored()
+          ? 'This browser can’t save your work. Hand it in before you close the page.'
+          : 'Your work is saved in this browser.'}
+      </p>
+      <div className="class-row">
+        <button type="button" className="class-button" data-primary onClick={submit}>
+          Hand in
+        </button>
+        {!isInClass && (
+          <button
+            type="button"
+            className="class-link"
+            onClick={() => useDesk.setState({ assignment: undefined })}
+          >
+            Other assignments
+          </button>
+        )}
+        <Remove id={assignment!.id} />
+      </div>
+      <p role="status">{file !== '' && `Downloaded ${file}. Send this file to your teacher.`}</p>
+    </>
+  );
+}
+
+function NameForm({ close }: { readonly close: () => void }) {
+  const { assignment, name, parts } = useDesk();
+  return (
+    <form
+      onSubmit={(event) => {
+        takeAssignment(assignment!, fieldOf(event, 'name'));
+        close();
+      }}
+    >
+      <NameField name={name} />
+      <p>
+        Your name goes into the file that you hand in.
+        {parts[0]!.terms.variant !== '' &&
+          ' Each name gets its own version of the labs, so another name starts them over.'}
+      </p>
+      <button type="submit" className="class-button" data-primary>
+        Continue
+      </button>
+    </form>
+  );
+}
+
+function PartLine({ part }: { readonly part: Part }) {
+  const { lab, counted, terms } = part;
+  const open = () => {
+    setDesk('closed');
+    openPart(part).catch((error: Error) => {
+      report('The lab can’t be opened')(error);
+      setDesk('open');
+    });
+  };
+  return (
+    <li>
+      <b>{lab.title}</b>
+      <span>
+        {passedIn(cellsOf(part))} of {counted.length} steps
+      </span>
+      <button type="button" className="class-button" onClick={open}>
+        {keptWork(terms) ? 'Continue' : 'Start'}
+        <span className="visually-hidden"> {lab.title}</span>
+      </button>
+    </li>
+  );
+}
+
+/** For a shared computer. */
+function Remove({ id }: { readonly id: string }) {
+  const [isAsking, setAsking] = useState(false);
+  const remove = async () => {
+    leaveClass();
+    const runs = await openRunStore().catch(() => undefined);
+    for (const run of (await runs?.list()) ?? []) {
+      const { files } = (labIn(run.view) ?? {}) as Partial<SavedLab>;
+      if (termsIn(files)?.id === id) await runs!.delete(run.id);
+    }
+    forgetAssignment(id);
+    openTabRun('fresh');
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="class-link"
+        aria-expanded={isAsking}
+        onClick={() => setAsking(!isAsking)}
+      >
+        Remove from this browser
+      </button>
+      {isAsking && (
+        <div className="class-row" role="alert">
+          This deletes your name and all your work on this assignment.
+          <button type="button" className="class-button" onClick={() => void remove()}>
+            Delete my work
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

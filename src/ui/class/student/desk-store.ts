@@ -1,0 +1,72 @@
+/** The assignment that a student has open, and the student's progress in it. */
+import { create } from 'zustand';
+import {
+  ASSIGNMENT_HASH,
+  ASSIGNMENT_MAX_BYTES,
+  cellOf,
+  partsOf,
+  readAssignment,
+  termsIn,
+  variantOf,
+} from '../../../labs/class';
+import type { Assignment, Cell, Part } from '../../../labs/class';
+import { readTextFile } from '../../../labs/files';
+import { useLab } from '../../guide/lab-store';
+import { requestPersistence } from '../../runs/persistence';
+import { keepAssignment, keepName, keptName, keptWork } from './records';
+
+interface Desk {
+  readonly assignment: Assignment | undefined;
+  /** '' until the student has given one. */
+  readonly name: string;
+  readonly parts: readonly Part[];
+  /** Counts the changes to the stored work. */
+  readonly revision: number;
+  /** Why the last action failed, or ''. */
+  readonly trouble: string;
+}
+
+export const useDesk = create<Desk>(() => ({
+  ...{ assignment: undefined, name: '', parts: [], revision: 0, trouble: '' },
+}));
+
+export function takeAssignment(assignment: Assignment, name = keptName(assignment.id)): void {
+  keepAssignment(assignment);
+  keepName(assignment.id, name);
+  requestPersistence();
+  const parts = partsOf(assignment, variantOf(assignment, name));
+  useDesk.setState({ assignment, name, parts, trouble: '' });
+}
+
+/** Opens an assignment from the text of its file or link. */
+function takeAssignmentText(text: string): void {
+  try {
+    takeAssignment(readAssignment(text));
+  } catch (error) {
+    const trouble = `This assignment can’t be opened: ${(error as Error).message}.`;
+    useDesk.setState({ assignment: undefined, trouble });
+  }
+}
+
+/** A larger file is refused for its size, so the rest of it isn't read. */
+export const takeAssignmentFile = async (file: File): Promise<void> =>
+  takeAssignmentText(await readTextFile(file.slice(0, 4 * ASSIGNMENT_MAX_BYTES)));
+
+/** Takes the assignment out of the URL, so that a reload continues the lab. */
+export function takeAssignmentLink(): void {
+  if (location.hash.startsWith(ASSIGNMENT_HASH)) takeAssignmentText(location.hash);
+  if (/^#(assignment|join)/.test(location.hash))
+    history.replaceState(history.state, '', location.pathname + location.search);
+}
+
+export function isOpenPart({ terms }: Part): boolean {
+  const open = termsIn(useLab.getState().files);
+  return open?.id === terms.id && open.part === terms.part && open.variant === terms.variant;
+}
+
+/** The student's own account of a lab's counted steps. Only grading confirms it. */
+export function cellsOf(part: Part): Cell[] {
+  const { steps = {} } = keptWork(part.terms) ?? {};
+  const current = isOpenPart(part) ? useLab.getState().progress.step : -1;
+  return part.counted.map((step) => cellOf(part.lab.steps[step]!, steps[step], step === current));
+}

@@ -1,0 +1,161 @@
+/** The form that makes an assignment. */
+import { X } from 'lucide-react';
+import { useState, type FormEvent } from 'react';
+import { LAB_INDEX } from '../../../labs/catalog-index';
+import { isGradable, MAX_LABS } from '../../../labs/class';
+import { searchLabs } from '../../catalog/search';
+import { FileButton } from '../FileButton';
+import { HandOut } from './HandOut';
+import { makeAssignment, pickBuiltIn, pickOwn, type PickedLab } from './make-assignment';
+import { setAssignment, useTeach } from './teach-store';
+
+export function Assign() {
+  const assignment = useTeach((s) => s.assignment);
+  const [isEditing, setEditing] = useState(assignment === undefined);
+  if (assignment && !isEditing)
+    return <HandOut {...{ assignment }} onNew={() => setEditing(true)} />;
+  return <AssignForm onDone={() => setEditing(false)} />;
+}
+
+function AssignForm({ onDone }: { readonly onDone: () => void }) {
+  const [picks, setPicks] = useState<readonly PickedLab[]>([]);
+  const [status, setStatus] = useState('');
+  const [trouble, setTrouble] = useState('');
+  const attempt = (job: Promise<unknown>) => {
+    setTrouble('');
+    void job.catch(({ message }: Error) => setTrouble(`That didn’t work: ${message}.`));
+  };
+  const add = (more: readonly PickedLab[]) =>
+    setPicks((old) => [...old, ...more.filter(({ key }) => !old.some((pick) => pick.key === key))]);
+  const replace = (pick: PickedLab, ...next: PickedLab[]) =>
+    setPicks(picks.flatMap((each) => (each === pick ? next : each)));
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (status !== '') return;
+    if (picks.length < 1 || picks.length > MAX_LABS) throw new Error(`add 1 to ${MAX_LABS} labs`);
+    const form = new FormData(event.currentTarget);
+    const choices = {
+      title: (form.get('title') as string).trim() || picks[0]!.lab.title.slice(0, 200),
+      ...{ allowsHints: form.has('hints'), allowsSolutions: form.has('solutions') },
+      varies: form.has('varies'),
+    };
+    const making = makeAssignment(picks, choices, (title) => setStatus(`Testing “${title}”…`));
+    setAssignment(await making.finally(() => setStatus('')));
+    onDone();
+  };
+  return (
+    <div className="teach-assign">
+      <LabPicker picks={picks} onPick={(job) => attempt(job.then(add))} />
+      <form onSubmit={(event) => attempt(submit(event))}>
+        <h1>New assignment</h1>
+        <label className="class-field">
+          Title
+          <input name="title" maxLength={200} placeholder={picks[0]?.lab.title} />
+        </label>
+        {picks.length === 0 && <p>Add labs from the list. Then choose the steps that count.</p>}
+        {picks.map((pick) => (
+          <Steps key={pick.key} pick={pick} onChange={(...next) => replace(pick, ...next)} />
+        ))}
+        <label>
+          <input type="checkbox" name="hints" defaultChecked /> Allow hints
+        </label>
+        <label>
+          <input type="checkbox" name="solutions" /> Allow “Do it for me” (such a step doesn’t
+          count)
+        </label>
+        <label>
+          <input type="checkbox" name="varies" /> Give each student different names, ports and
+          faults
+        </label>
+        <div className="class-row">
+          <button type="submit" className="class-button" data-primary>
+            Make the assignment
+          </button>
+          <span role="status">{status}</span>
+        </div>
+        {trouble !== '' && <p role="alert">{trouble}</p>}
+      </form>
+    </div>
+  );
+}
+
+interface PickerProps {
+  readonly picks: readonly PickedLab[];
+  readonly onPick: (job: Promise<PickedLab[]>) => void;
+}
+
+function LabPicker({ picks, onPick }: PickerProps) {
+  const [query, setQuery] = useState('');
+  const labs = query.trim() === '' ? LAB_INDEX : searchLabs(query).map(({ lab }) => lab);
+  return (
+    <section aria-label="Labs">
+      <div className="class-row">
+        <input
+          type="search"
+          aria-label="Search labs"
+          placeholder="Search labs and challenges"
+          onChange={({ target }) => setQuery(target.value)}
+        />
+        <FileButton
+          accept=".md,.markdown,.zip"
+          isMultiple
+          onFiles={(files) => onPick(Promise.all(files.map(pickOwn)).then((all) => all.flat()))}
+        >
+          Add your own lab
+        </FileButton>
+      </div>
+      {labs.length === 0 && <p>No lab matches.</p>}
+      <ul className="class-list">
+        {labs.map(({ id, title, minutes }) => (
+          <li key={id}>
+            <b>{title}</b>
+            <span>{minutes} min</span>
+            <button
+              type="button"
+              className="class-button"
+              aria-label={`Add ${title}`}
+              aria-disabled={picks.some(({ key }) => key === id)}
+              onClick={() => onPick(pickBuiltIn(id).then((pick) => [pick]))}
+            >
+              Add
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface StepsProps {
+  readonly pick: PickedLab;
+  /** Without an argument, it removes the lab. */
+  readonly onChange: (...next: PickedLab[]) => void;
+}
+
+function Steps({ pick, onChange }: StepsProps) {
+  const { lab, counted } = pick;
+  const toggle = (step: number) => {
+    const isCounted = (i: number) => counted.includes(i) !== (i === step);
+    onChange({ ...pick, counted: [...lab.steps.keys()].filter(isCounted) });
+  };
+  return (
+    <fieldset>
+      <legend>{lab.title}</legend>
+      <button type="button" aria-label={`Remove ${lab.title}`} onClick={() => onChange()}>
+        <X size={16} aria-hidden />
+      </button>
+      {lab.steps.map((step, i) => (
+        <label key={i}>
+          <input
+            type="checkbox"
+            checked={counted.includes(i)}
+            disabled={!isGradable(step)}
+            onChange={() => toggle(i)}
+          />{' '}
+          {step.title}
+          {!isGradable(step) && ' (nothing to grade)'}
+        </label>
+      ))}
+    </fieldset>
+  );
+}

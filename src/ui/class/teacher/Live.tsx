@@ -1,0 +1,179 @@
+/** A live class: the grid, and the teacher's actions. */
+import { useMemo, useState, type FormEvent } from 'react';
+import { LIMITS, partsOf, type Assignment, type LiveStudent, type Row } from '../../../labs/class';
+import { MenuButton } from '../../controls/Menu';
+import { ClassGrid, type Selected } from '../grid/ClassGrid';
+import { NodesPicture } from '../grid/NodesPicture';
+import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
+import { counted } from '../grid/words';
+import { tellClass, useClass, type LiveClass } from './class-store';
+import { columnsFor, exportCsv, pageAddress } from './teach-store';
+
+/** A row keeps its identity until its student changes, so that the grid redraws only that row. */
+const rowCache = new WeakMap<LiveStudent, Row>();
+
+function rowOf(student: LiveStudent): Row {
+  const { id, name, isOnline, status: { cells = [], hasHandUp = false } = {} } = student;
+  if (!rowCache.has(student))
+    rowCache.set(student, { id, name, isOnline, cells, hasHandUp, notes: [] });
+  return rowCache.get(student)!;
+}
+
+export function Live({
+  live: { code, address, assignment, students },
+}: {
+  readonly live: LiveClass;
+}) {
+  const [selected, onSelect] = useState<Selected>();
+  const [isWriting, setWriting] = useState(false);
+  const columns = useMemo(() => columnsFor(assignment), [assignment]);
+  const rows = students
+    .map(rowOf)
+    .sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));
+  const student = students.find(({ id }) => id === selected?.id);
+  const hands = rows.filter(({ hasHandUp }) => hasHandUp).map(({ name }) => name);
+  return (
+    <div className="teach-sheet">
+      <section>
+        <header className="class-row">
+          <h1>{counted(rows.length, 'student')}</h1>
+          <span className="teach-join">
+            <b>{address}</b> join code <code>{code}</code>
+          </span>
+          <button
+            type="button"
+            className="class-button"
+            aria-expanded={isWriting}
+            onClick={() => setWriting(!isWriting)}
+          >
+            Message everyone
+          </button>
+          {assignment && <FaultMenu assignment={assignment} />}
+          {assignment && (
+            <button
+              type="button"
+              className="class-button"
+              onClick={() => exportCsv(assignment, rows)}
+            >
+              Export CSV
+            </button>
+          )}
+        </header>
+        {isWriting && <MessageForm label="Message to everyone" action="Send" />}
+        <p className="teach-hands" role="status">
+          {hands.length > 0 && `Hands raised: ${hands.join(', ')}`}
+        </p>
+        {!assignment && <p>No assignment is running. Make one on the Assign tab.</p>}
+        <ClassGrid {...{ columns, rows, selected, onSelect }} />
+      </section>
+      {student && (
+        <StudentPanel
+          {...{ columns, rows, onSelect, row: rowOf(student), column: selected!.column }}
+          picture={<NodesPicture nodes={student.status?.nodes ?? []} />}
+        >
+          <Actions key={student.id} student={student} />
+        </StudentPanel>
+      )}
+      <CommonErrors {...{ columns, rows }} />
+    </div>
+  );
+}
+
+interface MessageProps {
+  readonly label: string;
+  readonly action: string;
+  readonly to?: string;
+}
+
+function MessageForm({ label, action, to }: MessageProps) {
+  const [text, setText] = useState('');
+  const [isSent, setSent] = useState(false);
+  const send = (event: FormEvent) => {
+    event.preventDefault();
+    if (!tellClass({ type: 'message', text, to })) return;
+    setText('');
+    setSent(true);
+  };
+  return (
+    <form className="class-row teach-message" onSubmit={send}>
+      <input
+        aria-label={label}
+        placeholder={label}
+        required
+        maxLength={LIMITS.noticeLength}
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+      />
+      <button type="submit" className="class-button">
+        {action}
+      </button>
+      <span role="status">{isSent && text === '' && 'Sent.'}</span>
+    </form>
+  );
+}
+
+function FaultMenu({ assignment }: { readonly assignment: Assignment }) {
+  const [sent, setSent] = useState('');
+  const size = useMemo(
+    () => Math.max(...partsOf(assignment, '').map(({ lab }) => lab.nodes)),
+    [assignment],
+  );
+  const nodes = Array.from({ length: Math.min(size, 5) }, (_, i) => `node${i + 1}`);
+  const faults = [
+    ...nodes.map((node) => [`Crash ${node}`, `crash ${node}`]),
+    ...nodes
+      .slice(1)
+      .map((node) => [`Cut the link between node1 and ${node}`, `cut node1 ${node}`]),
+    ['Make Docker Hub refuse pulls', 'registry limit'],
+    ['Clear all faults', 'mend'],
+  ] as [label: string, line: string][];
+  const items = faults.map(([label, text]) => ({
+    label,
+    run: () => setSent(tellClass({ type: 'fault', text }) ? `Sent: chaos ${text}` : ''),
+  }));
+  return (
+    <>
+      <MenuButton className="class-button" label="Send a fault to everyone" items={items}>
+        Send a fault
+      </MenuButton>
+      <span className="teach-sent" role="status">
+        {sent}
+      </span>
+    </>
+  );
+}
+
+function Actions({ student: { id, name } }: { readonly student: LiveStudent }) {
+  const request = useClass((s) => s.requests[id]);
+  const [isRemoving, setRemoving] = useState(false);
+  return (
+    <>
+      <MessageForm label={`Hint for ${name}`} action="Send a hint" to={id} />
+      <button type="button" className="class-button" onClick={() => tellClass({ type: 'ask', id })}>
+        Ask to show this cluster
+      </button>
+      <p role="status">
+        {request === 'waiting' && `Waiting for ${name} to agree…`}
+        {request === 'declined' && `${name} didn’t share the cluster.`}
+        {request?.startsWith('#') && (
+          <a
+            className="class-button"
+            data-primary
+            href={pageAddress() + request}
+            target="_blank"
+            rel="noopener"
+          >
+            Open the cluster
+          </a>
+        )}
+      </p>
+      <button
+        type="button"
+        className="class-link"
+        onClick={() => (isRemoving ? tellClass({ type: 'remove', id }) : setRemoving(true))}
+      >
+        {isRemoving ? `Yes, remove ${name}` : 'Remove from the class'}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,65 @@
+/** Renders the teacher's page (`?teach`). It has no cluster of its own. */
+import { createRoot } from 'react-dom/client';
+import { Tabs } from '../../controls/Tabs';
+import { Boundary } from '../../faults/Boundary';
+import '../class.css';
+import { Assign } from './Assign';
+import { connectClass, setTab, useClass } from './class-store';
+import { Grade, useGradeDrops } from './Grade';
+import { Live } from './Live';
+import { useTeach } from './teach-store';
+import './teach.css';
+
+const TABS = [
+  { id: 'assign', label: 'Assign' },
+  { id: 'live', label: 'Live class' },
+  { id: 'grade', label: 'Grade' },
+] as const;
+
+export function draw(place: HTMLElement): void {
+  document.title = 'Teach · Drydock';
+  connectClass();
+  addEventListener('hashchange', connectClass);
+  createRoot(place).render(
+    <Boundary name="The teacher’s page">
+      <Teach />
+    </Boundary>,
+  );
+}
+
+const showGrades = () => setTab('grade');
+
+function Teach() {
+  const { tab, live, trouble } = useClass();
+  const own = useTeach((s) => s.assignment);
+  useGradeDrops(showGrades);
+  return (
+    <div className="teach">
+      <header>
+        <a href="./">
+          <img src="./icon.svg" width={22} height={22} alt="" /> Drydock
+        </a>
+        <Tabs label="Teach" tabs={TABS} selected={tab} onSelect={setTab} />
+        <span>{(tab === 'live' ? live?.assignment : own)?.title}</span>
+      </header>
+      <main>
+        {trouble !== '' && <p role="alert">{trouble}</p>}
+        {tab === 'assign' && <Assign />}
+        {tab === 'grade' && <Grade />}
+        {tab === 'live' && (live ? <Live live={live} /> : <NoClass />)}
+      </main>
+    </div>
+  );
+}
+
+function NoClass() {
+  return (
+    <section className="teach-page">
+      <h1>Live class</h1>
+      <p>
+        Run <code>drydock class</code> on your computer, and open the link to your page that it
+        prints. Students on the same network join with a code. They need no account.
+      </p>
+    </section>
+  );
+}

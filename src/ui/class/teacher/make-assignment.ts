@@ -1,0 +1,91 @@
+/** The labs that a teacher has picked, and the assignment made from them. */
+import type { Lab } from '../../../labs';
+import { chooseVariation, isGradable, readAssignment, writeAssignment } from '../../../labs/class';
+import type { Assignment, FileList, Variation } from '../../../labs/class';
+import { readTextFile } from '../../../labs/files';
+import { builtInFiles, importLab, LAB_FILE, parseLab, type LabFiles } from '../../../labs/texts';
+import { verifyLab } from '../../../labs/writing';
+import { readRun } from '../../share/read-run';
+import { PageMachines } from '../../workshop/page-machines';
+import { isPacked, labFolders, unpackTexts } from '../../workshop/unpack';
+
+export interface PickedLab {
+  /** A built-in lab's ID, or the name of the teacher's file. */
+  readonly key: string;
+  readonly files: FileList;
+  readonly lab: Lab;
+  readonly counted: readonly number[];
+}
+
+export interface Choices extends Pick<Assignment, 'title' | 'allowsHints' | 'allowsSolutions'> {
+  readonly varies: boolean;
+}
+
+function picked(key: string, files: LabFiles): PickedLab {
+  const lab = parseLab(key, files.get(LAB_FILE) ?? '', files);
+  const counted = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
+  if (counted.length === 0) throw new Error(`“${lab.title}” has no check or question to grade`);
+  return { key, files: [...files], lab, counted };
+}
+
+export const pickBuiltIn = async (id: string): Promise<PickedLab> =>
+  picked(id, await builtInFiles(id));
+
+/** Reads a Markdown file, or a zip file of labs. */
+export async function pickOwn(file: File): Promise<PickedLab[]> {
+  const found = isPacked(file.name)
+    ? labFolders(unpackTexts(file.name, new Uint8Array(await file.arrayBuffer())))
+    : new Map([['', new Map([[file.name, await readTextFile(file)]])]]);
+  if (found.size === 0) throw new Error(`${file.name} contains no lab`);
+  return [...found].map(([folder, files]) => {
+    const names = [...files.keys()];
+    const main = names.find((name) => name.toLowerCase() === LAB_FILE) ?? names[0]!;
+    const imported = importLab(files);
+    const beside = imported ? [] : [...files].filter(([name]) => name !== main);
+    const text = imported?.text ?? files.get(main)!;
+    return picked(file.name + folder, new Map([[LAB_FILE, text], ...beside]));
+  });
+}
+
+/** Throws an error for the teacher if the result isn't a valid assignment. */
+export async function makeAssignment(
+  picks: readonly PickedLab[],
+  { varies, ...choices }: Choices,
+  onProgress: (title: string) => void,
+): Promise<Assignment> {
+  const bytes = crypto.getRandomValues(new Uint8Array(12));
+  const id = Array.from(bytes, (byte) => (byte % 36).toString(36)).join('');
+  const labs: Assignment['labs'] = [];
+  for (const { files, lab, counted } of picks) {
+    onProgress(lab.title);
+    const variation = varies ? { varies: await chooseVariation(files, isSolvable) } : {};
+    labs.push({ files: files.map((file) => [...file]), counted: [...counted], ...variation });
+  }
+  return readAssignment(
+    writeAssignment({ drydock: 'assignment', version: 1, id, ...choices, labs }),
+  );
+}
+
+async function isSolvable(lab: Lab): Promise<boolean> {
+  const run = lab.run === undefined ? undefined : readRun(lab.run);
+  if (typeof run === 'string') return false;
+  const cluster = new PageMachines(lab);
+  try {
+    await cluster.start(run?.run);
+    for await (const { failures } of verifyLab(lab, cluster)) if (failures.length > 0) return false;
+    return true;
+  } finally {
+    await cluster.stop();
+  }
+}
+
+export function describeVariation({ names, ports, nodes }: Variation): string {
+  const parts = [
+    names.length > 0 && `names (${names.join(', ')})`,
+    ports.length > 0 && `ports (${ports.join(', ')})`,
+    nodes.length > 0 && `the node that fails (node${nodes[0]} or node${nodes[1]})`,
+  ].filter(Boolean);
+  return parts.length === 0
+    ? 'Nothing in this lab can vary, but each run is marked with its student.'
+    : `Students get different ${parts.join(', ')}.`;
+}

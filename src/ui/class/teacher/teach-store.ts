@@ -1,0 +1,37 @@
+/** The teacher's current assignment, which the browser remembers. */
+import { create } from 'zustand';
+import {
+  columnsOf,
+  csvOf,
+  fileName,
+  partsOf,
+  readAssignment,
+  writeAssignment,
+} from '../../../labs/class';
+import type { Assignment, Column, Row } from '../../../labs/class';
+import { store, stored } from '../../guide/lab-records';
+import { download } from '../../share/download';
+
+const KEY = 'drydock.teach';
+
+export const useTeach = create<{ readonly assignment: Assignment | undefined }>(() => {
+  try {
+    return { assignment: readAssignment(stored(KEY) ?? '') };
+  } catch {
+    return { assignment: undefined };
+  }
+});
+
+export function setAssignment(assignment: Assignment): void {
+  store(KEY, writeAssignment(assignment));
+  useTeach.setState({ assignment });
+}
+
+export const columnsFor = (assignment: Assignment | undefined): Column[] =>
+  assignment ? columnsOf(partsOf(assignment, '')) : [];
+
+export const exportCsv = (assignment: Assignment, rows: readonly Row[]): void =>
+  download(fileName([assignment.title], 'csv'), csvOf(columnsFor(assignment), rows), 'text/csv');
+
+/** The address of the main page. */
+export const pageAddress = (): string => location.origin + location.pathname;
