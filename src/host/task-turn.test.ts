@@ -1,5 +1,5 @@
 import { setImmediate as nextRound } from 'node:timers';
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { TaskTurn } from './task-turn';
 
 describe('a turn of the event loop', () => {
@@ -16,5 +16,47 @@ describe('a turn of the event loop', () => {
     counting = false;
     turn.close();
     expect(rounds).toBeGreaterThanOrEqual(100);
+  });
+});
+
+describe('in a browser', () => {
+  afterEach(() => {
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  });
+
+  /** A turn whose channel delivers a message only when the test calls its entry in `pending`. */
+  function mockedTurn() {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const pending: (() => void)[] = [];
+    vi.stubGlobal('setImmediate', undefined);
+    vi.stubGlobal(
+      'MessageChannel',
+      class {
+        port1 = { onmessage: () => undefined };
+        port2 = { postMessage: () => pending.push(this.port1.onmessage) };
+      },
+    );
+    const turn = new TaskTurn();
+    vi.unstubAllGlobals();
+    return { turn, pending };
+  }
+
+  it('yields by timer while the channel is slow, and by channel once it is fast again', async () => {
+    const { turn, pending } = mockedTurn();
+    let turns = 0;
+    for (let i = 0; i < 50; i++) {
+      void turn.yield().then(() => turns++);
+      await vi.advanceTimersByTimeAsync(4);
+    }
+    expect([turns, pending.length]).toEqual([50, 1]);
+
+    pending.pop()!();
+    for (let i = 0; i < 50; i++) {
+      const yielded = turn.yield();
+      pending.pop()!();
+      await yielded;
+    }
+    expect(vi.getTimerCount()).toBe(0);
   });
 });

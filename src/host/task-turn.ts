@@ -2,27 +2,38 @@
  * Event loop yielding: lets pending messages, requests and timers run, without the 4 ms that browsers add to
  * a zero-length timer. Node would process up to a thousand messages from a channel before polling its
  * sockets, so there each yield is one full iteration of the event loop.
+ *
+ * WebKit routes a worker's channel messages through the page's thread, so they stall while the page is busy.
+ * A timer therefore races the message, and ends the yield whenever the channel is slower.
  */
 
 /** `setImmediate` is available in Node.js but not in browsers. */
-const { setImmediate: nextRound } = globalThis as {
-  readonly setImmediate?: (callback: () => void) => unknown;
-};
+const scope = globalThis as { readonly setImmediate?: (callback: () => void) => unknown };
 
 export class TaskTurn {
-  private readonly channel = nextRound ? undefined : new MessageChannel();
+  private readonly nextRound = scope.setImmediate?.bind(scope);
+  private readonly channel = this.nextRound ? undefined : new MessageChannel();
   private resolve: (() => void) | undefined;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  /** Limits the channel to one message at a time, so that a slow channel builds no backlog. */
+  private isInFlight = false;
 
   constructor() {
-    if (this.channel) this.channel.port1.onmessage = () => this.release();
+    if (!this.channel) return;
+    this.channel.port1.onmessage = () => {
+      this.isInFlight = false;
+      this.release();
+    };
   }
 
   /** Yields for one turn of the event loop. */
   yield(): Promise<void> {
     return new Promise((resolve) => {
       this.resolve = resolve;
-      if (this.channel) this.channel.port2.postMessage(0);
-      else nextRound!(() => this.release());
+      if (!this.channel) return void this.nextRound!(() => this.release());
+      if (!this.isInFlight) this.channel.port2.postMessage(0);
+      this.isInFlight = true;
+      this.timer = setTimeout(() => this.release());
     });
   }
 
@@ -34,6 +45,7 @@ export class TaskTurn {
   }
 
   private release(): void {
+    clearTimeout(this.timer);
     const { resolve } = this;
     this.resolve = undefined;
     resolve?.();
