@@ -1,6 +1,6 @@
 /** Browser tests for the terminal on a tablet. */
 import { expect, test } from '@playwright/test';
-import { openPage, prompt, rows, shows, type } from './terminal';
+import { enter, openPage, prompt, rows, shows, type } from './terminal';
 
 test.use({ hasTouch: true, viewport: { width: 1180, height: 820 } });
 
@@ -21,6 +21,20 @@ test("Ctrl-C interrupts with the key code that an iPad's Safari reports", async 
     await device.send('Input.dispatchKeyEvent', { type: kind, ...key });
   await shows(page, '^C');
   await prompt(page);
+});
+
+test('on-screen keys complete, interrupt and recall a command', async ({ page }) => {
+  const tap = (name: string) =>
+    page.getByRole('toolbar', { name: 'Keys' }).getByRole('button', { name }).tap();
+  await page.keyboard.insertText('echo $((6 * 7)); slee');
+  await tap('Tab');
+  await enter(page, '900');
+  await shows(page, /^42$/m);
+  await tap('Ctrl');
+  await tap('Control C');
+  await prompt(page);
+  await tap('Up');
+  await shows(page, /\^C\n.*sleep 900$/);
 });
 
 test('a swipe scrolls the terminal', async ({ page }) => {

@@ -9,8 +9,7 @@ import { Guide } from '../guide/Guide';
 import { LazyInspector } from '../inspector/LazyInspector';
 import { RemarkNote } from '../remarks/place';
 import { showCard, usePage, type Card } from '../state/page-store';
-import { TerminalPanel } from '../terminal/TerminalPanel';
-import { KeyRow } from './KeyRow';
+import { KeyRow, TerminalPanel } from '../terminal/TerminalPanel';
 import './phone.css';
 
 const StepLine = lazyPart(() => import('./StepLine').then((m) => m.StepLine));
@@ -64,7 +63,9 @@ export function Cards() {
             <RemarkNote />
             <StepLine />
           </Boundary>
-          <KeyRow />
+          <Boundary name="The key row">
+            <KeyRow />
+          </Boundary>
         </div>
       </main>
       <nav className="cards-nav" aria-label="Page sections">

@@ -1,6 +1,7 @@
-/** A row of the keys that a phone's keyboard lacks. */
+/** A row of the keys that an on-screen keyboard lacks. */
 import { useState } from 'react';
 import { frontTerminal } from '../terminal/terminal-session';
+import './key-row.css';
 
 const KEYS = [
   ['Esc', '\x1b', 'Escape'],

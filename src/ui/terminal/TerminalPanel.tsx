@@ -4,12 +4,14 @@ import { useEffect, useMemo, useState } from 'react';
 import { hideEditor, showFiles, useEditor } from '../editor/editor-store';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
+import { useIsPhone } from '../phone/use-is-phone';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setShells, usePage } from '../state/page-store';
 import { addShell, frontShell, shellsOn } from '../state/shells';
 import { FindBar } from './FindBar';
 import { Panes } from './Panes';
+import { hasTouch } from './TerminalScreen';
 import { TerminalTabs } from './TerminalTabs';
 import './terminal.css';
 import {
@@ -20,6 +22,7 @@ import {
 } from './terminal-session';
 
 const EditorPane = lazyPart(() => import('../editor/EditorPane').then((m) => m.EditorPane));
+export const KeyRow = lazyPart(() => import('../phone/KeyRow').then((m) => m.KeyRow));
 
 export function TerminalPanel() {
   const nodes = useCluster((s) => s.nodes);
@@ -28,6 +31,8 @@ export function TerminalPanel() {
   const wanted = usePage((s) => s.shells);
   const [finding, setFinding] = useState(false);
   const editing = useEditor((s) => s.shown);
+  // The phone layout places the keys itself, below its hints.
+  const hasKeys = !useIsPhone() && hasTouch();
   const names = useMemo(() => nodes.map((n) => n.name), [nodes]);
   const shells = useMemo(() => shellsOn(wanted, names), [wanted, names]);
 
@@ -67,6 +72,11 @@ export function TerminalPanel() {
           </Boundary>
         )}
       </div>
+      {hasKeys && (
+        <Boundary name="The key row">
+          <KeyRow />
+        </Boundary>
+      )}
     </section>
   );
 }

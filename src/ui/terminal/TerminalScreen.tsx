@@ -11,7 +11,7 @@ interface Props {
 }
 
 /** On a touch screen, focus would bring up the keyboard over half the page. */
-const hasTouch = () => matchMedia('(pointer: coarse)').matches;
+export const hasTouch = () => matchMedia('(pointer: coarse)').matches;
 
 export function TerminalScreen({ node, slot }: Props) {
   const place = useRef<HTMLDivElement>(null);
