@@ -4,6 +4,7 @@ import { shownParts, stepDone, type Lab } from '../../labs';
 import { termsIn } from '../../labs/class/terms';
 import { lazyPart } from '../faults/lazy-part';
 import { currentMode } from '../state/cluster';
+import { Announcer } from './Announcer';
 import { useDirectedScreen } from './direct-screen';
 import { beginLab, loadText } from './lab-loading';
 import { DRAFT, FIRST, useLab } from './lab-store';
@@ -46,6 +47,7 @@ export function LabGuide() {
   return (
     <>
       {isForeign && <ForeignNote isDraft={lab.id === DRAFT} />}
+      <Announcer body={body} />
       <Steps lab={lab} current={progress.step} />
       <div className="guide-body" ref={body} tabIndex={0} role="region" aria-label="Step">
         {currentMode() === 'real' && <RealLimit />}

@@ -1,0 +1,67 @@
+/** Screen reader announcements of a lab's progress, which is otherwise only visible. */
+import { useEffect, useState, type RefObject } from 'react';
+import { goalOf, stepDone, type Lab, type LabProgress } from '../../labs';
+import { PALETTE_KEY } from '../state/page-keys';
+import { usePage } from '../state/page-store';
+import { useLab } from './lab-store';
+
+function describeStep({ steps }: Lab, at: number): string {
+  const step = steps[at];
+  return step
+    ? `Step ${at + 1} of ${steps.length}: ${step.title}.`
+    : 'You reached the end of the lab.';
+}
+
+/** The goals that were just reached, and whether that completes the step. */
+function describeGoals({ steps }: Lab, now: LabProgress, before: LabProgress): string {
+  const step = steps[now.step];
+  if (!step) return '';
+  const news = step.checks
+    .filter((_, i) => now.results[i]?.done && !before.results[i]?.done)
+    .map((check) => `Goal reached: ${goalOf(check)}.`);
+  if (stepDone(step, now) && !stepDone(step, before)) news.push('Step complete.');
+  return news.join(' ');
+}
+
+/** `body` is the region with the step's text. */
+export function Announcer({ body }: { readonly body: RefObject<HTMLElement | null> }) {
+  const screenReader = usePage((s) => s.screenReader);
+  // Appended, because a message that replaced another in the same render would never be read.
+  const [messages, setMessages] = useState<readonly string[]>([]);
+  const lab = useLab((s) => s.lab);
+  const step = useLab((s) => s.progress.step);
+  useEffect(
+    () =>
+      useLab.subscribe((now, before) => {
+        const isNewStep = now.lab !== before.lab || now.progress.step !== before.progress.step;
+        if (now.progress === before.progress && !isNewStep) return;
+        if (now.lab.steps.length === 0) return;
+        const goals = isNewStep ? '' : describeGoals(now.lab, now.progress, before.progress);
+        if (isNewStep) setMessages([describeStep(now.lab, now.progress.step)]);
+        else if (goals !== '') setMessages((all) => [...all, goals]);
+      }),
+    [],
+  );
+  useEffect(() => {
+    // Next disappears at the end of the lab. A screen reader also needs to start reading at the new text.
+    const { activeElement } = document;
+    const isLost = activeElement === document.body && step > 0 && step === lab.steps.length;
+    const isOnNext = usePage.getState().screenReader && activeElement?.matches('.guide-next');
+    if (isLost || isOnNext) body.current?.focus({ preventScroll: true });
+  }, [lab, step, body]);
+  return (
+    <div className="visually-hidden">
+      {!screenReader && (
+        <p>
+          To hear terminal output, press {PALETTE_KEY.name}, type “screen reader” and press Enter.
+          F6 moves between the guide and the terminal.
+        </p>
+      )}
+      <div aria-live="polite">
+        {messages.map((message, i) => (
+          <p key={`${i} ${message}`}>{message}</p>
+        ))}
+      </div>
+    </div>
+  );
+}
