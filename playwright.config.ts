@@ -11,7 +11,7 @@ const address = `http://127.0.0.1:${port}`;
 const LONG = [
   ['big-image', 'gossip', 'hash', 'written-site'],
   ['examples', 'memory', 'packs', 'saved-by-tests'],
-  ['beyond', 'image-lab', 'offline'],
+  ['beyond', 'image-lab', 'offline', 'school'],
   ['compose', 'lab', 'own-labs', 'real-guide'],
   ['rescue', 'sequels', 'step-screen'],
 ];

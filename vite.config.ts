@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { HtmlTagDescriptor, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
+import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
 import { embedScript } from './src/scripts/build/embed-script.ts';
 import { labConstants } from './src/scripts/build/lab-catalog.ts';
@@ -129,6 +130,7 @@ export default defineConfig({
     react(),
     fetchFirst,
     fetchEarly,
+    adoptedStyles,
     writeNotices(),
     embedScript(),
     offlinePlan(),
@@ -143,6 +145,8 @@ export default defineConfig({
     target: 'es2022',
     chunkSizeWarningLimit: 10_000,
     manifest: true,
+    // A strict Content-Security-Policy blocks `data:` URLs.
+    assetsInlineLimit: 0,
     modulePreload: {
       resolveDependencies: (_file, needed, { hostType }) =>
         hostType === 'js' ? needed.filter((file) => !FIRST.test(file)) : needed,

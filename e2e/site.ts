@@ -6,8 +6,10 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, relative } from 'node:path';
+import { json } from 'node:stream/consumers';
 
 const FOLDER = '/lessons/drydock/';
+const REPORTS = '/violations';
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.txt': 'text/plain',
@@ -25,6 +27,10 @@ export class Site {
   private server: Server | undefined;
   private port = 0;
   private isBackend = false;
+  /** The Content-Security-Policy of every file. */
+  policy: string | undefined;
+  /** The violations of that policy, as reported by pages, frames and workers. */
+  readonly violations: unknown[] = [];
 
   constructor(folder = 'dist') {
     for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
@@ -85,7 +91,15 @@ export class Site {
     this.isBackend = true;
   }
 
-  private answer({ url = '' }: IncomingMessage, response: ServerResponse): void {
+  private answer(request: IncomingMessage, response: ServerResponse): void {
+    const { url = '' } = request;
+    if (url === REPORTS) {
+      void json(request).then((report) => {
+        this.violations.push(report);
+        response.end();
+      });
+      return;
+    }
     const [address = '', query = ''] = url.split('?');
     const path = address.startsWith(FOLDER)
       ? address.slice(FOLDER.length)
@@ -102,6 +116,8 @@ export class Site {
     }
     const isMarked = this.isBackend && file === 'index.html';
     const type = TYPES[extname(file)] ?? 'application/octet-stream';
+    if (this.policy)
+      response.setHeader('content-security-policy', `${this.policy}; report-uri ${REPORTS}`);
     response.writeHead(200, { 'content-type': type });
     response.end(
       isMarked ? content.toString().replace('<html', '<html data-backend="rooms"') : content,

@@ -81,8 +81,15 @@ async function keepFirstPage(cache: Cache): Promise<void> {
   const answer = await fetch(place, { cache: 'no-cache' });
   const text = await answer.text();
   if (!text.includes(plan.entry) || !isOurs(text)) throw new Error('another page stands here');
-  // Create a new response, because browsers reject one that was redirected.
-  await cache.put(place, new Response(text, { headers: { 'Content-Type': 'text/html' } }));
+  await cache.put(place, pageResponse(text, answer));
+}
+
+/** A new response, because browsers reject one that was redirected. It keeps the server's security policy. */
+function pageResponse(body: BodyInit | null, served: Response): Response {
+  const headers = new Headers({ 'Content-Type': 'text/html' });
+  const policy = served.headers.get('Content-Security-Policy');
+  if (policy !== null) headers.set('Content-Security-Policy', policy);
+  return new Response(body, { headers });
 }
 
 async function keep(cache: Cache, file: string): Promise<void> {
@@ -135,8 +142,8 @@ async function firstPage(request: Request): Promise<Response> {
   if (!own) return fetch(request);
   const late = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
   const fresh = await Promise.race([fetch(request).catch(() => undefined), late]);
-  const isBroken = !fresh || fresh.status >= 400;
-  return isBroken || (fresh.ok && isOurs(await fresh.clone().text())) ? own : fresh;
+  if (!fresh || fresh.status >= 400) return own;
+  return fresh.ok && isOurs(await fresh.clone().text()) ? pageResponse(own.body, fresh) : fresh;
 }
 
 function isOurs(page: string): boolean {

@@ -6,6 +6,7 @@ export type {
   StudentTerms,
 } from './class-list';
 export * from './cluster-host';
+export { readContentPolicy } from './content-policy';
 export type { SimulatedHost } from './sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
 export type { FromCluster, RawUpdate, ToCluster } from './messages';

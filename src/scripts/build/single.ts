@@ -142,9 +142,18 @@ const ICON = `data:image/svg+xml;base64,${icon}`;
 /** Escapes sequences that would end a script element, or hide its end, when the HTML is parsed. */
 const harmless = (code: string) => code.replace(/<(?=\/script|!--)/gi, '\\x3C');
 
+const publicText = (file: string) => readFileSync(join(ROOT, 'public', file), 'utf8');
+
 const putTogether: Plugin = {
   name: 'drydock-put-together',
   enforce: 'post',
+  transformIndexHtml: {
+    order: 'pre',
+    handler: (html) =>
+      html
+        .replace('<script src="/boot.js">', () => `<script>${publicText('boot.js')}`)
+        .replace(/<link [^>]*"\/boot\.css" \/>/, () => `<style>${publicText('boot.css')}</style>`),
+  },
   transform: {
     filter: { id: /\.tsx$/, code: './icon.svg' },
     handler: (code) => ({ code: code.replaceAll('./icon.svg', ICON), map: null }),

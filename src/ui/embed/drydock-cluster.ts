@@ -75,14 +75,17 @@ class Cluster extends HTMLElement implements DrydockCluster {
 
   constructor() {
     super();
-    const style = document.createElement('style');
-    style.textContent = STYLE;
+    // The page's Content-Security-Policy may block a `<style>` element.
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(STYLE);
     const figure = document.createElement('figure');
     this.place.className = 'frame';
     this.place.append(this.note);
     this.words.append(this.caption, document.createElement('slot'));
     figure.append(this.place, this.words);
-    this.attachShadow({ mode: 'open' }).append(style, figure);
+    const root = this.attachShadow({ mode: 'open' });
+    root.adoptedStyleSheets = [sheet];
+    root.append(figure);
   }
 
   type(node: string, text: string): Promise<void> {

@@ -2,6 +2,7 @@
  * Screenshots of an element, made by rendering a copy of it with the page's style sheets as an SVG image. Unlike
  * screen capture, this needs no permission and no secure context.
  */
+import { readContentPolicy } from '../../host';
 import { toBase64 } from '../../lib/base';
 
 /** Animations don't run in an image, and would show their first frame. */
@@ -15,9 +16,12 @@ export async function makeCamera(
   part: HTMLElement,
   change: (copy: HTMLElement) => void,
 ): Promise<() => Promise<HTMLImageElement>> {
+  if (!(await readContentPolicy())('img-src', 'data:'))
+    throw new Error("this site's Content-Security-Policy doesn't allow img-src data:");
   const sheets = await Promise.all([...document.styleSheets].map(rulesOf));
   const style = document.createElement('style');
-  style.textContent = [...sheets, STILL].join('\n');
+  const adopted = document.adoptedStyleSheets.flatMap(({ cssRules }) => [...cssRules]);
+  style.textContent = [...sheets, ...adopted.map((rule) => rule.cssText), STILL].join('\n');
   const styleText = encodeURIComponent(asXml(style));
   return async () => {
     const copy = copyOf(part);

@@ -79,6 +79,11 @@ export function WebPage({ opened }: { readonly opened: string }) {
         </button>
       </form>
       {answer && <Content answer={answer} frame={frame} />}
+      {answer?.isIncomplete && (
+        <p className="web-note">
+          The security policy of this Drydock site blocks some of the page’s scripts or images.
+        </p>
+      )}
     </section>
   );
 }

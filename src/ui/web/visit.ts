@@ -2,9 +2,12 @@
  * Page loading for the simulated browser. It runs `curl` on a node, so every visit also appears in the Request
  * panel. The frame has no network access, so the site's styles, scripts and images are inlined.
  */
+import { readContentPolicy } from '../../host';
 import { simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
+import scriptText from './frame-script.js?raw';
+import scriptUrl from './frame-script.js?url';
 
 /** A URL in the cluster, such as `http://node1:8080/path`. */
 export interface Visit {
@@ -13,17 +16,25 @@ export interface Visit {
   readonly form?: string | undefined;
 }
 
-export interface WebAnswer {
-  /** The URL after redirects. */
-  readonly address: string;
+interface Framed {
   /** The HTML for the frame; '' if the request failed. */
   readonly page: string;
+  /** Whether scripts or images were left out, because the Content-Security-Policy blocks them. */
+  readonly isIncomplete?: boolean;
+}
+
+export interface WebAnswer extends Framed {
+  /** The URL after redirects. */
+  readonly address: string;
   /** The error message from curl, if the request failed. */
   readonly error: string;
 }
 
 const REDIRECTS_MAX = 5;
 const PARTS_MAX = 20;
+const POLICY = "default-src 'unsafe-inline' data:; connect-src 'none'";
+const INLINE = "'unsafe-inline'";
+const SHEET = 'data-drydock-sheet';
 /** Cookies by host. */
 const jar = new Map<string, Map<string, string>>();
 
@@ -77,25 +88,48 @@ export async function visit({ address, form }: Visit): Promise<WebAnswer> {
   }
   const { body, type, error } = answer;
   if (error !== '') return { address: url.href, page: '', error };
-  return { address: url.href, page: await framed(body, type, url), error: '' };
+  return { address: url.href, ...(await framed(body, type, url)), error: '' };
 }
 
-/** Returns the page with its same-site resources inlined. */
-async function framed(body: string, type: string, url: URL): Promise<string> {
-  const page = new DOMParser().parseFromString(body, 'text/html');
-  if (!/html/.test(type)) {
-    page.body.replaceChildren(page.createElement('pre'));
-    page.querySelector('pre')!.textContent = body;
-  }
+/** Returns the page with its same-site resources inlined. The frame inherits this page's security policy. */
+async function framed(body: string, type: string, url: URL): Promise<Framed> {
+  const allows = await readContentPolicy();
+  const isStrict = !allows('script-src', INLINE) || !allows('style-src', INLINE);
+  const parse = (html: string) =>
+    new DOMParser().parseFromString(isStrict ? renameStyles(html) : html, 'text/html');
+  const isHtml = /html/.test(type);
+  const page = parse(isHtml ? body : '<pre></pre>');
+  if (!isHtml) page.querySelector('pre')!.textContent = body;
+  const blocked = [
+    ...(isStrict ? page.querySelectorAll('script') : []),
+    ...(allows('img-src', 'data:') ? [] : page.querySelectorAll('img')),
+  ];
+  for (const part of blocked) part.replaceWith(part.getAttribute('alt') ?? '');
   const parts = [...page.querySelectorAll('link[rel~="stylesheet"], script[src], img[src]')];
-  for (const part of parts.slice(0, PARTS_MAX)) await embed(part, url);
+  for (const part of parts.slice(0, PARTS_MAX)) await embed(part, url, isStrict);
+  // The script comes first, because the frame's own policy blocks every URL.
+  const script = isStrict
+    ? `<script src="${new URL(scriptUrl, location.href).href}"></script>`
+    : `<script>${scriptText}</script>`;
   const head = page.createElement('template');
-  head.innerHTML = `<meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${LISTEN}</script>`;
+  head.innerHTML = `${script}<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
   page.head.prepend(head.content);
-  return `<!doctype html>${page.documentElement.outerHTML}`;
+  const html = `<!doctype html>${page.documentElement.outerHTML}`;
+  return { page: html, isIncomplete: blocked.length > 0 };
 }
 
-async function embed(part: Element, site: URL): Promise<void> {
+/**
+ * Hides inline styles from a strict policy, which blocks them even in a parser. The frame's script applies them.
+ * Like `<style>`, `<noframes>` holds raw text and is never displayed.
+ */
+function renameStyles(html: string): string {
+  return html
+    .replace(/<style(?=[\s>])/gi, `<noframes ${SHEET}`)
+    .replace(/<\/style(?=[\s>])/gi, '</noframes')
+    .replace(/(<[a-z][^<>]*\s)style(?=\s*=)/gi, '$1data-drydock-style');
+}
+
+async function embed(part: Element, site: URL, isStrict: boolean): Promise<void> {
   const name = part.localName === 'link' ? 'href' : 'src';
   const url = new URL(part.getAttribute(name) ?? '', site);
   if (url.protocol === 'data:') return;
@@ -105,33 +139,9 @@ async function embed(part: Element, site: URL): Promise<void> {
     part.setAttribute('src', `data:${type};base64,${(await curl(url, undefined, true)).body}`);
     return;
   }
-  const own = part.ownerDocument.createElement(part.localName === 'link' ? 'style' : 'script');
+  const sheet = isStrict ? 'noframes' : 'style';
+  const own = part.ownerDocument.createElement(part.localName === 'link' ? sheet : 'script');
+  own.toggleAttribute(SHEET, isStrict);
   own.textContent = (await curl(url)).body;
   part.replaceWith(own);
 }
-
-const POLICY = "default-src 'unsafe-inline' data:; connect-src 'none'";
-
-/** A script that forwards link clicks, form submissions and the search shortcut to the parent page. */
-const LISTEN = `
-addEventListener('keydown', (event) => {
-  const { code, ctrlKey, shiftKey, metaKey, altKey } = event;
-  if (code !== 'KeyK' || !(ctrlKey || metaKey)) return;
-  parent.postMessage({ key: { code, ctrlKey, shiftKey, metaKey, altKey } }, '*');
-  if (shiftKey || metaKey) event.preventDefault();
-}, true);
-addEventListener('click', (event) => {
-  const link = event.target.closest && event.target.closest('a[href]');
-  if (!link || event.defaultPrevented || link.getAttribute('href').startsWith('#')) return;
-  event.preventDefault();
-  parent.postMessage({ to: link.getAttribute('href') }, '*');
-});
-addEventListener('submit', (event) => {
-  if (event.defaultPrevented) return;
-  event.preventDefault();
-  const form = event.target;
-  const sent = new URLSearchParams(new FormData(form, event.submitter)).toString();
-  const to = form.getAttribute('action') || '';
-  parent.postMessage(form.method === 'post' ? { to, form: sent } : { to: to + '?' + sent }, '*');
-});
-`;

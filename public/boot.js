@@ -1,0 +1,25 @@
+// The page's first script. It is a file because a strict Content-Security-Policy blocks inline scripts.
+{
+  // Set the theme before the first paint: the saved one, else the system's. An embed uses the one in its URL.
+  try {
+    const query = new URLSearchParams(location.search);
+    const kept = query.has('embed') ? query.get('theme') : localStorage.getItem('drydock.theme');
+    const dark = kept ? kept === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+    document.documentElement.dataset.theme = dark ? 'dark' : 'light';
+    if (!dark) document.querySelector('meta[name="theme-color"]').content = '#f5f3ee';
+  } catch {
+    document.documentElement.dataset.theme = 'dark';
+  }
+  // Show a message if the page fails to start. Browsers block module scripts in files and in sandboxed frames.
+  const tell = () => {
+    if (document.getElementById('root')?.firstChild) return;
+    const served = origin === 'null' ? 'no-origin' : 'no-start';
+    document.getElementById(location.protocol === 'file:' ? 'no-server' : served).hidden = false;
+    document.getElementById('try-again').onclick = () => location.reload();
+  };
+  // A script can fail before the messages have been parsed.
+  const fail = () =>
+    document.readyState === 'loading' ? addEventListener('DOMContentLoaded', tell) : tell();
+  addEventListener('error', ({ target }) => (target === window || target.src) && fail(), true);
+  addEventListener('unhandledrejection', fail);
+}
