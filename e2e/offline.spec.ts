@@ -7,6 +7,9 @@ import { Site } from './site';
 import { openPage, prompt, type } from './terminal';
 import { openView } from './views';
 
+/** `Site.update` appends an N to a script's hash, which may itself end in one. */
+const UPDATED = /index-[\w-]{8}N\.js/;
+
 test.use({ serviceWorkers: 'allow' });
 
 let site: Site;
@@ -68,14 +71,14 @@ test('a newer version of the page waits until the user asks for it', async ({ pa
   await expect(page.getByRole('tabpanel', { name: 'Raft' })).not.toBeEmpty();
 
   const script = (each: Page) => each.locator('script[type=module]').first().getAttribute('src');
-  expect(await script(page)).not.toContain('N.js');
+  expect(await script(page)).not.toMatch(UPDATED);
   await page.getByRole('button', { name: 'Update now' }).click();
-  await expect.poll(() => script(page).catch(() => '')).toContain('N.js');
+  await expect.poll(() => script(page).catch(() => '')).toMatch(UPDATED);
   await type(page, 'node1', 'cat work', '\nprecious\n');
   await expect(note).toHaveCount(0);
   // The other tab stays on the old version and keeps working.
   await other.bringToFront();
-  expect(await script(other)).not.toContain('N.js');
+  expect(await script(other)).not.toMatch(UPDATED);
   await addMachine(other);
 
   site.becomeBackend();

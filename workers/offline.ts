@@ -56,7 +56,9 @@ scope.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(place)) return;
   if (path === '' || path === 'index.html') {
     // A URL with `join` is a link for joining a class, so it must reach the backend.
-    if (request.mode !== 'navigate' || new URLSearchParams(query).has('join')) return;
+    if (new URLSearchParams(query).has('join')) return;
+    // The page requests its own cached response to read its security policy (host/content-policy.ts).
+    if (request.mode !== 'navigate' && request.cache !== 'force-cache') return;
     event.respondWith(firstPage(request));
   } else if (plan.files.includes(path)) event.respondWith(kept(request, path));
   else if (ON_DEMAND.test(path)) event.respondWith(keptOnceAsked(request));

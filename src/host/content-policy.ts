@@ -27,6 +27,7 @@ export async function readContentPolicy(): Promise<ContentPolicy> {
   const response = url?.startsWith('http')
     ? await fetch(url, options).catch(() => undefined)
     : undefined;
-  void response?.body?.cancel();
+  // An unread body would be logged as an aborted request.
+  await response?.arrayBuffer().catch(() => undefined);
   return parseContentPolicy(response?.headers.get('Content-Security-Policy') ?? '');
 }

@@ -1,11 +1,15 @@
 // The script in the simulated browser's frame. It forwards link clicks, form submissions and the search shortcut to
 // the parent page, and applies the styles that `visit.ts` has renamed.
-addEventListener('keydown', (event) => {
-  const { code, ctrlKey, shiftKey, metaKey, altKey } = event;
-  if (code !== 'KeyK' || !(ctrlKey || metaKey)) return;
-  parent.postMessage({ key: { code, ctrlKey, shiftKey, metaKey, altKey } }, '*');
-  if (shiftKey || metaKey) event.preventDefault();
-}, true);
+addEventListener(
+  'keydown',
+  (event) => {
+    const { code, ctrlKey, shiftKey, metaKey, altKey } = event;
+    if (code !== 'KeyK' || !(ctrlKey || metaKey)) return;
+    parent.postMessage({ key: { code, ctrlKey, shiftKey, metaKey, altKey } }, '*');
+    if (shiftKey || metaKey) event.preventDefault();
+  },
+  true,
+);
 addEventListener('click', (event) => {
   const link = event.target.closest && event.target.closest('a[href]');
   if (!link || event.defaultPrevented || link.getAttribute('href').startsWith('#')) return;
