@@ -11,9 +11,9 @@ const address = `http://127.0.0.1:${port}`;
 const LONG = [
   ['big-image', 'gossip', 'hash', 'written-site'],
   ['examples', 'memory', 'packs', 'saved-by-tests'],
-  ['beyond', 'image-lab', 'offline', 'school'],
+  ['beyond', 'image-lab', 'offline'],
   ['compose', 'lab', 'own-labs', 'real-guide'],
-  ['rescue', 'sequels', 'step-screen'],
+  ['rescue', 'school', 'sequels', 'step-screen'],
 ];
 const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
 const TAGS = [...THIRDS, ...FRESH_CLONES];

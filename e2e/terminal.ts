@@ -18,8 +18,8 @@ const CLASSROOM = '/?nodes=3';
 /** Opens the page with the DOM terminal renderer instead of WebGL, so that the text can be read. */
 export async function openPage(page: Page, address = CLASSROOM): Promise<void> {
   await page.addInitScript(() => {
-    // Sandboxed frames have no storage.
-    if (origin !== 'null') localStorage.setItem('drydock.renderer', 'dom');
+    // The simulated browser's frame has no storage.
+    if (location.href !== 'about:srcdoc') localStorage.setItem('drydock.renderer', 'dom');
   });
   await page.goto(address);
 }
