@@ -12,6 +12,7 @@ const LONG = [
   ['big-image', 'gossip', 'hash', 'written-site'],
   ['examples', 'memory', 'packs', 'saved-by-tests'],
   ['beyond', 'image-lab', 'offline'],
+  ['class'],
   ['compose', 'lab', 'own-labs', 'real-guide'],
   ['rescue', 'school', 'sequels', 'step-screen'],
 ];

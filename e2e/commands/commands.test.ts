@@ -13,6 +13,7 @@ import { Program } from '../program';
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
 const DRYDOCK = 'node src/bin/command.js';
 const GOLDEN = 'e2e/golden/332bc3f9';
+const CLASS = 'e2e/golden/class-1';
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
 const A_FIFTH = { oneIn: 5, oneInFull: 5 };
@@ -56,6 +57,7 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   [`${DRYDOCK} --help`, /^ {2}labs /m],
   [`${DRYDOCK} --version`, new RegExp(about.version)],
   [`${DRYDOCK} real --help`, /--sessions/],
+  [`${DRYDOCK} grade ${CLASS}/assignment.json ${CLASS}/ann.json --today`, /^Ann +3\/3 /m],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
   [`${DRYDOCK} labs src/sim/loop/demos/content/01-leader-crash.md`, /^1 proved, 0 failed$/m],
   [`${DRYDOCK} site "${scratch}/site"`, /\d+ files/],
@@ -69,6 +71,12 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
     ['npm run dev -- --host 127.0.0.1', /Local: +http:\/\/(\S+)\//, '/src/main.tsx', 'import'],
     ['npm run serve -- --nodes 1 --port 0', /tcp:\/\/(\S+)\s/, '/_ping', 'OK'],
     [`${DRYDOCK} serve --nodes 1 --port 0`, /tcp:\/\/(\S+)\s/, '/_ping', 'OK'],
+    [
+      `${DRYDOCK} class --host 127.0.0.1 --port 0 --state "${scratch}/class"`,
+      /http:\/\/(\S+)\/join/,
+      '/join',
+      '<title>Drydock',
+    ],
   ];
 
 /**

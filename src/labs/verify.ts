@@ -62,9 +62,16 @@ const COLUMNS = 200;
 const ROWS = 40;
 const LINES_SHOWN = 4;
 
-/** Yields each step as it is verified. Stops at the first failure, since later steps build on it. */
-export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator<StepResult> {
-  const player = new Player(lab, machines);
+/**
+ * Yields each step as it is verified. Stops at the first failure, since later steps build on it. `onLook` gets the
+ * progress each time the checks are evaluated.
+ */
+export async function* verifyLab(
+  lab: Lab,
+  machines: LabCluster,
+  onLook?: (progress: way.LabProgress) => void,
+): AsyncGenerator<StepResult> {
+  const player = new Player(lab, machines, onLook);
   await player.begin();
   for (const step of lab.steps) {
     const failures = await player.playStep(step);
@@ -113,6 +120,7 @@ class Player {
   constructor(
     private readonly lab: Lab,
     private readonly machines: LabCluster,
+    private readonly onLook?: (progress: way.LabProgress) => void,
   ) {
     this.progress = way.startLab(lab);
   }
@@ -283,6 +291,7 @@ class Player {
     this.unproven = this.unproven.filter((each) => !each.holds(view));
     const scripts = withScripts ? await this.runScripts() : {};
     this.progress = way.evaluateStep(this.lab, this.progress, screens, scripts, requests);
+    this.onLook?.(this.progress);
   }
 
   private async runScripts(): Promise<Record<string, number>> {

@@ -4,6 +4,7 @@
  */
 import { measureBuildContext } from './bench/build-context';
 import { measureBusy } from './bench/busy';
+import { measureClass } from './bench/class';
 import { measureCluster } from './bench/cluster';
 import { measureCompose } from './bench/compose';
 import { measureElections } from './bench/elections';
@@ -44,6 +45,7 @@ const MEASUREMENTS: Readonly<Record<(typeof BENCHMARKS)[number], Measurement>> =
   fork: measureFork,
   reload: measureReload,
   serve: measureServe,
+  class: measureClass,
 };
 
 const USAGE = `Usage:  npm run bench -- [--quick] [NAME...]

@@ -9,7 +9,7 @@ import { isRightGiven, notePrinted, startLab, type LabProgress } from '../progre
 import type { Part } from './assignment';
 import { errorIn } from './errors';
 import type { Replayer } from './replayer';
-import { hasSetup, returnsIn } from './run-checks';
+import { hasSetup, returnsIn, terminalNodes } from './run-checks';
 import { cellOf, isComplete, NO_CELL, type Cell } from './sheet';
 import type { SubmittedPart } from './submission';
 import { TEXT_MAX, type StepError, type StepWork } from './work';
@@ -37,6 +37,7 @@ export class Examination {
   /** The last command in each terminal, and its output. */
   private readonly commands = new Map<string, { text: string; output: string; step: number }>();
   private readonly failing = new Map<number, string>();
+  private readonly nodes: ReadonlyMap<string, string>;
   private now = 0;
 
   constructor(
@@ -45,6 +46,7 @@ export class Examination {
     private readonly run: SavedRun,
     private readonly replayer: Replayer,
   ) {
+    this.nodes = terminalNodes(run);
     for (const step of part.counted) {
       const work = submitted.steps[step];
       if (work) this.addClaims(step, work);
@@ -153,7 +155,7 @@ export class Examination {
       return isPending && this.submitted.steps[step]!.startedAt < to;
     });
     for (const [terminal, text] of await this.replayer.runTo(to)) {
-      const node = terminal.slice(0, terminal.lastIndexOf('.'));
+      const node = this.nodes.get(terminal) ?? '';
       for (const step of open)
         this.printed.set(step, notePrinted(this.printed.get(step) ?? startLab(lab), node, text));
       const command = this.commands.get(terminal);

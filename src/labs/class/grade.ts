@@ -1,5 +1,6 @@
 /** Grading: replays submissions in parallel workers, and turns each into a row of the grid. */
 import { machinesOf, onTodaysMachines, parseRun } from '../../host';
+import type { HostKind } from '../../host/create';
 import { partsOf, plainName, variantOf, type Assignment, type Part } from './assignment';
 import { Examination } from './examination';
 import type { Accepted, Refusal } from './intake';
@@ -25,6 +26,7 @@ export interface GradeOptions {
   /** Replays a run on the current simulator if its own build is missing. */
   readonly usesToday?: boolean;
   readonly limitSeconds?: number;
+  readonly host?: HostKind;
   readonly onResult: (result: Graded | Refusal) => void;
   readonly signal?: AbortSignal;
 }
@@ -123,7 +125,7 @@ class Grader {
     if (part.lab.run === undefined && (nodes !== part.lab.nodes || seed !== part.lab.seed))
       return reject('the run doesn’t use this lab’s cluster');
 
-    const replayer = (this.replayer ??= new Replayer());
+    const replayer = (this.replayer ??= new Replayer(this.options.host));
     const examination = new Examination(part, submitted, run, replayer);
     const build = machinesOf(submitted.run)!;
     const replay = async () => {

@@ -1,6 +1,6 @@
 /** A simulated cluster in a worker that replays one saved run after another, and reports its state on the way. */
 import type { ClusterUpdate, SimulatedHost } from '../../host';
-import { createHost } from '../../host/create';
+import { createHost, type HostKind } from '../../host/create';
 import type { LabView } from '../../sim/conditions/view';
 import type { LabScript } from '../lab';
 import { scriptCommand } from '../script';
@@ -16,9 +16,9 @@ export class Replayer {
   private notify: (() => void) | undefined;
   private fail: ((error: Error) => void) | undefined;
 
-  constructor() {
+  constructor(kind: HostKind = 'pool') {
     const options = { seed: 1, nodes: 1, hub: 'real', paused: true, workers: 1 } as const;
-    this.host = createHost('pool', options);
+    this.host = createHost(kind, options);
     this.host.subscribe((update) => this.take(update), ['engine', 'swarm', 'raft']);
     this.host.onOutput = (terminal, text) => this.output.push([terminal, text]);
     this.host.onFailure((message) => this.fail?.(new Error(message.split('\n')[0])));

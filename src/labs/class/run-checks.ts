@@ -31,6 +31,16 @@ export function hasSetup({ inputs }: SavedRun, acts: readonly LabAct[]): boolean
   );
 }
 
+/** The node of each terminal. */
+export const terminalNodes = ({ inputs }: SavedRun) =>
+  new Map(
+    inputs.flatMap(({ action }) =>
+      action.kind === 'input' && action.input.kind === 'terminal-open'
+        ? [[action.input.terminal, action.node] as const]
+        : [],
+    ),
+  );
+
 /** The inputs that end a line in a terminal. */
 export const returnsIn = ({ inputs }: SavedRun) =>
   inputs.flatMap(({ id, at, action }) =>

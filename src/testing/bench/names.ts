@@ -18,4 +18,5 @@ export const BENCHMARKS = [
   'embed',
   'reload',
   'serve',
+  'class',
 ] as const;

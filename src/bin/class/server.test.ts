@@ -1,0 +1,165 @@
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { WebSocket } from 'ws';
+import { LIMITS, NO_CELL, REFUSED, RUN_PATH, STUDENT_PATH, TEACHER_PATH } from '../../labs/class';
+import type { Status, ToStudent, ToTeacher } from '../../labs/class';
+import { assignmentOf } from '../../testing/class/scripted-student';
+import { SMALL_LAB } from '../../testing/class/small-lab';
+import { startClass } from './server';
+import { ClassStore } from './store';
+
+const ASSIGNMENT = assignmentOf([[['lab.md', SMALL_LAB]]]);
+const STATUS: Status = { assignment: ASSIGNMENT.id, cells: [NO_CELL], hasHandUp: true, nodes: [] };
+
+let folder: string;
+let store: ClassStore;
+let server: Awaited<ReturnType<typeof startClass>>;
+
+async function start(): Promise<void> {
+  store = new ClassStore(folder);
+  server = await startClass(store, { host: '127.0.0.1', port: 0 });
+}
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'drydock-class-'));
+  await start();
+  await server.classroom.assign(ASSIGNMENT);
+});
+afterEach(async () => {
+  await server.close();
+  await store.save();
+  rmSync(folder, { recursive: true });
+});
+
+const addressOf = (path: string) => new URL(server.teacherLink).origin + path;
+
+async function connect<In extends { type: string }>(path: string) {
+  const socket = new WebSocket(addressOf(path).replace('http', 'ws'));
+  const inbox: In[] = [];
+  socket.on('message', (data: Buffer) => inbox.push(JSON.parse(data.toString()) as In));
+  const closed = once(socket, 'close').then(([code, reason]) => `${code} ${reason}`);
+  await once(socket, 'open');
+  return {
+    ...{ inbox, closed },
+    send: (message: unknown) => socket.send(JSON.stringify(message)),
+    /** Takes the first message of this type out of the inbox. */
+    async next<Type extends In['type']>(type: Type) {
+      while (!inbox.some((message) => message.type === type)) await once(socket, 'message');
+      const at = inbox.findIndex((message) => message.type === type);
+      return inbox.splice(at, 1)[0] as Extract<In, { type: Type }>;
+    },
+  };
+}
+
+const teach = () => connect<ToTeacher>(`${TEACHER_PATH}?${store.state.secret}`);
+
+async function enter(entry: object) {
+  const student = await connect<ToStudent>(STUDENT_PATH);
+  student.send(entry);
+  return student;
+}
+
+async function joinAs(name: string) {
+  const student = await enter({ type: 'join', code: store.state.code.toLowerCase(), name });
+  const { token } = await student.next('welcome');
+  return { ...student, token, id: store.state.students.at(-1)!.id };
+}
+
+it('has a status on disk before it says so, and continues after a restart', async () => {
+  const ann = await joinAs('Ann');
+  ann.send({ type: 'status', number: 7, status: STATUS });
+  expect(await ann.next('saved')).toEqual({ type: 'saved', number: 7 });
+  expect(new ClassStore(folder).state.students[0]!.status).toEqual(STATUS);
+  const { code } = store.state;
+  await server.close();
+  await start();
+  const teacher = await teach();
+  expect(await teacher.next('class')).toMatchObject({
+    code,
+    students: [{ name: 'Ann', isOnline: false, status: STATUS }],
+  });
+  teacher.send({ type: 'message', text: 'Five more minutes' });
+  await expect.poll(() => store.state.notices).toHaveLength(1);
+  const again = await enter({ type: 'resume', token: ann.token, seen: 0 });
+  expect((await again.next('notice')).notice.text).toBe('Five more minutes');
+});
+
+it('shows the class only to the holder of the secret', async () => {
+  const ann = await joinAs('Ann');
+  for (const secret of ['', store.state.code, ann.token]) {
+    const guest = await connect(`${TEACHER_PATH}?${secret}`);
+    expect([await guest.closed, guest.inbox]).toEqual([expect.stringMatching(`^${REFUSED} `), []]);
+  }
+});
+
+it('lets no student read or act as another', async () => {
+  const [ann, ben, teacher] = [await joinAs('Ann'), await joinAs('Ben'), await teach()];
+  expect(JSON.stringify(await teacher.next('class'))).not.toContain(ann.token);
+  ben.send({ type: 'status', number: 1, status: STATUS, id: ann.id, name: 'Ann' });
+  expect((await teacher.next('student')).student.name).toBe('Ben');
+  teacher.send({ type: 'message', text: 'Only for Ann', to: ann.id });
+  teacher.send({ type: 'fault', text: 'crash node1' });
+  expect((await ann.next('notice')).notice.text).toBe('Only for Ann');
+  expect((await ben.next('notice')).notice).toMatchObject({ text: 'crash node1', isFault: true });
+  expect(
+    await (
+      await enter({ type: 'join', code: store.state.code, name: ' ANN' })
+    ).closed,
+  ).toMatch('taken');
+  expect(await (await enter({ type: 'resume', token: ann.id, seen: 0 })).closed).toMatch(
+    'aren’t in',
+  );
+  expect(await (await enter({ type: 'status', number: 1, status: STATUS })).closed).toMatch(
+    `${REFUSED}`,
+  );
+  ben.send({ type: 'remove', id: ann.id });
+  expect(await ben.closed).toMatch(`${REFUSED}`);
+  expect(JSON.stringify(ben.inbox)).not.toContain('Ann');
+  teacher.send({ type: 'remove', id: ann.id });
+  expect(await ann.closed).toMatch('removed');
+  await joinAs('Ann');
+});
+
+it('takes a run only from a student who was asked', async () => {
+  const [ann, ben, teacher] = [await joinAs('Ann'), await joinAs('Ben'), await teach()];
+  const post = async (token: string, body: string) =>
+    (
+      await fetch(addressOf(RUN_PATH), {
+        method: 'POST',
+        headers: { authorization: `Bearer ${token}` },
+        body,
+      })
+    ).status;
+  expect(await post(ann.token, '#run=abc')).toBe(403);
+  teacher.send({ type: 'ask', id: ann.id });
+  await ann.next('ask');
+  expect(await post(ben.token, '#run=abc')).toBe(403);
+  expect(await post(ann.token, 'javascript:alert(1)')).toBe(400);
+  expect(await post(ann.token, '#run=abc')).toBe(204);
+  expect(await teacher.next('run')).toEqual({ type: 'run', id: ann.id, hash: '#run=abc' });
+  expect(await post(ann.token, '#run=abc')).toBe(403);
+});
+
+it('refuses wrong codes, floods and oversized messages at their limits', async () => {
+  const [ann, ben] = [await joinAs('Ann'), await joinAs('Ben')];
+  const attempt = async (code: string) => (await enter({ type: 'join', code, name: 'Eve' })).closed;
+  for (let i = 0; i < LIMITS.wrongCodesPerMinute; i++)
+    expect(await attempt('AAA-AAA')).toMatch('isn’t this class’s');
+  expect(await attempt(store.state.code)).toMatch('Too many wrong');
+  for (let i = 0; i < LIMITS.messagesPer10Seconds; i++) ann.send({ type: 'decline' });
+  expect(await ann.closed).toMatch('too many messages');
+  ben.send('x'.repeat(LIMITS.messageBytes));
+  expect(await ben.closed).toMatch(/^1009/);
+  await (await enter({ type: 'resume', token: ben.token, seen: 0 })).next('welcome');
+});
+
+it('opens the state of format 1, and never overwrites one that it can’t read', () => {
+  const file = join(folder, 'class.json');
+  cpSync(new URL('../../../e2e/golden/class-1/class.json', import.meta.url), file);
+  expect(new ClassStore(folder).state).toEqual(JSON.parse(readFileSync(file, 'utf8')));
+  writeFileSync(file, '{"version":2}');
+  expect(() => new ClassStore(folder)).toThrow('damaged or from a newer release');
+});

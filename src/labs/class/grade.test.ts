@@ -1,0 +1,224 @@
+import { readFileSync } from 'node:fs';
+import { strToU8, zipSync } from 'fflate';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { verifyAll } from '../../bin/labs/inline-machines';
+import { InlineCluster } from '../../host/inline';
+import { installWorkers } from '../../host/node/worker-threads';
+import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
+import { SMALL_LAB } from '../../testing/class/small-lab';
+import { sample } from '../../testing/sample';
+import { LAB_CATALOG } from '../catalog';
+import { builtInFiles } from '../library';
+import * as grading from '.';
+import type { Assignment, GradeOptions, Graded, SubmittedPart } from '.';
+
+const PLAIN = assignmentOf([[['lab.md', SMALL_LAB]]]);
+const varies = { names: ['web'], ports: [8080], nodes: [] };
+const VARIED: Assignment = { ...PLAIN, labs: [{ ...PLAIN.labs[0]!, varies }] };
+
+type Files = Readonly<Record<string, string | Uint8Array>>;
+
+async function gradeAll(assignment: Assignment, files: Files, options: Partial<GradeOptions> = {}) {
+  const intake = new grading.Intake(assignment);
+  for (const [name, content] of Object.entries(files)) {
+    const bytes = typeof content === 'string' ? strToU8(content) : content;
+    await intake.add({ name, size: bytes.length, read: async () => bytes });
+  }
+  const graded: Graded[] = [];
+  await grading.grade(assignment, intake.accepted, {
+    ...{ workers: 1, host: 'inline', ...options },
+    onResult: (result) => ('cause' in result ? intake.refused.push(result) : graded.push(result)),
+  });
+  const rows = grading.compared(graded);
+  const states = Object.fromEntries(
+    rows.map(({ name, cells }) => [name, cells.map(({ state }) => state).join(' ')]),
+  );
+  const causes = Object.fromEntries(intake.refused.map(({ file, cause }) => [file, cause]));
+  return { rows, states, causes };
+}
+
+const ALL_PASSED = 'passed passed passed';
+let ann: SubmittedPart;
+const withRun = (change: object) => [
+  { ...ann, run: JSON.stringify({ ...JSON.parse(ann.run), ...change }) },
+];
+
+beforeAll(async () => {
+  [ann] = (await doAssignment(PLAIN, 'Ann', { minutes: 1, keyUs: 100_000 })) as [SubmittedPart];
+});
+
+it('passes what the replay confirms, and finds the first error', async () => {
+  const ben = await doAssignment(PLAIN, 'Ben', { mistype: (line) => line.replace(':8080', ':80') });
+  const quiet = await doAssignment(PLAIN, 'Cy', {
+    keyUs: 1000,
+    mistype: (line) => line.replace('exec web', 'exec wb'),
+  });
+  const { states, rows } = await gradeAll(PLAIN, {
+    a: handIn(PLAIN, 'Ann', [ann]),
+    b: handIn(PLAIN, 'Ben', ben),
+    c: handIn(PLAIN, 'Cy', quiet),
+  });
+  expect(states).toEqual({
+    Ann: ALL_PASSED,
+    Ben: 'passed failed none',
+    Cy: 'passed passed failed',
+  });
+  expect(rows.flatMap(({ notes }) => notes)).toEqual([]);
+  expect(rows[1]!.cells[1]!.failing).toMatch(/^nginx answered/);
+  expect(rows[2]!.cells[2]!.error).toMatchObject({
+    command: 'docker exec wb touch /note',
+    message: expect.stringContaining('No such container: wb'),
+  });
+});
+
+it('trusts nothing that a submission only claims', async () => {
+  const { inputs } = JSON.parse(ann.run) as { inputs: { action: { input: { kind: string } } }[] };
+  const idle = inputs.filter(({ action }) => action.input.kind !== 'terminal-data');
+  const last = ann.steps[2]!;
+  const [[question, answer]] = Object.entries(last.answers) as [
+    [string, (typeof last.answers)[string]],
+  ];
+  const wrong = { ...last, answers: { [question]: { ...answer, given: [0] } } };
+  const { states, rows } = await gradeAll(PLAIN, {
+    a: handIn(PLAIN, 'Idle', withRun({ inputs: idle })),
+    b: handIn(PLAIN, 'Wrong', [{ ...ann, steps: { ...ann.steps, 2: wrong } }]),
+  });
+  expect(states).toEqual({
+    Idle: 'unconfirmed unconfirmed unconfirmed',
+    Wrong: 'passed passed unconfirmed',
+  });
+  expect(rows[1]!.cells[2]!.failing).toBe('The answer to a question is wrong');
+});
+
+it('fails a copied run of a varied lab, even with a forged mark', async () => {
+  const own = await doAssignment(VARIED, 'Ann');
+  const [from, to] = ['Ann', 'Eve'].map((name) =>
+    btoa(`homework1 0 ${grading.variantOf(VARIED, name)}\n`),
+  );
+  expect(own[0]!.run).toContain(from);
+  const forged = [{ ...own[0]!, run: own[0]!.run.replace(from!, to!) }];
+  const { states, rows } = await gradeAll(VARIED, {
+    a: handIn(VARIED, ' ann ', own),
+    b: handIn(VARIED, 'Dan', own),
+    c: handIn(VARIED, 'Eve', forged),
+  });
+  expect(states).toEqual({
+    ' ann ': ALL_PASSED,
+    Dan: 'unconfirmed unconfirmed unconfirmed',
+    Eve: 'unconfirmed passed unconfirmed',
+  });
+  expect(rows[1]!.notes).toEqual([
+    'A web server: the run was made for another student or assignment.',
+    'Same run as  ann , Eve.',
+  ]);
+});
+
+it('names the cause for each bad file, and grades the others', async () => {
+  const text = handIn(PLAIN, 'Ann', [ann]);
+  const utf16 = Buffer.from(
+    `\ufeff${handIn(PLAIN, 'Zoë', [ann]).replaceAll('\n', '\r\n')}\r\n`,
+    'utf16le',
+  );
+  const inner = zipSync({ 'zoe.json': utf16 });
+  const { states, causes } = await gradeAll(PLAIN, {
+    'lms.ZIP': zipSync({
+      'Ann_12_assignsubmission_file/a.json': strToU8(text),
+      '__MACOSX/._a.json': new Uint8Array(4),
+      'zoe.zip': inner,
+      'bomb.json': new Uint8Array(grading.SUBMISSION_MAX_BYTES + 1),
+    }),
+    again: text,
+    cut: text.slice(0, -200),
+    renamed: text.replace('"Ann"', '"Eve"'),
+    foreign: handIn({ ...PLAIN, id: 'homework2', title: 'Other' }, 'Ann', [ann]),
+    newer: text.replace('"version": 1', '"version": 2'),
+    essay: 'Docker is a tool.',
+    empty: '',
+    'cut.zip': inner.slice(0, 40),
+  });
+  expect(states).toEqual({ Ann: ALL_PASSED, Zoë: ALL_PASSED });
+  expect(Object.entries(causes).map(([file, cause]) => `${file} ${cause.split(':')[0]}`)).toEqual([
+    ...['lms.ZIP/bomb.json too large', 'again duplicate', 'cut truncated', 'renamed edited'],
+    ...['foreign for another assignment', 'newer too new', 'essay not a Drydock submission'],
+    ...['empty empty', 'cut.zip unreadable'],
+  ]);
+});
+
+it('stops a run that never ends, and goes on with the next', async () => {
+  const { inputs } = JSON.parse(ann.run) as { inputs: { at: number }[] };
+  const traffic = {
+    id: 9000,
+    at: inputs.at(-1)!.at,
+    action: { kind: 'chaos', line: 'traffic 8080 100' },
+  };
+  const late = { id: 9001, at: 1e14, action: { kind: 'chaos', line: 'mend' } };
+  const endless = withRun({ inputs: [...inputs, traffic, late], until: 1e14 });
+  const { rows } = await gradeAll(
+    PLAIN,
+    { a: handIn(PLAIN, 'Al', endless), b: handIn(PLAIN, 'Bo', []) },
+    { limitSeconds: 1 },
+  );
+  expect(rows.map(({ notes }) => notes)).toEqual([
+    ['A web server: the replay was stopped, because it took longer than the limit of 1 s.'],
+    [],
+  ]);
+});
+
+it('names a missing simulator build, and uses today’s only when asked', async () => {
+  const files = { a: handIn(PLAIN, 'Ann', withRun({ machines: 'abc123' })) };
+  const refused = await gradeAll(PLAIN, files);
+  expect(refused.rows[0]).toMatchObject({
+    missingBuilds: ['abc123'],
+    notes: ['A web server: not replayed, because simulator build abc123 is missing.'],
+  });
+  expect(refused.states['Ann']).not.toContain('passed');
+  const today = await gradeAll(PLAIN, files, { usesToday: true });
+  expect(today.states).toEqual({ Ann: ALL_PASSED });
+  expect(today.rows[0]!.notes[0]).toMatch(/replayed on today’s simulator, because build abc123/);
+});
+
+it('replays a run on the earlier build that it names', async () => {
+  installWorkers();
+  const { states, rows } = await gradeAll(PLAIN, {
+    a: handIn(PLAIN, 'Ann', withRun({ machines: '9da35908783a' })),
+  });
+  expect([states, rows[0]!.notes]).toEqual([{ Ann: ALL_PASSED }, []]);
+});
+
+it('grades the golden files of format 1', async () => {
+  const read = (name: string) =>
+    readFileSync(new URL(`../../../e2e/golden/class-1/${name}`, import.meta.url), 'utf8');
+  const assignment = grading.readAssignment(read('assignment.json'));
+  expect(grading.readAssignment(read('link.txt'))).toEqual(assignment);
+  const { states } = await gradeAll(
+    assignment,
+    { a: read('ann.json'), b: read('cy.json') },
+    { usesToday: true },
+  );
+  expect(states).toEqual({ Ann: ALL_PASSED, Cy: 'passed failed none' });
+});
+
+describe('a student’s variant of a built-in lab', () => {
+  const ids = LAB_CATALOG.map(({ id }) => id);
+  const few = { oneIn: ids.length, oneInFull: ids.length };
+  it.each(sample('variants of labs, graded', ids, few))('%s', async (id) => {
+    const files = [...(await builtInFiles(id))];
+    const variation = await grading.chooseVariation(files, async (lab) => {
+      const results = await verifyAll(lab, new InlineCluster(grading.scenarioOf(lab)));
+      return results.every(({ failures }) => failures.length === 0);
+    });
+    const plain = assignmentOf([files]);
+    const assignment = { ...plain, labs: [{ ...plain.labs[0]!, varies: variation }] };
+    const work = await doAssignment(assignment, 'Ann');
+    const { rows } = await gradeAll(assignment, { a: handIn(assignment, 'Ann', work) });
+    if (process.env['ZZ'])
+      console.log(
+        'VARY',
+        id,
+        JSON.stringify(variation),
+        JSON.stringify(grading.candidatesIn(grading.partsOf(plain, '')[0]!.lab)),
+      );
+    expect(rows[0]!.cells.filter(({ state }) => state !== 'passed')).toEqual([]);
+    expect(rows[0]!.notes).toEqual([]);
+  });
+});

@@ -1,0 +1,91 @@
+/** A scripted student for tests and benchmarks, who types each lab's solution and hands in the run. */
+import { inlineMachines } from '../../bin/labs/inline-machines';
+import { onTodaysMachines, serialiseRun } from '../../host';
+import { InlineCluster } from '../../host/inline';
+import { partsOf, recordWork, scenarioOf, variantOf, writeSubmission } from '../../labs/class';
+import type { Assignment, FileList, Part, SubmittedPart, WorkByStep } from '../../labs/class';
+import { isGradable } from '../../labs/class/assignment';
+import { returnsIn } from '../../labs/class/run-checks';
+import { parseLab } from '../../labs/format/read-lab';
+import type { LabStep } from '../../labs/lab';
+import { noteAnswer, type LabProgress } from '../../labs/progress';
+import { scriptCommand } from '../../labs/script';
+import { verifyLab, type LabCluster } from '../../labs/verify';
+import { SECOND_US } from '../../lib/base';
+
+export interface Habits {
+  /** The time that each lab takes. It is spent reading between the steps. */
+  readonly minutes?: number;
+  /** The time between two keys; without it, each command is pasted. */
+  readonly keyUs?: number;
+  /** Changes a command before it is typed. */
+  readonly mistype?: (command: string) => string;
+}
+
+/** An assignment in which every step counts. */
+export function assignmentOf(labs: readonly FileList[]): Assignment {
+  return {
+    ...{ drydock: 'assignment', version: 1, id: 'homework1', title: 'Homework' },
+    ...{ allowsHints: true, allowsSolutions: true },
+    labs: labs.map((files) => {
+      const { steps } = parseLab('', new Map(files).get('lab.md')!, new Map(files));
+      const counted = steps.flatMap((step, i) => (isGradable(step) ? i : []));
+      return { files: files.map((file) => [...file]), counted };
+    }),
+  };
+}
+
+export async function doAssignment(assignment: Assignment, name: string, habits: Habits = {}) {
+  const parts: SubmittedPart[] = [];
+  for (const part of partsOf(assignment, variantOf(assignment, name)))
+    parts.push(await doLab(part, habits));
+  return parts;
+}
+
+export const handIn = (assignment: Assignment, name: string, parts: readonly SubmittedPart[]) =>
+  writeSubmission(assignment, name, parts, new Date(0));
+
+async function doLab({ lab }: Part, habits: Habits): Promise<SubmittedPart> {
+  const { minutes = 0, keyUs, mistype = (command) => command } = habits;
+  const cluster = new InlineCluster(scenarioOf(lab));
+  const plain = inlineMachines(cluster);
+  const typed: string[] = [];
+  const type: LabCluster['type'] = (terminal, intended) => {
+    const data = mistype(intended);
+    for (const keys of keyUs ? [...data] : [data]) {
+      if (keyUs) cluster.runFor(keyUs);
+      plain.type(terminal, keys);
+      if (keys.includes('\r')) typed.push(data.split('\r')[0]!);
+    }
+  };
+  let steps: WorkByStep = {};
+  const visited: Record<number, LabProgress> = {};
+  const look = (progress: LabProgress) => {
+    visited[progress.step] = progress;
+    steps = recordWork(steps, { progress, visited, assisted: [] }, cluster.now);
+  };
+  let step = 0;
+  for await (const _ of verifyLab(lab, Object.create(plain, { type: { value: type } }), look)) {
+    look(answered(lab.steps[step]!, visited[step]!, cluster));
+    cluster.runTo(
+      Math.max(cluster.now, Math.round((++step / lab.steps.length) * minutes * 60 * SECOND_US)),
+    );
+  }
+  const run = cluster.save();
+  const lines = returnsIn(run).map(({ id }, i): [number, string] => [id, typed[i]!]);
+  return { run: onTodaysMachines(serialiseRun(run)), lines, steps };
+}
+
+function answered(step: LabStep, before: LabProgress, cluster: InlineCluster): LabProgress {
+  let progress = before;
+  for (const [i, part] of step.parts.entries()) {
+    if (!('question' in part)) continue;
+    const { choices, answers, asks } = part.question;
+    const text = asks
+      ? cluster.clone().exec(asks.node, scriptCommand(asks.text)).stdout
+      : answers[0];
+    const answer = text ?? choices.flatMap(({ isRight }, choice) => (isRight ? choice : []));
+    progress = noteAnswer(step, progress, i, { answer, isRight: true });
+  }
+  return progress;
+}
