@@ -5,6 +5,7 @@ import UPNG from 'upng-js';
 import { chooseFromMenu } from '../menu';
 import { SCENES, run } from '../scenes';
 import { enter } from '../terminal';
+import { picturesOfClass } from './class';
 import { openView, type VIEWS } from '../views';
 
 const FOLDER = new URL('../../docs/pictures/', import.meta.url);
@@ -91,4 +92,9 @@ test('the animation', async ({ page }) => {
   await record('docker service update -d --image nginx:1.27 web', 18, 3);
   await record('chaos crash node3', 28, 4);
   save('overview', shots, delays);
+});
+
+test('a class', async ({ page }) => {
+  const shot = async (name: string) => save(name, [await page.screenshot()]);
+  await picturesOfClass(page, shot);
 });

@@ -2,12 +2,20 @@
 import { inlineMachines } from '../../bin/labs/inline-machines';
 import { onTodaysMachines, serialiseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
-import { partsOf, recordWork, scenarioOf, variantOf, writeSubmission } from '../../labs/class';
+import {
+  errorIn,
+  TEXT_MAX,
+  partsOf,
+  recordWork,
+  scenarioOf,
+  variantOf,
+  writeSubmission,
+} from '../../labs/class';
 import type { Assignment, FileList, Part, SubmittedPart, WorkByStep } from '../../labs/class';
 import { isGradable } from '../../labs/class/assignment';
 import { returnsIn } from '../../labs/class/run-checks';
 import { parseLab } from '../../labs/format/read-lab';
-import type { LabStep } from '../../labs/lab';
+import type { Lab, LabStep } from '../../labs/lab';
 import { noteAnswer, type LabProgress } from '../../labs/progress';
 import { scriptCommand } from '../../labs/script';
 import { verifyLab, type LabCluster } from '../../labs/verify';
@@ -71,6 +79,7 @@ async function doLab({ lab }: Part, habits: Habits): Promise<SubmittedPart> {
       Math.max(cluster.now, Math.round((++step / lab.steps.length) * minutes * 60 * SECOND_US)),
     );
   }
+  steps = withReports(lab, steps, visited, typed, cluster.now);
   const run = cluster.save();
   const lines = returnsIn(run).map(({ id }, i): [number, string] => [id, typed[i]!]);
   return { run: onTodaysMachines(serialiseRun(run)), lines, steps };
@@ -88,4 +97,27 @@ function answered(step: LabStep, before: LabProgress, cluster: InlineCluster): L
     progress = noteAnswer(step, progress, i, { answer, isRight: true });
   }
   return progress;
+}
+
+/** Adds what the page reports besides the checks: the time that each step took, and the error in the last one. */
+function withReports(
+  lab: Lab,
+  steps: WorkByStep,
+  visited: Record<number, LabProgress>,
+  typed: readonly string[],
+  now: number,
+): WorkByStep {
+  const reported = Object.values(visited).map(({ step, printed }) => {
+    const work = steps[step]!;
+    const seconds = Math.round(((steps[step + 1]?.startedAt ?? now) - work.startedAt) / SECOND_US);
+    const output = Object.values(printed).join('');
+    const message = errorIn(output, lab.steps[step]);
+    const command = typed.findLast(
+      (line) => message && output.lastIndexOf(line, output.indexOf(message)) >= 0,
+    );
+    const error =
+      message && command ? { command: command.slice(0, TEXT_MAX), message, at: now } : undefined;
+    return [step, { ...work, seconds, error }] as const;
+  });
+  return Object.fromEntries(reported);
 }

@@ -1,0 +1,76 @@
+/** The pictures in the teacher's guide. Scripted students do the lab, and some of them mistype a command. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { WebSocket } from 'ws';
+import { cellOf, partsOf, readAssignment, STUDENT_PATH, StudentLink } from '../../src/labs/class';
+import type { Assignment, OpenSocket, Status, SubmittedPart } from '../../src/labs/class';
+import { Program } from '../program';
+
+const LAB = 'Volumes and bind mounts: keep your data';
+const STEPS = 5;
+
+export async function picturesOfClass(page: Page, shot: (name: string) => Promise<void>) {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-pictures-'));
+  const tsx = 'node --import tsx';
+  const server = new Program(
+    `${tsx} src/bin/drydock.ts class --host 127.0.0.1 --port 0 --state "${folder}"`,
+    '.',
+  );
+  const links: StudentLink[] = [];
+  try {
+    const [, code, link] = await server.prints(/Join code +(\S+)\nYour page +(\S+)/);
+    await page.goto(link!);
+    await page.getByRole('button', { name: `Add ${LAB}` }).click();
+    const steps = page.locator('fieldset input');
+    await steps.first().waitFor();
+    for (const step of (await steps.all()).slice(STEPS)) await step.uncheck();
+    await shot('class-assign');
+    await page.getByRole('button', { name: 'Make the assignment' }).click();
+    const assignment = readAssignment(await page.getByLabel('Link for your students').inputValue());
+    await page.getByRole('button', { name: 'Start in this class' }).click();
+    writeFileSync(join(folder, 'assignment.json'), JSON.stringify(assignment));
+    const students = new Program(`${tsx} e2e/pictures/students.ts "${folder}"`, '.');
+    expect(await students.ended, students.output).toBe(0);
+    const works = JSON.parse(readFileSync(join(folder, 'works.json'), 'utf8')) as Record<
+      string,
+      SubmittedPart
+    >;
+
+    const open = () => new WebSocket(new URL(link!).origin.replace('http', 'ws') + STUDENT_PATH);
+    for (const [name, work] of Object.entries(works)) {
+      const handlers = { received: () => undefined, closed: () => undefined };
+      links.push(
+        new StudentLink(
+          open as unknown as OpenSocket,
+          { type: 'join', code: code!, name },
+          handlers,
+        ),
+      );
+      links.at(-1)!.report(statusOf(assignment, work));
+    }
+    await expect.poll(() => links.every(({ isSaved }) => isSaved)).toBe(true);
+    await page.locator('td[data-look="stuck"] > div').first().click();
+    await shot('class-live');
+
+    await page.getByRole('tab', { name: 'Grade' }).click();
+    await page
+      .getByLabel('Add files')
+      .setInputFiles(Object.keys(works).map((name) => join(folder, `${name}.json`)));
+
+    await expect(page.locator('tbody tr')).toHaveCount(links.length);
+    await shot('class-grade');
+  } finally {
+    for (const each of links) each.close();
+    await server.interrupt();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+function statusOf(assignment: Assignment, { steps }: SubmittedPart): Status {
+  const { lab, counted } = partsOf(assignment, '')[0]!;
+  const cells = counted.map((step) => cellOf(lab.steps[step]!, steps[step], true));
+  const nodes = [{ name: 'node1', state: 'alone', containers: 1 } as const];
+  return { assignment: assignment.id, cells, hasHandUp: false, nodes };
+}
