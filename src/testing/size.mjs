@@ -13,7 +13,7 @@ const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/overview/Overview.
 /** The files of a build and their gzipped sizes in bytes. */
 export function firstLoad(dist) {
   const manifest = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8'));
-  const files = new Set();
+  const files = new Set(['boot.js']);
   const seen = new Set();
   const take = (key) => {
     if (seen.has(key)) return;

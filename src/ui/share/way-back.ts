@@ -13,7 +13,7 @@ import { showError } from '../state/page-store';
 import { wholeRun } from '../state/seek';
 import { everyWhileActive } from '../state/while-active';
 import { parseRun, serialiseRun } from '../../host';
-import { linkTo, type SharedRun } from './run-link';
+import type { SharedRun } from './run-link';
 import { LINK_MAX_LENGTH } from '../../labs/files';
 
 const LOOK_MS = 4000;
@@ -22,6 +22,9 @@ interface Kept extends SharedRun {
   /** The number of commands typed when the copy was made. */
   readonly typed: number;
 }
+
+/** Compression is too large for the page's first load. */
+const loadLinks = () => import('./run-link');
 
 let kept: Kept | undefined;
 let keptInput = -1;
@@ -43,7 +46,8 @@ export function expectBytes(count: number): void {
 async function keep(): Promise<void> {
   keptInput = newestInput();
   const typed = linesTyped();
-  const run = await wholeRun();
+  // Load the code now, because the network may be gone by the time it is needed.
+  const [run] = await Promise.all([wholeRun(), loadLinks()]);
   isTooLarge = run.run.length > LINK_MAX_LENGTH;
   if (!isTooLarge) kept = { ...run, typed };
 }
@@ -53,7 +57,7 @@ export const canGoBack = () => currentRun() !== undefined || kept !== undefined;
 /** Reloads the page with the run as it was before the last command. */
 export async function goBack(): Promise<void> {
   if (currentRun() !== undefined) await dropLastLine();
-  else if (kept) location.replace(linkWithLab(withoutLastLine(kept)));
+  else if (kept) location.replace(await linkWithLab(withoutLastLine(kept)));
   location.reload();
 }
 
@@ -61,7 +65,9 @@ export async function goBack(): Promise<void> {
 export async function reopen(): Promise<void> {
   if (currentRun() === undefined && host().can.rewind && newestInput() > 0) {
     try {
-      location.replace(linkWithLab(await wholeRun()));
+      // If storage works and has no run, nothing has been done that a reload would lose.
+      if (useRuns.getState().refusal || (await loadLinks().catch(() => undefined)))
+        location.replace(await linkWithLab(await wholeRun()));
     } catch (error) {
       return showError(`Restarting would lose your work. ${(error as Error).message}`);
     }
@@ -70,7 +76,8 @@ export async function reopen(): Promise<void> {
 }
 
 /** The URL's options stay as they are, because a change would navigate and the reload would cancel that. */
-function linkWithLab(run: SharedRun): string {
+async function linkWithLab(run: SharedRun): Promise<string> {
+  const { linkTo } = await loadLinks();
   return new URL(linkTo(location.href, { ...run, lab: labToSave() })).hash;
 }
 
