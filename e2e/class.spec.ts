@@ -132,7 +132,7 @@ test('a class is assigned, followed live, and graded from files', async ({
   await accessible(teacher, 'all');
   await shot(teacher, 'assign');
   await button(teacher, 'Make the assignment').click();
-  await expect(teacher.getByText('different names (web), ports (8080)')).toBeVisible();
+  await expect(teacher.getByText('different names (web) and ports (8080)')).toBeVisible();
   expect(teacher.url()).not.toContain('#');
   const assignment = readAssignment((await downloaded(teacher, 'Download file')).toString());
   await shot(teacher, 'hand-out');

@@ -28,7 +28,7 @@ export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) 
       )}
       {isAssigned ? (
         <button type="button" className="guide-on" onClick={() => setDesk('open')}>
-          <strong>Back to the assignment</strong> <span>Hand in, or go on to the next lab</span>
+          <strong>Back to the assignment</strong>
           <ArrowRight size={16} aria-hidden />
         </button>
       ) : (

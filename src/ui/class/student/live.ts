@@ -15,6 +15,7 @@ import { CLASS_SEAT, setDesk } from '../../state/page-store';
 import { wholeRun } from '../../state/seek';
 import { openSocket } from '../open-socket';
 import { cellsOf, isOpenPart, takeAssignment, useDesk } from './desk-store';
+import { keptAssignment } from './records';
 
 interface Live {
   /** `outside`: not in a class. `away`: in a class whose server can't be reached. */
@@ -84,7 +85,7 @@ function receive(message: ToStudent): void {
   const { token, seen, name, assignment } = message;
   keepSeat({ token, seen });
   const isNew =
-    useLive.getState().state === 'joining' || assignment?.id !== useDesk.getState().assignment?.id;
+    useLive.getState().state === 'joining' || (assignment && !keptAssignment(assignment.id));
   useLive.setState({ state: 'present' });
   if (assignment) takeAssignment(assignment, name);
   if (isNew && !useDesk.getState().parts.some(isOpenPart)) setDesk('open');

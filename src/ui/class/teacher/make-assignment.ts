@@ -6,6 +6,7 @@ import { readTextFile } from '../../../labs/files';
 import { builtInFiles, importLab, LAB_FILE, parseLab, type LabFiles } from '../../../labs/texts';
 import { verifyLab } from '../../../labs/writing';
 import { readRun } from '../../share/read-run';
+import { joinNames } from '../../state/words';
 import { PageMachines } from '../../workshop/page-machines';
 import { isPacked, labFolders, unpackTexts } from '../../workshop/unpack';
 
@@ -84,8 +85,8 @@ export function describeVariation({ names, ports, nodes }: Variation): string {
     names.length > 0 && `names (${names.join(', ')})`,
     ports.length > 0 && `ports (${ports.join(', ')})`,
     nodes.length > 0 && `the node that fails (node${nodes[0]} or node${nodes[1]})`,
-  ].filter(Boolean);
+  ].filter((part) => part !== false);
   return parts.length === 0
     ? 'Nothing in this lab can vary, but each run is marked with its student.'
-    : `Students get different ${parts.join(', ')}.`;
+    : `Students get different ${joinNames(parts)}.`;
 }
