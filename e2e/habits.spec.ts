@@ -176,7 +176,7 @@ test('shells can be split side by side, maximized and closed', async ({ page }) 
   const width = async () => (await screens.last().boundingBox())!.width;
   for (const [line, size] of [
     ['Height of the terminals', height],
-    ['Width of node1 2', width],
+    ['Width of node1:2', width],
   ] as const) {
     const before = await size();
     const separator = page.getByRole('separator', { name: line });
@@ -185,7 +185,7 @@ test('shells can be split side by side, maximized and closed', async ({ page }) 
     await separator.dblclick({ force: true });
     await expect.poll(size).toBe(before);
   }
-  await page.getByRole('button', { name: 'Close node1 2' }).click();
+  await page.getByRole('button', { name: 'Close node1:2' }).click();
   await expect.poll(shown).toEqual(['node2, terminal']);
   await page.getByRole('tab', { name: /^node1/ }).click();
   await enter(page, 'ps -e | grep -c bash');

@@ -177,12 +177,12 @@ test("a scenario's second terminal is a second shell, and its solution is collap
   await page.getByRole('button', { name: 'Run on node1', exact: true }).click();
   const rows = (name: string) => page.getByRole('tabpanel', { name, exact: true });
   await expect(rows('node1, terminal')).toContainText('start worker process');
-  const third = page.getByRole('button', { name: 'Run on node1 3' });
+  const third = page.getByRole('button', { name: 'Run on node1:3' });
   await third.first().click();
   await expect(rows('node1, terminal 3')).toContainText('Every 2.0s');
   await page.getByRole('button', { name: 'Hint', exact: true }).click();
   await guide(page).getByRole('button', { name: 'Solution' }).click();
-  await page.getByRole('button', { name: 'Run on node1 2' }).click();
+  await page.getByRole('button', { name: 'Run on node1:2' }).click();
   await expect(rows('node1, terminal 2')).toContainText('Ahoy');
   // The command that blocks this shell is stopped, even though the node's last command was typed in another
   // shell.

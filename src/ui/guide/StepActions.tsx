@@ -1,6 +1,6 @@
 /** The guide's footer: the buttons that move through a step and between steps. */
 import { ChevronDown } from 'lucide-react';
-import { useState, type ReactNode, type RefObject } from 'react';
+import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import { stepDone } from '../../labs';
 import { host } from '../state/cluster';
 import { resetStep, solveStep, stopCatchingUp } from './catch-up';
@@ -27,10 +27,11 @@ export function StepActions({ body, hasMore }: StepActionsProps) {
   const isOpen = step && !isUnsolved && !isPast && !stepDone(step, progress);
   const isAsked = isOpen && progress.results.every(({ done }) => done);
   const isReady = !isUnsolved && (!isOpen || state.assisted.includes(progress.step));
+  const isQuestionInView = useQuestionInView(body, isAsked ? progress : undefined);
   const hasSolution = step && step.solution.length > 0;
   return (
     <div className="step-actions">
-      {!catchUp && (isAsked || hasMore) && (
+      {!catchUp && (isAsked ? !isQuestionInView : hasMore) && (
         <button
           type="button"
           className="step-more"
@@ -121,9 +122,26 @@ function readOn(body: HTMLElement | null): void {
   body?.focus();
 }
 
+const OPEN_FIELD = '.question input:enabled';
+
+/** Whether the unanswered question is on the screen. It is looked for again whenever `progress` changes. */
+function useQuestionInView(body: StepActionsProps['body'], progress: object | undefined): boolean {
+  const [isInView, setInView] = useState(false);
+  useEffect(() => {
+    const field = progress && body.current?.querySelector(OPEN_FIELD);
+    if (!field) return undefined;
+    const observer = new IntersectionObserver((entries) =>
+      setInView(entries.at(-1)!.isIntersecting),
+    );
+    observer.observe(field.closest('.question')!.querySelector('legend')!);
+    return () => observer.disconnect();
+  }, [body, progress]);
+  return isInView;
+}
+
 /** Scrolls to the unanswered question, which may be out of view. */
 function showQuestion(body: HTMLElement | null): void {
-  const field = body?.querySelector<HTMLElement>('.question input:enabled');
+  const field = body?.querySelector<HTMLElement>(OPEN_FIELD);
   field?.closest('.question')?.scrollIntoView({ block: 'nearest' });
   field?.focus();
 }

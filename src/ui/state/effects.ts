@@ -25,12 +25,15 @@ export interface RunRecord
 const SWARM_COMMAND =
   /\bdocker (service|node|stack|secret|config) (create|update|scale|rollback|rm|remove|deploy)\b/;
 const JOIN_COMMAND = /\bdocker swarm (init|join)(?![-\w])/;
+const LEAVE_COMMAND = /^docker swarm leave[ \w-]*$/;
 const START_COMMAND = /\bdocker(-compose| container| compose)? (run|start|restart|up)\b/;
 
 /** The most important sentence comes first. */
 export function effectsOf(run: RunRecord, action: CommandRecord): string[] {
   const swarm = [tasksText(run, action.id), entriesText(run, action.id)].filter(Boolean);
-  const isFault = changesAvailability(action.text);
+  const isStillMember = run.screens[action.node]?.info?.Swarm.LocalNodeState === 'active';
+  const isRefused = isStillMember && LEAVE_COMMAND.test(action.text);
+  const isFault = changesAvailability(action.text) && !isRefused;
   const effects = [
     JOIN_COMMAND.test(action.text) ? roleText(run, action.node) : '',
     ...(isFault ? afterFault(run, action.at) : []),

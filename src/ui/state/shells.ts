@@ -20,7 +20,7 @@ export interface Shells {
 const own = (node: string): Shell => ({ node, slot: 0 });
 export const isSame = (a: Shell, b: Shell): boolean => a.node === b.node && a.slot === b.slot;
 export const nameOf = ({ node, slot = 0 }: { node: string; slot?: number }): string =>
-  slot === 0 ? node : `${node} ${slot + 1}`;
+  slot === 0 ? node : `${node}:${slot + 1}`;
 export const frontShell = ({ panes, front }: Shells): Shell => panes[front]!;
 export const firstShells = (node: string): Shells => ({ more: [], panes: [own(node)], front: 0 });
 

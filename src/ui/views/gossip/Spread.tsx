@@ -63,7 +63,7 @@ function describeSpread({ hearers, startedAt }: Rumor): string {
   const told = hearers.filter(({ from }) => from !== '');
   const start =
     origins.length > 0 &&
-    `started at ${origins.length > 3 ? `${origins.length} nodes` : joinNames(origins)}`;
+    `started ${origins.length > 1 ? 'independently ' : ''}at ${origins.length > 3 ? `${origins.length} nodes` : joinNames(origins)}`;
   const seconds = Math.max(0.01, ((told.at(-1)?.at ?? 0) - startedAt!) / 1_000_000).toFixed(2);
   const reach =
     told.length > 0 && `reached ${told.length} ${start ? 'more' : 'nodes'} within ${seconds} s`;

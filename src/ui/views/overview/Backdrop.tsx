@@ -82,7 +82,7 @@ function Mesh({ scene: { nodes, services }, grid }: PartProps) {
       <span className="mesh-clients">
         <Users size={13} aria-hidden /> <b>Clients</b> {rate > 0 && `${rate} req/s`}
       </span>
-      {all.length > 0 && <span>routing mesh{isWide && ' · on every node'}</span>}
+      {all.length > 0 && <span>routing mesh</span>}
       {entry !== undefined &&
         shown.map(({ port, label }) => (
           <span

@@ -77,7 +77,9 @@ function statusOf(
   const { commit = 0, lastIndex = 0 } = raft;
   const pending = lastIndex - commit;
   if (pending > 0) return ['uncommitted', `${pending} not committed`, `${pending} pending`];
-  const behind = (leader?.raft.commit ?? 0) - lastIndex;
+  // Without a leader, nobody knows whether this log is complete.
+  if (!leader) return ['committed', `committed up to ${commit}`, `up to ${commit}`];
+  const behind = (leader.raft.commit ?? 0) - lastIndex;
   return behind > 0 ? ['behind', `${behind} behind`] : ['committed', 'committed'];
 }
 
