@@ -8,6 +8,7 @@ import { embedScript } from './src/scripts/build/embed-script.ts';
 import { labConstants } from './src/scripts/build/lab-catalog.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
+import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { makeMissingPacks } from './src/scripts/generate/packs.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { nameOfFiles } from './src/scripts/machines/name.ts';
@@ -119,6 +120,7 @@ const nameMachines: Plugin = {
 };
 
 const { write: writeNotices, collect: collectNotices } = notices();
+const { write: writeScormPlan, collect: collectWorkerChunks } = scormPlan();
 
 const define = {
   DRYDOCK_VERSION: JSON.stringify(about.version),
@@ -133,6 +135,7 @@ export default defineConfig({
     adoptedStyles,
     writeNotices(),
     embedScript(),
+    writeScormPlan(),
     offlinePlan(),
     keepAssets,
     nameMachines,
@@ -140,7 +143,7 @@ export default defineConfig({
   ],
   base: './',
   define,
-  worker: { format: 'es', plugins: () => [collectNotices()] },
+  worker: { format: 'es', plugins: () => [collectNotices(), collectWorkerChunks()] },
   build: {
     target: 'es2022',
     chunkSizeWarningLimit: 10_000,

@@ -45,7 +45,7 @@ export class Site {
   }
 
   /** Serves a third-party page next to the folder and returns its URL. */
-  put(name: string, text: string): string {
+  put(name: string, text: string | Uint8Array): string {
     this.files.set(`../${name}`, Buffer.from(text));
     return new URL(`../${name}`, this.address).href;
   }

@@ -10,7 +10,7 @@ import { ClusterDriver } from './driver';
 import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './fleet';
 import type { ClusterPlan, FromCluster, ToCluster } from './messages';
 import { serveNodes, type WorkerScope } from './node-worker';
-import { asking, type Ask } from './questions';
+import { asking, reporting, type Ask } from './questions';
 import { WorkerFleet, type WorkerLike } from './worker-fleet';
 
 /**
@@ -83,10 +83,11 @@ export function serveEither(
   spawn: () => WorkerLike,
   loadMachines: () => Promise<LoadedMachines>,
 ): void {
-  const makeFleet: MakeFleet = async ({ workers, scenario }, ask) => {
+  const makeFleet: MakeFleet = async ({ workers, scenario, reportsLoads }, ask) => {
     if (workers !== 1) return new WorkerFleet(spawn, workers, scenario.nodes, ask);
     const { makeMachine, compute } = await loadMachines();
-    return new OwnFleet(makeMachine, asking(ask, compute), true);
+    const computer = reportsLoads ? reporting(ask, compute) : compute;
+    return new OwnFleet(makeMachine, asking(ask, computer), true);
   };
   scope.onconnect = ({ ports: [port] }) => {
     port!.onmessage = ({ data }) => serve(data as Ports, makeFleet);

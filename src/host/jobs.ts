@@ -2,6 +2,7 @@
 import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../api';
 import type { PartName, loadPart } from '../sim/node';
 import type { AsyncComputer } from './fleet';
+import { whyLeftOut } from './left-out';
 import { fetchPacks } from './packs';
 
 /** Functions that the caller passes in from the simulator code, so that this file doesn't have to import it. */
@@ -18,17 +19,21 @@ export function jobsOf(
 ): AsyncComputer {
   return (job) => {
     if ('packs' in (job as object)) return fetchPacks(job as PacksJob, script, hashHere);
-    if ('load' in (job as object)) return loadCode(load, job as LoadJob);
+    if ('load' in (job as object)) return loadCode(load, job as LoadJob, script);
     return hash(job as HashJob);
   };
 }
 
-const loadCode = (load: typeof loadPart, { load: part }: LoadJob): Promise<LoadAnswer> =>
+const loadCode = (
+  load: typeof loadPart,
+  { load: part }: LoadJob,
+  script: string,
+): Promise<LoadAnswer> =>
   load(part as PartName).then(
     () => true,
-    () => ({
+    async () => ({
       isKept: true,
       missing: part,
-      why: 'the download failed; check your connection and try again',
+      why: (await whyLeftOut(script)) ?? 'the download failed; check your connection and try again',
     }),
   );

@@ -142,6 +142,8 @@ export interface ClusterPlan {
   readonly machines?: string;
   /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
+  /** If set, the page is also told of each request for code or packs. It needs `workers: 1`. */
+  readonly reportsLoads?: boolean;
   /** The topics that updates carry; by default, all. */
   readonly topics?: readonly Topic[] | undefined;
 }

@@ -22,7 +22,7 @@ type MayAsk = (origin: string) => boolean | Promise<boolean>;
 export const fetchWhere =
   (mayAsk: MayAsk): Ask =>
   async (job) => {
-    if ('packs' in job) return undefined;
+    if (!('fetch' in job)) return undefined;
     for (const address of job.fetch) {
       const refusal = await refusalOf(address, mayAsk);
       if (refusal) return refusal;

@@ -4,6 +4,7 @@
  * yields no result, and the requesting program reports the failure.
  */
 import type { HashJob, PacksAnswer, PacksJob } from '../api';
+import { whyLeftOut } from './left-out';
 
 /**
  * A hash function that the caller passes in from the simulator code, so that this file doesn't have to import
@@ -62,5 +63,7 @@ export async function fetchPacks(
   hashHere: Hash,
 ): Promise<PacksAnswer> {
   const addresses = job.packs.map((pack) => new URL(`../packs/${pack}.pack`, script));
-  return packsAnswer(job, await Promise.all(addresses.map(fetchPack)), hashHere);
+  const answer = packsAnswer(job, await Promise.all(addresses.map(fetchPack)), hashHere);
+  if (!('missing' in answer)) return answer;
+  return { ...answer, why: (await whyLeftOut(script)) ?? answer.why };
 }

@@ -1,9 +1,9 @@
 /** Requests from nodes to the outside world, answered by the page or whatever else runs the cluster. */
-import type { FetchAnswer, FetchJob, PacksAnswer, PacksJob } from '../api';
+import type { FetchAnswer, FetchJob, LoadJob, PacksAnswer, PacksJob } from '../api';
 import type { AsyncComputer } from './fleet';
 import { isWithinPage } from './pack-location';
 
-export type Question = FetchJob | PacksJob;
+export type Question = FetchJob | PacksJob | LoadJob;
 /** The reply to a node's request; undefined if the request was not sent to anyone. */
 export type Reply = FetchAnswer | PacksAnswer | undefined;
 
@@ -33,6 +33,15 @@ export class Questions {
     this.waiting.delete(fetch);
   }
 }
+
+/** Shows each request for code or packs to `ask`, and then computes it as usual. */
+export const reporting =
+  (ask: Ask, compute: AsyncComputer): AsyncComputer =>
+  async (job) => {
+    const asked = Object(job) as object;
+    if ('load' in asked || 'packs' in asked) await ask(job as Question);
+    return compute(job);
+  };
 
 export const asking =
   (ask: Ask, compute?: AsyncComputer): AsyncComputer =>

@@ -77,6 +77,7 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
 export const ENTRY_POINTS: readonly string[] = [
   'src/host/create.ts',
   'src/host/outside.ts',
+  'src/host/watched-host.ts',
   'src/labs/catalog-index.ts',
   'src/labs/check.ts',
   'src/labs/class/index.ts',

@@ -1,7 +1,7 @@
 /** A separate cluster for verifying a lab. It runs at full speed in its own worker. */
 import { encodeUtf8 } from '../../lib/base';
 import type { ClusterUpdate, SimulatedHost } from '../../host';
-import { createHost } from '../../host/create';
+import { createHost, type HostOptions } from '../../host/create';
 import type { Lab } from '../../labs';
 import type { LabCluster, LabTerminal } from '../../labs/writing';
 import { versionNamed } from '../../api/versions';
@@ -18,6 +18,11 @@ const LOOK_MAX_US = 1_000_000;
 /** Slightly longer than the interval between updates. */
 const UPDATE_MS = 150;
 
+/** Creates a paused cluster in one worker. */
+export type CreateCluster = (scenario: HostOptions) => SimulatedHost;
+const createCluster: CreateCluster = (scenario) =>
+  createHost('pool', { ...scenario, paused: true, workers: 1 });
+
 export class PageMachines implements LabCluster {
   now = 0;
   private screens: ClusterUpdate['screens'] = {};
@@ -25,11 +30,10 @@ export class PageMachines implements LabCluster {
   private readonly host: SimulatedHost;
   private told: (() => void) | undefined;
 
-  constructor({ seed, nodes, engine }: Lab) {
+  constructor({ seed, nodes, engine }: Lab, create = createCluster) {
     const engineVersion = versionNamed(engine);
     const version = engineVersion === undefined ? {} : { engineVersion };
-    const options = { seed, nodes, hub: 'real', paused: true, ...version } as const;
-    this.host = createHost('pool', { ...options, workers: 1 });
+    this.host = create({ seed, nodes, hub: 'real', ...version });
     this.host.subscribe((update) => {
       this.now = Math.max(this.now, update.clock.now);
       this.screens = { ...this.screens, ...update.screens };

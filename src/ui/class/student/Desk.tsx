@@ -6,6 +6,8 @@ import { currentMode } from '../../state/cluster';
 import { changeMode } from '../../state/mode';
 import { setDesk, usePage } from '../../state/page-store';
 import '../class.css';
+import { followLms, scormPackage } from '../scorm/follow-lms';
+import { LmsNote } from '../scorm/LmsStatus';
 import { AssignmentList, JoinForm } from './Entrance';
 import { takeAssignmentLink, useDesk } from './desk-store';
 import { followWork } from './follow-work';
@@ -23,6 +25,7 @@ function start(): void {
   addEventListener('hashchange', takeAssignmentLink);
   followWork();
   resumeClass();
+  if (scormPackage) void followLms(scormPackage);
 }
 
 export function Desk() {
@@ -35,6 +38,7 @@ export function Desk() {
   return (
     <>
       <Messages />
+      {scormPackage && desk === 'closed' && <LmsNote bridge={scormPackage} />}
       {desk !== 'closed' && (
         <Dialog title={title} className="class-dialog" isModal onClose={() => setDesk('closed')}>
           {isJoining ? <JoinForm /> : assignment ? <Worksheet /> : <AssignmentList />}

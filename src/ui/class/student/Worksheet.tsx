@@ -6,6 +6,8 @@ import { openTabRun } from '../../runs/tab-run';
 import { labIn } from '../../runs/view';
 import type { SavedLab } from '../../guide/saved-lab';
 import { setDesk } from '../../state/page-store';
+import { scormPackage } from '../scorm/follow-lms';
+import { LmsStatus } from '../scorm/LmsStatus';
 import { cellsOf, takeAssignment, useDesk } from './desk-store';
 import { fieldOf, NameField } from './Entrance';
 import { leaveClass, useLive } from './live';
@@ -29,19 +31,22 @@ export function Worksheet() {
     <>
       <p>
         Working as <b>{name}</b>.{' '}
-        <button
-          type="button"
-          className="class-link"
-          onClick={() => (isInClass ? leaveClass() : setRenaming(true))}
-        >
-          {isInClass ? 'Leave the class' : 'Change name'}
-        </button>
+        {!scormPackage?.session && (
+          <button
+            type="button"
+            className="class-link"
+            onClick={() => (isInClass ? leaveClass() : setRenaming(true))}
+          >
+            {isInClass ? 'Leave the class' : 'Change name'}
+          </button>
+        )}
       </p>
       <ul className="class-list">
         {parts.map((part) => (
           <PartLine key={part.terms.part} part={part} />
         ))}
       </ul>
+      {scormPackage && <LmsStatus bridge={scormPackage} />}
       <p>
         {!assignment!.allowsHints && 'Hints are off. '}
         {assignment!.allowsSolutions && 'A step that the guide solves for you doesn’t count. '}
@@ -53,7 +58,7 @@ export function Worksheet() {
         <button type="button" className="class-button" data-primary onClick={submit}>
           Hand in
         </button>
-        {!isInClass && (
+        {!isInClass && !scormPackage && (
           <button
             type="button"
             className="class-link"

@@ -54,7 +54,9 @@ export const takeAssignmentFile = async (file: File): Promise<void> =>
 
 /** Takes the assignment out of the URL, so that a reload continues the lab. */
 export function takeAssignmentLink(): void {
-  if (location.hash.startsWith(ASSIGNMENT_HASH)) takeAssignmentText(location.hash);
+  // A SCORM package brings its own assignment.
+  if (location.hash.startsWith(ASSIGNMENT_HASH) && !window.drydockPackage)
+    takeAssignmentText(location.hash);
   if (/^#(assignment|join)/.test(location.hash))
     history.replaceState(history.state, '', location.pathname + location.search);
 }

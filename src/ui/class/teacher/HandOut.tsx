@@ -10,6 +10,7 @@ import {
 import { copyText } from '../../share/clipboard';
 import { download } from '../../share/download';
 import { counted } from '../grid/words';
+import { ScormExport } from '../scorm/ScormExport';
 import { startInClass, useClass } from './class-store';
 import { describeVariation } from './make-assignment';
 import { pageAddress } from './teach-store';
@@ -20,13 +21,10 @@ interface Props {
 }
 
 export function HandOut({ assignment, onNew }: Props) {
-  const { title, labs, allowsHints, allowsSolutions } = assignment;
+  const { title, allowsHints, allowsSolutions } = assignment;
   const live = useClass((s) => s.live);
   const [status, setStatus] = useState('');
-  const [parts, hash] = useMemo(
-    () => [partsOf(assignment, ''), assignmentHash(assignment)],
-    [assignment],
-  );
+  const hash = useMemo(() => assignmentHash(assignment), [assignment]);
   // Students can't reach this computer by its loopback address.
   const link = hash && (live ? live.address.replace(/join$/, '') : pageAddress()) + hash;
   const save = () =>
@@ -40,15 +38,7 @@ export function HandOut({ assignment, onNew }: Props) {
   return (
     <section className="teach-page">
       <h1>{title}</h1>
-      <ul className="class-list">
-        {parts.map(({ lab, counted: steps }, i) => (
-          <li key={i}>
-            <b>{lab.title}</b>
-            <span>{counted(steps.length, 'step')}</span>
-            {labs[i]!.varies && <p>{describeVariation(labs[i]!.varies)}</p>}
-          </li>
-        ))}
-      </ul>
+      <LabList assignment={assignment} />
       <p>
         Hints are {allowsHints ? 'allowed' : 'off'}. “Do it for me” is{' '}
         {allowsSolutions ? 'allowed' : 'off'}.
@@ -82,10 +72,27 @@ export function HandOut({ assignment, onNew }: Props) {
         </button>
         <span role="status">{status}</span>
       </div>
+      <ScormExport key={assignment.id} assignment={assignment} />
       <p>Keep the file or the link, because you need it for grading.</p>
       <button type="button" className="class-link" onClick={onNew}>
         Make another assignment
       </button>
     </section>
+  );
+}
+
+function LabList({ assignment }: Pick<Props, 'assignment'>) {
+  const { labs } = assignment;
+  const parts = useMemo(() => partsOf(assignment, ''), [assignment]);
+  return (
+    <ul className="class-list">
+      {parts.map(({ lab, counted: steps }, i) => (
+        <li key={i}>
+          <b>{lab.title}</b>
+          <span>{counted(steps.length, 'step')}</span>
+          {labs[i]!.varies && <p>{describeVariation(labs[i]!.varies)}</p>}
+        </li>
+      ))}
+    </ul>
   );
 }

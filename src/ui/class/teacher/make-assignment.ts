@@ -7,7 +7,7 @@ import { builtInFiles, importLab, LAB_FILE, parseLab, type LabFiles } from '../.
 import { verifyLab } from '../../../labs/writing';
 import { readRun } from '../../share/read-run';
 import { joinNames } from '../../state/words';
-import { PageMachines } from '../../workshop/page-machines';
+import { PageMachines, type CreateCluster } from '../../workshop/page-machines';
 import { isPacked, labFolders, unpackTexts } from '../../workshop/unpack';
 
 export interface PickedLab {
@@ -67,10 +67,10 @@ export async function makeAssignment(
   );
 }
 
-async function isSolvable(lab: Lab): Promise<boolean> {
+export async function isSolvable(lab: Lab, create?: CreateCluster): Promise<boolean> {
   const run = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof run === 'string') return false;
-  const cluster = new PageMachines(lab);
+  const cluster = new PageMachines(lab, create);
   try {
     await cluster.start(run?.run);
     for await (const { failures } of verifyLab(lab, cluster)) if (failures.length > 0) return false;

@@ -1,0 +1,21 @@
+/** A cluster that reports the code and the packs that its nodes load. */
+import { DEFAULT_SCENARIO, type Scenario } from '../sim/loop';
+import { MessageHost } from './message-host';
+import type { Question } from './questions';
+import type { SimulatedHost } from './sim-host';
+import { connectWorker } from './worker-connection';
+
+/** Returns a function that creates such clusters. Each is paused, and runs in one worker. */
+export const createWatchedHost =
+  (onRequest: (job: Question) => void) =>
+  (change: Partial<Scenario>): SimulatedHost => {
+    const scenario = { ...DEFAULT_SCENARIO, ...change };
+    const host = new MessageHost(
+      { scenario, speed: 1, paused: true, workers: 1, reportsLoads: true },
+      connectWorker(
+        () => new Worker(new URL('../../workers/cluster.ts', import.meta.url), { type: 'module' }),
+      ),
+    );
+    host.fetchOutside = (job) => Promise.resolve(void onRequest(job));
+    return host;
+  };

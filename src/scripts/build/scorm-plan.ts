@@ -1,0 +1,99 @@
+/** Builds the two scripts of a SCORM package, and lists the site's files that a package is made from. */
+import type { Plugin, Rolldown } from 'vite';
+import { PLAN_FILE, type PackagePlan } from '../../ui/class/scorm/plan.ts';
+import { NOTICES } from './notices.ts';
+
+type Chunk = Rolldown.OutputChunk;
+
+const SCRIPTS = ['launch-page', 'framed-page'];
+const PART = /\/src\/guests\/parts\/(\w+)\.ts$/;
+const LAB = /\/src\/labs\/content\//;
+/** The other pages, and the copy of the simulator that runs on the main thread. */
+const UNUSED =
+  /\/src\/(ui\/(class\/teacher|gallery|embed|opening)\/draw\.tsx|host\/inline-connection\.ts)$/;
+
+const chunksOf = (bundle: Rolldown.OutputBundle) =>
+  Object.values(bundle).filter((each) => each.type === 'chunk');
+const sourceOf = (chunk: Chunk) => chunk.facadeModuleId ?? '';
+
+/** The files that `roots` can load, except for parts, labs and unused pages. */
+function filesFrom(roots: readonly string[], chunks: ReadonlyMap<string, Chunk>): Set<string> {
+  const files = new Set(roots);
+  const isOptional = (file: string) =>
+    [PART, LAB, UNUSED].some((pattern) => pattern.test(sourceOf(chunks.get(file)!)));
+  for (const file of files) {
+    const { imports = [], dynamicImports = [], viteMetadata } = chunks.get(file) ?? {};
+    const { importedCss = [], importedAssets = [] } = viteMetadata ?? {};
+    const lazy = dynamicImports.filter((next) => chunks.has(next) && !isOptional(next));
+    for (const next of [...imports, ...lazy, ...importedCss, ...importedAssets]) files.add(next);
+  }
+  return files;
+}
+
+function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readonly Chunk[]) {
+  const chunks = new Map([...pageChunks, ...workerChunks].map((each) => [each.fileName, each]));
+  const [launcher, framed] = SCRIPTS.map(
+    (name) => pageChunks.find((chunk) => sourceOf(chunk).endsWith(`/scorm/${name}.ts`))!.fileName,
+  );
+  // Module scripts run in the order of their tags.
+  const page = html.replace(
+    '<script type="module"',
+    (tag) => `${tag} src="./${framed}"></script>\n    ${tag}`,
+  );
+  const linked = [...page.matchAll(/ (?:src|href)="\.\/([^"]+)"/g)].map(([, file]) => file!);
+  const workers = workerChunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName);
+  const files = filesFrom([...linked, ...workers, launcher!, NOTICES], chunks);
+  const parts = workerChunks.flatMap((chunk) => {
+    const [, part] = PART.exec(sourceOf(chunk)) ?? [];
+    const own = () => [...filesFrom([chunk.fileName], chunks)].filter((file) => !files.has(file));
+    return part === undefined ? [] : [[part, own()] as const];
+  });
+  return {
+    page,
+    launcher: launcher!,
+    files: [...files],
+    parts: Object.fromEntries(parts),
+    labs: pageChunks.filter((chunk) => LAB.test(sourceOf(chunk))).map(({ fileName }) => fileName),
+  } satisfies PackagePlan;
+}
+
+/** `collect` is the plugin for the workers' builds, whose imports the page's build doesn't see. */
+export function scormPlan(): { readonly write: () => Plugin; readonly collect: () => Plugin } {
+  const workerChunks: Chunk[] = [];
+  return {
+    collect: () => ({
+      name: 'drydock-collect-worker-chunks',
+      apply: 'build',
+      generateBundle(_options, bundle) {
+        // A chunk's fields can't be read after its build has ended.
+        for (const { fileName, isEntry, facadeModuleId, imports, dynamicImports } of chunksOf(
+          bundle,
+        ))
+          workerChunks.push({
+            fileName,
+            isEntry,
+            facadeModuleId,
+            imports,
+            dynamicImports,
+          } as Chunk);
+      },
+    }),
+    write: () => ({
+      name: 'drydock-scorm-plan',
+      apply: 'build',
+      buildStart() {
+        for (const name of SCRIPTS)
+          this.emitFile({ type: 'chunk', id: `src/ui/class/scorm/${name}.ts`, name });
+      },
+      generateBundle: {
+        order: 'post',
+        handler(_options, bundle) {
+          const page = bundle['index.html'];
+          if (page?.type !== 'asset') this.error('the bundle has no page for SCORM packages');
+          const plan = planOf(String(page.source), chunksOf(bundle), workerChunks);
+          this.emitFile({ type: 'asset', fileName: PLAN_FILE, source: JSON.stringify(plan) });
+        },
+      },
+    }),
+  };
+}

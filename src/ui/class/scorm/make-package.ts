@@ -1,0 +1,51 @@
+/** Builds a SCORM package in the browser, from the files of the site that serves this page. */
+import { strToU8, zipSync } from 'fflate';
+import type { Assignment } from '../../../labs/class';
+import { measureNeeds } from './measure-needs';
+import { siteFiles, writtenFiles } from './package-files';
+import { PLAN_FILE, type PackagePlan } from './plan';
+
+const DOWNLOADS_AT_ONCE = 6;
+
+/** Throws an error for the teacher. */
+export async function makePackage(assignment: Assignment, onProgress: (text: string) => void) {
+  if (import.meta.env.DEV)
+    throw new Error('the development server has no built files to copy. Use “npm start”');
+  if (document.getElementById('packs'))
+    throw new Error(
+      'the single-file page has no separate files to copy. Use a hosted Drydock, or “drydock class”',
+    );
+  const plan = (await (await fetchFile(PLAN_FILE, 'no-cache')).json()) as PackagePlan;
+  const needs = await measureNeeds(assignment, onProgress);
+  const paths = siteFiles(plan, needs);
+  const copied = await copyFiles(paths, (count) =>
+    onProgress(`Copying files… ${Math.floor((10 * count) / paths.length) * 10}%`),
+  );
+  const written = Object.entries(writtenFiles(assignment, plan, paths)).map(
+    ([path, text]) => [path, strToU8(text)] as const,
+  );
+  const zip = zipSync(Object.fromEntries([...written, ...copied]));
+  return { zip, unsolved: needs.unsolved };
+}
+
+async function copyFiles(paths: readonly string[], onProgress: (count: number) => void) {
+  const files = new Map<string, Uint8Array>();
+  const waiting = [...paths];
+  const work = async () => {
+    for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+      files.set(path, new Uint8Array(await (await fetchFile(path)).arrayBuffer()));
+      onProgress(files.size);
+    }
+  };
+  // After a failure, the other downloads must end before the error replaces the progress.
+  const results = await Promise.allSettled(Array.from({ length: DOWNLOADS_AT_ONCE }, work));
+  for (const result of results) if (result.status === 'rejected') throw result.reason;
+  return files;
+}
+
+async function fetchFile(path: string, cache: RequestCache = 'default'): Promise<Response> {
+  const response = await fetch(path, { cache }).catch(() => undefined);
+  // Some servers return their index page instead of a 404.
+  if (response?.ok && !response.headers.get('content-type')?.includes('html')) return response;
+  throw new Error(`${path} couldn’t be downloaded. Check your connection, and reload this page`);
+}

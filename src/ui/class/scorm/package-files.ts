@@ -1,0 +1,95 @@
+/** The contents of a SCORM 1.2 package: the site's files that it needs, and the files that are written for it. */
+import { writeAssignment, type Assignment } from '../../../labs/class';
+import type { Needs } from './measure-needs';
+import type { PackagePlan } from './plan';
+
+const LAUNCH_PAGE = 'index.html';
+const LEFT_OUT = 'this SCORM package includes only what the labs of its assignment need';
+
+/** The paths to copy from the site. */
+export function siteFiles(plan: PackagePlan, { parts, packs, unsolved }: Needs): string[] {
+  const needed = unsolved.length > 0 ? Object.keys(plan.parts) : [...parts];
+  const paths = [
+    ...plan.files,
+    ...needed.flatMap((part) => plan.parts[part]!),
+    ...[...packs].map((pack) => `packs/${pack}.pack`),
+  ];
+  return [...new Set(paths)];
+}
+
+/** Escapes text for XML and HTML, and replaces the characters that XML doesn't allow. */
+const escaped = (text: string) =>
+  text
+    .replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, ' ')
+    .replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+
+const htmlPage = (title: string, body: string) => `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escaped(title)}</title>
+<link rel="icon" href="icon.svg">
+</head>
+<body>
+${body}
+</body>
+</html>
+`;
+
+/** The texts of the package's own files, by path. `copied` are the paths of its other files. */
+export function writtenFiles(
+  assignment: Assignment,
+  plan: PackagePlan,
+  copied: readonly string[],
+): Record<string, string> {
+  const json = writeAssignment(assignment).replaceAll('<', '\\u003c');
+  const files = {
+    [LAUNCH_PAGE]: htmlPage(
+      assignment.title,
+      `<p>Starting… This page needs JavaScript, and must be opened from an LMS or a web server.</p>
+<script type="application/json" id="assignment">${json}</script>
+<script type="module" src="${plan.launcher}"></script>`,
+    ),
+    'drydock.html': plan.page,
+    'left-out.html': htmlPage(
+      'Not included',
+      `<p>That page isn’t available: ${LEFT_OUT}.</p>
+<p><a href="drydock.html">Back to the assignment</a></p>`,
+    ),
+    // The simulator reads this when a runtime or a pack is missing (host/left-out.ts).
+    'left-out.json': JSON.stringify({ why: LEFT_OUT }),
+    // The guide shows this error in place of a built-in lab.
+    ...Object.fromEntries(plan.labs.map((path) => [path, `throw new Error('${LEFT_OUT}');\n`])),
+  };
+  return {
+    'imsmanifest.xml': manifestOf(assignment, [...Object.keys(files), ...copied]),
+    ...files,
+  };
+}
+
+function manifestOf({ id, title }: Assignment, paths: readonly string[]): string {
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<manifest identifier="drydock-${id}" version="1"
+  xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
+  xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
+  <metadata>
+    <schema>ADL SCORM</schema>
+    <schemaversion>1.2</schemaversion>
+  </metadata>
+  <organizations default="organization">
+    <organization identifier="organization">
+      <title>${escaped(title)}</title>
+      <item identifier="assignment" identifierref="page" isvisible="true">
+        <title>${escaped(title)}</title>
+      </item>
+    </organization>
+  </organizations>
+  <resources>
+    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="${LAUNCH_PAGE}">
+${paths.map((path) => `      <file href="${escaped(encodeURI(path))}"/>`).join('\n')}
+    </resource>
+  </resources>
+</manifest>
+`;
+}
