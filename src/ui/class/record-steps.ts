@@ -27,11 +27,7 @@ const commands = new Map<string, { text: string; output: string }>();
 export function recordSteps(source: RecordOf): void {
   recordOf = source;
   useLab.subscribe(() => record());
-  useShownHints.subscribe(({ step, count }) => {
-    const { lab, progress } = useLab.getState();
-    if (step === lab.steps[progress.step])
-      record(({ hints }) => ({ hints: Math.max(hints, count) }));
-  });
+  useShownHints.subscribe(() => record());
   onEntered((node, text) => {
     noteErrors();
     commands.set(node, { text: text.split('\n')[0]!.slice(0, TEXT_MAX), output: '' });
@@ -78,7 +74,9 @@ function record(change?: (work: StepWork) => Partial<StepWork>): void {
     const first = progress.results.findIndex(({ done }) => !done);
     const check = lab.steps[progress.step]!.checks[first];
     const failing = check && failingText(check, progress.results[first]!.progress);
-    steps[progress.step] = { ...work, failing, ...change?.(work) };
+    const shown = useShownHints.getState();
+    const hints = Math.max(work.hints, shown.step === lab.steps[progress.step] ? shown.count : 0);
+    steps[progress.step] = { ...work, failing, hints, ...change?.(work) };
   }
   open.steps = steps;
   open.updated?.();

@@ -2,7 +2,6 @@
 import { currentMode, host } from '../state/cluster';
 import { wholeRun } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
-import { addressOf } from '../share/run-link';
 import { faultText, type SeenFault } from './fault-store';
 
 /** Issue trackers reject longer texts. */
@@ -28,6 +27,7 @@ async function linkToRun(): Promise<string> {
   try {
     const run = await Promise.race([wholeRun(), late]);
     if (!run) return 'the cluster did not respond';
+    const { addressOf } = await import('../share/run-link');
     const link = addressOf(location.href, run);
     return link.length > LINK_MAX ? 'too long for a report; use Share to save it as a file' : link;
   } catch (error) {
