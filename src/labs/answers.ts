@@ -1,6 +1,9 @@
 /** Answer checking for lab questions. */
 import type { LabQuestion } from './lab';
 
+/** The length limit of a typed answer. */
+export const ANSWER_MAX = 2000;
+
 /** Normalizes a typed answer. Case, whitespace and a trailing period are ignored. */
 export function plainAnswer(text: string): string {
   return text.trim().toLowerCase().replace(/\s+/g, ' ').replace(/\.$/, '');

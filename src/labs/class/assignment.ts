@@ -31,6 +31,8 @@ export const ASSIGNMENT = z.object({
         /** The indexes of the steps that count. */
         counted: z.array(z.int().check(z.nonnegative())),
         varies: z.optional(VARIATION),
+        /** For a lab that starts from a saved run: the result of `beginningOf`. */
+        beginning: z.optional(z.object({ inputs: z.int(), digest: z.string() })),
       }),
     )
     .check(z.minLength(1), z.maxLength(MAX_LABS)),

@@ -9,10 +9,10 @@ import { isRightGiven, notePrinted, startLab, type LabProgress } from '../progre
 import type { Part } from './assignment';
 import { errorIn } from './errors';
 import type { Replayer } from './replayer';
-import { hasSetup, returnsIn, terminalNodes } from './run-checks';
+import { returnsIn, setupTime, terminalNodes } from './run-checks';
 import { cellOf, isComplete, NO_CELL, type Cell } from './sheet';
 import type { SubmittedPart } from './submission';
-import { TEXT_MAX, type StepError, type StepWork } from './work';
+import { stepAt, TEXT_MAX, type StepError, type StepWork } from './work';
 
 /** Seconds around the reported time. The page's clock lags behind the cluster, and more so at a high speed. */
 const LOOKS = [0, -0.5, 0.25, 1, 4, 16, 64, 256];
@@ -36,6 +36,8 @@ export class Examination {
   private readonly printed = new Map<number, LabProgress>();
   /** The last command in each terminal, and its output. */
   private readonly commands = new Map<string, { text: string; output: string; step: number }>();
+  /** A check such as "container web is gone" proves nothing if it has been true all along. */
+  private readonly neverFailed = new Set<Check>();
   private readonly failing = new Map<number, string>();
   private readonly nodes: ReadonlyMap<string, string>;
   private now = 0;
@@ -59,7 +61,11 @@ export class Examination {
     const returns = returnsIn(run);
     const starts = Object.values(submitted.steps).map(({ startedAt }) => startedAt);
     const end = Math.min(run.until, (run.inputs.at(-1)?.at ?? 0) + TAIL * SECOND_US);
-    const stops = [...starts, ...returns.flatMap(({ at }) => [at - 1, at + ERROR_LOOK * SECOND_US])]
+    const stops = [
+      1,
+      ...starts,
+      ...returns.flatMap(({ at }) => [at - 1, at + ERROR_LOOK * SECOND_US]),
+    ]
       .filter((at) => at > 0 && at < end)
       .concat(end)
       .sort((a, b) => b - a);
@@ -74,7 +80,7 @@ export class Examination {
       while (returns.length > 0 && returns.at(-1)!.at <= next + 1) {
         const { id, terminal } = returns.pop()!;
         const text = lines.get(id) || (this.commands.get(terminal)?.text ?? '');
-        this.commands.set(terminal, { text, output: '', step: this.stepAt(next) });
+        this.commands.set(terminal, { text, output: '', step: stepAt(this.submitted.steps, next) });
       }
     }
   }
@@ -91,22 +97,29 @@ export class Examination {
       if (!isComplete(step, work))
         return { ...cell, failing: this.failing.get(index), at: this.endOf(index) };
       const at = Math.max(work.startedAt, ...work.passedAt.map((time) => time ?? 0));
-      if (!hasSetup(this.run, [...lab.setup, ...step.setup]))
+      if (this.setupTime(index) === undefined)
         return { ...cell, at, state: 'unconfirmed', failing: 'The run lacks this step’s setup' };
       if (claims.every(({ isConfirmed }) => isConfirmed)) return { ...cell, at };
       return { ...cell, at, state: 'unconfirmed', failing: this.failing.get(index) };
     });
   }
 
+  private setupTime(step: number): number | undefined {
+    const { setup, steps } = this.part.lab;
+    return setupTime(this.run, [...setup, ...steps[step]!.setup]);
+  }
+
   private addClaims(index: number, { passedAt, answers }: StepWork): void {
     const { checks, parts }: LabStep = this.part.lab.steps[index]!;
+    const earliest = (this.setupTime(index) ?? 0) + 1;
     const add = (at: number, failing: string, holds: () => Promise<boolean>) => {
-      const times = LOOKS.map((seconds) => Math.max(1, at + seconds * SECOND_US));
+      const times = LOOKS.map((seconds) => Math.max(earliest, at + seconds * SECOND_US));
       const looked = async () => (await holds()) || (this.failing.set(index, failing), false);
       this.claims.push({ step: index, times, holds: looked });
     };
     for (const [i, check] of checks.entries()) {
       const at = passedAt[i];
+      if (!check.script) this.neverFailed.add(check);
       if (typeof at === 'number') add(at, goalOf(check), () => this.passes(check, index));
     }
     for (const [i, part] of parts.entries()) {
@@ -125,7 +138,7 @@ export class Examination {
   private async passes(check: Check, step: number): Promise<boolean> {
     if (check.script)
       return (await this.replayer.attempt(await this.filled(check.script))).exitCode === 0;
-    return this.evaluate(check, step).done;
+    return !this.neverFailed.has(check) && this.evaluate(check, step).done;
   }
 
   /** Replaces a script's join token placeholder, as the guide does. */
@@ -162,6 +175,9 @@ export class Examination {
       if (command) command.output = (command.output + text).slice(-4000);
     }
     this.now = to;
+    const view = { ...this.replayer.view, printed: {} };
+    for (const check of this.neverFailed)
+      if (!check.evaluate(view).done) this.neverFailed.delete(check);
     for (const command of this.commands.values()) {
       const message = errorIn(command.output, lab.steps[command.step]);
       if (message !== undefined && !this.errors.has(command.step))
@@ -184,16 +200,10 @@ export class Examination {
 
   /** Notes what the student's current step still lacks. */
   private noteFailing(): void {
-    const step = this.stepAt(this.now);
+    const step = stepAt(this.submitted.steps, this.now);
     const { passedAt = [] } = this.submitted.steps[step] ?? {};
     const check = this.part.lab.steps[step]?.checks.find((_, i) => typeof passedAt[i] !== 'number');
     if (check) this.failing.set(step, failingText(check, this.evaluate(check, step).progress));
-  }
-
-  /** The step that the student had most recently started before this time; -1 if none. */
-  private stepAt(at: number): number {
-    const started = Object.entries(this.submitted.steps).filter(([, work]) => work.startedAt <= at);
-    return Number(started.sort(([, a], [, b]) => a.startedAt - b.startedAt).at(-1)?.[0] ?? -1);
   }
 
   private endOf(step: number): number {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { verifyAll } from '../../bin/labs/inline-machines';
+import { parseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import { installWorkers } from '../../host/node/worker-threads';
 import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
@@ -90,6 +91,33 @@ it('trusts nothing that a submission only claims', async () => {
   expect(rows[1]!.cells[2]!.failing).toBe('The answer to a question is wrong');
 });
 
+it('doesn’t pass a check that was true all along', async () => {
+  const removal =
+    '## Remove it\n~~~run\ndocker rm -f web\n~~~\n~~~check\ncontainer web is gone from node1\n~~~\n';
+  const assignment = assignmentOf([[['lab.md', SMALL_LAB + removal]]]);
+  const [honest] = (await doAssignment(assignment, 'Ann')) as [SubmittedPart];
+  const early = { ...honest.steps[3]!, startedAt: 0, passedAt: [1] };
+  const idle = (await doAssignment(assignment, 'Ben', { keyUs: 10, mistype: () => 'true\r' }))[0]!;
+  const { states } = await gradeAll(assignment, {
+    a: handIn(assignment, 'Ann', [honest]),
+    b: handIn(assignment, 'Ben', [{ ...idle, steps: { 3: early } }]),
+  });
+  expect(states).toEqual({ Ann: `${ALL_PASSED} passed`, Ben: 'none none none unconfirmed' });
+});
+
+it('requires the saved run that a lab starts from', async () => {
+  const starting = (run: string) => ({
+    ...PLAIN,
+    labs: [{ ...PLAIN.labs[0]!, beginning: grading.beginningOf(parseRun(run)!, 1) }],
+  });
+  const files = { a: handIn(PLAIN, 'Ann', [ann]) };
+  expect((await gradeAll(starting(ann.run), files)).states).toEqual({ Ann: ALL_PASSED });
+  const other = starting(ann.run.replace('"cols":200', '"cols":99'));
+  expect((await gradeAll(other, files)).rows[0]!.notes[0]).toMatch(
+    'doesn’t use this lab’s cluster',
+  );
+});
+
 it('fails a copied run of a varied lab, even with a forged mark', async () => {
   const own = await doAssignment(VARIED, 'Ann');
   const [from, to] = ['Ann', 'Eve'].map((name) =>
@@ -124,6 +152,7 @@ it('names the cause for each bad file, and grades the others', async () => {
     'lms.ZIP': zipSync({
       'Ann_12_assignsubmission_file/a.json': strToU8(text),
       '__MACOSX/._a.json': new Uint8Array(4),
+      'project.zip': zipSync(Object.fromEntries(Array.from({ length: 51 }, (_, i) => [i, inner]))),
       'zoe.zip': inner,
       'bomb.json': new Uint8Array(grading.SUBMISSION_MAX_BYTES + 1),
     }),
@@ -138,6 +167,7 @@ it('names the cause for each bad file, and grades the others', async () => {
   });
   expect(states).toEqual({ Ann: ALL_PASSED, Zoë: ALL_PASSED });
   expect(Object.entries(causes).map(([file, cause]) => `${file} ${cause.split(':')[0]}`)).toEqual([
+    'lms.ZIP/project.zip over the limit',
     ...['lms.ZIP/bomb.json too large', 'again duplicate', 'cut truncated', 'renamed edited'],
     ...['foreign for another assignment', 'newer too new', 'essay not a Drydock submission'],
     ...['empty empty', 'cut.zip unreadable'],
@@ -211,13 +241,6 @@ describe('a student’s variant of a built-in lab', () => {
     const assignment = { ...plain, labs: [{ ...plain.labs[0]!, varies: variation }] };
     const work = await doAssignment(assignment, 'Ann');
     const { rows } = await gradeAll(assignment, { a: handIn(assignment, 'Ann', work) });
-    if (process.env['ZZ'])
-      console.log(
-        'VARY',
-        id,
-        JSON.stringify(variation),
-        JSON.stringify(grading.candidatesIn(grading.partsOf(plain, '')[0]!.lab)),
-      );
     expect(rows[0]!.cells.filter(({ state }) => state !== 'passed')).toEqual([]);
     expect(rows[0]!.notes).toEqual([]);
   });

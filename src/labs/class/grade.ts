@@ -5,10 +5,11 @@ import { partsOf, plainName, variantOf, type Assignment, type Part } from './ass
 import { Examination } from './examination';
 import type { Accepted, Refusal } from './intake';
 import { Replayer } from './replayer';
-import { hasSetup, signatureOf } from './run-checks';
+import { beginningOf, setupTime, signatureOf } from './run-checks';
 import { cellOf, NO_CELL, type Cell, type Row } from './sheet';
 import { partsIn, type SubmittedPart } from './submission';
 import { stampOf } from './terms';
+import { stepAt } from './work';
 
 /** The wall-clock limit for the replay of one lab. */
 export const REPLAY_LIMIT_SECONDS = 120;
@@ -117,13 +118,20 @@ class Grader {
     };
     const run = parseRun(submitted.run);
     if (!run) return reject('the run is damaged');
-    const signature = signatureOf(run);
+    const { beginning } = this.assignment.labs[part.terms.part]!;
+    // The lab's author typed the beginning, and the guide types the same for everyone.
+    const authored = run.inputs[(beginning?.inputs ?? 0) - 1]?.at ?? -1;
+    const isOwn = (at: number) =>
+      at > authored && !submitted.steps[stepAt(submitted.steps, at)]?.isAssisted;
+    const signature = signatureOf(run, isOwn);
     if (signature !== undefined) found.signatures.push(signature);
-    if (!hasSetup(run, [stampOf(part.terms)]))
+    if (setupTime(run, [stampOf(part.terms)]) === undefined)
       return reject('the run was made for another student or assignment');
     const { nodes, seed } = run.scenario;
-    if (part.lab.run === undefined && (nodes !== part.lab.nodes || seed !== part.lab.seed))
-      return reject('the run doesn’t use this lab’s cluster');
+    const isLabs = beginning
+      ? beginningOf(run, beginning.inputs).digest === beginning.digest
+      : nodes === part.lab.nodes && seed === part.lab.seed;
+    if (!isLabs) return reject('the run doesn’t use this lab’s cluster');
 
     const replayer = (this.replayer ??= new Replayer(this.options.host));
     const examination = new Examination(part, submitted, run, replayer);

@@ -5,7 +5,7 @@ export { failingText } from './examination';
 export * from './grade';
 export * from './intake';
 export * from './protocol';
-export { scenarioOf } from './run-checks';
+export { beginningOf, scenarioOf } from './run-checks';
 export * from './sheet';
 export * from './steady-socket';
 export * from './student-link';

@@ -6,8 +6,8 @@ import { readSubmission, SUBMISSION_MAX_BYTES, TOO_LARGE, type Submission } from
 
 export const MAX_FILES = 2000;
 export const TOTAL_MAX_BYTES = 500_000_000;
-/** An LMS's zip may contain zips that students uploaded. */
-const MAX_ZIP_DEPTH = 2;
+/** The most entries in a zip file, and in a zip file within it, as a student might upload. */
+const ZIP_ENTRIES = [3 * MAX_FILES, 50];
 /** Folders, and the metadata that macOS and Windows add to a zip file. */
 const CLUTTER = /\/$|(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;
 
@@ -36,21 +36,22 @@ export class Intake {
 
   async add(file: GivenFile, depth = 0): Promise<void> {
     const { name, size } = file;
-    const isZip = /\.zip$/i.test(name) && depth < MAX_ZIP_DEPTH;
+    const isZip = /\.zip$/i.test(name) && depth < ZIP_ENTRIES.length;
     try {
-      if (!isZip && size > SUBMISSION_MAX_BYTES) throw new Error(TOO_LARGE);
-      const count = this.accepted.length + this.refused.length;
-      if (this.bytes + size > TOTAL_MAX_BYTES || count >= MAX_FILES)
+      if ((!isZip || depth > 0) && size > SUBMISSION_MAX_BYTES) throw new Error(TOO_LARGE);
+      // Only accepted files count, so that one student's junk can't use up the limit.
+      if (this.bytes + size > TOTAL_MAX_BYTES || this.accepted.length >= MAX_FILES)
         throw new Error(OVER_THE_TOTAL);
       const bytes = await file.read();
       if (isZip) {
-        for (const entry of entriesOf(name, bytes)) await this.add(entry, depth + 1);
+        for (const entry of entriesOf(name, bytes, ZIP_ENTRIES[depth]!))
+          await this.add(entry, depth + 1);
         return;
       }
-      this.bytes += size;
       const submission = readSubmission(decodeTextFile(bytes), this.assignment);
       const same = this.accepted.find((each) => each.submission.checksum === submission.checksum);
       if (same) throw new Error(`duplicate: the same submission as ${same.file}`);
+      this.bytes += size;
       this.accepted.push({ file: name, submission });
     } catch (error) {
       this.refused.push({ file: name, cause: (error as Error).message });
@@ -61,13 +62,16 @@ export class Intake {
 const OVER_THE_TOTAL = `over the limit: grade up to ${MAX_FILES} files and ${TOTAL_MAX_BYTES / 1e6} MB at a time`;
 
 /** Lists a zip file's entries without unpacking them. */
-function entriesOf(zip: string, bytes: Uint8Array): GivenFile[] {
+function entriesOf(zip: string, bytes: Uint8Array, max: number): GivenFile[] {
   const sizes = new Map<string, number>();
+  let count = 0;
   unzip(bytes, ({ name, originalSize }) => {
+    // A damaged header can claim billions of entries.
+    if (++count > max)
+      throw new TooMany(`over the limit: this zip file can have up to ${max} entries`);
     if (!CLUTTER.test(name.replaceAll('\\', '/'))) sizes.set(name, originalSize);
     return false;
   });
-  if (sizes.size > MAX_FILES) throw new Error(OVER_THE_TOTAL);
   if (sizes.size === 0) throw new Error('empty: the zip file contains no files');
   return [...sizes].map(([name, size]) => ({
     ...{ name: `${zip}/${name}`, size },
@@ -77,13 +81,17 @@ function entriesOf(zip: string, bytes: Uint8Array): GivenFile[] {
   }));
 }
 
+class TooMany extends Error {}
+
 function unzip(
   bytes: Uint8Array,
   filter: (entry: { name: string; originalSize: number }) => boolean,
 ) {
   try {
     return unzipSync(bytes, { filter });
-  } catch {
-    throw new Error('unreadable: the zip file is damaged or encrypted');
+  } catch (error) {
+    throw error instanceof TooMany
+      ? error
+      : new Error('unreadable: the zip file is damaged or encrypted');
   }
 }

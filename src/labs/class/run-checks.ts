@@ -1,7 +1,7 @@
 /** Checks of a submitted run that need no replay: that it has the lab's cluster, and the lab's setup. */
 import { versionNamed } from '../../api/versions';
-import { decodeUtf8, Fingerprint } from '../../lib/base';
-import { DEFAULT_SCENARIO, type SavedRun } from '../../sim/loop';
+import { decodeUtf8, Fingerprint, toJson } from '../../lib/base';
+import { DEFAULT_SCENARIO, type OutsideAction, type SavedRun } from '../../sim/loop';
 import type { Lab, LabAct } from '../lab';
 import { scriptCommand } from '../script';
 
@@ -11,24 +11,32 @@ export const scenarioOf = ({ nodes, seed, engine }: Lab): SavedRun['scenario'] =
   engineVersion: versionNamed(engine) ?? DEFAULT_SCENARIO.engineVersion,
 });
 
-/** Whether the run contains these setup actions. A delayed fault may not have been due yet. */
-export function hasSetup({ inputs }: SavedRun, acts: readonly LabAct[]): boolean {
-  const withoutTokens = (text: string) => text.replace(/\{\w+-token\}|SWMTKN[\w-]+/g, '');
-  return acts.every(
-    (act) =>
-      (act.kind === 'chaos' && act.after > 0) ||
-      inputs.some(({ action }) => {
-        if (act.kind === 'chaos') return action.kind === 'chaos' && action.line === act.line;
-        if (action.kind !== 'input') return false;
-        const { input, node } = action;
-        if (act.kind === 'script') {
-          const isRun = input.kind === 'exec' && node === act.node;
-          return isRun && withoutTokens(input.command) === withoutTokens(scriptCommand(act.text));
-        }
-        const isWritten = input.kind === 'write-file' && input.path === act.file.path;
-        return isWritten && node === act.file.node && decodeUtf8(input.data) === act.file.text;
-      }),
-  );
+/** The virtual time by which the run has performed these setup actions; undefined if it lacks one. */
+export function setupTime({ inputs }: SavedRun, acts: readonly LabAct[]): number | undefined {
+  // A delayed fault may not have been due yet.
+  const due = acts.filter((act) => act.kind !== 'chaos' || act.after === 0);
+  const times = due.map((act) => inputs.find(({ action }) => performs(action, act))?.at);
+  return times.every((at) => at !== undefined) ? Math.max(0, ...times) : undefined;
+}
+
+const withoutTokens = (text: string) => text.replace(/\{\w+-token\}|SWMTKN[\w-]+/g, '');
+
+function performs(action: OutsideAction, act: LabAct): boolean {
+  if (act.kind === 'chaos') return action.kind === 'chaos' && action.line === act.line;
+  if (action.kind !== 'input') return false;
+  const { input, node } = action;
+  if (act.kind === 'script') {
+    const isRun = input.kind === 'exec' && node === act.node;
+    return isRun && withoutTokens(input.command) === withoutTokens(scriptCommand(act.text));
+  }
+  const isWritten = input.kind === 'write-file' && input.path === act.file.path;
+  return isWritten && node === act.file.node && decodeUtf8(input.data) === act.file.text;
+}
+
+/** Identifies a run's cluster and its first inputs. A lab with a `start` setting begins with these. */
+export function beginningOf({ scenario, inputs }: SavedRun, count = inputs.length) {
+  const first = inputs.slice(0, count).map(({ at, action }) => [at, action]);
+  return { inputs: count, digest: new Fingerprint().text(toJson([scenario, first])).digest() };
 }
 
 /** The node of each terminal. */
@@ -52,8 +60,9 @@ export const returnsIn = ({ inputs }: SavedRun) =>
   );
 
 /** Two people never enter their first commands at the same microseconds, unless one run is a copy of the other. */
-export function signatureOf(run: SavedRun): string | undefined {
+export function signatureOf(run: SavedRun, isOwn: (at: number) => boolean): string | undefined {
   const times = returnsIn(run)
+    .filter(({ at }) => isOwn(at))
     .slice(0, SIGNATURE_LINES)
     .map(({ at }) => at);
   return times.length === 0 ? undefined : new Fingerprint().data(times).digest();

@@ -49,7 +49,6 @@ export function varyFiles(files: FileList, { names, ports, nodes }: Variation, v
   const rename = (code: string) =>
     code.replace(/[\w-]+/g, (word) => (names.includes(word) ? `${word}-${suffix}` : word));
   return files.map(([path, text]): [string, string] => {
-    if (/\.json$|^run\b/.test(path)) return [path, text];
     return [path, renumber(path === LAB_FILE ? inCode(text, rename) : rename(text))];
   });
 }
@@ -107,8 +106,10 @@ export async function chooseVariation(
   isSolvable: (variant: Lab) => Promise<boolean>,
 ): Promise<Variation> {
   const read = (list: FileList) => readLab('', new Map(list).get(LAB_FILE) ?? '', new Map(list));
-  const all = candidatesIn(read(files).lab!);
   const none: Variation = { names: [], ports: [], nodes: [] };
+  const written = read(files).lab!;
+  // A saved run that the lab starts from has the original names.
+  const all = written.run === undefined ? candidatesIn(written) : none;
   const tried = new Set([JSON.stringify(none)]);
   for (const variation of [all, { ...all, nodes: [] }, { ...all, names: [] }]) {
     if (tried.has(JSON.stringify(variation))) continue;

@@ -1,10 +1,11 @@
 /** A student's work on each step. The page records it, and the grader confirms it by replaying the run. */
 import * as z from 'zod/mini';
+import { ANSWER_MAX } from '../answers';
 import type { LabProgress } from '../progress';
 
 const count = z.int().check(z.nonnegative());
 const text = (max: number) => z.string().check(z.maxLength(max));
-const ANSWER = z.union([text(2000), z.readonly(z.array(count))]);
+const ANSWER = z.union([text(ANSWER_MAX), z.readonly(z.array(count))]);
 export const TEXT_MAX = 160;
 
 /** An error that a command printed. Like every `at` here, the time is in virtual microseconds. */
@@ -66,3 +67,9 @@ export function recordWork(before: WorkByStep, guide: GuideState, now: number): 
 }
 
 const NO_WORK = { passedAt: [], answers: {}, hints: 0, isAssisted: false, seconds: 0 };
+
+/** The step that the student had most recently started at this time; -1 if none. */
+export function stepAt(steps: WorkByStep, at: number): number {
+  const started = Object.entries(steps).filter(([, { startedAt }]) => startedAt <= at);
+  return Number(started.sort(([, a], [, b]) => a.startedAt - b.startedAt).at(-1)?.[0] ?? -1);
+}

@@ -68,7 +68,9 @@ function record(change?: (work: StepWork) => Partial<StepWork>): void {
   if (current !== open) commands.clear();
   open = current;
   if (!open) return;
-  const steps = { ...recordWork(open.steps, state, useCluster.getState().clock.now) };
+  // A look at the past doesn't change when a step started.
+  const { clock, knownUntil } = useCluster.getState();
+  const steps = { ...recordWork(open.steps, state, knownUntil ?? clock.now) };
   const work = steps[progress.step];
   if (work && !progress.finished) {
     const first = progress.results.findIndex(({ done }) => !done);

@@ -3,7 +3,7 @@ import { fileOf, shellName, type LabStep } from '../../labs';
 import { host } from '../state/cluster';
 import { catchUpTo, rebuild, solveStep, stopCatchingUp } from './catch-up';
 import { showStep } from './lab-steps';
-import { useLab, type CatchUp } from './lab-store';
+import { isAssigned, useLab, type CatchUp } from './lab-store';
 import { describeLine } from './perform';
 
 export function CatchUpStatus({ status }: { readonly status: CatchUp }) {
@@ -23,7 +23,7 @@ function Failure({ status: { text, goal } }: { readonly status: CatchUp & { stat
   return (
     <div className="step-status" role="alert" data-state={goal && 'failed'}>
       <p>
-        {text}{' '}
+        {text} {goal && <RebuildWarning />}
         {goal && !canRewind && 'Real nodes can’t be rewound, so earlier changes may be in the way.'}
       </p>
       {goal && canRewind && (
@@ -48,6 +48,12 @@ function Failure({ status: { text, goal } }: { readonly status: CatchUp & { stat
         Dismiss
       </button>
     </div>
+  );
+}
+
+export function RebuildWarning() {
+  return (
+    useLab(isAssigned) && 'If you rebuild, the steps that you passed in this lab no longer count.'
   );
 }
 

@@ -2,16 +2,15 @@
 import { ArrowRight } from 'lucide-react';
 import { isThrough, SEQUELS, type Lab } from '../../labs';
 import { labCard } from '../../labs/catalog-index';
-import { termsIn } from '../../labs/class/terms';
 import { formatMinutes, nextLab } from '../catalog/next-lab';
 import { setCatalog, setDesk, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
 import { beginLab, goOnWithLab } from './lab-loading';
-import { useLab } from './lab-store';
+import { isAssigned, useLab } from './lab-store';
 import { Prose } from './Prose';
 
 export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) {
-  const isAssigned = termsIn(useLab((s) => s.files)) !== undefined;
+  const isInAssignment = useLab(isAssigned);
   const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
   return (
     <>
@@ -26,7 +25,7 @@ export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) 
           <Prose markdown={recap} />
         </section>
       )}
-      {isAssigned ? (
+      {isInAssignment ? (
         <button type="button" className="guide-on" onClick={() => setDesk('open')}>
           <strong>Back to the assignment</strong>
           <ArrowRight size={16} aria-hidden />

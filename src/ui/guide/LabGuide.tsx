@@ -1,13 +1,12 @@
 /** A lab in the guide, one step at a time. */
 import { useEffect, useRef } from 'react';
 import { shownParts, stepDone, type Lab } from '../../labs';
-import { termsIn } from '../../labs/class/terms';
 import { lazyPart } from '../faults/lazy-part';
 import { currentMode } from '../state/cluster';
 import { Announcer } from './Announcer';
 import { useDirectedScreen } from './direct-screen';
 import { beginLab, loadText } from './lab-loading';
-import { DRAFT, FIRST, useLab } from './lab-store';
+import { DRAFT, FIRST, isAssigned, useLab } from './lab-store';
 import { moveStep } from './move-step';
 import { useSpotlight } from './spotlight';
 import { StepActions } from './StepActions';
@@ -66,8 +65,8 @@ export function LabGuide() {
 }
 
 function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
-  const isAssigned = termsIn(useLab((s) => s.files)) !== undefined;
-  if (isAssigned) return <AssignmentBar />;
+  const isInAssignment = useLab(isAssigned);
+  if (isInAssignment) return <AssignmentBar />;
   if (isDraft) return <p className="guide-foreign">Preview of your lab.</p>;
   return (
     <p className="guide-foreign">

@@ -1,6 +1,7 @@
 /** The status of a lab's setup. On real nodes, nothing runs until the user has reviewed it. */
 import { host } from '../state/cluster';
 import { rebuild } from './catch-up';
+import { RebuildWarning } from './CatchUpStatus';
 import { prepareStep } from './lab-steps';
 import { useLab } from './lab-store';
 
@@ -17,7 +18,9 @@ export function Preparation() {
   if (preparation instanceof Error) {
     return (
       <div className="guide-earlier" role="alert">
-        <p>The lab’s setup failed: {preparation.message}</p>
+        <p>
+          The lab’s setup failed: {preparation.message} <RebuildWarning />
+        </p>
         {host().can.rewind && (
           <button type="button" onClick={() => void rebuild(progress.step)}>
             Rebuild from the lab’s start

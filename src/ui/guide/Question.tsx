@@ -4,6 +4,7 @@
  */
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import {
+  ANSWER_MAX,
   isRightGiven,
   predictionState,
   type GivenAnswer,
@@ -144,6 +145,7 @@ function TypedAnswer({ answer, change }: AnswerProps) {
       type="text"
       aria-label="Your answer"
       value={typeof answer === 'string' ? answer : ''}
+      maxLength={ANSWER_MAX}
       autoComplete="off"
       spellCheck={false}
       onChange={(event) => change(event.target.value)}

@@ -10,6 +10,7 @@ import { evaluateChecks } from './lab-checks';
 import { enterStep, showStep } from './lab-steps';
 import {
   currentLab,
+  isAssigned,
   isCatchingUp,
   isSettingUp,
   needsSolution,
@@ -44,7 +45,9 @@ export function resetStep(): Promise<void> {
   const { step } = state().progress;
   return pursue({ step }, async () => {
     report('Rewinding to the start of the step…');
-    if (!(await rewindStep(step))) await restart();
+    if (await rewindStep(step)) return;
+    if (isAssigned(state())) throw new Error('This step can’t be reset by itself.');
+    await restart();
   });
 }
 
@@ -208,10 +211,11 @@ async function settle(
 
 /** Rewinds the cluster and the lab to the start of `step`. Resolves to false if that point is unknown. */
 async function rewindStep(step: number, keepsAnswers = false): Promise<boolean> {
-  const { lab, starts, visited, progress, done, assisted, prepared } = state();
+  const { lab, starts } = state();
   const start = starts[step];
   if (!start || !(await rewindTo(start))) return false;
   await syncState();
+  const { visited, progress, done, assisted, prepared } = state();
   const before = <T>(byStep: Readonly<Record<number, T>>, end: number) =>
     Object.fromEntries(Object.entries(byStep).filter(([i]) => Number(i) < end));
   const { answered, given = {}, first = {} } = progress;

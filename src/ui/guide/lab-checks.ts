@@ -10,7 +10,7 @@ import {
 import { useCluster } from '../state/cluster-store';
 import { onEntered, onPrinted } from '../terminal/terminal-session';
 import { noteLab } from './lab-records';
-import { isBusy, isSettingUp, noteWork, useLab } from './lab-store';
+import { isAssigned, isBusy, isSettingUp, noteWork, useLab } from './lab-store';
 import { injectFaults } from './step-clock';
 
 /** Terminal output since the last evaluation, batched so that a flood is read once. */
@@ -48,6 +48,7 @@ useLab.subscribe((state, before) => {
 });
 useCluster.subscribe((state, before) => {
   if (state.screens !== before.screens || state.requests !== before.requests) lookSoon();
+  if (state.knownUntil !== before.knownUntil) lookSoon();
   if (!isBusy()) void injectFaults(state.clock.now);
 });
 
@@ -86,10 +87,14 @@ export function evaluateChecks(scripts: Readonly<Record<string, number>> = {}): 
   const { lab, progress: before } = useLab.getState();
   const { screens, requests } = useCluster.getState();
   const progress = evaluateStep(lab, before, screens, scripts, requests);
-  if (progress !== before) useLab.setState({ progress });
+  if (progress !== before && !isGradedPast()) useLab.setState({ progress });
   const { checks = [] } = lab.steps[progress.step] ?? {};
   return checks.filter(({ script }, i) => script && !progress.results[i]?.done);
 }
+
+/** In an assignment, a rewind must not pass a check such as "container web is gone". */
+const isGradedPast = () =>
+  useCluster.getState().knownUntil !== undefined && isAssigned(useLab.getState());
 
 /** Counts the steps entered, so that a script's late result isn't applied to another step or attempt. */
 let entered = 0;

@@ -9,6 +9,7 @@ import {
   type LabEntry,
   type LabStep,
 } from '../../labs';
+import { termsIn } from '../../labs/class/terms';
 import { LAST_LAB, stored } from './lab-records';
 import type { LabFileList, LabWork } from './saved-lab';
 
@@ -80,6 +81,8 @@ export function urlOption(name: string): string | null {
 export function externalEntry(id: string): LabEntry & { title: string } {
   return { id, title: 'External lab', nodes: 0, seed: 1 };
 }
+
+export const isAssigned = ({ files }: LabState): boolean => termsIn(files) !== undefined;
 
 /** Whether the guide is typing a solution or rewinding the cluster. */
 export const isCatchingUp = ({ catchUp }: LabState): boolean =>

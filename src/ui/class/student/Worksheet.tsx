@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { passedIn, termsIn, type Part } from '../../../labs/class';
 import { openRunStore } from '../../runs/go-on';
+import { useRuns } from '../../runs/runs-state';
 import { openTabRun } from '../../runs/tab-run';
 import { labIn } from '../../runs/view';
 import type { SavedLab } from '../../guide/saved-lab';
@@ -14,18 +15,22 @@ import { leaveClass, useLive } from './live';
 import { handIn, openPart } from './parts';
 import { forgetAssignment, hasUnstored, keptWork } from './records';
 
+const LEAVING =
+  'Leave the class? To join again with the same name, your teacher must first remove you.';
+
 const report = (what: string) => (error: Error) =>
   useDesk.setState({ trouble: `${what}: ${error.message}.` });
 
 export function Worksheet() {
   const { assignment, name, parts } = useDesk();
   const isInClass = useLive(({ state }) => state !== 'outside');
+  const isRunUnsaved = useRuns((s) => s.refusal !== undefined);
   const [isRenaming, setRenaming] = useState(false);
-  const [file, setFile] = useState('');
+  const [result, setResult] = useState('');
   if (name === '' || isRenaming) return <NameForm close={() => setRenaming(false)} />;
   const submit = () => {
     useDesk.setState({ trouble: '' });
-    handIn().then(setFile, report('Your work can’t be handed in'));
+    handIn().then(setResult, report('Your work can’t be handed in'));
   };
   return (
     <>
@@ -35,7 +40,7 @@ export function Worksheet() {
           <button
             type="button"
             className="class-link"
-            onClick={() => (isInClass ? leaveClass() : setRenaming(true))}
+            onClick={() => (isInClass ? confirm(LEAVING) && leaveClass() : setRenaming(true))}
           >
             {isInClass ? 'Leave the class' : 'Change name'}
           </button>
@@ -50,8 +55,8 @@ export function Worksheet() {
       <p>
         {!assignment!.allowsHints && 'Hints are off. '}
         {assignment!.allowsSolutions && 'A step that the guide solves for you doesn’t count. '}
-        {hasUnstored()
-          ? 'This browser can’t save your work. Hand it in before you close the page.'
+        {hasUnstored() || isRunUnsaved
+          ? 'This browser can’t save your work. Hand it in before you switch labs or close the page.'
           : 'Your work is saved in this browser.'}
       </p>
       <div className="class-row">
@@ -69,7 +74,7 @@ export function Worksheet() {
         )}
         <Remove id={assignment!.id} />
       </div>
-      <p role="status">{file !== '' && `Downloaded ${file}. Send this file to your teacher.`}</p>
+      <p role="status">{result}</p>
     </>
   );
 }

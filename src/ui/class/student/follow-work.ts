@@ -1,19 +1,26 @@
 /** Records and stores a student's work while a lab of an assignment is open. */
 import { NOT_YET, type LabProgress } from '../../../labs';
 import { termsIn } from '../../../labs/class';
+import { prepareStep } from '../../guide/lab-steps';
 import { isBusy, useLab, type LabState } from '../../guide/lab-store';
 import { currentRun } from '../../runs/go-on';
 import { useCluster } from '../../state/cluster-store';
+import { useSeek } from '../../state/seek';
 import { recordSteps, type LabRecord } from '../record-steps';
 import { takeAssignment, useDesk } from './desk-store';
-import { keepWork, keptAssignment, keptWork } from './records';
+import { keepWork, keptAssignment, keptWork, type WorkRecord } from './records';
 
 /** The open lab's record. Each tab has its own, because each has its own run. */
 let open: { files: unknown; record: LabRecord | undefined } | undefined;
 
 export function followWork(): void {
   useCluster.subscribe(({ clock, knownUntil }, before) => {
-    if (knownUntil === undefined && before.knownUntil !== undefined) undoPassesAfter(clock.now);
+    if (knownUntil === undefined && before.knownUntil !== undefined && !isBusy())
+      undoAfter(clock.now);
+  });
+  useSeek.subscribe(({ ways }, before) => {
+    const branch = ways.at(-1);
+    if (branch && branch !== before.ways.at(-1)) undoAfter(branch.leftAt);
   });
   recordSteps(({ files }) => {
     if (!open || open.files !== files) open = { files, record: begin(files) };
@@ -30,9 +37,12 @@ function begin(files: LabState['files']): LabRecord | undefined {
   return {
     steps: keptWork(terms)?.steps ?? {},
     updated() {
-      const next = { run: currentRun() ?? keptWork(terms)?.run, steps: this.steps };
+      const stored = keptWork(terms);
+      const next = { run: currentRun() ?? stored?.run, steps: this.steps };
       const text = JSON.stringify(next);
-      if (text === kept) return;
+      // An older tab, or an older copy of the run, must not replace work that got further.
+      const isBehind = stored && stored.run !== currentRun() && passesIn(stored) > passesIn(next);
+      if (text === kept || isBehind) return;
       kept = text;
       keepWork(terms, next);
       useDesk.setState(({ revision }) => ({ revision: revision + 1 }));
@@ -40,20 +50,39 @@ function begin(files: LabState['files']): LabRecord | undefined {
   };
 }
 
-/** New input after a rewind discards the run's later part, which was the proof of the checks that passed in it. */
-function undoPassesAfter(now: number): void {
-  const { progress, visited, done } = useLab.getState();
-  if (!open?.record || isBusy()) return;
+const passesIn = ({ steps }: WorkRecord): number =>
+  Object.values(steps).flatMap(({ passedAt, answers }) => [
+    ...passedAt.filter((at) => at !== null),
+    ...Object.values(answers),
+  ]).length;
+
+/** The run has lost its part after `cut`. Whatever the grader would have confirmed in that part must be done again. */
+function undoAfter(cut: number): void {
+  const { lab, progress, visited, done, prepared, starts, awaitsRun } = useLab.getState();
+  if (!open?.record || awaitsRun) return;
   const { steps } = open.record;
-  const isLater = (step: number, check: number) => (steps[step]?.passedAt[check] ?? 0) > now;
-  const isUndone = (step: number) => steps[step]?.passedAt.some((_, i) => isLater(step, i));
   const undo = (each: LabProgress): LabProgress => {
-    const results = each.results.map((result, i) => (isLater(each.step, i) ? NOT_YET : result));
-    return isUndone(each.step) ? { ...each, results, printed: {} } : each;
+    const { passedAt = [], answers = {} } = steps[each.step] ?? {};
+    const isLater = (check: number) => (passedAt[check] ?? 0) > cut;
+    // Only an answer that is compared with a command's output depends on the cluster.
+    const isStale = (i: number) => {
+      const part = lab.steps[each.step]!.parts[i]!;
+      return part.kind === 'question' && part.question.asks && (answers[i]?.at ?? 0) > cut;
+    };
+    if (!passedAt.some((_, i) => isLater(i)) && !each.answered.some(isStale)) return each;
+    const answered = each.answered.filter((i) => !isStale(i));
+    const given = Object.entries(each.given ?? {}).filter(([i]) => answered.includes(Number(i)));
+    const results = each.results.map((result, i) => (isLater(i) ? NOT_YET : result));
+    return { ...each, results, answered, given: Object.fromEntries(given), printed: {} };
   };
+  const isKept = (each: LabProgress | undefined) => !each || undo(each) === each;
+  const hasStarted = (step: number) => (starts[Math.max(0, step)]?.at ?? 0) <= cut;
   useLab.setState({
     progress: undo(progress),
     visited: Object.fromEntries(Object.values(visited).map((each) => [each.step, undo(each)])),
-    done: done.filter((step) => !isUndone(step)),
+    done: done.filter((step) => isKept(step === progress.step ? progress : visited[step])),
+    prepared: prepared.filter(hasStarted),
+    starts: Object.fromEntries(Object.entries(starts).filter(([step]) => hasStarted(Number(step)))),
   });
+  if (!isBusy()) prepareStep();
 }

@@ -12,10 +12,10 @@ import { addressOf } from '../../share/run-link';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { CLASS_SEAT, setDesk } from '../../state/page-store';
-import { wholeRun } from '../../state/seek';
+import { seekToPresent, wholeRun } from '../../state/seek';
 import { openSocket } from '../open-socket';
 import { cellsOf, isOpenPart, takeAssignment, useDesk } from './desk-store';
-import { keptAssignment } from './records';
+import { keptAssignment, nameWithWork } from './records';
 
 interface Live {
   /** `outside`: not in a class. `away`: in a class whose server can't be reached. */
@@ -87,7 +87,7 @@ function receive(message: ToStudent): void {
   const isNew =
     useLive.getState().state === 'joining' || (assignment && !keptAssignment(assignment.id));
   useLive.setState({ state: 'present' });
-  if (assignment) takeAssignment(assignment, name);
+  if (assignment) takeAssignment(assignment, nameWithWork(assignment) ?? name);
   if (isNew && !useDesk.getState().parts.some(isOpenPart)) setDesk('open');
   caching ??= cachePage().catch(() => (caching = undefined));
 }
@@ -104,6 +104,8 @@ async function injectFault(line: string): Promise<string> {
   while (isBusy()) await sleep(200);
   const sent = `Your teacher sent “chaos ${line}”`;
   if (!useDesk.getState().parts.some(isOpenPart)) return `${sent}, but you have no lab open.`;
+  // A fault in the past would discard the student's later work.
+  await seekToPresent();
   const { exitCode, text } = await host().chaos(line);
   return exitCode === 0 ? `${sent} to your cluster.` : `${sent}, which failed: ${text.trim()}`;
 }

@@ -5,7 +5,7 @@ import { fileName, scenarioOf, writeSubmission } from '../../../labs/class';
 import type { Part, SubmittedPart } from '../../../labs/class';
 import { isSettingUp, useLab } from '../../guide/lab-store';
 import { sleep } from '../../guide/pace';
-import { openRunStore } from '../../runs/go-on';
+import { currentRun, openRunStore } from '../../runs/go-on';
 import { labIn } from '../../runs/view';
 import { download } from '../../share/download';
 import { openRun } from '../../share/open-run';
@@ -45,20 +45,21 @@ export async function openPart(part: Part): Promise<void> {
   if (stored) host().resume();
 }
 
-/** Downloads the submission, and resolves to the file's name. Errors are meant for the student. */
+/** Downloads the submission, and resolves to a message for the student. Errors are meant for the student too. */
 export async function handIn(): Promise<string> {
   const { assignment, name, parts } = useDesk.getState();
   const submitted: (SubmittedPart | null)[] = [];
+  const warnings: string[] = [];
   for (const part of parts) {
-    const { steps } = keptWork(part.terms) ?? {};
-    const saved = steps && (isOpenPart(part) ? await wholeRun() : await storedRun(part));
+    const { run: id, steps } = keptWork(part.terms) ?? {};
+    // The work may be from another tab, which got further than this one.
+    const isHere = isOpenPart(part) && (id ?? currentRun()) === (currentRun() ?? id);
+    const saved = steps && (isHere ? await wholeRun() : await storedRun(part));
     if (steps && !saved)
-      throw new Error(
-        `the browser no longer has your run of “${part.lab.title}”. Do that lab again`,
-      );
+      warnings.push(` It lacks “${part.lab.title}”, because this browser no longer has that run.`);
     submitted.push(saved ? { run: saved.run, lines: saved.lines, steps } : null);
   }
   const file = fileName([name, assignment!.title], 'json');
   download(file, writeSubmission(assignment!, name, submitted, new Date()), 'application/json');
-  return file;
+  return `Downloaded ${file}. Send this file to your teacher.${warnings.join('')}`;
 }

@@ -3,7 +3,7 @@
  * nothing, the records last as long as the page.
  */
 import * as z from 'zod/mini';
-import { LAB_WORK, readAssignment, writeAssignment } from '../../../labs/class';
+import { LAB_WORK, readAssignment, variantOf, writeAssignment } from '../../../labs/class';
 import type { Assignment, Terms, WorkByStep } from '../../../labs/class';
 import { store, stored } from '../../guide/lab-records';
 
@@ -63,6 +63,13 @@ export const keepWork = (terms: Terms, record: WorkRecord): void =>
   write(keyOf(terms), JSON.stringify(record));
 
 export const keptWork = (terms: Terms): WorkRecord | undefined => workAt(keyOf(terms));
+
+/** The name under which the student has already worked. Another name may get another variant, without that work. */
+export function nameWithWork(assignment: Assignment): string | undefined {
+  const name = keptName(assignment.id);
+  const start = `${WORK}${assignment.id}.${variantOf(assignment, name)}.`;
+  return name !== '' && keys().some((key) => key.startsWith(start)) ? name : undefined;
+}
 
 function workAt(key: string): WorkRecord | undefined {
   try {

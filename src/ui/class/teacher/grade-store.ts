@@ -42,12 +42,7 @@ export async function gradeFiles(files: readonly File[]): Promise<void> {
     try {
       const head = await readTextFile(file.slice(0, HEAD_BYTES));
       if (!/"drydock":\s*"assignment"|#assignment=/.test(head)) submissions.push(file);
-      else
-        setAssignment(
-          grading.readAssignment(
-            await readTextFile(file.slice(0, 4 * grading.ASSIGNMENT_MAX_BYTES)),
-          ),
-        );
+      else await offerAssignment(file);
     } catch (error) {
       refuse({ file: file.name, cause: (error as Error).message });
     }
@@ -68,6 +63,18 @@ export async function gradeFiles(files: readonly File[]): Promise<void> {
   }
   refuse(...intake.refused.splice(0));
   replay(intake.accepted.slice(known), false);
+}
+
+/** A student's upload could be an assignment too, so it never replaces the teacher's without a question. */
+async function offerAssignment(file: File): Promise<void> {
+  const text = await readTextFile(file.slice(0, 4 * grading.ASSIGNMENT_MAX_BYTES));
+  const [offered, { assignment }] = [grading.readAssignment(text), useTeach.getState()];
+  if (assignment && grading.writeAssignment(assignment) === grading.writeAssignment(offered))
+    return;
+  const question = `${file.name} is another assignment (“${offered.title}”). Grade with it instead of “${assignment?.title}”?`;
+  if (assignment && !confirm(question)) throw new Error('another assignment, which wasn’t used');
+  clearGrades();
+  setAssignment(offered);
 }
 
 /** Grades again, on today's simulator, the submissions whose build is missing. */

@@ -1,6 +1,13 @@
 /** The labs that a teacher has picked, and the assignment made from them. */
+import { parseRun } from '../../../host';
 import type { Lab } from '../../../labs';
-import { chooseVariation, isGradable, readAssignment, writeAssignment } from '../../../labs/class';
+import {
+  beginningOf,
+  chooseVariation,
+  isGradable,
+  readAssignment,
+  writeAssignment,
+} from '../../../labs/class';
 import type { Assignment, FileList, Variation } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
 import { builtInFiles, importLab, LAB_FILE, parseLab, type LabFiles } from '../../../labs/texts';
@@ -60,7 +67,15 @@ export async function makeAssignment(
   for (const { files, lab, counted } of picks) {
     onProgress(lab.title);
     const variation = varies ? { varies: await chooseVariation(files, isSolvable) } : {};
-    labs.push({ files: files.map((file) => [...file]), counted: [...counted], ...variation });
+    const start = lab.run === undefined ? undefined : readRun(lab.run);
+    if (typeof start === 'string') throw new Error(start);
+    const beginning = start && beginningOf(parseRun(start.run)!);
+    labs.push({
+      beginning,
+      files: files.map((file) => [...file]),
+      counted: [...counted],
+      ...variation,
+    });
   }
   return readAssignment(
     writeAssignment({ drydock: 'assignment', version: 1, id, ...choices, labs }),
@@ -68,11 +83,9 @@ export async function makeAssignment(
 }
 
 export async function isSolvable(lab: Lab, create?: CreateCluster): Promise<boolean> {
-  const run = lab.run === undefined ? undefined : readRun(lab.run);
-  if (typeof run === 'string') return false;
   const cluster = new PageMachines(lab, create);
   try {
-    await cluster.start(run?.run);
+    await cluster.start(undefined);
     for await (const { failures } of verifyLab(lab, cluster)) if (failures.length > 0) return false;
     return true;
   } finally {
