@@ -1,9 +1,11 @@
 /** A SCORM package, from the teacher's download to the score in scorm-again, an independent SCORM runtime. */
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { expect, test, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { Site } from './site';
 
+const require = createRequire(import.meta.url);
 const TITLE = 'Web <servers> & "more"';
 const step = (name: string) => `## Start ${name}
 
@@ -37,7 +39,7 @@ interface Lms {
 /** Starts a session with the data that the LMS has stored, and returns the student's page. */
 async function launch(page: Page, address: string, cmi: Cmi) {
   await page.goto(address);
-  await page.addScriptTag({ path: 'node_modules/scorm-again/dist/scorm12.js' });
+  await page.addScriptTag({ path: require.resolve('scorm-again/scorm12') });
   await page.evaluate((stored) => {
     const lms = window as unknown as Lms;
     const api = (lms.API = new lms.Scorm12API({}));
