@@ -4,7 +4,7 @@
  */
 import { SECOND_US } from '../../lib/base';
 import type { Channel } from '../../api';
-import type { Flight, RawUpdate } from '../../host';
+import type { Flight, LinkState, RawUpdate } from '../../host';
 import type { Talk } from '../engine/cluster';
 
 export const NO_TRAFFIC: RawUpdate['traffic'] = {
@@ -32,9 +32,13 @@ export class PacketFlights {
 
   /**
    * Converts the traffic since the last poll into messages for the page to animate over the next second, and
-   * into totals.
+   * into totals. The bridge counts packets before it drops them, so those on a cut link are marked as lost.
    */
-  since(talks: readonly Talk[], now: number): Pick<RawUpdate, 'flights' | 'traffic'> {
+  since(
+    talks: readonly Talk[],
+    now: number,
+    links: readonly LinkState[],
+  ): Pick<RawUpdate, 'flights' | 'traffic'> {
     const { before } = this;
     const key = ({ from, to, port }: Talk) => `${from} ${to} ${port}`;
     this.before = new Map(talks.map((talk) => [key(talk), talk.packets]));
@@ -50,7 +54,9 @@ export class PacketFlights {
       const label = packets === 1 ? '1 packet' : `${packets} packets`;
       const channel = channelOf(talk);
       traffic[channel] += packets;
-      const arrivesAt = sentAt + ON_ITS_WAY_US;
+      const link = links.find((each) => each.from === from && each.to === to);
+      const isLost = link !== undefined && (link.cut || link.lossPermille >= 1000);
+      const arrivesAt = isLost ? undefined : sentAt + ON_ITS_WAY_US;
       return { id: ++this.lastId, from, to, channel, label, sentAt, arrivesAt, cause: 0 };
     });
     return { flights, traffic };

@@ -360,7 +360,7 @@ export class PageLink {
   private async lookAtPackets(cluster: RealCluster): Promise<void> {
     const talks = await cluster.packets?.().catch(() => undefined);
     if (!talks || this.isClosed) return;
-    this.seen = this.packets.since(talks, this.session.ageMs() * 1000);
+    this.seen = this.packets.since(talks, this.session.ageMs() * 1000, cluster.links);
     this.packetTimer = setTimeout(
       () => void this.lookAtPackets(cluster).catch(logged('packets')),
       PACKETS_MS,
