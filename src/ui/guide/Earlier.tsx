@@ -1,4 +1,5 @@
-/** An offer to catch up when the lab's step is remembered but the cluster is new. */
+/** An offer to catch up when the lab's step is remembered but the cluster may be new. */
+import { currentMode } from '../state/cluster';
 import { catchUpTo } from './catch-up';
 import { forgetEarlier, showStep } from './lab-steps';
 import { isBusy, useLab } from './lab-store';
@@ -12,14 +13,16 @@ export function Earlier() {
   return (
     <div className="guide-earlier">
       <p>
-        Last time you reached step {earlier + 1}, “{step.title}”. This is a new cluster, so the
-        results of {before} are missing.
+        Last time you reached step {earlier + 1}, “{step.title}”.{' '}
+        {currentMode() === 'real'
+          ? `If your cluster still has the results of ${before}, jump ahead.`
+          : `This is a new cluster, so the results of ${before} are missing.`}
       </p>
       <button type="button" onClick={() => void resume(earlier)}>
         Replay {before}
       </button>{' '}
       <button type="button" disabled={isWaiting} onClick={() => showStep(earlier)}>
-        Jump ahead anyway
+        {currentMode() === 'real' ? 'Jump ahead' : 'Jump ahead anyway'}
       </button>{' '}
       <button type="button" onClick={forgetEarlier}>
         Stay here

@@ -54,6 +54,17 @@ test('an election is reported only after a fault, and only if it came later', ()
   expect(effects('curl node1', later)).toEqual([]);
 });
 
+test('each event after a fault is timed from the command', () => {
+  const story = [
+    { at: 11_000_000, node: 'node1', kind: 'steps-down', text: 'steps down' },
+    { at: 15_000_000, node: 'node2', kind: 'wins', text: 'wins' },
+  ] as const;
+  expect(effects('chaos partition node1', { story })).toEqual([
+    '14.0 s later, node2 wins.',
+    '10.0 s after the command, node1 steps down.',
+  ]);
+});
+
 test("a copy-up is reported if the user wrote the file, not if the image's entrypoint did", () => {
   const copyUps = (cause: number): XrayEvent[] => {
     const file = { container: 'c', path: '/etc/a.conf', bytes: 1, us: 1 };

@@ -163,8 +163,10 @@ function afterFault(run: RunRecord, since: number): string[] {
     ...events.filter(({ kind }) => kind === 'down' || kind === 'back').slice(-2),
   ].filter((event) => event !== undefined);
   if (reported.length === 0) return [outlookOf(run)];
-  return reported.map(({ at, node, kind, text }) => {
+  return reported.map(({ at, node, kind, text }, i) => {
     const what = kind === 'campaigns' ? 'starts an election' : text;
-    return `${((at - since) / 1_000_000).toFixed(1)} s later, ${node} ${what}`;
+    // A second "later" would seem to count from the first event.
+    const when = i === 0 ? 'later' : 'after the command';
+    return `${((at - since) / 1_000_000).toFixed(1)} s ${when}, ${node} ${what}`;
   });
 }

@@ -80,6 +80,8 @@ export function describeEntry(
 ): string {
   const [entry, about] = [viewer.members.get(address), nameAt(address)];
   const incarnation = entry?.incarnation === undefined ? '' : ` Incarnation ${entry.incarnation}.`;
+  if (address === viewer.address && incarnation === '')
+    return `Each row is one node's member list. This is ${about}'s own entry.`;
   if (address === viewer.address)
     return `${about}'s own entry.${incarnation} A node raises its incarnation to refute a suspicion.`;
   if (!entry) return `${about} is not in ${viewer.name}'s member list.`;

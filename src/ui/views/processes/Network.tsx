@@ -14,6 +14,9 @@ export function Network({ node, xray, record, ports }: Props) {
   const first = xray.processes[0];
   const shared = first?.namespaces.net === xray.host.net;
   const texts = portTexts(ports);
+  // A task's container doesn't list the ports that its service publishes.
+  if ('ingress' in record.NetworkSettings.Networks)
+    texts.push('its service publishes ports through the routing mesh');
   return (
     <section className="fact-network">
       <h2>

@@ -51,6 +51,12 @@ export function RaftView() {
           {part === 'Messages' && <Messages names={names} />}
           {part === 'Events' && <Events />}
           {part === 'Safety' && <Safety />}
+          {part === 'Safety' && currentMode() === 'real' && (
+            <OnlySimulated>
+              The other safety properties can’t be checked, because a real engine encrypts its Raft
+              log.
+            </OnlySimulated>
+          )}
           {part === 'Timeouts' && <ElectionTimes />}
         </div>
       )}
@@ -85,7 +91,7 @@ function useTabs(): readonly Tab<Part>[] {
 function EncryptedLog() {
   return (
     <OnlySimulated>
-      A real engine encrypts its Raft log.{' '}
+      A real engine encrypts its Raft log and hides its timers.{' '}
       {host().can.own ? (
         <>
           Roles, terms and votes come from each node’s <code>/var/log/dockerd.log</code>.
