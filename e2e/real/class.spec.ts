@@ -1,8 +1,9 @@
 /**
  * Classroom tests on real engines: the teacher sees all clusters, messages everyone, inspects one cluster and
- * ends it.
+ * ends it, and follows the students' progress.
  */
 import { expect, test } from '@playwright/test';
+import { ownLab } from '../../src/testing/own-labs';
 import { openPage, type } from '../terminal';
 import { joinLink } from './address';
 
@@ -32,6 +33,8 @@ test('a teacher and a member', async ({ browser, page }) => {
   await list.getByRole('button', { name: 'End cluster 1', exact: true }).click();
   await list.getByRole('button', { name: 'End cluster 1: confirm' }).click();
   await expect(page.getByText('Your teacher deleted this cluster')).toBeVisible();
+  await list.getByRole('button', { name: 'Withdraw' }).click();
+  await expect(list.getByRole('button', { name: 'Announce' })).toBeVisible();
   await other.close();
 });
 
@@ -52,7 +55,7 @@ test('students have names, and their links can be revoked', async ({ browser, pa
   const other = await browser.newContext();
   const ada = await other.newPage();
   await openPage(ada, `${link}&lab=03-small-images`);
-  await expect(ada.getByRole('note').filter({ hasText: 'step 1' })).toContainText('golang');
+  await expect(ada.getByRole('note').filter({ hasText: 'step 2' })).toContainText('golang');
   await expect(panel.getByRole('link', { name: 'View Ada’s cluster' })).toBeVisible();
   await panel.getByRole('button', { name: 'Limits for everyone in 7b' }).click();
   await panel.getByRole('button', { name: 'New link for everyone in 7b' }).click();
@@ -62,4 +65,49 @@ test('students have names, and their links can be revoked', async ({ browser, pa
   await panel.getByRole('button', { name: 'Remove everyone in 7b: confirm' }).click();
   await expect(panel.getByText('Ada')).toHaveCount(0);
   await other.close();
+});
+
+test('the teacher follows students in two labs', async ({ browser, page }) => {
+  const [swarm, first] = [ownLab('01-swarm'), ownLab('01-first-container')];
+  const join = async (lab: string) => {
+    const student = await (await browser.newContext()).newPage();
+    await openPage(student, `${joinLink()}&nodes=1&lab=${lab}`);
+    await type(student, 'node1', 'echo ready$?', 'ready0');
+    return student;
+  };
+  await openPage(page, `${joinLink('teacher')}&nodes=1`);
+  await page.getByRole('button', { name: 'Class' }).click();
+  const panel = page.getByRole('dialog', { name: 'Your class' });
+  await panel.getByRole('tab', { name: 'Progress' }).click();
+  const [ahead, wrong, other] = [await join(swarm.id), await join(swarm.id), await join(first.id)];
+  await type(ahead, 'node1', 'docker swarm init', 'To add a manager');
+  await ahead.getByRole('button', { name: 'Next', exact: true }).click();
+  await type(wrong, 'node1', 'docker node ls', 'not a swarm manager');
+
+  // Clusters of earlier tests may still be listed, so this test's students are the last rows.
+  const rows = panel.getByRole('region', { name: 'Students by steps' }).locator('tbody tr');
+  const cell = (row: number, step: number) => rows.nth(row).locator('td').nth(step);
+  await panel.getByLabel('Lab', { exact: true }).selectOption(swarm.id);
+  await expect(panel.getByRole('columnheader', { name: swarm.steps[0]!.title })).toBeVisible();
+  await expect(cell(-2, 0)).toHaveAttribute('data-look', 'passed');
+  await expect(cell(-2, 1)).toContainText('working');
+  await expect(panel.locator('.class-common')).toContainText('not a swarm manager');
+  await rows.last().getByRole('button').click();
+  const details = panel.getByRole('complementary', { name: 'Student' });
+  await expect(details).toContainText('# docker node ls');
+  await expect(details).toContainText('node1 is the leader');
+  await expect(details.getByRole('link', { name: /^View cluster/ })).toBeVisible();
+
+  await ahead.reload();
+  await expect(cell(-2, 1)).toHaveAttribute('data-look', 'none');
+  await ahead.getByRole('button', { name: 'Jump ahead', exact: true }).click();
+  await expect(cell(-2, 1)).toContainText('working');
+  await expect(cell(-2, 0)).toHaveAttribute('data-look', 'passed');
+  await ahead.context().close();
+  await expect(cell(-2, 1)).toHaveText('offline');
+
+  await panel.getByLabel('Lab', { exact: true }).selectOption(first.id);
+  await expect(panel.getByRole('columnheader', { name: first.steps[0]!.title })).toBeVisible();
+  await expect(rows).toHaveCount(1);
+  await Promise.all([wrong, other].map((student) => student.context().close()));
 });

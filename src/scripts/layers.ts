@@ -81,6 +81,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/catalog-index.ts',
   'src/labs/check.ts',
   'src/labs/class/index.ts',
+  'src/labs/class/lab-report.ts',
   'src/labs/class/terms.ts',
   'src/labs/files/index.ts',
   'src/labs/markdown.ts',

@@ -7,8 +7,9 @@ import { whileRunLoads } from './guide/lab-loading';
 import { goOn, keepRun } from './runs/go-on';
 import { viewLeft, type TabRun } from './runs/tab-run';
 import { showView } from './runs/view';
-import { host } from './state/cluster';
+import { currentMode, host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
+import { hasClass } from './state/mode';
 import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from './state/page-store';
 import { followSeeks } from './state/seek';
 
@@ -27,6 +28,8 @@ export function draw(place: HTMLElement, run?: TabRun): void {
   );
   addEventListener('hashchange', reopen);
   void open(run, left);
+  if (currentMode() === 'real' && host().can.own && !hasClass())
+    void import('./classroom/report-progress').then((m) => m.reportProgress());
 }
 
 async function open(run: TabRun | undefined, left: unknown): Promise<void> {

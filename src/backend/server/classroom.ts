@@ -1,10 +1,13 @@
 /**
- * Teacher actions: list the class's clusters, end one, send an announcement to all pages, and manage student
- * lists. Viewing a cluster uses the page's regular WebSocket with `?of=ID` (http.ts).
+ * The class's endpoints. Teachers list the clusters, end one, send an announcement, manage student lists, and get
+ * the progress that students report. Viewing a cluster uses the page's regular WebSocket
+ * with `?of=ID` (http.ts).
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import type { ClassRoster } from '../../host';
+import { LAB_REPORT, PROGRESS_PATH, REPORT_LIMITS } from '../../labs/class/lab-report';
+import type { LabReports } from '../../labs/class/lab-report';
 import { isOwnOrigin, type Access } from './access';
 import { messageOf } from '../faults';
 import type { Options } from '../options';
@@ -46,6 +49,10 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
   server.get('/class', { preHandler: only }, ({ headers }) =>
     clusters.list?.(access.member(headers)!.id),
   );
+  server.get(PROGRESS_PATH, { preHandler: only }, ({ headers }, reply) =>
+    reply.header('Cache-Control', 'no-store').send(reportsOf(clusters, access.member(headers)!.id)),
+  );
+  takeReports(server, tools);
   server.post('/class/announcement', { preHandler: only }, (request, reply) => {
     const { success, data } = ANNOUNCEMENT.safeParse(request.body);
     if (!success)
@@ -79,6 +86,36 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
     audit.note('teacher', `pupils ${data.verb}`, 'ids' in data ? data.ids.join(' ') : '');
     return rosterOf(tools);
   });
+}
+
+/** A report names no student: it belongs to the session in the request's cookie. */
+function takeReports(server: FastifyInstance, { access, clusters, options }: Tools): void {
+  const progressOf = ({ headers }: FastifyRequest) => {
+    const member = access.member(headers);
+    const isAllowed = member?.role === 'student' && isOwnOrigin(headers, options.public);
+    return isAllowed ? clusters.progressOf?.(member.id) : undefined;
+  };
+  // This hook runs before the body is read.
+  const onRequest = async (request: FastifyRequest, reply: FastifyReply) => {
+    const progress = progressOf(request);
+    if (!progress)
+      await reply.code(403).send({ error: 'Only students with a running cluster can do this' });
+    else if (!progress.admit()) await reply.code(429).send({ error: 'Too many reports' });
+  };
+  server.post(PROGRESS_PATH, { onRequest, bodyLimit: REPORT_LIMITS.bytes }, (request, reply) => {
+    const { success, data } = LAB_REPORT.safeParse(request.body);
+    if (!success) return reply.code(400).send({ error: 'The report is invalid' });
+    progressOf(request)?.take(data);
+    return reply.code(204).send();
+  });
+}
+
+function reportsOf(clusters: Clusters, teacher: string): LabReports {
+  const reports = clusters.list?.(teacher).clusters.flatMap(({ id }) => {
+    const report = clusters.progressOf?.(id)?.report;
+    return report ? [[id, report] as const] : [];
+  });
+  return Object.fromEntries(reports ?? []);
 }
 
 function rosterOf({ access, clusters, options }: Tools): ClassRoster {

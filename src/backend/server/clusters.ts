@@ -6,6 +6,7 @@ import type { ClassList, RealBackend } from '../../host';
 import type { RealCluster } from '../engine/cluster';
 import type { Role } from './access';
 import type { PageSession } from './page-link';
+import type { Progress } from './progress';
 
 /** A page that is viewing a cluster. */
 export interface Listener {
@@ -33,6 +34,8 @@ export interface Clusters {
   lookInto?(member: string, listener: Listener): PageSession & { leave(): void };
   /** The class list as this teacher sees it. */
   list?(teacher: string): ClassList;
+  /** Undefined if the user has no running cluster. */
+  progressOf?(member: string): Progress | undefined;
   announce?(text: string): void;
   end?(member: string, why: string): Promise<void>;
 }

@@ -10,12 +10,14 @@ import { afterAll, beforeAll, expect, it, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { RandomStream } from '../../lib/base';
 import { certificatePem, makeCertificate, nameBytes, newKey, privatePem } from '../../lib/pki';
+import { NO_CELL } from '../../labs/class/sheet';
 import { readOptions } from '../options';
 import type { ManagedCluster } from '../cluster/cluster';
 import { Access } from './access';
 import type { Audit } from './audit';
 import type { Clusters } from './clusters';
 import { startHttpServer } from './http';
+import { Progress } from './progress';
 import { Session } from './session';
 
 const folder = mkdtempSync(join(tmpdir(), 'doors-'));
@@ -25,10 +27,13 @@ const [said, ended] = [vi.fn<(text: string) => void>(), vi.fn<(id: string) => vo
 const own = vi.fn<(member: string) => void>();
 const guest = vi.fn<(member: string) => void>();
 const session = { room: () => Promise.reject(new Error('none')), touch: () => undefined };
+/** The members who have a running cluster. */
+const running = new Map<string, Progress>();
 const clusters = {
   kindFor: () => 'rooms',
   open: new Map(),
-  list: () => ({ limit: 3, waiting: 0, announcement: '', clusters: [] }),
+  list: () => ({ clusters: [...running.keys()].map((id) => ({ id })) }),
+  progressOf: (member: string) => running.get(member),
   announce: said,
   end: (id: string) => Promise.resolve(ended(id)),
   of: (member: string) => (own(member), { ...session, ageMs: () => 0, leave: () => undefined }),
@@ -126,6 +131,34 @@ it("lets only a teacher manage the class's clusters", async () => {
   expect(ended).toHaveBeenCalledWith('ab12');
 });
 
+it("takes a student's progress only for the student's own session, within limits", async () => {
+  const [ada, bob] = [await enter('student'), await enter('student')];
+  const teacher = await enter('teacher');
+  const idOf = (cookie: string) => access.member({ cookie })!.id;
+  const post = async (cookie: string, body: object, origin = `https://localhost:${port}`) => {
+    const headers = { origin, cookie, 'content-type': 'application/json' };
+    const options = { method: 'POST', headers };
+    return (await ask(`/class/progress?of=${idOf(bob)}`, options, JSON.stringify(body))).statusCode;
+  };
+  const report = { lab: '01-swarm', cells: [NO_CELL] };
+  expect(await post(ada, report)).toBe(403);
+  for (const cookie of [ada, bob, teacher]) running.set(idOf(cookie), new Progress());
+  expect(await post('', report)).toBe(403);
+  expect(await post(teacher, report)).toBe(403);
+  expect(await post(ada, report, 'https://localhost:1')).toBe(403);
+  expect(await post(ada, { ...report, id: idOf(bob) })).toBe(204);
+  expect(await post(ada, { ...report, lab: '<b>' })).toBe(400);
+  expect(await post(ada, { ...report, cells: [{ ...NO_CELL, state: 'great' }] })).toBe(400);
+  expect(await post(ada, { ...report, cells: Array(51).fill(NO_CELL) })).toBe(400);
+  expect(await post(ada, { ...report, padding: 'x'.repeat(66_000) })).toBe(413);
+  const read = (cookie: string) => server.inject({ url: '/class/progress', headers: { cookie } });
+  expect((await read(ada)).statusCode).toBe(403);
+  expect((await read(teacher)).json()).toEqual({ [idOf(ada)]: report });
+  while (running.get(idOf(ada))!.admit());
+  expect(await post(ada, report)).toBe(429);
+  expect(await post(bob, report)).toBe(204);
+});
+
 it("lets only a teacher connect to another member's cluster", async () => {
   const origin = `https://localhost:${port}`;
   await connect(await enter('student'), '/cluster?of=ab12', origin);
@@ -146,6 +179,7 @@ it("recognizes a member who returns through a link on another site, which can't 
   // This list must include every route that changes server state.
   const changes = [
     ['POST', '/class/announcement'],
+    ['POST', '/class/progress'],
     ['POST', '/class/pupils'],
     ['POST', '/images/node1'],
     ['DELETE', '/class/clusters/ab12'],

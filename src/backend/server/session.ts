@@ -6,6 +6,7 @@ import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
 import type { ManagedCluster } from '../cluster/cluster';
 import type { Listener } from './clusters';
+import { Progress } from './progress';
 import type { Deadline } from './roster';
 
 export interface Terms {
@@ -22,6 +23,7 @@ const WARN_MS = 5 * 60_000;
 
 export class Session {
   usedAt = Date.now();
+  readonly progress = new Progress();
   private ready: ManagedCluster | undefined;
   private readonly own = new Set<Listener>();
   /** Teachers who are viewing the cluster. */

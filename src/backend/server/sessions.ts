@@ -17,6 +17,7 @@ import type { Audit } from './audit';
 import type { Role } from './access';
 import type { Clusters, Listener } from './clusters';
 import type { PageSession } from './page-link';
+import type { Progress } from './progress';
 import { durationOf, Session, type Terms } from './session';
 import type { Roster } from './roster';
 
@@ -169,6 +170,10 @@ export class Sessions implements Clusters {
       own: held.member === teacher,
     }));
     return { limit: options.sessions, waiting, announcement, clusters };
+  }
+
+  progressOf(member: string): Progress | undefined {
+    return this.sessions.get(member)?.progress;
   }
 
   private termsOf(member: string): Terms {

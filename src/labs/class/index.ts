@@ -4,6 +4,7 @@ export * from './errors';
 export { failingText } from './examination';
 export * from './grade';
 export * from './intake';
+export * from './lab-report';
 export * from './protocol';
 export { beginningOf, scenarioOf } from './run-checks';
 export * from './sheet';

@@ -1,18 +1,33 @@
-/** The teacher's panel in real mode: view or end each student's cluster, and send announcements. */
+/** The teacher's panel in real mode: the students' clusters and progress, and announcements. */
 import { useCallback, useEffect, useState, type FormEvent } from 'react';
-import type { ClassCluster, ClassList } from '../../host';
+import type { ClassList } from '../../host';
+import { PROGRESS_PATH, type LabReports } from '../../labs/class';
 import { Dialog } from '../controls/Dialog';
+import { Tabs } from '../controls/Tabs';
 import { setClass } from '../state/page-store';
-import { Sure } from './Buttons';
 import './classroom.css';
-import { minutes } from './lists';
+import { ClusterRow } from './ClusterRow';
+import { LabProgress } from './LabProgress';
 import { Students } from './Students';
 
 const LOOK_MS = 3000;
+const TABS = [
+  { id: 'clusters', label: 'Clusters' },
+  { id: 'progress', label: 'Progress' },
+] as const;
 
 export function Classroom() {
   const [list, setList] = useState<ClassList>();
-  const look = useCallback(() => fetchList().then((found) => found && setList(found)), []);
+  const [reports, setReports] = useState<LabReports>();
+  const [tab, setTab] = useState<(typeof TABS)[number]['id']>('clusters');
+  const look = useCallback(
+    () =>
+      Promise.all([
+        fetchJson<ClassList>('/class').then((found) => found && setList(found)),
+        fetchJson<LabReports>(PROGRESS_PATH).then((found) => found && setReports(found)),
+      ]),
+    [],
+  );
   useEffect(() => {
     look().catch(() => undefined);
     const timer = setInterval(() => void look(), LOOK_MS);
@@ -24,12 +39,18 @@ export function Classroom() {
         <>
           <p>{summaryOf(list)}</p>
           <Announcement key={list.announcement} text={list.announcement} done={look} />
-          <ul>
-            {list.clusters.map((cluster) => (
-              <Row key={cluster.id} cluster={cluster} done={look} />
-            ))}
-          </ul>
-          <Students />
+          <Tabs label="Class" tabs={TABS} selected={tab} onSelect={setTab} />
+          <div hidden={tab !== 'clusters'}>
+            <ul>
+              {list.clusters.map((cluster) => (
+                <ClusterRow key={cluster.id} cluster={cluster} done={look} />
+              ))}
+            </ul>
+            <Students />
+          </div>
+          {tab === 'progress' && reports && (
+            <LabProgress clusters={list.clusters} reports={reports} done={look} />
+          )}
         </>
       )}
     </Dialog>
@@ -37,9 +58,9 @@ export function Classroom() {
 }
 
 /** Undefined while the backend is unreachable. */
-async function fetchList(): Promise<ClassList | undefined> {
-  const answer = await fetch('/class').catch(() => undefined);
-  return answer?.ok ? ((await answer.json()) as ClassList) : undefined;
+async function fetchJson<T>(path: string): Promise<T | undefined> {
+  const answer = await fetch(path).catch(() => undefined);
+  return answer?.ok ? ((await answer.json()) as T) : undefined;
 }
 
 interface Done {
@@ -82,38 +103,8 @@ function Announcement({ text, done }: { readonly text: string } & Done) {
   );
 }
 
-function Row({ cluster, done }: { readonly cluster: ClassCluster } & Done) {
-  const { id, number, name, own, from } = cluster;
-  const called = name === '' ? `cluster ${number}` : `${name}’s cluster`;
-  const end = async () => {
-    await fetch(`/class/clusters/${id}`, { method: 'DELETE' });
-    await done();
-  };
-  return (
-    <li>
-      <strong>{name === '' ? `Cluster ${number}` : name}</strong>
-      <span>{own ? 'yours' : from === '' ? 'not connected' : from}</span>
-      <small>{stateOf(cluster)}</small>
-      {!own && (
-        <a href={`/?of=${id}`} target="_blank" rel="noopener" aria-label={`View ${called}`}>
-          View
-        </a>
-      )}
-      <Sure text="End" label={`End ${called}`} act={end} />
-    </li>
-  );
-}
-
 function summaryOf({ clusters, limit, waiting }: ClassList): string {
   const line = `${waiting === 0 ? 'nobody' : waiting} waiting`;
   const bytes = clusters.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
   return `${clusters.length} of ${limit} clusters, ${line}, ${Math.round(bytes / 2 ** 20)} MB of memory.`;
-}
-
-function stateOf({ machines, idleMs, leftMs }: ClassCluster): string {
-  if (machines.length === 0) return 'starting';
-  const off = machines.filter(({ power }) => power === 'off').length;
-  const count = machines.length === 1 ? '1 node' : `${machines.length} nodes`;
-  const idle = idleMs < 60_000 ? 'in use' : `idle for ${minutes(idleMs)}`;
-  return `${count}${off > 0 ? `, ${off} off` : ''} · ${idle} · ends in ${minutes(Math.max(leftMs, 60_000))}`;
 }
