@@ -81,7 +81,7 @@ test('the teacher follows students in two labs', async ({ browser, page }) => {
   await panel.getByRole('tab', { name: 'Progress' }).click();
   const [ahead, wrong, other] = [await join(swarm.id), await join(swarm.id), await join(first.id)];
   await type(ahead, 'node1', 'docker swarm init', 'To add a manager');
-  await ahead.getByRole('button', { name: 'Next', exact: true }).click();
+  await ahead.getByRole('button', { name: 'Next step' }).click();
   await type(wrong, 'node1', 'docker node ls', 'not a swarm manager');
 
   // Clusters of earlier tests may still be listed, so this test's students are the last rows.
