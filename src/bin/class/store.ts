@@ -1,6 +1,6 @@
 /**
- * The state of a live class, in one file. Each save replaces the file atomically, so a crash leaves the old state or
- * the new one. Changes that arrive during a save share the next one.
+ * The state of a live class, in one file. Each save replaces the file atomically, so a crash leaves the old
+ * state or the new one. Changes that arrive during a save share the next one.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * The examination of one run. The submission says when each check passed. This replays the run, evaluates the check
- * again around that time, and keeps only what holds.
+ * The examination of one run. The submission says when each check passed. This replays the run, evaluates the
+ * check again around that time, and keeps only what holds.
  */
 import { SECOND_US } from '../../lib/base';
 import type { SavedRun } from '../../sim/loop';

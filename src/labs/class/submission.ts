@@ -1,6 +1,6 @@
 /**
- * Submission files. The checksum reveals accidents and casual edits. It is no signature, so the grader trusts nothing
- * that the replay doesn't confirm.
+ * Submission files. The checksum reveals accidents and casual edits. It is no signature, so the grader trusts
+ * nothing that the replay doesn't confirm.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import * as z from 'zod/mini';
