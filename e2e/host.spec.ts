@@ -5,6 +5,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, prompt, speed, type } from './terminal';
+import { inThird } from './thirds';
 
 const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
 
@@ -38,7 +39,7 @@ function layoutFaults(): string[] {
   ];
 }
 
-test('each command changes the picture of a host', async ({ page }) => {
+test('each command changes the picture of a host', inThird(0), async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
   await openPage(page, '/?nodes=1');
   await prompt(page);

@@ -132,32 +132,33 @@ test('without storage, the page warns once and everything else works', async ({ 
   await expect(page.getByText('blocks storage for this page')).toBeHidden();
 });
 
-test('full browser storage is reported until space is freed, and a killed worker loses nothing', async ({
-  page,
-  context,
-}) => {
-  await page.clock.install();
-  await openPage(page);
-  await prompt(page);
-  const session = await context.newCDPSession(page);
-  const { origin } = new URL(page.url());
-  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
-  await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
-  await page.clock.fastForward(3000);
-  await expect(page.getByText('storage is full')).toBeVisible();
-  await session.send('Storage.overrideQuotaForOrigin', { origin });
-  await page.clock.fastForward(3000);
-  await type(page, 'node1', 'echo there', '\nthere\n');
-  await keptRun(page);
-  await expect(page.getByText('storage is full')).toBeHidden();
+test(
+  'full browser storage is reported until space is freed, and a killed worker loses nothing',
+  inThird(1),
+  async ({ page, context }) => {
+    await page.clock.install();
+    await openPage(page);
+    await prompt(page);
+    const session = await context.newCDPSession(page);
+    const { origin } = new URL(page.url());
+    await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+    await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
+    await page.clock.fastForward(3000);
+    await expect(page.getByText('storage is full')).toBeVisible();
+    await session.send('Storage.overrideQuotaForOrigin', { origin });
+    await page.clock.fastForward(3000);
+    await type(page, 'node1', 'echo there', '\nthere\n');
+    await keptRun(page);
+    await expect(page.getByText('storage is full')).toBeHidden();
 
-  const killed = page.workers().map((worker) => worker.evaluate(() => close()));
-  await Promise.allSettled(killed);
-  await page.clock.fastForward(60_000);
-  await page.clock.runFor(60_000);
-  await page.getByRole('button', { name: 'Reload and restore the cluster' }).click();
-  await type(page, 'node1', 'cat work', '\nprecious\n');
-});
+    const killed = page.workers().map((worker) => worker.evaluate(() => close()));
+    await Promise.allSettled(killed);
+    await page.clock.fastForward(60_000);
+    await page.clock.runFor(60_000);
+    await page.getByRole('button', { name: 'Reload and restore the cluster' }).click();
+    await type(page, 'node1', 'cat work', '\nprecious\n');
+  },
+);
 
 test("closed or failing storage loses nothing and isn't reported as full", async ({ page }) => {
   interface Faults {

@@ -4,8 +4,9 @@ import { accessible } from './accessible';
 import { SIZES, expectToFit } from './layout';
 import { openPage, type } from './terminal';
 import { showPicture } from './views';
+import { inThird } from './thirds';
 
-test('sends traffic to a port, and rewinds to a failed request', async ({ page }) => {
+test('sends traffic to a port, and rewinds to a failed request', inThird(1), async ({ page }) => {
   await openPage(page);
   await type(page, 'node1', 'docker run -d --name web -p 8080:80 nginx:1.25', /\n\w{64}\n/);
   const strip = page.getByRole('region', { name: 'Requests to port 8080' });

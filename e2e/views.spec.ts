@@ -171,24 +171,26 @@ test(
   },
 );
 
-test('services: explains why a task is pending and how to fix it, and shows a hint', async ({
-  page,
-}) => {
-  await openPage(page, ONE);
-  await speed(page, 'max');
-  await type(page, 'node1', 'docker swarm init', 'is now a manager');
-  const create = 'docker service create -d --name db --constraint disk==ssd redis';
-  await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
-  await expect(page.getByRole('note')).toContainText('matches 0 of 1 node');
-  await openView(page, 'Services');
-  await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
-  await accessible(page);
-  await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();
-  await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 desired, 1 running');
-  await page.locator('.service').getByRole('button', { name: 'Tasks' }).click();
-  await page.getByRole('button', { name: 'Scale up docker service scale -d db=2' }).click();
-  await expect(page.locator('.slots li')).toHaveCount(2);
-});
+test(
+  'services: explains why a task is pending and how to fix it, and shows a hint',
+  inThird(0),
+  async ({ page }) => {
+    await openPage(page, ONE);
+    await speed(page, 'max');
+    await type(page, 'node1', 'docker swarm init', 'is now a manager');
+    const create = 'docker service create -d --name db --constraint disk==ssd redis';
+    await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
+    await expect(page.getByRole('note')).toContainText('matches 0 of 1 node');
+    await openView(page, 'Services');
+    await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
+    await accessible(page);
+    await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();
+    await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 desired, 1 running');
+    await page.locator('.service').getByRole('button', { name: 'Tasks' }).click();
+    await page.getByRole('button', { name: 'Scale up docker service scale -d db=2' }).click();
+    await expect(page.locator('.slots li')).toHaveCount(2);
+  },
+);
 
 test('request: traces each hop and shows where a request stopped', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
