@@ -59,7 +59,8 @@ export class Examination {
     const { run, submitted } = this;
     const lines = new Map(submitted.lines);
     const returns = returnsIn(run);
-    const starts = Object.values(submitted.steps).map(({ startedAt }) => startedAt);
+    // Output at the very start of a step belongs to that step.
+    const starts = Object.values(submitted.steps).map(({ startedAt }) => startedAt - 1);
     const end = Math.min(run.until, (run.inputs.at(-1)?.at ?? 0) + TAIL * SECOND_US);
     const stops = [
       1,
@@ -165,7 +166,7 @@ export class Examination {
     const { lab, counted } = this.part;
     const open = counted.filter((step) => {
       const isPending = this.claims.some((claim) => claim.step === step && claim.times.length > 0);
-      return isPending && this.submitted.steps[step]!.startedAt < to;
+      return isPending && this.submitted.steps[step]!.startedAt <= to;
     });
     for (const [terminal, text] of await this.replayer.runTo(to)) {
       const node = this.nodes.get(terminal) ?? '';
