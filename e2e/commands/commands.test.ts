@@ -29,7 +29,6 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ],
   ['npm run test:browsers -- chromium', PASSED],
   [`npm run test:fuzz -- ${SOME_FUZZERS} --seeds 1 --lines 5`, PASSED],
-  [`npm run build -- --outDir "${scratch}/dist" --emptyOutDir`, /built in/],
   ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   ['npm run test:memory -- --hours 0.01', PASSED],
   [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
@@ -83,7 +82,7 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
  * The npm scripts that aren't tested here, because the test driver runs them itself or they need real
  * engines.
  */
-const ELSEWHERE = /^(test|package|prepare|gen:packs|real:.*)$/;
+const ELSEWHERE = /^(test|build|package|prepare|gen:packs|real:.*)$/;
 
 const programs: Program[] = [];
 afterAll(async () => {
@@ -103,6 +102,8 @@ const scriptsIn = (text: string) =>
 
 test('every npm script is documented, and every documented one exists and is run', () => {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
+  // The test driver and `npm start` both run this command.
+  expect(about.scripts.build).toBe('vite build');
   // In package.json, a script's legacy alias comes after its new name and runs the same command.
   const commands = Object.values(about.scripts);
   const scripts = Object.entries(about.scripts)

@@ -22,7 +22,13 @@ import { assignmentOf, doAssignment, handIn } from '../class/scripted-student';
 import { effort, IS_QUICK, type Measurement, type Row } from './row';
 
 const pathOf = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
-const DRYDOCK = ['--import', 'tsx', pathOf('bin/drydock.ts')];
+const DRYDOCK = [
+  '--import',
+  'tsx',
+  '--import',
+  new URL('../../scripts/generate/preload.mjs', import.meta.url).href,
+  pathOf('bin/drydock.ts'),
+];
 /** 15 minutes each: one host, a new swarm, and an update under steady traffic. */
 const LABS = ['04-volumes', '01-swarm', '01-swarm-at-work'];
 const MINUTES = 15;
