@@ -1,7 +1,7 @@
 /** Error messages in terminal output, and their grouping across students. */
 import type { LabStep } from '../lab';
 import { stripControls } from '../progress';
-import { TEXT_MAX } from './work';
+import { shortened } from './work';
 
 const ERROR_LINE =
   /^(docker: |error\b|unknown (shorthand )?flag|invalid |failed to |curl: \(\d|wget: |"docker [^"]+" (requires|accepts)|service (update|rollback) paused|(ba)?sh: |\S+: .*(no such file or directory|permission denied)$)/i;
@@ -10,9 +10,7 @@ const ERROR_LINE =
 export function errorIn(output: string, step: LabStep | undefined): string | undefined {
   const lines = stripControls(output.slice(-4000)).split(/[\r\n]+/);
   const message = lines.slice(0, -1).find((line) => ERROR_LINE.test(line));
-  return message === undefined || isExpected(message, step)
-    ? undefined
-    : message.trim().slice(0, TEXT_MAX);
+  return message === undefined || isExpected(message, step) ? undefined : shortened(message.trim());
 }
 
 function isExpected(message: string, step: LabStep | undefined): boolean {

@@ -12,7 +12,7 @@ import type { Replayer } from './replayer';
 import { returnsIn, setupTime, terminalNodes } from './run-checks';
 import { cellOf, isComplete, NO_CELL, type Cell } from './sheet';
 import type { SubmittedPart } from './submission';
-import { stepAt, TEXT_MAX, type StepError, type StepWork } from './work';
+import { shortened, stepAt, type StepError, type StepWork } from './work';
 
 /** Seconds around the reported time. The page's clock lags behind the cluster, and more so at a high speed. */
 const LOOKS = [0, -0.5, 0.25, 1, 4, 16, 64, 256];
@@ -183,7 +183,7 @@ export class Examination {
       const message = errorIn(command.output, lab.steps[command.step]);
       if (message !== undefined && !this.errors.has(command.step))
         this.errors.set(command.step, {
-          command: command.text.slice(0, TEXT_MAX),
+          command: shortened(command.text),
           message,
           at: to,
         });
@@ -214,4 +214,4 @@ export class Examination {
 
 /** A check's goal, followed by what is missing. */
 export const failingText = (check: Check, missing: string): string =>
-  [goalOf(check), missing].filter(Boolean).join(': ').slice(0, TEXT_MAX);
+  shortened([goalOf(check), missing].filter(Boolean).join(': '));

@@ -7,6 +7,8 @@ const count = z.int().check(z.nonnegative());
 const text = (max: number) => z.string().check(z.maxLength(max));
 const ANSWER = z.union([text(ANSWER_MAX), z.readonly(z.array(count))]);
 export const TEXT_MAX = 160;
+export const shortened = (long: string): string =>
+  long.length > TEXT_MAX ? `${long.slice(0, TEXT_MAX - 1)}…` : long;
 
 /** An error that a command printed. Like every `at` here, the time is in virtual microseconds. */
 export const STEP_ERROR = z.object({ command: text(TEXT_MAX), message: text(TEXT_MAX), at: count });

@@ -4,7 +4,7 @@ import { onTodaysMachines, serialiseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import {
   errorIn,
-  TEXT_MAX,
+  shortened,
   partsOf,
   recordWork,
   scenarioOf,
@@ -45,7 +45,7 @@ export function assignmentOf(labs: readonly FileList[]): Assignment {
 
 export async function doAssignment(assignment: Assignment, name: string, habits: Habits = {}) {
   const parts: SubmittedPart[] = [];
-  for (const part of partsOf(assignment, variantOf(assignment, name)))
+  for (const part of partsOf({ ...assignment, allowsSolutions: true }, variantOf(assignment, name)))
     parts.push(await doLab(part, habits));
   return parts;
 }
@@ -116,7 +116,7 @@ function withReports(
       (line) => message && output.lastIndexOf(line, output.indexOf(message)) >= 0,
     );
     const error =
-      message && command ? { command: command.slice(0, TEXT_MAX), message, at: now } : undefined;
+      message && command ? { command: shortened(command), message, at: now } : undefined;
     return [step, { ...work, seconds, error }] as const;
   });
   return Object.fromEntries(reported);

@@ -1,5 +1,5 @@
 /** Records a student's work on the open lab: when each check passed, hints, time and errors. */
-import { errorIn, failingText, isComplete, recordWork, TEXT_MAX } from '../../labs/class';
+import { errorIn, failingText, isComplete, recordWork, shortened } from '../../labs/class';
 import type { StepWork, WorkByStep } from '../../labs/class';
 import { useShownHints } from '../guide/Hints';
 import { useLab, type LabState } from '../guide/lab-store';
@@ -30,7 +30,7 @@ export function recordSteps(source: RecordOf): void {
   useShownHints.subscribe(() => record());
   onEntered((node, text) => {
     noteErrors();
-    commands.set(node, { text: text.split('\n')[0]!.slice(0, TEXT_MAX), output: '' });
+    commands.set(node, { text: shortened(text.split('\n')[0]!), output: '' });
   });
   onPrinted((node, text) => {
     const command = commands.get(node);
