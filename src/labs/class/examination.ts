@@ -181,13 +181,32 @@ export class Examination {
       if (!check.evaluate(view).done) this.neverFailed.delete(check);
     for (const command of this.commands.values()) {
       const message = errorIn(command.output, lab.steps[command.step]);
-      if (message !== undefined && !this.errors.has(command.step))
+      if (message !== undefined && !this.errors.has(command.step) && !this.isIntended(command))
         this.errors.set(command.step, {
           command: shortened(command.text),
           message,
           at: to,
         });
     }
+  }
+
+  /** The start of a step is known only roughly, so a command may really belong to the step before. */
+  private isIntended({
+    text,
+    output,
+    step,
+  }: {
+    text: string;
+    output: string;
+    step: number;
+  }): boolean {
+    return [step - 1, step].some((index) => {
+      const own = this.part.lab.steps[index];
+      const isSolution = own?.solution.some(
+        (line) => 'command' in line && line.command.text === text,
+      );
+      return (isSolution && this.submitted.steps[index]?.isAssisted) || !errorIn(output, own);
+    });
   }
 
   private async settleClaims(): Promise<void> {

@@ -29,8 +29,10 @@ const DRYDOCK = [
   new URL('../../scripts/generate/preload.mjs', import.meta.url).href,
   pathOf('bin/drydock.ts'),
 ];
-/** 15 minutes each: one host, a new swarm, and an update under steady traffic. */
-const LABS = ['04-volumes', '01-swarm', '01-swarm-at-work'];
+/** 15 minutes each: volumes, image builds, and a new swarm. */
+const LABS = ['04-volumes', '02-images', '01-swarm'];
+/** The last lab keeps up steady traffic for about seven minutes, and the replay has to simulate every request. */
+const WITH_TRAFFIC = ['04-volumes', '01-swarm', '01-swarm-at-work'];
 const MINUTES = 15;
 /** The scripted students differ in their typing speed. Each one's work is handed in under several names. */
 const KEY_US = [120_000, 170_000, 230_000];
@@ -38,14 +40,21 @@ const KEY_US = [120_000, 170_000, 230_000];
 export const measureClass: Measurement = async () => {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
   try {
-    const labs = LABS.slice(0, effort(3)).map((id) => findLabs(pathOf(`labs/content/${id}`))[0]!);
-    const assignment = assignmentOf(labs.map(({ beside }) => [...beside]));
+    const write = (ids: readonly string[]) => {
+      const labs = ids.slice(0, effort(3)).map((id) => findLabs(pathOf(`labs/content/${id}`))[0]!);
+      const assignment = assignmentOf(labs.map(({ beside }) => [...beside]));
+      writeFileSync(file, writeAssignment(assignment));
+      return assignment;
+    };
     const file = join(folder, 'assignment.json');
-    writeFileSync(file, writeAssignment(assignment));
-    return [
+    const assignment = write(LABS);
+    const rows = [
       await measureGrading(assignment, file, folder),
       ...(await measureLive(assignment, file, folder)),
     ];
+    if (IS_QUICK) return rows;
+    const slow = await measureGrading(write(WITH_TRAFFIC), file, folder);
+    return [...rows, { ...slow, what: `${slow.what}, with steady traffic` }];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -53,7 +62,7 @@ export const measureClass: Measurement = async () => {
 
 async function measureGrading(assignment: Assignment, file: string, folder: string): Promise<Row> {
   const inbox = join(folder, 'inbox');
-  mkdirSync(inbox);
+  mkdirSync(inbox, { recursive: true });
   const works = [];
   for (const keyUs of KEY_US.slice(0, effort(3)))
     works.push(await doAssignment(assignment, '', { minutes: MINUTES, keyUs }));

@@ -2,7 +2,7 @@
 import { errorIn, failingText, isComplete, recordWork, shortened } from '../../labs/class';
 import type { StepWork, WorkByStep } from '../../labs/class';
 import { useShownHints } from '../guide/Hints';
-import { useLab, type LabState } from '../guide/lab-store';
+import { isCatchingUp, useLab, type LabState } from '../guide/lab-store';
 import { useCluster } from '../state/cluster-store';
 import { onEntered, onPrinted } from '../terminal/terminal-session';
 
@@ -26,11 +26,16 @@ const commands = new Map<string, { text: string; output: string }>();
 /** Starts recording. A page calls this at most once. */
 export function recordSteps(source: RecordOf): void {
   recordOf = source;
-  useLab.subscribe(() => record());
+  useLab.subscribe(({ progress }, before) => {
+    if (progress.step !== before.progress.step) commands.clear();
+    record();
+  });
   useShownHints.subscribe(() => record());
   onEntered((node, text) => {
     noteErrors();
-    commands.set(node, { text: shortened(text.split('\n')[0]!), output: '' });
+    // An error in the guide's own solution isn't the student's.
+    if (isCatchingUp(useLab.getState())) commands.delete(node);
+    else commands.set(node, { text: shortened(text.split('\n')[0]!), output: '' });
   });
   onPrinted((node, text) => {
     const command = commands.get(node);

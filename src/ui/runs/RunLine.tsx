@@ -1,6 +1,7 @@
 /** Notices about the current run: resumed, paused for inactivity, or not being saved. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { isAssigned, useLab } from '../guide/lab-store';
 import { useSeek } from '../state/seek';
 import { keepRunning, useIdle } from './idle';
 import { useRuns } from './runs-state';
@@ -15,6 +16,8 @@ const REFUSALS = {
 } as const;
 
 export function RunLine() {
+  // A new run would open the same lab outside the assignment, where it doesn't count.
+  const isInAssignment = useLab(isAssigned);
   const isIdle = useIdle((s) => s.isIdle);
   const underway = useSeek((s) => s.underway);
   const { refusal, refusalRead, wentOn } = useRuns();
@@ -39,9 +42,11 @@ export function RunLine() {
   return (
     <Line close={() => useRuns.setState({ wentOn: undefined })}>
       <p>{underway ? `Restoring your run from ${wentOn}…` : `Restored your run from ${wentOn}.`}</p>
-      <button type="button" onClick={() => openTabRun('fresh')}>
-        Start a new run
-      </button>
+      {!isInAssignment && (
+        <button type="button" onClick={() => openTabRun('fresh')}>
+          Start a new run
+        </button>
+      )}
     </Line>
   );
 }

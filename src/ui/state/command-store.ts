@@ -39,6 +39,8 @@ type Screens = Readonly<Record<string, NodeScreen>>;
 /** The screens at the time of each recent command, by command ID. */
 const before = new Map<number, Screens>();
 const KEEP_BEFORE = 8;
+/** The ID of the newest command that has been reported. A rewind reports the older ones again. */
+let newestCommand = 0;
 
 export const screensBefore = (id: number): Screens => before.get(id) ?? {};
 
@@ -53,6 +55,7 @@ export const typedLines = (): ReadonlyMap<number, string> => lines;
 /** Sets the commands of a run that was saved by another page. */
 export function knowLines(known: Iterable<readonly [number, string]>): void {
   lines = new Map(known);
+  newestCommand = 0;
   useCommands.setState({ commands: [] });
 }
 
@@ -109,7 +112,8 @@ export function noteInputs(inputs: readonly LoggedInput[], screens: Screens): vo
     found.push({ id, at, wallAt: performance.now(), node, text, did, changes, by });
   }
   if (found.length === 0) return;
-  for (const { id } of found) before.set(id, screens);
+  for (const { id } of found) if (id > newestCommand) before.set(id, screens);
+  newestCommand = Math.max(newestCommand, found.at(-1)!.id);
   for (const id of [...before.keys()].slice(0, -KEEP_BEFORE)) before.delete(id);
   useCommands.setState(({ commands }) => ({
     commands: [...commands, ...found].slice(-COMMANDS_KEPT),

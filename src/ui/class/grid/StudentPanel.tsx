@@ -48,9 +48,9 @@ export function StudentPanel({ columns, rows, row, column, onSelect, picture, ch
         value={column}
         onChange={({ target }) => onSelect({ id: row.id, column: Number(target.value) })}
       >
-        {columns.map(({ title }, i) => (
+        {columns.map(({ title, step }, i) => (
           <option key={i} value={i}>
-            {i + 1}. {title}
+            {step + 1}. {title}
           </option>
         ))}
       </select>

@@ -12,13 +12,13 @@ export function AssignmentBar() {
   const { state, hasHandUp } = useLive();
   return (
     <div className="class-bar">
-      <button type="button" className="class-link" onClick={() => setDesk('open')}>
+      <button type="button" className="class-button" onClick={() => setDesk('open')}>
         Assignment
       </button>
       <span role="status">
         {state === 'away'
           ? 'Class offline. Keep working.'
-          : part && !finished && !part.counted.includes(step) && 'This step doesn’t count.'}
+          : part && !finished && noteOn(part.counted, step)}
       </span>
       {state !== 'outside' && (
         <button
@@ -32,4 +32,11 @@ export function AssignmentBar() {
       )}
     </div>
   );
+}
+
+function noteOn(counted: readonly number[], step: number): string {
+  if (counted.includes(step)) return '';
+  return counted.some((later) => later > step)
+    ? 'This step doesn’t count.'
+    : 'No more steps count.';
 }

@@ -114,7 +114,7 @@ function PartLine({ part }: { readonly part: Part }) {
     <li>
       <b>{lab.title}</b>
       <span>
-        {passedIn(cellsOf(part))} of {counted.length} steps
+        {passedIn(cellsOf(part))} of {counted.length} {counted.length === 1 ? 'step' : 'steps'}
       </span>
       <button type="button" className="class-button" onClick={open}>
         {keptWork(terms) ? 'Continue' : 'Start'}

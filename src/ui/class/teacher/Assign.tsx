@@ -93,7 +93,7 @@ function LabPicker({ picks, onPick }: PickerProps) {
         <input
           type="search"
           aria-label="Search labs"
-          placeholder="Search labs and challenges"
+          placeholder="Search labs"
           onChange={({ target }) => setQuery(target.value)}
         />
         <FileButton
@@ -106,10 +106,13 @@ function LabPicker({ picks, onPick }: PickerProps) {
       </div>
       {labs.length === 0 && <p>No lab matches.</p>}
       <ul className="class-list">
-        {labs.map(({ id, title, minutes }) => (
+        {labs.map(({ id, title, minutes, kind }) => (
           <li key={id}>
             <b>{title}</b>
-            <span>{minutes} min</span>
+            <span>
+              {kind !== 'lesson' && `${kind} · `}
+              {minutes} min
+            </span>
             <button
               type="button"
               className="class-button"

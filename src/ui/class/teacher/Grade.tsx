@@ -24,6 +24,7 @@ export function Grade() {
           <span role="status">
             {waiting > 0 && `Replaying ${rows.length + 1} of ${rows.length + waiting}…`}
           </span>
+          <time className="teach-date">{new Date().toLocaleDateString()}</time>
           <FileButton accept=".json,.zip,.txt" isMultiple onFiles={gradeFiles}>
             Add files
           </FileButton>

@@ -15,7 +15,14 @@ const rowCache = new WeakMap<LiveStudent, Row>();
 function rowOf(student: LiveStudent): Row {
   const { id, name, isOnline, status: { cells = [], hasHandUp = false } = {} } = student;
   if (!rowCache.has(student))
-    rowCache.set(student, { id, name, isOnline, cells, hasHandUp, notes: [] });
+    rowCache.set(student, {
+      id,
+      name,
+      isOnline,
+      cells,
+      hasHandUp: hasHandUp && isOnline,
+      notes: [],
+    });
   return rowCache.get(student)!;
 }
 
@@ -99,6 +106,7 @@ function MessageForm({ label, action, to }: MessageProps) {
       <input
         aria-label={label}
         placeholder={label}
+        autoFocus={to === undefined}
         required
         maxLength={LIMITS.noticeLength}
         value={text}

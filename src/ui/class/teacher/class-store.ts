@@ -45,7 +45,8 @@ export function connectClass(): void {
   socket?.close();
   socket = new SteadySocket(openSocket(`${TEACHER_PATH}?${secret}`), {
     opened: () => useClass.setState({ trouble: '' }),
-    closed: (refusal) => useClass.setState({ trouble: refusal ?? AWAY }),
+    // A server that restarts forgets whom it has asked.
+    closed: (refusal) => useClass.setState({ trouble: refusal ?? AWAY, requests: {} }),
     received: receive,
   });
 }

@@ -19,6 +19,11 @@ const TABS = [
 export function draw(place: HTMLElement): void {
   document.title = 'Teach · Drydock';
   connectClass();
+  // Browsers print without backgrounds, which would leave the dark theme's text invisible.
+  const { dataset } = document.documentElement;
+  const { theme } = dataset;
+  addEventListener('beforeprint', () => (dataset['theme'] = 'light'));
+  addEventListener('afterprint', () => (dataset['theme'] = theme));
   addEventListener('hashchange', connectClass);
   createRoot(place).render(
     <Boundary name="The teacher’s page">
