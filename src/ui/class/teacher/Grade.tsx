@@ -9,6 +9,8 @@ import { counted } from '../grid/words';
 import { clearGrades, gradeFiles, gradeOnToday, openStudentRun, useGrades } from './grade-store';
 import { columnsFor, exportCsv, useTeach } from './teach-store';
 
+const TODAY = new Date().toLocaleDateString();
+
 export function Grade() {
   const assignment = useTeach((s) => s.assignment);
   const { graded, refused, waiting } = useGrades();
@@ -24,7 +26,7 @@ export function Grade() {
           <span role="status">
             {waiting > 0 && `Replaying ${rows.length + 1} of ${rows.length + waiting}…`}
           </span>
-          <time className="teach-date">{new Date().toLocaleDateString()}</time>
+          <time className="teach-date">{TODAY}</time>
           <FileButton accept=".json,.zip,.txt" isMultiple onFiles={gradeFiles}>
             Add files
           </FileButton>
