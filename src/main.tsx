@@ -1,4 +1,4 @@
-/** Starts the page: the cluster first, so that its workers load while React draws. */
+/** The page's entry point. It starts the cluster first, so that the web workers load while React renders. */
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '@xterm/xterm/css/xterm.css';
@@ -21,7 +21,8 @@ const begin = () => {
     void startSession(options, run?.nodes);
     void drawPage(place, run);
   };
-  // Startup waits only if there is an autosaved run to resume: another tab may still be using that run.
+  // If there is an autosaved run to resume, wait to find out whether another tab is still using it. Otherwise,
+  // start immediately.
   const run = options.kind === 'real' ? undefined : runToGoOn();
   if (run instanceof Promise) void run.then(start);
   else start(run);

@@ -126,7 +126,9 @@ const isExactRadix = (node: ESTree.Node | undefined): boolean =>
     ? isExactRadix(node.consequent) && isExactRadix(node.alternate)
     : node === undefined || isLiteral(node, 2, 8, 10, 16);
 
-/** A quick filter for the source files that are worth parsing. */
+/**
+ * Matches code that may give different results in different JavaScript engines. Only matching files are parsed.
+ */
 const SUSPECT = /\s\*\*|toString\((?!\)|16\))|parseInt|\? -?1 : -?1/;
 /**
  * Matches a sort comparator that is inconsistent for equal keys, which JavaScript engines then order

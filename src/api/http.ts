@@ -63,7 +63,7 @@ export interface CallGuard {
   run(work: () => void): void;
 }
 
-/** Headers that every handler's response carries, apart from Content-Type. */
+/** The headers that the engine adds to every handler's response. Content-Type is set separately. */
 function engineHeaders(engineVersion: string): Readonly<Record<string, string>> {
   return {
     'Api-Version': valueIn(releaseOf(engineVersion), API).version,

@@ -161,27 +161,33 @@ export interface PacksJob {
   readonly packs: readonly string[];
 }
 
-/** Asks the host to load a lazy-loaded part of the simulator's code. The result is a `LoadAnswer`. */
+/**
+ * Asks the host (the browser or Node.js) to load a lazy-loaded part of the simulator's code. The result is a
+ * `LoadAnswer`.
+ */
 export interface LoadJob {
   readonly load: string;
 }
 export type LoadAnswer = true | Missing;
 
 /**
- * A nondeterministic result from the host. It is recorded with the run, so that a replay gets the same
- * result.
+ * A nondeterministic result from the host (the browser or Node.js), such as a download. It is recorded with
+ * the run, so that a replay gets the same result.
  */
 export interface KeptAnswer {
   readonly isKept: true;
 }
 
-/** A result that reports what the host couldn't provide, and why. */
+/** A result that reports what the host (the browser or Node.js) couldn't provide to the node, and why. */
 export interface Missing extends KeptAnswer {
   readonly missing: string;
   readonly why: string;
 }
 
-/** Asks the host to send requests to external package registries that the user named. The host may refuse. */
+/**
+ * Asks the host (the browser or Node.js) to send requests to external package registries that the user named.
+ * The host may refuse.
+ */
 export interface FetchJob {
   /** The URLs to request. */
   readonly fetch: readonly string[];
@@ -320,9 +326,9 @@ export interface Machine {
    */
   observe(parts?: readonly ScreenPart[]): NodeScreen;
   /**
-   * Returns values that are cheap to read and stay identical until the given part of the node's displayed
-   * state changes. Undefined means that the part may have changed. For the 'engine' part, changes that emit
-   * no Docker event, such as a container's uptime, aren't detected.
+   * Returns cheap-to-read values that change whenever the given part of the node's displayed state does, so
+   * that callers can skip reading an unchanged part. Undefined means that the part may have changed. For the
+   * 'engine' part, changes that emit no Docker event, such as a container's uptime, aren't detected.
    */
   revision?(part: ScreenPart): readonly unknown[] | undefined;
   /** Answers one query from the page synchronously, without changing the node's state. */

@@ -47,8 +47,8 @@ export type Segment =
   | { readonly kind: 'ack'; readonly ack: number; readonly window: number };
 
 /**
- * Network traffic sent between nodes. `leg` counts how often a connection has crossed the LAN so far, so that
- * it can pass through the same node twice.
+ * Network traffic sent between nodes. `leg` counts how often a connection has crossed the LAN so far, which
+ * lets a node tell the visits apart if one connection passes through it twice.
  */
 export type NetPayload =
   | {

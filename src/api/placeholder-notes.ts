@@ -1,12 +1,13 @@
 /**
- * Notes from placeholder compilers, which succeed without doing their work. A build that hides its step
- * output repeats them at the end, so that success isn't mistaken for a real compilation.
+ * The "not simulated" warnings (notes) that placeholder compilers print when they succeed without compiling.
+ * A build that hides its step output repeats the warnings at the end, so that success isn't mistaken for a
+ * real compilation.
  */
 const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]*/g;
 
 /**
- * The header that carries the placeholder notes of a quiet classic build, URL-encoded. They can't go in the
- * body, because real clients would print them as the image ID.
+ * The response header that carries the "not simulated" warnings of `docker build --quiet` with the classic
+ * builder, URL-encoded. They can't go in the body, because real clients would print them as the image ID.
  */
 export const NOTES_HEADER = 'Drydock-Notes';
 

@@ -13,15 +13,15 @@ export interface ProjectsXray {
 }
 
 /**
- * A Compose project's location: either taken from its containers' labels, or a folder in which `docker
- * compose up` hasn't been run yet.
+ * A Compose project's location. It comes from the labels of the project's containers or, if
+ * `docker compose up` hasn't been run yet, is just the project's folder.
  */
 export interface ProjectLocation {
   readonly name: string;
   readonly folder: string;
   /**
-   * Absolute paths of the project's Compose files. Empty for a plain folder, where Compose finds the files
-   * itself.
+   * Absolute paths of the project's Compose files. Empty if only the folder is known, in which case Compose
+   * looks there for its default file names.
    */
   readonly files: readonly string[];
   readonly envFiles: readonly string[];

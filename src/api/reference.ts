@@ -21,7 +21,8 @@ export const DEFAULT_DOMAIN = 'docker.io';
 const LEGACY_DOMAIN = 'index.docker.io';
 const NAME_LENGTH_MAX = 255;
 
-// Docker's pattern has `[-]*` here, which is equivalent but causes catastrophic backtracking.
+// Docker's pattern has `[-]*` where this one has `-+`. Both match the same names, but `[-]*` causes
+// catastrophic backtracking in JavaScript.
 const COMPONENT = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*';
 const DOMAIN_COMPONENT = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';
 const DOMAIN = `${DOMAIN_COMPONENT}(?:\\.${DOMAIN_COMPONENT})*(?::[0-9]+)?`;
@@ -33,7 +34,10 @@ const TAG_PATTERN = new RegExp(`^${TAG}$`);
 const IDENTIFIER_PATTERN = /^[a-f0-9]{64}$/;
 const DIGEST_PATTERN = /^sha256:[a-f0-9]{64}$/;
 
-/** The program that parses a reference. Its release determines the error messages and some rules. */
+/**
+ * The Docker client or engine on whose behalf a reference is parsed. Its release determines the error
+ * messages and some parsing rules.
+ */
 export interface ReferenceReader {
   inRelease<T>(difference: ByRelease<T>): T;
 }

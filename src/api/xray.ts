@@ -154,14 +154,17 @@ export interface DemoBeat {
   readonly kind: 'beat';
   /** The caption. */
   readonly text: string;
-  /** The virtual times at which the beat started and paused. */
+  /** The virtual times at which this demo step started and paused. */
   readonly from: number;
   readonly to: number;
-  /** The node that the demo script's `{leader}` placeholder refers to when the beat pauses. */
+  /** The node that the demo script's `{leader}` placeholder refers to when this demo step pauses. */
   readonly leader: string;
-  /** Why the beat didn't go as scripted. `at` is the line of the script, counted from 0. */
+  /** Why this demo step didn't go as scripted. `at` is the line of the script, counted from 0. */
   readonly problem?: { readonly at: number; readonly text: string };
-  /** The script line of the beat's last `wait`, if its condition was already true when the beat started. */
+  /**
+   * Flags a `wait` that had nothing to wait for: the script line of this demo step's last `wait`, set only if
+   * its condition was already true when the step started.
+   */
   readonly wasMet?: number;
 }
 /** Progress of a failure demo: the commands and output since the last record. */

@@ -1,4 +1,7 @@
-/** These tests run in a separate process, which an uncaught error would kill unless it is handled. */
+/**
+ * Tests that the backend survives internal errors. Uncaught errors are raised in a child process, so that
+ * they don't reach the test runner.
+ */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';

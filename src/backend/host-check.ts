@@ -60,7 +60,10 @@ const VISITOR_PROGRAMS: Needs = [
 /** The facts about the host that determine which package provides a program. */
 export interface Distribution {
   readonly has: (program: string) => boolean;
-  /** Whether Docker's own packages are installed. Debian's would replace them. */
+  /**
+   * Whether Docker's own packages (docker-ce) are installed. Installing Debian's Docker packages would remove
+   * them.
+   */
   readonly hasDockerCe: boolean;
   /** The Debian version; 0 on other systems. */
   readonly debian: number;
@@ -126,7 +129,7 @@ function lacking(needs: Needs, forLabs: Needs): HostCheck {
   return { missing: [...root, ...missing], notes };
 }
 
-/** Images are built from BusyBox, which must be static because they contain no libraries. */
+/** Whether the host's BusyBox is statically linked. The labs' images are built from it and have no libraries. */
 async function isBusyboxStatic(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-'));
   const trial = 'cp "$(command -v busybox)" "$1/busybox" && chroot "$1" /busybox true';

@@ -6,7 +6,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 
 export interface HostLimits {
-  /** Kernel keys per user; each container uses one. Every cluster has its own user. */
+  /**
+   * The maximum number of kernel keyring keys per user. Each container uses one key, and each cluster runs as
+   * its own user.
+   */
   readonly keys: number;
   /** The inotify limit, which applies to root and everything that root starts. */
   readonly watchers: number;

@@ -179,8 +179,8 @@ function checkFiles(options: Options): Options {
 type Settings = Record<string, unknown>;
 
 /**
- * Options that aren't allowed in a config file, where they would take effect at every start of the service,
- * or not at all.
+ * Options that aren't allowed in a config file. There, `install` and `delete-clusters` would act at every
+ * start of the service, and `config` would have no effect.
  */
 const ONLY_FLAGS = ['install', 'delete-clusters', 'config'];
 

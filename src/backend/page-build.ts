@@ -11,7 +11,10 @@ const SOURCES = [
 /** Files that the page doesn't use, or that the build itself generates. */
 const SKIPPED =
   /^src\/backend$|\.test\.tsx?$|^public\/(packs|machines)$|^src\/guests\/.*texts\.json$/;
-/** The file that records which sources were built. Vite empties `dist`, so any other build removes it. */
+/**
+ * The file that records which sources were built. Running Vite directly empties `dist` and so removes this
+ * file, which makes `buildPage` build again.
+ */
 const STAMP = 'dist/.vite/sources';
 
 /** Builds the page if its sources have changed. Throws if the build fails. */

@@ -39,7 +39,8 @@ function secretIn(folder: string): Uint8Array {
 
 /**
  * The ID that marks this backend's containers, needed because other backends may use the same Docker host. It
- * stays the same when the secret is replaced, because existing clusters are found by this ID.
+ * is derived from the backend's login secret once and then saved, so that existing clusters are still found
+ * after the secret is replaced.
  */
 function ownerOf(state: string): string {
   const path = join(state, 'owner');

@@ -19,8 +19,8 @@ export interface SwarmOptions {
   /** The same seed gives the same cluster. Default: 1. */
   readonly seed?: number;
   /**
-   * Clock speed. Default: 1. At 0, time advances only while a command runs and during `wait`. The same steps
-   * then always produce the same cluster, but docker clients get no response.
+   * Clock speed. Default: 1. At 0, time advances only during `exec` and `wait`. The same sequence of calls
+   * then always produces the same cluster state, but external docker clients get no response.
    */
   readonly speed?: number | 'max';
   /** The clock's start time, such as 2026-01-15T09:00:00Z. Default: the current time. */

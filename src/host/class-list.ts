@@ -8,7 +8,7 @@ export interface ClassCluster {
    */
   readonly number: number;
   readonly id: string;
-  /** The student's name; '' for someone who joined through the open link. */
+  /** The student's name; '' for someone who joined through the class's shared link instead of a personal one. */
   readonly name: string;
   /** Whether this is the teacher's own cluster. */
   readonly own: boolean;

@@ -1,9 +1,12 @@
 /**
- * The Content-Security-Policy of this page or worker. Optional features consult it first, because merely trying
- * them would be reported to the site's administrator as a violation.
+ * The Content-Security-Policy of this page or worker. Optional features check the policy before they load
+ * anything, because the browser would report a blocked attempt to the site's administrator.
  */
 
-/** Whether a fetch directive, such as `img-src`, lists one of the sources or doesn't apply. */
+/**
+ * Whether the policy allows a load: true if the directive, such as `img-src`, lists one of `sources`, or if the
+ * policy doesn't restrict that kind of load.
+ */
 export type ContentPolicy = (directive: string, ...sources: string[]) => boolean;
 
 /** `header` may hold several policies, separated by commas. All of them apply. */
@@ -20,14 +23,17 @@ export function parseContentPolicy(header: string): ContentPolicy {
     });
 }
 
-/** Reads the header from the browser's cached response, because no API exposes the policy. */
+/**
+ * Reads the policy from the headers of this page's or worker's cached response, because no browser API exposes
+ * it.
+ */
 export async function readContentPolicy(): Promise<ContentPolicy> {
   const url = (globalThis as { location?: { href: string } }).location?.href;
   const options = { method: 'GET', cache: 'force-cache' } as const;
   const response = url?.startsWith('http')
     ? await fetch(url, options).catch(() => undefined)
     : undefined;
-  // An unread body would be logged as an aborted request.
+  // Read the body, or the browser would log the request as aborted.
   await response?.arrayBuffer().catch(() => undefined);
   return parseContentPolicy(response?.headers.get('Content-Security-Policy') ?? '');
 }

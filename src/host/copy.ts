@@ -1,15 +1,27 @@
-/** A temporary copy of the whole cluster. Only valid between two simulation windows. */
+/**
+ * A temporary copy of the whole cluster. It can be made only between two simulation windows (the spans of
+ * virtual time in which nodes run).
+ */
 import { deepClone } from '../lib/base';
 import type { Exported, SimulationLoop } from '../sim/loop';
 import type { Fleet } from './fleet';
 
-/** The ID of the snapshot that the nodes return to. Snapshots for seeking never use this ID. */
+/**
+ * The ID of the snapshot that restores the nodes when the copy is discarded. Snapshots taken for rewinding
+ * never use this ID.
+ */
 const ASIDE = -1;
 
-/** Runs the copy's next window before `limit`, and returns its output. Undefined if there is none. */
+/**
+ * Advances the copied cluster by one span of virtual time, and returns the nodes' output. Returns undefined if
+ * no events are left before `limit`.
+ */
 export type Advance = (limit: number) => Promise<readonly Exported[] | undefined>;
 
-/** Lets `use` run a copy at full speed, then restores the nodes. Nothing is logged, printed or shown. */
+/**
+ * Calls `use` with a copy of the cluster, which it can run at full speed. Afterward, the nodes are restored.
+ * Nothing that happens in the copy is logged or shown on the page.
+ */
 export async function withCopy<T>(
   original: SimulationLoop,
   fleet: Fleet,

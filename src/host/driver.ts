@@ -119,7 +119,7 @@ export class ClusterDriver implements ClusterControl {
       this.seeker.branch();
       this.runner.loop.give(node, { kind: 'write-file', path, data, mode });
     });
-    // A frozen node processes the input later, so there is nothing to check yet.
+    // A frozen node writes the file only when it resumes, so the file can't be verified yet.
     if (this.runner.loop.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
     await checkWritten((request) => this.look(node, request), path, data.length);
   }

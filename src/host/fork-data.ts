@@ -1,29 +1,40 @@
-/** The request for one side of a what-if, and its result (fork.ts). */
+/**
+ * Request and result types for one side of a what-if, which compares two copies (forks) of a cluster. See
+ * fork.ts.
+ */
 import type { Scene } from './scene';
 
 export interface ForkAction {
   /** Virtual microseconds after the fork. */
   readonly at: number;
-  /** The node that runs the command, which may be `leader`; '' for the arguments of `chaos`. */
+  /**
+   * The node that runs the command in `text`: a node name or `leader`. If it is '', `text` holds the arguments
+   * of a `chaos` command instead.
+   */
   readonly node: string;
   readonly text: string;
 }
 
 export interface ForkRequest {
   readonly actions: readonly ForkAction[];
-  /** The span to record, in virtual microseconds after the fork. Request counts start at `from`. */
+  /**
+   * The time span to record, in virtual microseconds after the cluster is copied. Requests from `chaos traffic`
+   * are counted starting at `from`.
+   */
   readonly from: number;
   readonly to: number;
 }
 
 export interface ForkedCommand extends ForkAction {
-  /** When it ended, and how. Undefined if it was still running at the end. */
+  /**
+   * When the command ended, and whether it succeeded. Undefined if it was still running when recording stopped.
+   */
   readonly end?: { readonly at: number; readonly isOk: boolean };
   readonly output: string;
 }
 
 export interface Fork {
-  /** One scene every `FRAME_US`. */
+  /** The cluster's state as failure demos draw it, sampled every `FRAME_US` of virtual time. */
   readonly frames: readonly Scene[];
   readonly commands: readonly ForkedCommand[];
   /** The wall time that copying the cluster took. */

@@ -1,4 +1,7 @@
-/** One side of a what-if: timed actions are played in a copy of the cluster, and its scenes are recorded. */
+/**
+ * One side of a what-if, which compares two copies of a cluster. Runs timed actions in one copy, and records
+ * its state at regular intervals.
+ */
 import { leaderOf } from '../sim/conditions/view';
 import type { Exported, SimulationLoop } from '../sim/loop';
 import { withCopy } from './copy';
@@ -13,14 +16,17 @@ import {
 import type { Scene } from './scene';
 import { sceneOfLoop } from './scene-of-loop';
 
-/** A scene has room for this many nodes. */
+/** The maximum number of nodes that fit in the drawing of a cluster. */
 const MAX_NODES = 7;
-/** The page has to wait for the recording. */
+/** Wall-clock time limit for running the copy, because the page has to wait until it finishes. */
 const WALL_MS = 60_000;
 const OUTPUT_MAX = 300;
 const EXEC = 'fork/';
 
-/** Resolves to an error message if the fork can't be played. */
+/**
+ * Runs the actions in a copy of the cluster, and returns the recorded states and command results, or an error
+ * message.
+ */
 export async function fork(
   original: SimulationLoop,
   fleet: Fleet,
@@ -30,7 +36,8 @@ export async function fork(
   const startMs = performance.now();
   return withCopy(original, fleet, async (loop, advance) => {
     const start = loop.edge();
-    // After a rewind, the rest of the run is still scheduled, and a failure demo may be playing.
+    // Only the requested actions should run in the copy. Drop any inputs that are still scheduled after a
+    // rewind, and stop any failure demo.
     loop.log.takeAhead(Infinity);
     loop.giveChaos('demo stop');
     await screensOf(loop, fleet);

@@ -75,8 +75,8 @@ it('never resumes a run from a snapshot of other inputs with the same ids and ti
   await author.saveRest(0, 0);
   await author.runTo(100_000);
 
-  // A page starts its own cluster before it loads a link. On a slow computer, that takes long enough to
-  // trigger a snapshot.
+  // A page starts its own cluster before it loads a saved run. Simulate a slow computer, on which that first
+  // cluster runs long enough for a snapshot of it to be taken.
   const page = await open('a');
   let wallMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (wallMs += 700));

@@ -98,8 +98,8 @@ export type FromCluster =
       readonly terminal: string;
       readonly path: string;
       /**
-       * True if the edit request was found in terminal output, which is how release 752ef0b sends it. In that
-       * case, only the typed command line shows whether the user really asked for it.
+       * True if the edit request was found in terminal output, which is how release 752ef0b sends it. Any
+       * program could have printed it, so the page must check that the user really typed an `edit` command.
        */
       readonly isPrinted?: boolean;
     }
@@ -142,7 +142,7 @@ export interface ClusterPlan {
   readonly machines?: string;
   /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
-  /** If set, the page is also told of each request for code or packs. It needs `workers: 1`. */
+  /** If set, the page is notified whenever a node loads simulator code or a pack. Requires `workers: 1`. */
   readonly reportsLoads?: boolean;
   /** The topics that updates carry; by default, all. */
   readonly topics?: readonly Topic[] | undefined;

@@ -1,6 +1,7 @@
 /**
- * The node worker. Runs its nodes for each requested window (a span of virtual time) and responds to messages
- * in order, even while a node is waiting for a computation.
+ * The worker that hosts simulated nodes. It runs them for each span of virtual time that the simulation loop
+ * requests, and responds to requests in order. If a node needs an asynchronous result, such as a hash, the
+ * response is sent once that result has arrived and the node has finished.
  */
 import type { MachineFactory } from '../sim/loop';
 import { LocalFleet, type AsyncComputer } from './fleet';

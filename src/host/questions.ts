@@ -34,7 +34,7 @@ export class Questions {
   }
 }
 
-/** Shows each request for code or packs to `ask`, and then computes it as usual. */
+/** Wraps `compute`, so that `ask` is notified first whenever a node loads simulator code or a pack. */
 export const reporting =
   (ask: Ask, compute: AsyncComputer): AsyncComputer =>
   async (job) => {

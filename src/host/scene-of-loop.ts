@@ -1,4 +1,4 @@
-/** The scene of a cluster that runs on this thread. */
+/** Builds a `Scene` (the cluster's state as failure demos draw it) from a simulation loop on this thread. */
 import { describeAction, type SimulationLoop } from '../sim/loop';
 import { sceneOf, type Scene, type SceneSource } from './scene';
 

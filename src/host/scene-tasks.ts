@@ -1,11 +1,14 @@
-/** The service and the tasks of a scene (scene.ts). */
+/** The service and tasks that a failure demo draws. They are part of a `Scene` (scene.ts). */
 import type { NodeScreen, Service, Task } from '../api';
 
 export interface SceneTask {
   readonly id: string;
-  /** `stale`: its container still runs, but it has been replaced. `lost`: it is gone, but the managers don't know. */
+  /**
+   * `stale`: the task has been replaced, but its container still runs. `lost`: the container is gone, but the
+   * managers don't know yet.
+   */
   readonly state: 'running' | 'starting' | 'pending' | 'failed' | 'lost' | 'stale';
-  /** Why it failed or is pending, or else its version during an update, or ''. */
+  /** The reason why the task failed or is pending. Otherwise its image tag if tasks have different tags, or ''. */
   readonly label: string;
 }
 
@@ -14,7 +17,7 @@ export interface SceneService {
   /** Replica counts, as the managers see them. */
   readonly running: number;
   readonly desired: number;
-  /** The state of its last update, or else its memory limit, or ''. */
+  /** The state of the service's last update. If there is none, the service's memory limit, or ''. */
   readonly update: string;
   readonly pending: readonly SceneTask[];
 }
@@ -41,7 +44,10 @@ const isRunning = ({ Status }: Task) => Status.State === 'running';
 const hasFailed = ({ Status }: Task) => Status.State === 'failed' || Status.State === 'rejected';
 const tagOf = (image = '') => /:([^:/]+)$/.exec(image.replace(/@.*/, ''))?.[1] ?? 'latest';
 
-/** Tasks of all services are drawn. The counts are those of the newest service. */
+/**
+ * Returns the newest service with its replica counts, and a function that lists the tasks of all services on a
+ * node.
+ */
 export function serviceOf(
   cluster: NodeScreen['cluster'],
   screens: Readonly<Record<string, NodeScreen>>,
@@ -49,7 +55,7 @@ export function serviceOf(
   const { services = [], tasks = [], nodes: records = [] } = cluster ?? {};
   const newest = services.toSorted((a, b) => (a.CreatedAt < b.CreatedAt ? -1 : 1)).at(-1);
   const shown = shownTasks(tasks);
-  // Ended tasks count too, so that the new version is still shown after an update.
+  // Include the image tags of ended tasks, so that tasks keep their version label after an update completes.
   const versions = new Set(tasks.map(({ Spec }) => tagOf(Spec.ContainerSpec?.Image)));
   const hostOf = ({ NodeID }: Task) =>
     records.find(({ ID }) => ID === NodeID)?.Description.Hostname;
@@ -77,7 +83,10 @@ function limitOf({ Spec }: Service): string {
   return bytes ? `${Math.round(bytes / 2 ** 20)}MB memory limit` : '';
 }
 
-/** The tasks that are wanted or still running, and a failed one until its slot runs again. */
+/**
+ * The tasks to draw: those that are running or should be, plus each slot's last failed task until a replacement
+ * is running.
+ */
 function shownTasks(tasks: readonly Task[]): Task[] {
   const slotOf = ({ ServiceID, Slot, NodeID }: Task) => `${ServiceID} ${Slot ?? NodeID}`;
   const byAge = tasks.toSorted((a, b) => (a.CreatedAt < b.CreatedAt ? -1 : 1));

@@ -1,5 +1,6 @@
 /**
- * A cluster reduced to what a projector can show: plain data, without addresses or IDs. Failure demos draw it.
+ * Scenes: simplified cluster state for failure demos to draw. A scene is plain data, and omits details such as
+ * addresses so that it is readable on a projector.
  */
 import { sumOfCounts, type NodeScreen, type RaftScreen, type RequestReport } from '../api';
 import { clusterOf, leaderOf } from '../sim/conditions/view';
@@ -11,42 +12,48 @@ export interface SceneSource {
   readonly links: readonly LinkState[];
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly requests?: RequestReport | undefined;
-  /** The commands that were entered, by input ID. Log entries are named after them. */
+  /**
+   * The commands that were entered, with their input IDs. They are used to label the Raft log entries that they
+   * caused.
+   */
   readonly commands: readonly { readonly id: number; readonly text: string }[];
 }
 
 export interface SceneNode {
   readonly name: string;
   readonly power: 'on' | 'off' | 'frozen';
-  /** A manager without power is a `manager`. A node that isn't in the swarm has no role. */
+  /**
+   * A manager that is powered off has no Raft role, so it is just `manager`. '' means that the node isn't in
+   * the swarm.
+   */
   readonly role: 'leader' | 'candidate' | 'follower' | 'manager' | 'worker' | '';
-  /** Its fault or unusual state, in a word or two, or ''. */
+  /** A short label for the node's fault or unusual state, such as "disk full"; '' if there is none. */
   readonly note: string;
   readonly term?: number;
-  /** How much of its election timeout has passed, from 0 to 1. */
+  /** The fraction of this manager's election timeout that has passed, from 0 to 1. */
   readonly timer?: number;
-  /** The leader that it follows, or the candidate that it voted for. */
+  /** For a follower: its leader or, if it has none, the candidate that it voted for. */
   readonly follows?: string | undefined;
   readonly votes?: number;
-  /** The last writes in its Raft log that a command made. */
+  /** The latest entries in this manager's Raft log that a user's command caused. */
   readonly writes: readonly { readonly text: string; readonly isCommitted: boolean }[];
   readonly tasks: readonly SceneTask[];
-  /** What became of the last requests that entered the swarm here. */
+  /** The outcome of the latest `chaos traffic` requests sent to this node: `failed` if any of them failed. */
   readonly entry?: 'answered' | 'failed' | undefined;
   /** The node's Docker version. Set only if the nodes run different versions. */
   readonly version?: string | undefined;
 }
 
 export interface Scene {
-  /** The sides of a network partition. A healthy network has one. */
+  /** The groups of nodes that a network partition separates. Without a partition, all nodes are in one group. */
   readonly partitions: readonly (readonly SceneNode[])[];
   /** Cut links within a partition, each in one direction. */
   readonly cuts: readonly (readonly [from: string, to: string])[];
-  /** The worst delay or loss of any link, or ''. */
+  /** A label for the worst packet loss or delay on any link, such as "10% loss"; '' if all links are normal. */
   readonly network: string;
   readonly isRegistryDown: boolean;
   readonly service: SceneService | undefined;
-  /** Totals, and the answered and failed requests of each recent second. */
+  /** Counts of answered and failed `chaos traffic` requests: in total, and for each recent second. */
   readonly requests?: {
     readonly answered: number;
     readonly failed: number;
@@ -55,7 +62,7 @@ export interface Scene {
 }
 
 const STRIP_SECONDS = 40;
-/** Smaller delays and lags are normal. */
+/** The thresholds for showing a link's delay (in microseconds) and a follower's lag (in Raft log entries). */
 const [SLOW_US, FAR_BEHIND] = [5000, 100];
 
 export function sceneOf(source: SceneSource): Scene {
@@ -80,7 +87,7 @@ export function sceneOf(source: SceneSource): Scene {
           : '',
     isRegistryDown: nodes.some(({ faults }) => faults.some(({ of }) => of === 'registry')),
     service,
-    // Traffic that has been stopped and reset leaves an empty report.
+    // Omit the request counts if the report is empty, as it is after `chaos traffic` has been stopped and reset.
     ...(requests &&
       requests.rate + requests.seconds.length > 0 && { requests: requestsOf(requests) }),
   };
@@ -147,7 +154,8 @@ function faultOf({ faults }: NodeState): string {
 function lagOf(name: string, screens: SceneSource['screens']): string {
   const { members, progress, lastIndex = 0 } = leaderOf(screens)?.raft ?? {};
   const id = members?.find((member) => member.name === name)?.raftId;
-  // A new leader starts with a match index of 0 for everyone.
+  // A new leader starts with a match index of 0 for every follower, so treat 0 as up to date rather than far
+  // behind.
   const match = progress?.find(({ raftId }) => raftId === id)?.match || lastIndex;
   return lastIndex - match >= FAR_BEHIND ? `${lastIndex - match} behind` : '';
 }
@@ -170,7 +178,10 @@ function managerOf(
   };
 }
 
-/** The last write in a manager's log, and the one before it if that is from the same term. */
+/**
+ * The last change that a user's command wrote to a manager's Raft log, preceded by the previous such change if
+ * both are from the same term.
+ */
 function writesOf(
   raft: RaftScreen,
   cluster: NodeScreen['cluster'],
@@ -183,7 +194,8 @@ function writesOf(
     causes.add(cause);
     return { text, term, isCommitted: index <= (raft.commit ?? 0) };
   });
-  // A lost write can still be the cause of later entries, so a committed one must also show in the state.
+  // A command whose write was lost can still be listed as the cause of later log entries. So a committed entry
+  // counts only if its value appears in the cluster's state.
   const values = [
     ...(cluster?.nodes ?? []).flatMap(({ Spec }) => Object.values(Spec.Labels)),
     ...(cluster?.services ?? []).map(({ Spec }) => `scale=${Spec.Mode.Replicated?.Replicas}`),
@@ -197,7 +209,10 @@ function writesOf(
     .map(({ text, isCommitted }) => ({ text, isCommitted }));
 }
 
-/** A write is named after the label's value that it sets, or the replica count. */
+/**
+ * The text to show for a command's Raft write: the label value that it sets, or `scale=N`. Undefined for other
+ * commands.
+ */
 function writeNamed(command: string): string | undefined {
   const scale = /\bservice scale\b.*=(\d+)/.exec(command)?.[1];
   return scale ? `scale=${scale}` : /--label-add [\w.-]+=([\w.-]+)/.exec(command)?.[1];

@@ -87,8 +87,8 @@ export class ScreenStore {
         complete = false;
         continue;
       }
-      // Even when a node's whole state is resent, most of its records may be unchanged, and those keep their
-      // identity.
+      // When a node's whole state is resent, reuse the objects of unchanged records, so that views can skip
+      // redrawing them.
       const screen = (
         number === 0 ? settle(before?.screen, patch) : applyPatch(before?.screen, patch)
       ) as NodeScreen;

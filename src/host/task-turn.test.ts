@@ -25,7 +25,10 @@ describe('in a browser', () => {
     vi.useRealTimers();
   });
 
-  /** A turn whose channel delivers a message only when the test calls its entry in `pending`. */
+  /**
+   * Creates the event loop yielder with a mock `MessageChannel`. Each message is delivered only when the test
+   * calls the corresponding function in `pending`.
+   */
   function mockedTurn() {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const pending: (() => void)[] = [];

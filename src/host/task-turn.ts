@@ -1,10 +1,10 @@
 /**
- * Event loop yielding: lets pending messages, requests and timers run, without the 4 ms that browsers add to
- * a zero-length timer. Node would process up to a thousand messages from a channel before polling its
- * sockets, so there each yield is one full iteration of the event loop.
+ * Event loop yielding: lets pending messages, requests and timers run. In browsers, a yield waits for a
+ * `MessageChannel` message, which avoids the 4 ms delay of a zero-length timer. In Node.js, it uses
+ * `setImmediate`, because Node.js would process up to a thousand channel messages before polling its sockets.
  *
- * WebKit routes a worker's channel messages through the page's thread, so they stall while the page is busy.
- * A timer therefore races the message, and ends the yield whenever the channel is slower.
+ * WebKit routes a worker's channel messages through the page's thread, so they stall while the page is busy. A
+ * timer therefore races the message, and ends the yield whenever the channel is slower.
  */
 
 /** `setImmediate` is available in Node.js but not in browsers. */

@@ -19,7 +19,10 @@ async function open(speed: number): Promise<SimulatedHost> {
   return host;
 }
 
-/** A fake terminal whose text can be awaited. It draws only on request. */
+/**
+ * A fake terminal whose text can be awaited. With `isSlow` set, it finishes drawing only when the test tells it
+ * to.
+ */
 class Screen implements TerminalHandlers {
   text = '';
   isSlow = false;

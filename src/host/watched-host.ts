@@ -5,7 +5,10 @@ import type { Question } from './questions';
 import type { SimulatedHost } from './sim-host';
 import { connectWorker } from './worker-connection';
 
-/** Returns a function that creates such clusters. Each is paused, and runs in one worker. */
+/**
+ * Creates a factory for clusters that report each load to `onRequest`. Each cluster starts paused, and runs in
+ * one worker.
+ */
 export const createWatchedHost =
   (onRequest: (job: Question) => void) =>
   (change: Partial<Scenario>): SimulatedHost => {

@@ -6,7 +6,7 @@ import type { CheckResult, LabView } from '../sim/conditions/view';
 
 export interface Check {
   readonly sentence: string;
-  /** What the learner reads instead of the sentence: "nginx answered your request". */
+  /** The text that the guide shows in place of the check sentence, such as "nginx answered your request". */
   readonly goal?: string;
   /** Line number in the lab's text. */
   readonly line?: number;
@@ -46,8 +46,8 @@ export interface LabCommand extends LabShell {
   /** The learner must type the command; there is no button. */
   readonly byHand?: boolean;
   /**
-   * The manager whose join tokens replace the placeholders in this command, for labs that can have several
-   * swarms.
+   * The manager whose join tokens replace `{worker-token}` and `{manager-token}` in this command. Needed in labs
+   * that can have several swarms.
    */
   readonly of?: string;
 }
@@ -73,7 +73,10 @@ export interface LabQuestion {
   /** A command whose output is the correct answer. */
   readonly asks?: { readonly node: string; readonly text: string };
   readonly after: string;
-  /** For a prediction: what is true once its command has run as the lab intends. */
+  /**
+   * For a prediction (a question asked before a command runs): a check that passes once that command has had its
+   * intended effect.
+   */
   readonly expect?: Check;
   /** The step of a built-in lab that teaches the answer, by lab ID and step title. */
   readonly see?: { readonly lab: string; readonly step: string };
@@ -137,15 +140,15 @@ export interface LabWrite {
   readonly path: string;
   readonly step: string;
   /**
-   * Number of times that the step has already written this path, since it may offer several versions of a
-   * file.
+   * How many earlier solution lines in this step wrote the same path. It selects the version to write when the
+   * step offers several versions of the file.
    */
   readonly earlier?: number;
 }
 
 /** The view, layout and highlights that a step asks for. The guide picks defaults for omitted fields. */
 export interface LabShow {
-  /** Line number of the block in the lab's text. */
+  /** The line of the lab's text at which these display settings are written. */
   readonly line: number;
   /** One of `VIEW_NAMES`. */
   readonly view?: string;
@@ -182,7 +185,7 @@ export interface LabSettings {
   readonly ending: string;
   /** The view that is open when the lab starts. */
   readonly view?: string;
-  /** The lab's group in a catalog: "containers". */
+  /** The lab's group in a lab catalog, such as "containers". */
   readonly path?: string;
   /** File name of a saved run; the lab starts from the end of that run. */
   readonly start?: string;
@@ -195,7 +198,10 @@ export interface LabSettings {
   readonly views?: readonly string[];
   /** The controls that the lab offers, from `CONTROL_NAMES`. By default, those that it needs. */
   readonly controls?: readonly string[];
-  /** For each step of the lab's first edition, the number of the step that replaced it, counted from 1. */
+  /**
+   * Converts progress saved before the lab was rewritten: for each step of its original version, the number of
+   * the step that replaced it, counted from 1.
+   */
   readonly renumbered?: readonly number[];
 }
 

@@ -11,7 +11,7 @@ export type Cell = string | undefined;
 /** An operation's precondition and its effect on the register (the single value whose history is checked). */
 export interface Effect {
   readonly kind: 'read' | 'swap';
-  /** The register's value before the operation; 'any' if it is unknown. */
+  /** The value that the register must have before the operation, or `{ any: true }` if any value is allowed. */
   readonly before: Cell | { readonly any: true };
   /** The register's value after a compare-and-swap operation. Ignored for reads. */
   readonly after: Cell;
@@ -95,7 +95,7 @@ function apply(effect: Effect, state: Cell): { readonly state: Cell } | undefine
   return { state: kind === 'read' ? state : after };
 }
 
-/** Calls and responses in time order; on ties, calls come first. */
+/** Builds a linked list of the operations' calls and responses in time order. On ties, calls come first. */
 function marksOf(operations: readonly Operation[]): Mark {
   const marks: Mark[] = [];
   operations.forEach(({ calledAt, answeredAt }, operation) => {

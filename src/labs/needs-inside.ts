@@ -20,8 +20,8 @@ const TRIED_MAX = 40;
 const PLAIN = /^[a-z][\w.+-]*$/i;
 
 /**
- * Returns shell script lines that print which programs the lab needs but its images lack. The script's
- * variable `$have` lists the available images.
+ * Returns shell script lines that print which programs the lab needs but its images lack. The enclosing script
+ * must first set `$have` to the list of available images.
  */
 export function insideScript(text: string): string[] {
   const pairs = [...startedPrograms(text), ...builtPrograms(text)]

@@ -1,6 +1,6 @@
 /**
- * Checks that each lab's solution solves it on every Docker version, and that no check passes before its step
- * is done.
+ * Tests that each lab's solution solves it on every Docker version, and that no step's checks pass before the
+ * solution of that step has run.
  */
 import { expect, it } from 'vitest';
 import { verifyAll } from '../bin/labs/inline-machines';

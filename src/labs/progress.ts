@@ -21,7 +21,7 @@ interface CommandRun {
   readonly node: string;
   /** The virtual time at which it was entered. */
   readonly at: number;
-  /** The end of its output, up to the next prompt. */
+  /** The last part of what the command printed before the next prompt. */
   readonly output: string;
 }
 
@@ -45,8 +45,8 @@ export interface LabProgress {
   /** The commands that the learner has run, by their index in the step's content. */
   readonly runs?: Readonly<Record<number, CommandRun>>;
   /**
-   * For each prediction: 'unmet' while its `expect` check fails, and permanently 'known' once the learner has
-   * seen the outcome.
+   * For each prediction (a question asked before a command runs): 'unmet' while the cluster isn't in the state
+   * that it expects, and permanently 'known' once the learner has seen the outcome.
    */
   readonly outcomes?: Readonly<Record<number, 'unmet' | 'known' | undefined>>;
   readonly finished: boolean;
@@ -83,7 +83,7 @@ export function notePrinted(progress: LabProgress, node: string, text: string): 
 const hasFinished = ({ output }: CommandRun) =>
   /\n.*([#$]|\S>) $/.test(output.replaceAll('\r', ''));
 
-/** A command without its spaces, quotes, line breaks and join tokens. */
+/** Strips whitespace, quotes, backslashes and join tokens, so that commands can be compared loosely. */
 const squeeze = (text: string) => text.replace(/\{\w+-token\}|SWMTKN\S+|[\s\\'"]/g, '');
 
 /**
@@ -103,8 +103,8 @@ export function noteEntered(
     const { text } = part.command;
     return entered.has(squeeze(text)) || entered.has(squeeze(text.split('\n')[0]!)) ? i : [];
   });
-  // A step may repeat a command, such as `curl` before and after a change. Prefer the occurrence that a
-  // prediction is waiting for, then the first one that hasn't run.
+  // A step may list a command twice, such as `curl` before and after a change. Count the input as the occurrence
+  // that tests a pending prediction, or else as the first one that hasn't run.
   const awaited = progress.answered
     .filter((part) => step.parts[part]?.kind === 'prediction')
     .flatMap((part) => (progress.outcomes?.[part] === 'known' ? [] : commandsAfter(step, part)));
@@ -151,8 +151,8 @@ export function evaluateStep(
 }
 
 /**
- * The indexes of the commands that test the prediction at `at`: the first consecutive commands below it. Empty
- * if a question or a task comes first.
+ * Returns the indexes of the commands that test the prediction at index `at` of the step's content: the first
+ * consecutive commands below it. Empty if a question or an exercise (`task`) comes before any command.
  */
 function commandsAfter({ parts }: LabStep, at: number): number[] {
   const commands: number[] = [];
@@ -241,7 +241,10 @@ export function predictionState(
   return isAboutOutput || runs.every((run) => now > run.at + SETTLE_US) ? 'off-track' : 'waiting';
 }
 
-/** Whether an answer of either kind is right. `output` is from the question's command, if it has one. */
+/**
+ * Whether an answer (picked choices or typed text) is right. If a command determines the correct answer, `output`
+ * is what that command printed.
+ */
 export function isRightGiven(question: LabQuestion, answer: GivenAnswer, output?: string): boolean {
   return typeof answer === 'string'
     ? isRightAnswer(question, answer, output)
@@ -257,8 +260,8 @@ export function stepDone({ parts }: LabStep, { results, answered }: LabProgress)
 }
 
 /**
- * Whether a learner at the end of a lab completed it rather than skipping ahead: the last step's checks
- * passed, or half of the steps are `done`.
+ * Whether a learner at the end of a lab completed it rather than skipping ahead: either the last step's checks
+ * passed, or at least half of the steps are listed in `done`.
  */
 export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
   const hasEnded = done.includes(steps.length - 1) && steps.at(-1)!.checks.length > 0;
@@ -266,13 +269,13 @@ export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
 }
 
 /**
- * The number of the step's content blocks that the learner may see. A prediction holds back everything after its
- * commands, until it is answered and the learner has tried it out.
+ * The number of the step's content blocks that the learner may see. A prediction is a question about what the
+ * next commands will do. It hides the blocks after those commands until the learner has answered and tried it.
  */
 export function shownParts(step: LabStep, progress: LabProgress): number {
   const { parts } = step;
   const { answered, results, runs, outcomes } = progress;
-  // The learner may pass a check with a command of their own, which also counts as trying the prediction.
+  // A passed check also counts as having tried the prediction, since the learner may use their own command.
   const hasReachedGoal = results.some(({ done }) => done);
   const isTried = (at: number) => {
     const commands = commandsAfter(step, at);

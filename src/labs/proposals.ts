@@ -7,7 +7,7 @@ import { parseCheck } from './check';
 import { serviceNamed } from '../sim/conditions';
 import { clusterOf, type LabView } from '../sim/conditions/view';
 
-/** The cluster's state at one moment. A node's screen doesn't list its volumes, so they are read separately. */
+/** The cluster's state at one point in time. `LabView` has no information on volumes, so they are added here. */
 export interface ClusterSnapshot extends LabView {
   /** The names of each node's volumes. A node that didn't respond has no entry. */
   readonly volumes: Readonly<Record<string, readonly string[]>>;
@@ -130,8 +130,8 @@ function* factsOf(container: ContainerSummary): Generator<string> {
 }
 
 /**
- * Suggests volume checks by comparing the two snapshots' volume lists. Volume checks run a script, so they can't
- * be evaluated here like the others.
+ * Suggests volume checks by comparing the two snapshots' volume lists. Other suggestions are found by evaluating
+ * check sentences on the snapshots, but a volume check needs to run a script on a node.
  */
 function* ofVolumes(before: ClusterSnapshot, after: ClusterSnapshot): Generator<string> {
   const added = (from: readonly string[], to: readonly string[]) =>

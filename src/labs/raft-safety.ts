@@ -59,9 +59,9 @@ interface Known<E> {
 interface Fact {
   readonly term: number;
   /**
-   * The lowest term in which a member considered the entry committed. Leaders of later terms must have the
-   * entry. A leader that was still being elected at that time may lack it, even if the entry's own term is
-   * older.
+   * The lowest term in which any member considered the entry committed. Leaders of later terms must have the
+   * entry. The entry's own term can't serve as this bound, because an entry can be committed in a later term than
+   * the one it was created in.
    */
   readonly committedIn: number;
   readonly text: string;

@@ -1,6 +1,6 @@
 /**
- * Lab checks that are shell scripts. The caller runs them and puts the results in the `LabView`. Nodes
- * receive them as bash command lines that run in the home directory, where terminals start.
+ * Lab checks that are shell scripts. This module only builds their bash command lines, which start in /root as
+ * terminals do. The caller runs each one on its node and stores the result in the `LabView`.
  */
 import type { Check, LabScript } from './lab';
 import type { CheckResult, LabView } from '../sim/conditions/view';

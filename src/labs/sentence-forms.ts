@@ -2,7 +2,7 @@
 import { ALL_CONDITIONS, SENTENCES } from '../sim/conditions';
 import { VOLUME_SENTENCE } from './conditions';
 
-/** More example sentences, for the wordings that each pattern's example in `SENTENCES` doesn't cover. */
+/** Example check sentences for alternative wordings. `SENTENCES` has only one example for each pattern. */
 const VARIANTS = [
   'volume data exists on node1',
   'volume data is gone from node1',

@@ -4,7 +4,7 @@
  */
 export interface Sequel {
   readonly id: string;
-  /** The number of steps in the first edition of the lab that this sequel continues. */
+  /** The number of steps that stayed in the first lab when the sequel was split off from it. */
   readonly after: number;
 }
 
@@ -16,8 +16,8 @@ export const SEQUELS: ReadonlyMap<string, Sequel> = new Map([
 ]);
 
 /**
- * Converts progress saved before a lab was split in two into the matching step of the sequel's first edition.
- * Returns undefined if the step is still in the original lab.
+ * Converts a step number saved before lab `id` was split in two into the sequel's ID and step, as numbered at the
+ * time of the split. Returns undefined if the step stayed in the first lab.
  */
 export function inSequel(id: string, step: number, isFinished: boolean) {
   const sequel = SEQUELS.get(id);

@@ -258,7 +258,7 @@ class Player {
   }
 
   /**
-   * Verifies that each question whose answer comes from a command can be answered by now: the command must
+   * Verifies the step's questions whose correct answer is the output of a command: each such command must now
    * succeed and print something.
    */
   private async askQuestions({ parts, line }: LabStep): Promise<void> {

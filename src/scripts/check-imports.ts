@@ -6,7 +6,7 @@ import { isTest, misplacement, violation } from './import-rule';
 import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers';
 import { readModules } from './module-graph.mjs';
 
-/** Minimum counts, so that the check cannot pass merely because it read no files. */
+/** The check fails if it finds fewer modules or imports than this, so it can't pass merely by reading no files. */
 const MODULES_MIN = 500;
 const IMPORTS_MIN = 1000;
 

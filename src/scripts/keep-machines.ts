@@ -38,8 +38,8 @@ function findCommit(wanted: string): string | undefined {
 }
 
 /**
- * The version of the protocol between page and cluster at a commit; undefined if the commit defines none.
- * Runs saved by such commits don't name a simulator build.
+ * The version of the message protocol between page and cluster at a commit. Undefined for early commits that
+ * have no version number; runs saved by those commits don't name a simulator build.
  */
 function messageVersion(commit: string): number | undefined {
   if (commit.startsWith(FIRST)) return 1;

@@ -3,7 +3,10 @@
  * all use this definition. ARCHITECTURE.md describes what each module does.
  */
 
-/** Folders of `src`, from the bottom up. Groups in the same layer don't import each other. */
+/**
+ * The layers from the bottom up, each a list of groups (top-level folders of `src`). Groups in the same layer
+ * don't import each other.
+ */
 export const LAYERS: readonly (readonly string[])[] = [
   ['lib'],
   ['api'],
@@ -96,8 +99,8 @@ export const ENTRY_POINTS: readonly string[] = [
 ];
 
 /**
- * Entry scripts whose paths appear in installed systemd units. They must not be moved, so they may import
- * from higher layers.
+ * Entry scripts that are allowed to import from higher layers. They can't be moved to the layer where they
+ * belong, because installed systemd units refer to their paths.
  */
 export const LAUNCHERS: readonly string[] = [
   'src/backend/start.mjs',

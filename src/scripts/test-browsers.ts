@@ -41,7 +41,7 @@ async function newRun(machines: string): Promise<SharedRun> {
   const options = { settings: {}, folder: ROOT, show: () => undefined };
   const { failures, run } = await playTranscript(transcript, options);
   if (failures.length > 0) throw new Error(`The transcript fails in Node:\n${failures.join('\n')}`);
-  // Rename the terminals, because the page finds a run's terminals by name.
+  // Rename each terminal to the form that the page uses (`node1.1`), so that the page finds it during replay.
   const inputs = run.inputs.map(({ action, ...rest }) => ({
     ...rest,
     action:

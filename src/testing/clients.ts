@@ -1,8 +1,8 @@
 /**
- * `npm run test:clients`: runs real, unmodified Docker clients against a served cluster and reports what
- * worked and what did not. It then runs the lab's commands with docker 20.10 and with our own client, and
- * compares them. Ends with `N passed, N failed`; a client that is not installed is listed with installation
- * instructions.
+ * `npm run test:clients`: runs real, unmodified Docker clients against a served cluster and reports what worked
+ * and what did not. It then runs a fixed swarm exercise (clients/lab.ts) with docker 20.10 and with our own
+ * client, and compares them. Ends with `N passed, N failed`; a client that is not installed is listed with
+ * installation instructions.
  *
  * `npm run test:clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` runs plausible commands with
  * docker 28 and with our own client, and compares each output. `--from FILE` runs the commands in a file

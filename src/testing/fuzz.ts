@@ -8,8 +8,8 @@
  *   `--texts JSON|FILE` replays the input from a report, `--planted` tries deliberately injected faults
  * - `properties`: the property-based unit tests, with different seeds than usual
  *
- * With no kind, runs them all. Prints the failing seed and the command that replays it. The lines run in a
- * separate process, so a hang can be detected from outside.
+ * With no kind, runs them all. Prints the failing seed and the command that replays it. The `lines` fuzzer runs
+ * in a child process, so that the parent can detect a hang.
  */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

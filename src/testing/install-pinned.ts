@@ -22,8 +22,8 @@ function npm(folder: string, args: string): string {
 }
 
 /**
- * The lock file names no registry. Adding each tarball's URL saves npm from requesting the version list of
- * every package, which takes most of its time.
+ * Adds each package's tarball URL to the lock file, which has none. Without the URLs, npm spends most of the
+ * install requesting every package's version list.
  */
 function writeAddresses(folder: string): void {
   const registry = npm(folder, 'config get registry').trim().replace(/\/*$/, '/');
@@ -43,6 +43,7 @@ export function installPinned(from: string, folder: string): void {
   for (const file of ['package.json', 'package-lock.json'])
     cpSync(join(from, file), join(folder, file));
   writeAddresses(folder);
-  // An outer `npm install --global` or `npm pack --dry-run` passes its flags down to nested npm commands.
+  // Pass `--no-global` and `--no-dry-run`, because this command would inherit those settings from an outer
+  // `npm install --global` or `npm pack --dry-run`.
   npm(folder, 'ci --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error');
 }

@@ -1,7 +1,7 @@
 /** The rules that every built-in lab follows, beyond being valid (docs/labs.md#add-a-built-in-lab). */
 import type { Lab, LabPart, LabStep } from '../labs/lab';
 
-/** Reading speed of a careful learner who checks the result of each command or file. */
+/** The pace of a careful learner, for estimating a lab's duration: words read and actions done per minute. */
 const WORDS_A_MINUTE = 130;
 const ACTIONS_PER_MINUTE = 2;
 const PARAGRAPH_WORDS = 55;

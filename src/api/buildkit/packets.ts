@@ -14,7 +14,7 @@ export interface SyncStat {
   readonly size: number;
   /** The modification time, as Unix time in microseconds. */
   readonly mtimeUs: number;
-  /** The target of a symbolic link, or the first name of a hard link. */
+  /** For a symbolic link, its target. For a hard link, the path under which the same file was first listed. */
   readonly linkname: string;
   readonly devmajor: number;
   readonly devminor: number;

@@ -3,7 +3,7 @@
  * the client on the connection that `POST /session` leaves open. The state is plain data, so it can be
  * cloned.
  *
- * Differs: no priorities and no server push; the receive window is replenished immediately.
+ * Differences from real HTTP/2: no priorities or server push, and the receive window is replenished immediately.
  */
 import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
 import { HpackReader, hpackWrite, type Header } from './hpack';
@@ -62,8 +62,9 @@ export class Http2Connection {
   private readonly reader = new HpackReader();
   private readonly streams = new Map<number, Outgoing>();
   /**
-   * Bytes to acknowledge, by stream; 0 is the connection. Each stream gets one window update, because an
-   * update per frame makes the sender send ever smaller frames (silly window syndrome).
+   * Received bytes not yet acknowledged by a WINDOW_UPDATE, by stream ID; ID 0 is the whole connection. They
+   * are added up into one update per stream, because an update per frame makes the sender send ever smaller
+   * frames (silly window syndrome).
    */
   private readonly received = new Map<number, number>();
   private window = WINDOW_BYTES;

@@ -37,7 +37,7 @@ export const DOCKERFILE_FRONTEND: ByRelease<{
   },
 };
 
-/** Dockerfile errors as reworded by a later frontend. */
+/** Dockerfile errors that newer releases word differently, as pairs of the 20.10 wording and its replacement. */
 export const DOCKERFILE_ERRORS: ByRelease<readonly (readonly [was: RegExp, is: string])[]> = {
   '20.10': [],
   '28': [
@@ -106,7 +106,7 @@ export const BUILDX_BUILDS: ByRelease<boolean> = { '20.10': false, '28': true };
 /** Whether cached steps are reported only after the build context has been transferred. */
 export const REPORTS_CACHED_LATE: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether base images also get build cache records. */
+/** Whether the build cache has records for base images, and not only for build steps. */
 export const RECORDS_BASES: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** The BuildKit version built into the engine. */

@@ -7,7 +7,10 @@ export const INTERMEDIATE_REMOVED: ByRelease<(id: string) => string> = {
   '28': (id) => ` ---> Removed intermediate container ${id}\n`,
 };
 
-/** The spelling of an instruction in a `--change` error: as written, or lowercase. */
+/**
+ * How the error "X is not a valid change command" for `--change` spells the Dockerfile instruction X: as the
+ * user wrote it, or in lowercase.
+ */
 export const CHANGE_WORD: ByRelease<(written: string) => string> = {
   '20.10': (written) => written.toLowerCase(),
   '28': (written) => written,

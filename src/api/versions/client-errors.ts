@@ -111,7 +111,10 @@ export const NOT_RUN: ByRelease<(verb: string, why: string, started: boolean) =>
 /** Whether the client trims whitespace from names and rejects names that end up empty. */
 export const NAMES_ARE_TRIMMED: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** The Go types that `inspect` decodes into, except for swarm objects. */
+/**
+ * The Go type that each `inspect` command decodes its response into, for "cannot unmarshal" errors. Swarm
+ * objects aren't listed.
+ */
 export const DECODED_TYPES: ByRelease<Readonly<Record<string, string>>> = {
   '20.10': wordTable({
     container: 'types.ContainerJSON',

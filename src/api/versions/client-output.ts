@@ -24,7 +24,7 @@ export const REMEMBER_KEY: ByRelease<string> = {
   '28': 'Remember to store this key',
 };
 
-/** The hint from `docker stack deploy` that it doesn't wait. */
+/** The notice from `docker stack deploy` that it doesn't wait for the tasks to start. */
 export const STACK_DEPLOY_HINT: ByRelease<string> = {
   '20.10': '',
   '28':
@@ -63,7 +63,7 @@ export const PRUNE_WORDS: ByRelease<{
 export const SEARCH_LIST: ByRelease<{
   readonly table: string;
   readonly isSorted: boolean;
-  /** Converts the result limit to the value that is sent to the engine. 0 and below mean no limit. */
+  /** Converts `--limit` to the value that is sent to the engine; undefined means that none is sent. */
   readonly limit: (limit: number) => number | undefined;
 }> = {
   '20.10': {
@@ -119,8 +119,8 @@ export const CONTEXT_TABLE: ByRelease<string> = {
 export const QUIET_IGNORES_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /**
- * Whether the `docker ps --format` template is always validated. If so, `--size=false` also keeps the client
- * from requesting container sizes.
+ * Whether `docker ps` validates its `--format` template even when `--size` is set. Clients that do also obey
+ * `--size=false` when the template uses `.Size`.
  */
 export const CHECKS_PS_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
@@ -161,8 +161,8 @@ export const CLIENT_IS_EXPERIMENTAL: ByRelease<boolean> = { '20.10': true, '28':
 export const SENDS_EMPTY_MAPS: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /**
- * The Compose file versions that `docker stack` supports: up to 3.`newest`, and the version assumed for a
- * file that declares none.
+ * The Compose file versions that `docker stack` supports. `newest` is the highest minor version (9 for 3.9),
+ * and `unnamed` is the version assumed for a file that declares none.
  */
 export const COMPOSE_VERSIONS: ByRelease<{ readonly newest: number; readonly unnamed: string }> = {
   '20.10': { newest: 9, unnamed: '1.0' },
@@ -201,7 +201,7 @@ export const CONTEXT_COLUMNS: ByRelease<readonly string[]> = {
   '28': ['Error'],
 };
 
-/** Whether a swarm object's version is printed as a number instead of a struct. */
+/** Whether `{{.Version}}` in a `--format` template prints a swarm object's version as a number, not a struct. */
 export const VERSION_IS_A_NUMBER: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** API fields that are missing from each client release's Go structs, by struct name. */
@@ -230,8 +230,9 @@ export const SSH_HELPER: ByRelease<{
 };
 
 /**
- * The escape sequence that redraws the `docker stats` table. The newer client draws the table twice, the
- * second time erasing what is left of the previous one.
+ * Wraps the `docker stats` table in the escape sequences that redraw the screen. The 20.10 client clears the
+ * screen first. The 28 client draws the table twice, the second time erasing leftover text from the last
+ * refresh.
  */
 export const STATS_SCREEN: ByRelease<(table: string) => string> = {
   '20.10': (table) => `\x1b[2J\x1b[H${table}`,

@@ -52,7 +52,7 @@ export const BAD_GPU_COUNT: ByRelease<(count: string, why: string) => string> = 
     `invalid count (${count}): value must be either "all" or an integer: ${why.replace(/^.*: /, '')}`,
 };
 
-/** The error for `docker create --pull x`. An invalid value used to be treated as `never`. */
+/** The error for an invalid policy, as in `docker create --pull x`. 20.10 has none, and treats it as `never`. */
 export const BAD_PULL: ByRelease<((policy: string) => string) | undefined> = {
   '20.10': undefined,
   '28': (policy) =>

@@ -178,7 +178,8 @@ export const NETWORK_NOT_SHARED: ByRelease<(id: string, name: string, state: str
 };
 
 /**
- * The error for disconnecting a container from the host network, if it differs from the error for connecting.
+ * The error for disconnecting a container from the host network. Undefined if the release uses the same error
+ * as for connecting a container to the host network.
  */
 export const STAYS_ON_HOST: ByRelease<Refusal | undefined> = {
   '20.10': undefined,

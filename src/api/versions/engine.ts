@@ -107,10 +107,13 @@ export const ANONYMOUS_VOLUME_LABELS: ByRelease<Readonly<Record<string, string>>
  */
 export const DISCONNECTS_BEFORE_DEATH: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether a container joins its networks only after its first process is ready. */
+/**
+ * Whether a starting container is connected to its networks after the runtime has created its process, rather
+ * than before.
+ */
 export const JOINS_NETWORKS_LAST: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether an exited container's network sandbox is cleared from its state. */
+/** Whether a container's `SandboxID`, `SandboxKey` and MAC addresses are cleared when it exits. */
 export const FORGETS_SANDBOX: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Whether creating a volume that already exists emits another create event. */
@@ -239,8 +242,8 @@ export const FILTER_WORDS: ByRelease<{
 export const MORE_IMAGE_FILTERS: ByRelease<readonly string[]> = { '20.10': [], '28': ['until'] };
 
 /**
- * Whether a new image name is parsed before the source image is looked up, with its tag defaulting to
- * `latest`.
+ * Whether `docker tag` validates the target name before it looks up the source image, and defaults the
+ * target's tag to `latest`.
  */
 export const TAGS_STRICTLY: ByRelease<boolean> = { '20.10': false, '28': true };
 

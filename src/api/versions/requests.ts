@@ -61,8 +61,9 @@ export const UNREAD_FILTERS: ByRelease<string | undefined> = {
 export const PUSH_NEEDS_AUTH: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /**
- * Handling of an image search's `limit` parameter: the error for a non-numeric value, and the values that
- * count as unset. A negative limit that counts as unset gets an empty 200 response.
+ * Handling of an image search's `limit` parameter. `unread` builds the error for a non-numeric value, and
+ * `isUnsaid` tells whether a number is treated as if no limit was given. If it is true for a negative number,
+ * the engine sends an empty 200 response.
  */
 export const SEARCH_LIMIT: ByRelease<{
   readonly isUnsaid: (limit: number) => boolean;
@@ -81,7 +82,7 @@ export const REFERENCES: ByRelease<{
   readonly includesName: boolean;
   /** Whether an uppercase first component, as in `UPPER/app`, is treated as the registry host. */
   readonly capitalsAreDomain: boolean;
-  /** The length limit applies to the name without its domain. */
+  /** Whether the maximum name length applies to the repository path alone, rather than to domain and path. */
   readonly limitsPath: boolean;
 }> = {
   '20.10': { includesName: false, capitalsAreDomain: false, limitsPath: false },

@@ -82,5 +82,8 @@ export const RUNTIMES: ByRelease<readonly string[]> = {
 /** Whether the engine reports its runtimes' features. */
 export const REPORTS_RUNTIME_FEATURES: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether fields that later API versions removed are still sent to clients of older versions. */
+/**
+ * Whether a response's fields follow the API version that the client requests, so that an older client still
+ * gets fields that later API versions removed.
+ */
 export const FOLLOWS_CLIENT: ByRelease<boolean> = { '20.10': false, '28': true };

@@ -1,6 +1,6 @@
 /**
- * The address of an existing engine: `tcp://`, `unix://`, or TLS with the same files that the docker client
- * uses. Errors about a host say how to fix the problem.
+ * The address of an existing engine: `tcp://`, `unix://`, or TLS with the docker client's own certificate
+ * files. Error messages about an invalid or unreachable address suggest a fix.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { request } from 'node:http';

@@ -14,7 +14,7 @@ import { NODE_ROOT } from '../cluster/user-namespace';
 
 export interface Bench {
   readonly name: string;
-  /** The Unix socket of the Engine API proxy, owned by the user ID NODE_ROOT. */
+  /** The Unix socket of the Engine API proxy. Its owner is the unprivileged host UID `NODE_ROOT`. */
   readonly proxy: string;
   /** The text printed before the first shell prompt. */
   readonly greeting: string;

@@ -198,7 +198,7 @@ export class ManagedCluster {
     return managed;
   }
 
-  /** The record for resuming the cluster later; undefined in the middle of a change. */
+  /** The record for resuming the cluster later; undefined while its nodes are being changed or its LAN is down. */
   get record(): ClusterRecord | undefined {
     const site = this.driver.siteOf(this.plan.id);
     const machines = this.members.map(({ machine }) => machine.record);
@@ -347,7 +347,7 @@ export class ManagedCluster {
     );
   }
 
-  /** Divides the cluster's disk quota among its nodes. Returns the last node's share. */
+  /** Divides the cluster's disk quota among its nodes. Returns the most recently added node's share, in bytes. */
   private async shareDisk(): Promise<number> {
     if (this.plan.diskBytes === undefined) return Infinity;
     const machines = this.members.map(({ machine }) => machine);

@@ -15,16 +15,16 @@ export interface CommandAnswer {
 }
 
 /**
- * The only environment variables that the backend passes to its child processes. Any others would be exposed
- * inside a node when a process enters it.
+ * The only environment variables that the backend passes to its child processes. Some children run inside a
+ * node, where the node's user could read any other variables of the backend.
  */
 export const HOST_ENVIRONMENT = {
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
 };
 
 /**
- * Spawn options that give a program its own process group. A terminal sends Ctrl-C to a whole group, and the
- * backend may keep running after Ctrl-C.
+ * Spawn options that give a program its own process group. Otherwise Ctrl-C in the backend's terminal would
+ * kill the program too, although the backend may still need it.
  */
 export const DETACHED = { env: HOST_ENVIRONMENT, detached: true };
 
@@ -50,9 +50,9 @@ export function childrenOf(pid: number): number[] {
 }
 
 /**
- * Kills a program. A program that runs in a node has a parent outside the node that waits for it. The signal
- * goes to the program and not to that parent, because an orphaned program might never be reaped, and its
- * namespace then couldn't be destroyed.
+ * Kills a program. For a program inside a node, `pid` is a wrapper process outside the node, so the signal
+ * goes to the wrapper's children. Killing the wrapper would orphan the program, which might then never be
+ * reaped and would keep the node's PID namespace from being destroyed.
  */
 export function endProgram(pid: number, signal: 'SIGHUP' | 'SIGKILL' = 'SIGKILL'): void {
   const inside = childrenOf(pid);

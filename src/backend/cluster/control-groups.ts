@@ -132,9 +132,9 @@ export class ControlGroups {
   constructor(readonly name: string) {}
 
   /**
-   * Gives all clusters together the CPU weight of several programs. By default a cgroup weighs no more than a
-   * single sibling host process, however many processes run in it. Skipped if the backend was started with
-   * `nice`.
+   * Raises the CPU weight of the cgroup that holds all clusters to eight times the default. Otherwise all
+   * clusters together would get no more CPU time than one busy host process. Skipped if the backend was
+   * started with `nice`.
    */
   weigh(): void {
     this.make('.');
@@ -145,7 +145,7 @@ export class ControlGroups {
     }
   }
 
-  /** Creates a cgroup and its parents. Processes of the host itself may be placed in the new cgroup. */
+  /** Creates a cgroup and its parents. Its controllers aren't enabled for children, so it can hold processes. */
   make(path: string): void {
     for (const hierarchy of this.hierarchies) {
       let folder = hierarchy.path;
@@ -260,9 +260,9 @@ export class ControlGroups {
   }
 
   /**
-   * Kills all processes in a cgroup and removes it. A program that entered a node's namespaces is reaped by a
-   * parent process outside them. Those parents are killed last, because the PID namespace may never be
-   * destroyed without them.
+   * Kills all processes in a cgroup and removes it. A program that entered a node's namespaces has a parent
+   * process outside them. Those parents are killed last, because they must reap their children before the
+   * kernel can destroy the node's PID namespace.
    */
   async remove(path: string): Promise<void> {
     const folders = this.hierarchies.map((each) => join(each.path, this.name, path));

@@ -23,8 +23,8 @@ const GIB = 2 ** 30;
 const LEAST_BYTES = GIB;
 const FLOOR_PART = 0.05;
 /**
- * The share of disk space for clusters that are powered off but kept, such as the morning class's clusters
- * while the afternoon class uses all the others.
+ * The fraction of disk space set aside for clusters that are powered off but kept. For example, the morning
+ * class's clusters stay on disk while the afternoon class runs the maximum number of clusters.
  */
 const KEPT_PART = 0.25;
 const FLOOR_MOST_BYTES = 10 * GIB;

@@ -21,7 +21,7 @@ export type SiteRecord = HostSite | FarSite;
 /** A session's shared resources on a Docker host or a Swarm, where they are all found by name. */
 export interface FarSite {
   readonly driver: 'docker' | 'swarm';
-  /** The Swarm nodes that host part of the session. The first one hosts its LAN. */
+  /** The hosts of the outer swarm that run a student's nodes. The first also runs the network between them. */
   readonly nodes: readonly string[];
 }
 
@@ -89,7 +89,7 @@ export interface Driver {
   runs(session: string, left: SiteRecord): boolean;
   /** Returns a record of the session's shared resources; undefined unless its LAN is up. */
   siteOf(session: string): SiteRecord | undefined;
-  /** Remembers what a powered-off session will need again: its host UID or its Swarm nodes. */
+  /** Keeps a powered-off session's host UID or Swarm nodes on record, for when the session is powered on again. */
   reserve?(session: string, left: SiteRecord): void;
   /** Stops all of a session's processes. Its disks are kept. */
   halt(session: string): Promise<void>;

@@ -53,7 +53,8 @@ export function isAlive({ pid, since }: ProcessMark): boolean {
 function sinceOf(pid: number): string {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-    // The second field of /proc/PID/stat is the program's name, which may contain any characters.
+    // Skip past the second field of /proc/PID/stat, the program's name in parentheses, which may contain
+    // spaces.
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
     return fields[0] === 'Z' ? '' : `${boot} ${fields[19]}`;
   } catch {

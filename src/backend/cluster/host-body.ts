@@ -213,7 +213,10 @@ export class HostBody implements Body {
   }
 }
 
-/** Node.js can pass a server only to another Node.js process. Any other program needs the file descriptor. */
+/**
+ * Returns a listening socket's file descriptor, so that dockerd can inherit it. Node.js can pass a `Server`
+ * object only to another Node.js process.
+ */
 function descriptorOf(server: Server): number {
   return (server as unknown as { readonly _handle: { readonly fd: number } })._handle.fd;
 }

@@ -80,8 +80,8 @@ export class Lan {
       `addr add ${BRIDGE_ADDRESS}/24 dev lan`,
       'link set lan up',
     );
-    // Without a DNS server, each DNS query is refused with an ICMP error. Disable ICMP rate limiting, which
-    // would allow only one such error per second.
+    // If no DNS server listens on this LAN, each query is refused with an ICMP error. Disable ICMP rate
+    // limiting, or only one query per second would fail fast and the others would time out.
     await this.change(['sh', '-c', 'echo 0 >/proc/sys/net/ipv4/icmp_ratelimit']);
   }
 

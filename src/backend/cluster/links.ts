@@ -71,7 +71,8 @@ function netemOf(settings: LinkSettings): string {
   const { delayUs, jitterUs, duplicatePermille, reorderPermille, bytesPerSecond } = settings;
   const isDelayed = delayUs !== DEFAULT_LINK.delayUs || jitterUs !== DEFAULT_LINK.jitterUs;
   const delay = reorderPermille > 0 ? Math.max(delayUs, DISORDER_US) : delayUs;
-  // netem's jitter is symmetric around the delay, while ours only adds to it.
+  // netem varies the delay by plus or minus its jitter, while `chaos` jitter only lengthens the delay. So
+  // give netem half the jitter, and add the other half to the delay.
   const half = Math.round(jitterUs / 2);
   return [
     isDelayed || reorderPermille > 0 ? ` delay ${delay + half}us ${half}us` : '',

@@ -58,8 +58,8 @@ const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine
 else perl -e "$1" 167772162 && echo ipvs; fi`;
 /**
- * The netfilter hooks for our rules. They set our firewall marks after the engine's own, and before IPVS
- * reads them.
+ * The netfilter hooks for the backend's load-balancing rules. With IPVS, the priority lets these rules set
+ * their firewall marks after the engine has set its own, and before IPVS reads them.
  */
 const HOOKS = { ipvs: 'filter hook input priority 0', filter: 'nat hook prerouting priority -100' };
 const ALL_PROTOCOLS: readonly PortProtocol[] = ['tcp', 'udp', 'sctp'];

@@ -1,6 +1,6 @@
 /**
- * Host setup before the first session: removes everything from an earlier run except its clusters, and
- * prepares the disk for new ones.
+ * Host setup before the first session: removes everything that an earlier backend process left behind except
+ * its clusters, and prepares the template disk for new nodes.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

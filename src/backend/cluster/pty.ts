@@ -1,6 +1,7 @@
 /**
- * A program on a pseudoterminal on this host. Writes never block until the program reads, which node-pty
- * provides since 1.2. Otherwise a single paste into `sleep` would stall the backend for everyone.
+ * A program on a pseudoterminal on this host. It needs node-pty 1.2 or later, whose writes don't block. With
+ * blocking writes, pasting into a program that doesn't read its input, such as `sleep`, would stall the
+ * backend for everyone.
  */
 import { spawn, type IPty } from '@lydell/node-pty';
 import { HOST_ENVIRONMENT } from './command';

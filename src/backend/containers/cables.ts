@@ -84,8 +84,8 @@ export class Cables {
     // Use a random VXLAN ID, because links created by a previous backend process may still exist.
     const id = randomInt(1, VXLAN_IDS);
     const end = (from: Outlet, to: Outlet, owner: number, name: string) => {
-      // Carries full 1500-byte frames. The kernel fragments packets that are too large for the underlying
-      // network.
+      // The tunnel carries full 1500-byte frames. The kernel fragments packets that are too large for the
+      // underlying network.
       const kind = `vxlan id ${id} local ${from.address} remote ${to.address} dstport 4789`;
       const lines = `link add cable${id} type ${kind}\nlink set cable${id} netns ${owner} name ${name}\n`;
       return run(this.at(from, ['ip', '-batch', '-']), { input: lines });

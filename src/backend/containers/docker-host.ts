@@ -87,8 +87,8 @@ export class DockerHost {
   }
 
   /**
-   * Resolves an image name to its ID. A service that refers to an image by name is delayed, because its node
-   * first contacts a registry that may be unreachable.
+   * Resolves an image name to its ID, for use in a Swarm service. Given a name, the service's tasks would
+   * start late, because their node first contacts a registry that may be unreachable.
    */
   idOf(image: string): Promise<string> {
     return this.run(['image', 'inspect', '--format', '{{.Id}}', image]);

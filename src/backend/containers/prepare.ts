@@ -26,7 +26,10 @@ interface HostInfo {
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
 const REPOSITORY = 'drydock-machine';
 const BUILD_MS = 900_000;
-/** A script that tests the host's privileges with a short version of what a node does at boot. */
+/**
+ * A script that tests whether the Docker host gives containers the privileges that a node needs. It runs a
+ * short version of what a node does at boot.
+ */
 const TRIAL = `mount -t devtmpfs dev /mnt && ip link add trial0 type veth peer name trial1 &&
   mount -o remount,bind,rw /sys || exit 1
 [ -e /mnt/loop-control ] || { echo 'it has no loop devices (modprobe loop)' >&2; exit 1; }
@@ -35,7 +38,7 @@ tc qdisc add dev trial0 root netem delay 1ms 2>/dev/null && echo netem || echo n
 export interface SwarmPlan {
   /** The folder for the sockets of the Swarm's engines. */
   readonly folder: string;
-  /** The memory reservation used to schedule a node. */
+  /** The memory that the underlying Swarm reserves for each of a cluster's nodes when it chooses a host for it. */
   readonly memoryBytes: number;
   /** If true, all of a Drydock cluster's nodes are placed on the same node of the underlying Swarm. */
   readonly together: boolean;

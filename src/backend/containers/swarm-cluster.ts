@@ -151,8 +151,8 @@ export class SwarmCluster {
   }
 
   /**
-   * Runs `work` on each Swarm node that hosts part of the cluster. One that is unreachable now is handled at
-   * the backend's next start.
+   * Runs `work` on each Swarm node that hosts part of the cluster. Failures are ignored: an unreachable Swarm
+   * node is cleaned up the next time that the backend starts.
    */
   private atNodes(work: (host: DockerHost) => Promise<void>): Promise<unknown> {
     return Promise.allSettled(this.site.nodes.map(async (node) => work(await this.engineOf(node))));

@@ -36,8 +36,8 @@ export function openAtAnyEngine(
   handlers: ApiHandlers,
 ): ApiExchange {
   /**
-   * The calls that the page made on this exchange before the engine responded. They are replayed if the
-   * request has to be retried.
+   * The page's actions on this connection, such as writes, from before the engine responded. They are
+   * replayed if the request has to be retried with another API version.
    */
   let early: ((exchange: ApiExchange) => void)[] | undefined = [];
   let refusal: { readonly head: ApiHead; readonly parts: Uint8Array[] } | undefined;

@@ -73,7 +73,8 @@ export class RequestFinder {
       const table = tables.get(screen.name);
       if (table === undefined) continue;
       const before = this.known.get(screen.name);
-      // The connections of `chaos traffic` would crowd out the user's own requests.
+      // Skip connections from the bridge's address, such as those of `chaos traffic`, which would crowd out
+      // the user's own requests.
       const all = readConnections(table.own).filter(({ from }) => from !== BRIDGE_ADDRESS);
       this.known.set(screen.name, new Set(all.map(flowOf)));
       if (!before) continue;
@@ -207,7 +208,10 @@ class Way {
     );
   }
 
-  /** Whether this connection goes from docker-proxy to the container, relaying one to a published port. */
+  /**
+   * Whether docker-proxy opened this connection to the container, to relay a client's connection to a
+   * published port.
+   */
   private isProxied({ Ports }: ContainerSummary): boolean {
     const { port } = this.connection;
     return Ports.some(

@@ -24,7 +24,8 @@ export class TaskEvents {
       if (before.get(ID)?.Status.State === Status.State) return [];
       const node = screens.find(({ info }) => info?.Swarm.NodeID === NodeID)?.name;
       const service = clusters.flatMap((c) => c.services).find((each) => each.ID === ServiceID);
-      // As in the simulator, only a running node reports the states of its tasks.
+      // Skip a task if its service is unknown or its node isn't running. The simulator also reports task
+      // states only from running nodes.
       if (!NodeID || node === undefined || !service) return [];
       const text = Status.Err || Status.Message;
       const record = { task: ID, service: service.Spec.Name ?? '', state: Status.State, text };

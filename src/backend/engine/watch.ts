@@ -1,7 +1,7 @@
 /**
  * Keeps the state that the page shows for a node up to date. It polls the engine after each event and
- * periodically, and polls a manager's tasks every second because they change without events. Queries that can
- * hang while a swarm has no leader are sent separately from those that never do.
+ * periodically, and polls a manager's tasks every second because they change without events. Swarm queries
+ * can hang while there is no leader, so they are sent separately and don't hold up the other queries.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';

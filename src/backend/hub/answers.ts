@@ -118,7 +118,10 @@ export class Answers {
     throw new Refusal(405, 'UNSUPPORTED', 'The operation is unsupported.');
   }
 
-  /** Every client needs a token, even if only an anonymous one. */
+  /**
+   * Returns the user named by the request's bearer token, or throws a 401. Even anonymous clients need a
+   * token.
+   */
   private userOf({ headers }: IncomingMessage): string {
     const token = /^Bearer (.+)$/.exec(headers.authorization ?? '')?.[1] ?? '';
     const user = this.accounts.holder(token);

@@ -84,9 +84,9 @@ export class Access {
 
   /**
    * Builds the session cookie. It lasts for a day or for a cluster's lifetime, whichever is longer, even if
-   * the browser is closed. It is also sent when following a link from another site (SameSite=Lax); otherwise
-   * someone who clicks the class link twice would become a new user. Every request that changes something has
-   * its Origin checked.
+   * the browser is closed. SameSite=Lax makes the browser send it when following a link from another site;
+   * otherwise someone who clicks the class link a second time would become a new user. Lax is safe here,
+   * because every request that changes something has its Origin checked.
    */
   cookie(member: Member, secure: boolean, clustersMs = 0): string {
     const age = Math.ceil(Math.max(DAY_MS, clustersMs) / 1000);
@@ -124,8 +124,8 @@ export class Access {
   }
 
   /**
-   * A suffix that distinguishes successive shared links. Empty for the first one, which is the link that
-   * earlier releases issued.
+   * A suffix that makes the shared join link's token change each time the link is reissued. It is empty for
+   * the first link, so that links from earlier Drydock releases keep working.
    */
   private get openMark(): string {
     const { link } = this.roster.open;

@@ -88,14 +88,14 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
   });
 }
 
-/** A report names no student: it belongs to the session in the request's cookie. */
+/** Accepts students' lab progress reports. The student is identified by the request's cookie, not by its body. */
 function takeReports(server: FastifyInstance, { access, clusters, options }: Tools): void {
   const progressOf = ({ headers }: FastifyRequest) => {
     const member = access.member(headers);
     const isAllowed = member?.role === 'student' && isOwnOrigin(headers, options.public);
     return isAllowed ? clusters.progressOf?.(member.id) : undefined;
   };
-  // This hook runs before the body is read.
+  // Reject unauthorized or too frequent reports before their body is read.
   const onRequest = async (request: FastifyRequest, reply: FastifyReply) => {
     const progress = progressOf(request);
     if (!progress)

@@ -34,7 +34,7 @@ export interface Clusters {
   lookInto?(member: string, listener: Listener): PageSession & { leave(): void };
   /** The class list as this teacher sees it. */
   list?(teacher: string): ClassList;
-  /** Undefined if the user has no running cluster. */
+  /** Returns the user's lab progress; undefined if the user has no running cluster. */
   progressOf?(member: string): Progress | undefined;
   announce?(text: string): void;
   end?(member: string, why: string): Promise<void>;

@@ -39,7 +39,8 @@ export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance
   const { options, page } = setup;
   const { cert, key } = options;
   const tls = cert === '' ? null : { cert: readFileSync(cert), key: readFileSync(key) };
-  // Trust the client address reported by a proxy on this host. Without a proxy, anyone could forge it.
+  // Trust X-Forwarded-For only if a public address is configured, and only from a reverse proxy on this host.
+  // Otherwise any client could forge its address.
   const trustProxy = options.public === '' ? false : 'loopback';
   const server = fastify({
     https: tls,
@@ -164,8 +165,8 @@ function serveFiles(server: FastifyInstance, { access, clusters }: HttpSetup): v
 function serveState(server: FastifyInstance, { access, clusters, options }: HttpSetup): void {
   server.get('/healthz', () => ({ ok: true, sessions: clusters.open.size }));
   server.get('/metrics', async (request, reply) => {
-    // Trust local addresses only if the server isn't public, because behind a proxy every request may appear
-    // to be local.
+    // Local clients may read the metrics without logging in, unless a public address is configured: behind a
+    // reverse proxy, every request may appear to be local.
     const isHere = options.public === '' && ['127.0.0.1', '::1'].includes(request.ip);
     const token = /^Bearer (.+)$/.exec(request.headers.authorization ?? '')?.[1] ?? '';
     const member = access.member(request.headers) ?? access.join(token);

@@ -6,7 +6,10 @@
 const NAME_MAX = 80;
 const SEPARATORS = ['\t', ';', ','];
 const QUOTED = /"(?<=(?:^|[\n\t;,]) *")((?:[^"]|"")*)"(?= *(?:$|[\n\t;,]))/g;
-/** Placeholders for a comma and a line break inside quotes. */
+/**
+ * Control characters that temporarily replace commas and line breaks inside quoted cells, so that the text
+ * isn't split there.
+ */
 const [COMMA, BREAK] = ['\x01', '\x02'];
 
 /**
@@ -126,7 +129,7 @@ const namesIn = (row: Row) => cellsOf(row).filter((cell) => isFilled(cell) && !/
 
 /**
  * Reads student names from a list without a header. Each row is one student ("Ada;Lovelace", "Lovelace,
- * Ada"), except that a list with a single row may name the whole class.
+ * Ada"). If there is only one row, each of its cells may instead be a different student.
  */
 function plainNames(rows: readonly Row[]): string[] {
   const areFullNames = rows.flatMap(namesIn).every((name) => name.includes(' '));

@@ -29,7 +29,7 @@ const machine = {
   ...{ power: 'on', socket },
   openTerminal: (cols: number, rows: number) => openPty(DEAF, cols, rows),
 };
-/** A terminal whose shell has exited, before the page's connection has been notified. */
+/** For `ended` below: a fake node whose terminal's shell exits without the page's connection being notified. */
 let tellLate: () => void;
 const late = new Promise<void>((resolve) => (tellLate = resolve));
 const ended = {

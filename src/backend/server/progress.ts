@@ -8,7 +8,10 @@ const isDone = ({ state }: Cell) => state === 'passed' || state === 'assisted';
 
 export class Progress {
   report: LabReport | undefined;
-  /** The finished steps of the reported lab. A page forgets them when it reloads, but the cluster stays. */
+  /**
+   * The finished steps of the student's current lab. They are kept here because the page forgets them when it
+   * reloads, although the work is still there in the cluster.
+   */
   private done: (Cell | undefined)[] = [];
   private window = { start: 0, count: 0 };
 

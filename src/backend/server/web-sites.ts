@@ -1,6 +1,6 @@
 /**
- * A proxy for the websites that a user's nodes publish, each on its own origin. The ports that follow
- * Drydock's own port are reserved for these sites, so cookies, WebSockets and links that start with `/` work
+ * A proxy for the websites that a user's nodes publish, each on its own origin. Each site gets one of the
+ * port numbers just above Drydock's own, so cookies, WebSockets and links that start with `/` work
  * as they do on the node itself. All users share these ports; the session cookie determines which cluster and
  * which of its ports responds.
  *
@@ -42,7 +42,10 @@ export interface SitesPlan {
   readonly port: number;
   readonly listen: string;
   readonly tls: { readonly cert: Buffer; readonly key: Buffer } | null;
-  /** The public origin, if there is a reverse proxy in front. That proxy must then use the same ports. */
+  /**
+   * The public origin, if there is a reverse proxy in front. That proxy must expose each site on the same
+   * port number that the site has here.
+   */
   readonly publicOrigin?: string;
 }
 

@@ -8,7 +8,7 @@ import { TIMEOUT_US } from '../../sim/loop';
 import { DETACHED } from '../cluster/command';
 
 const PROGRAM = readFileSync(fileURLToPath(new URL('sender.cjs', import.meta.url)), 'utf8');
-/** The limit on unfinished requests. It is reached only if the process stalls. */
+/** The limit on unfinished requests. It is reached only if the process that sends them (sender.cjs) stalls. */
 const PENDING_MAX = 100;
 
 export interface HttpResult {
@@ -32,7 +32,8 @@ export class HttpClient {
     for (const source of [this.child, this.child.stdin]) source.on('error', () => undefined);
     this.child.once('close', onExit);
     createInterface({ input: this.child.stdout }).on('line', (line) => {
-      // With the Docker driver, `docker exec` may print an error message here.
+      // Skip lines that aren't JSON: with the Docker driver, `docker exec` may print an error message to
+      // stdout.
       if (!/^\{.*\}$/.test(line)) return;
       const { id, ...result } = JSON.parse(line) as HttpResult & { readonly id: number };
       this.pending.get(id)?.(result);

@@ -109,7 +109,10 @@ export class Servers {
     else note({ step: 'refused', why: 'no-listener', to, port });
   }
 
-  /** Whether `server` was running at the last update. Without an argument, whether any server was. */
+  /**
+   * Whether the container `server` was running at the last update. Without an argument, whether any container
+   * behind the port was.
+   */
   private isRunning(server = this.known[0]): boolean {
     return server !== undefined && server.seenAt === this.updatedAt;
   }

@@ -27,7 +27,10 @@ export interface Peer<Out> {
 }
 
 const NOTICES_KEPT = 200;
-/** A student who was offline for longer doesn't get the fault, because the class has moved on. */
+/**
+ * How long a `chaos` fault that the teacher sent is still delivered to students who reconnect. After that,
+ * the class has moved on.
+ */
 const FAULT_LASTS_MS = 60_000;
 
 const digest = (text: string) => createHash('sha256').update(text).digest();
@@ -35,7 +38,7 @@ const isSame = (a: string, b: string) => timingSafeEqual(digest(a), digest(b));
 const plainCode = (code: string) => code.toUpperCase().replace(/[\s-]/g, '');
 
 export class Classroom {
-  /** Where students join. */
+  /** The URL at which students join the class. */
   address = '';
   private readonly state: ClassState;
   private readonly students = new Map<Peer<ToStudent>, Student>();
@@ -62,7 +65,7 @@ export class Classroom {
       for (const student of this.state.students) delete student.status;
     this.state.assignment = assignment;
     await this.store.save();
-    // They get the assignment when they reconnect.
+    // Disconnect the students. Their pages reconnect and then get the new assignment.
     for (const peer of this.students.keys()) peer.close(TRY_LATER, 'New assignment');
     for (const peer of this.teachers) this.sendClass(peer);
   }
@@ -97,7 +100,7 @@ export class Classroom {
     if (this.students.delete(peer)) this.tellTeachers(student!);
   }
 
-  /** The student with this token, if the teacher is waiting for their run. */
+  /** Returns the student with this token, but only if the teacher has asked that student to upload their run. */
   askedStudent(token: string): Student | undefined {
     const student = this.withToken(token);
     return student && this.asked.has(student) ? student : undefined;
@@ -172,7 +175,7 @@ export class Classroom {
     this.teachers.delete(peer);
   }
 
-  /** Throws an error for the teacher. */
+  /** Handles a message from the teacher's page. On failure, throws an Error with a message for the teacher. */
   async fromTeacher(value: unknown): Promise<void> {
     const { data: message } = FROM_TEACHER.safeParse(value);
     if (!message) throw new Error('The class server didn’t understand this page.');

@@ -28,12 +28,12 @@ export async function runCommand(
   }
 }
 
-/** `where` is a file's path, or a link. */
+/** Reads an assignment. `where` is the path of an assignment file, or an assignment link. */
 export function assignmentAt(where: string): Assignment {
   const isLink = where.includes(ASSIGNMENT_HASH);
   try {
     if (isLink) return readAssignment(where);
-    // UTF-16 takes two bytes per character.
+    // Allow twice the size limit, because the file may be in UTF-16, which takes two bytes per character.
     if (statSync(where).size > 2 * ASSIGNMENT_MAX_BYTES) throw new Error('it is too large');
     return readAssignment(decodeTextFile(readFileSync(where)));
   } catch (error) {

@@ -80,7 +80,7 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
   }
 }
 
-/** Names and file names must not start a line of their own. */
+/** Replaces line breaks with spaces, so that a student's name or a file name can't fake a line of output. */
 const oneLine = (text: string) => text.replace(/[\r\n]+/g, ' ');
 
 function report(

@@ -16,7 +16,10 @@ export interface ListenOptions {
   readonly tls?: { readonly cert: Buffer; readonly key: Buffer } | undefined;
 }
 
-/** Browsers keep the page for a lesson, so that a student can reopen it while this computer is away. */
+/**
+ * Browsers cache the page for four hours, so that a student can reopen it while the teacher's computer is
+ * unreachable.
+ */
 const PAGE_CACHE = 'max-age=14400';
 
 export async function startClass(store: ClassStore, { host, port, tls }: ListenOptions) {
@@ -32,7 +35,7 @@ export async function startClass(store: ClassStore, { host, port, tls }: ListenO
     classroom.askedStudent(headers.authorization?.replace('Bearer ', '') ?? '');
   app.post(RUN_PATH, {
     bodyLimit: LIMITS.runBytes,
-    // Before the body is read.
+    // Reject an upload that the teacher didn't ask for before its body is read.
     onRequest: async (request, reply) => (senderOf(request) ? undefined : reply.code(403).send()),
     handler: (request, reply) => {
       const [student, hash] = [senderOf(request), request.body];
@@ -46,7 +49,8 @@ export async function startClass(store: ClassStore, { host, port, tls }: ListenO
   const own = (app.server.address() as AddressInfo).port;
   const scheme = tls ? 'https' : 'http';
   classroom.address = `${scheme}://${reachableName(host)}:${own}/join`;
-  // Over plain HTTP, the loopback address keeps the teacher's secret off the network.
+  // Without TLS, use the loopback address in the teacher's link, so that the secret in that link doesn't
+  // cross the network unencrypted.
   const name = !tls && /^(0\.0\.0\.0|::)$/.test(host) ? '127.0.0.1' : reachableName(host);
   return {
     classroom,

@@ -14,11 +14,20 @@ import {
 import type { Classroom, Peer } from './classroom';
 import { Rate } from './rate';
 
-/** A connection that hasn't joined by then, or that misses a ping, is closed. */
+/**
+ * The time that a new connection has to join the class, and that any connection has to answer a ping, before
+ * it is closed.
+ */
 const PATIENCE_MS = 10_000;
-/** A peer that doesn't read is dropped, and catches up when it reconnects. */
+/**
+ * The maximum unsent data per connection. A client that falls further behind is disconnected, and catches up
+ * when it reconnects.
+ */
 const UNSENT_MAX_BYTES = 4 * ASSIGNMENT_MAX_BYTES;
-/** One address can't take all connections, but a whole class may share one. */
+/**
+ * The connection limit per IP address: low enough that one client can't take all connections, and high enough
+ * for a whole class behind one NAT address.
+ */
 const CONNECTIONS_PER_ADDRESS = LIMITS.connections / 2;
 
 /** Returns a function that closes all sockets. */

@@ -1,6 +1,6 @@
 /**
  * The state of a live class, in one file. Each save replaces the file atomically, so a crash leaves the old
- * state or the new one. Changes that arrive during a save share the next one.
+ * state or the new one. Changes that arrive during a save are written together by the next save.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ const STATE = z.object({
 export type ClassState = z.infer<typeof STATE>;
 export type Student = ClassState['students'][number];
 
-/** Without the characters that look alike on a projector. */
+/** The alphabet of the code for joining a class. It omits look-alike characters, such as O and 0. */
 const CODE_CHARACTERS = 'ABCDEFGHJKMNPQRSTVWXYZ23456789';
 /** The pause between two saves, which bounds the disk traffic of a large class. */
 const PAUSE_MS = 100;
@@ -52,7 +52,7 @@ export class ClassStore {
   private next: Promise<void> | undefined;
   private last: Promise<unknown> = Promise.resolve();
 
-  /** Throws if the folder has a state that can't be read. */
+  /** Loads the class from `class.json` in `folder`. Throws if that file exists but can't be read or parsed. */
   constructor(folder: string) {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     this.file = join(folder, 'class.json');

@@ -19,10 +19,10 @@ export interface TypedBlock {
   readonly printed: string;
 }
 
-/** Makes the node's shell report each exit status invisibly, as terminals with shell integration do. */
+/** Makes the node's shell print each exit status in an invisible escape sequence (OSC 133, shell integration). */
 const REPORT_STATUS = String.raw`PROMPT_COMMAND='printf "\033]133;D;%s\007" $?'`;
 const STATUS = /\u001b\]133;D;(\d+)\u0007/g;
-/** Error text to look for, because shells in containers report no exit status. */
+/** Output that marks a command as failed. Needed for shells in containers, which don't print their exit status. */
 const ERROR = /not simulated|not found|no such file|denied|\berror\b|can't |cannot |refused/i;
 const PATIENCE_US = 120 * SECOND_US;
 /** The time that a reader takes between two code blocks of a lab. */

@@ -3,7 +3,7 @@
  * the terminal.
  */
 
-/** C0 and C1 controls except tab and line feed, and the marks that reorder text. */
+/** C0 and C1 control characters except tab and line feed, and Unicode's bidirectional text controls. */
 const CONTROLS = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069]/gu;
 
 function visible(text: string): string {

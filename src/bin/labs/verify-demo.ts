@@ -1,4 +1,7 @@
-/** Verification of a failure demo: it is played on a new cluster, and each beat must go as scripted. */
+/**
+ * Verification of a failure demo: it is played on a new cluster, and each of its steps (beats) must go as
+ * scripted.
+ */
 import { SECOND_US } from '../../lib/base';
 import type { DemoBeat } from '../../api';
 import { createHost } from '../../host/create';
@@ -9,12 +12,15 @@ import { linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
 
 export interface PlayedDemo {
   readonly beats: readonly DemoBeat[];
-  /** What went wrong, with the line in the demo's file. `beat` is -1 for the setup. */
+  /**
+   * What went wrong, with the line in the demo's file. `beat` is the index of the demo step, or -1 for the
+   * setup.
+   */
   readonly failures: readonly { readonly beat: number; readonly line: number; text: string }[];
 }
 
 interface Observer {
-  /** Called at each pause, before the next beat starts. */
+  /** Called each time the demo pauses after a step, before the next step starts. */
   readonly onBeat?: (cluster: InlineCluster, beat: DemoBeat) => void;
   /** Called about ten times per virtual second. */
   readonly onTick?: (cluster: InlineCluster) => void;
@@ -54,7 +60,10 @@ export function playDemo(demo: Demo, options: InlineOptions, observer: Observer 
   return { beats, failures };
 }
 
-/** Plays both sides of a demo's what-if, and describes the result. Rejects if a side can't be played. */
+/**
+ * Plays a demo's what-if comparison: the same fault on two copies of a cluster, one of them with a change.
+ * Returns a description of the result. Rejects if either copy can't be played.
+ */
 export async function playWhatIf(demo: Demo, engineVersion: string): Promise<string> {
   const host = createHost('inline', {
     seed: 1,

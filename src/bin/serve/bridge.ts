@@ -174,7 +174,10 @@ function apiRequest(request: IncomingMessage, body: Buffer): ApiRequest {
   };
 }
 
-/** The newest accepted API version. Versions newer than the engine's own are handled as the engine's own. */
+/**
+ * The newest API version that `serve` accepts. A request for a version above the engine's own, up to this
+ * one, is handled as if it had asked for the engine's version.
+ */
 const NEWEST = '1.51';
 
 /** Replaces a newer API version in the path with this engine's version. */

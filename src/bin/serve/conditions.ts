@@ -8,8 +8,8 @@ import { wordTable } from '../../lib/base';
 const ASK_EVERY = 0.25;
 const GIVE_UP = 90;
 /**
- * The median duration of the polling commands in the recordings of real Docker (`duration_ms`). A poll's
- * result is out of date by that much.
+ * The median duration of a polling command in the recordings of real Docker (`duration_ms`). A wait lasts
+ * this much longer after its condition is met, as it did when the recordings were made.
  */
 const ASKING_SECONDS = 0.08;
 

@@ -1,8 +1,7 @@
 /**
- * Access control for the served engines. They accept local programs or, if `serve` listens on another
- * address, anyone who can reach it. A cross-site request from a browser is detected by its Origin, or by its
- * Host after DNS rebinding. buildx sends an empty Host, which no browser does, because the host of an HTTP
- * URL is never empty.
+ * Access control for the served engines. They accept local programs or, if `serve` listens on a non-loopback
+ * address, anyone who can reach it. A cross-site request from a browser is detected by its Origin header or,
+ * after DNS rebinding, by its Host header. An empty Host is allowed: buildx sends one, and no browser does.
  */
 import type { IncomingHttpHeaders } from 'node:http';
 

@@ -135,7 +135,10 @@ function runIn(typed: string): string {
   return shared.run;
 }
 
-/** npm runs programs in the project's folder, even if the user typed the command elsewhere. */
+/**
+ * Resolves a path against the folder in which the user typed the command. `npm run` changes to the project's
+ * folder, and passes the original one in INIT_CWD.
+ */
 const typedAt = (path: string) => resolve(process.env['INIT_CWD'] ?? '', path);
 
 function folderOf(typed: string): string {

@@ -16,7 +16,7 @@ const REQUEST_LINE = /^[A-Z]{3,10} \S+ HTTP\/1\.[01]\r?\n/;
 interface Published {
   readonly server: Server;
   node: string;
-  /** True once the port has appeared in the node's reported state, which lags behind. */
+  /** True once the port has appeared in a state update from the node, which can be after it was opened here. */
   shown: boolean;
 }
 

@@ -16,7 +16,8 @@ test('updates spread as predicted', () => {
   const crowd = new Crowd({ members, seed: 1, config });
   const sums = [0, 0, 0, 0, 0, 0];
   for (let run = 0; run < runs; run++) {
-    // Start between two gossip ticks, so that each round is one tick.
+    // Start halfway between two of the 200 ms gossip ticks, so that each measured round contains exactly one
+    // tick.
     crowd.run(2 * SECOND + 100_000 - (crowd.now % 200_000));
     const number = crowd.startRumor(run % members);
     for (let round = 0; round < sums.length; round++) {

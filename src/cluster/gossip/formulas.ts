@@ -42,7 +42,7 @@ export function retransmitLimit(members: number, mult = LAN_CONFIG.retransmitMul
   return mult * digits;
 }
 
-/** The minimum suspicion timeout: 4 x log10(n) probe intervals, and at least 4. */
+/** The minimum suspicion timeout in a cluster of n members: 4 x max(1, log10(n)) probe intervals. */
 export function suspicionMinUs(members: number, config = LAN_CONFIG): number {
   const factor = Math.max(1, log2(Math.max(1, members)) / LOG2_OF_10);
   const thousandths = Math.floor(factor * 1000 + EPSILON);

@@ -306,7 +306,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.broadcast(`member ${subject}`, news);
   }
 
-  /** Queues an update for all members. */
+  /** Queues an update to be gossiped to all members. */
   broadcast(subject: string, news: MemberNews | ClusterNews): void {
     this.queue.add(subject, news, newsBytes(news));
     if (this.members.size > 1) this.armGossip();

@@ -106,7 +106,7 @@ export interface GossipTransport {
   send(to: string, label: string, bytes: number, message: GossipMessage): void;
 }
 
-/** Sizes on the wire, measured (20.10, encrypted) or approximated. */
+/** Message sizes on the wire, either measured on Docker 20.10 with gossip encryption or estimated. */
 export const PING_BYTES = 110;
 export const ACK_BYTES = 47;
 export function newsBytes(news: News): number {

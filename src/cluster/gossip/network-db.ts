@@ -145,7 +145,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return member?.address === address && !isGone(member);
   }
 
-  /** Announces to all nodes that this one is leaving. `stop` follows within a second. */
+  /** Announces to all nodes that this one is leaving, then stops gossiping within a second. */
   leave(): void {
     const time = ++this.networkTime;
     this.memberlist.broadcast('', { news: 'node-leave', node: this.name, time });

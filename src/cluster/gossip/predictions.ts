@@ -5,8 +5,8 @@
 import { exponential, power } from '../../lib/base';
 
 /**
- * The fraction of members that know an update after each round, starting with the initial value. In each
- * round, every informed member sends it to `fanout` others, chosen at random.
+ * The fraction of members that know an update after each round. Index 0 is the start, when one member knows
+ * it. In each round, every informed member sends the update to `fanout` others, chosen at random.
  */
 export function predictSpread(
   members: number,
@@ -25,8 +25,8 @@ export function predictSpread(
 }
 
 /**
- * The expected number of periods until someone probes a dead member, if targets are chosen at random: e / (e
- * - 1) in a large cluster.
+ * The expected number of probe intervals until some member probes a dead one, if targets are chosen at
+ * random. In a large cluster, this approaches e / (e - 1).
  */
 export function predictFirstProbe(members: number): number {
   if (members === Infinity) return 1 / (1 - exponential(-1));

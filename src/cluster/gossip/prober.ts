@@ -1,7 +1,7 @@
 /**
- * Failure detection: each second one member is pinged, then probed indirectly through others (memberlist
- * `state.go`: `probe`, `probeNode`; `net.go`: `handleIndirectPing`). Also tracks this node's local health
- * (`awareness.go`, one of Lifeguard's three parts).
+ * Failure detection: each second one member is pinged and, if it doesn't respond, probed indirectly through
+ * others (memberlist `state.go`: `probe`, `probeNode`; `net.go`: `handleIndirectPing`). Also tracks this
+ * node's local health score (`awareness.go`), which is part of Lifeguard, HashiCorp's extension of SWIM.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import type { GossipConfig } from './config';

@@ -96,7 +96,7 @@ export class Roster {
     return news;
   }
 
-  /** Inserts at a random position in the probe order, so that a new member doesn't wait for all the others. */
+  /** Inserts a member at a random position in the probe order, so that new members aren't always probed last. */
   add(member: Member): void {
     this.byName.set(member.name, member);
     this.told = undefined;
@@ -139,7 +139,10 @@ export class Roster {
     this.list = this.random.shuffle(kept);
   }
 
-  /** Picks up to `count` other members at random. In a small cluster it may miss some, as memberlist does. */
+  /**
+   * Picks up to `count` other members at random. As in memberlist, the number of draws is limited, so in a
+   * small cluster it may return fewer even though enough members qualify.
+   */
   pick(count: number, wanted: (member: Member) => boolean): Member[] {
     const found: Member[] = [];
     const { list } = this;

@@ -1,6 +1,7 @@
 /**
- * Active suspicions: each has a timer that confirmations from other members shorten (memberlist
- * `suspicion.go`, one of Lifeguard's three parts).
+ * Members that are suspected of having failed. Each is declared dead when its timer expires, and
+ * confirmations from other members shorten that timer (memberlist `suspicion.go`; part of Lifeguard,
+ * HashiCorp's extension of SWIM).
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import type { GossipConfig } from './config';

@@ -1,4 +1,4 @@
-/** The log's cached slice must never outlive entries that a new leader replaced. */
+/** Tests that the Raft log doesn't return cached entries after a new leader has replaced them. */
 import { expect, it } from 'vitest';
 import { RaftLog } from './log';
 import type { Entry } from './message';

@@ -22,8 +22,8 @@ export class RaftLog {
   /** Highest index that is durable on this member. */
   stable: number;
   /**
-   * Cache of the most recently requested slice. A leader sends the same entries to each follower, persists
-   * them and applies them.
+   * Cache of the last slice of `entries` that was returned. A leader needs the same slice several times: to send
+   * it to each follower, to persist it and to apply it.
    */
   private part: readonly Entry[] = NO_ENTRIES;
 
@@ -88,7 +88,8 @@ export class RaftLog {
 
   private slice(start: number, end: number): readonly Entry[] {
     const { part, entries } = this;
-    // Logs that agree on an entry agree on all earlier ones, so comparing the last entry is enough.
+    // Reuse the cached slice if its length and last entry match. In Raft, logs that share an entry also share
+    // all earlier ones.
     if (part.length === end - start && part[part.length - 1] === entries[end - 1]) return part;
     return (this.part = entries.slice(start, end));
   }
@@ -147,8 +148,8 @@ export class RaftLog {
   }
 
   /**
-   * The largest index not above `index` whose term is not above `term`, with its term. One probe then
-   * skips a whole divergent term (etcd `findConflictByTerm`).
+   * Returns the index and term of the last entry at or before `index` whose term is at most `term`. This lets a
+   * leader skip a whole term of conflicting entries per rejected append (etcd `findConflictByTerm`).
    */
   findConflictByTerm(index: number, term: number): { index: number; term: number } {
     for (let i = index; i > 0; i--) {

@@ -108,7 +108,7 @@ export class Progress {
     return true;
   }
 
-  /** Frees the in-flight appends up to `index`, which have arrived. */
+  /** Stops counting the appends up to `index` as in flight, because the member has acknowledged them. */
   freeInflights(index: number): void {
     while (this.inflights.length > 0 && this.inflights[0]! <= index) this.inflights.shift();
     this.paused = this.windowFull;

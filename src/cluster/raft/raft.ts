@@ -88,7 +88,7 @@ export class Raft {
   readonly progress = new Map<RaftId, Progress>();
   /** The votes received in the current election. */
   readonly votes = new Map<RaftId, boolean>();
-  /** Messages to send once the state that precedes them is durable. */
+  /** Outgoing messages. The caller must persist pending state changes before it sends them. */
   messages: RaftMessage[] = [];
   readStates: ReadState[] = [];
   electionElapsed = 0;
@@ -116,7 +116,7 @@ export class Raft {
     return this.config.id;
   }
 
-  /** Changes the election timeout of a running member, for experiments. */
+  /** Changes the election timeout of a running member. Used for fault injection. */
   setElectionTicks(electionTicks: number): void {
     this.config = { ...this.config, electionTicks };
     this.electionTimeout = electionTicks + this.config.random.below(electionTicks);
@@ -359,8 +359,8 @@ export class Raft {
   private answerLowerTerm(m: RaftMessage): void {
     const { checkQuorum, preVote } = this.config;
     if ((checkQuorum || preVote) && (m.type === 'heartbeat' || m.type === 'append')) {
-      // Reply with our higher term, so that the old leader steps down. As long as the other members hear from
-      // it, they ignore our vote requests.
+      // Reply with our higher term, so that the sender, an outdated leader, steps down. While it keeps sending
+      // heartbeats, the other members ignore our vote requests.
       this.send(message('append-response', this.id, m.from, this.term));
     } else if (m.type === 'pre-vote') {
       const refusal = message('pre-vote-response', this.id, m.from, this.term);
@@ -557,8 +557,8 @@ export class Raft {
       }
     } else progress.freeInflights(m.index);
 
-    // Try to commit only if the member is past the commit index. Otherwise its response can't advance that
-    // index.
+    // Try to commit only if the member has entries beyond the commit index. Otherwise its response can't advance
+    // the commit index.
     if (progress.match > this.log.committed && this.maybeCommit()) {
       this.releaseEarlyReads();
       this.broadcastAppend();
@@ -665,7 +665,7 @@ export class Raft {
     this.send(answer);
   }
 
-  // --- transfer
+  // --- leadership transfer
 
   /** Transfers leadership to a member. Refused for this member itself, learners and unknown members. */
   transferLeadership(to: RaftId): void {

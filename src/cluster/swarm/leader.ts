@@ -83,8 +83,8 @@ export interface LogSink {
     lines: readonly LogLine[],
   ): void;
   /**
-   * Called when all nodes have finished sending logs, which never happens with `--follow`, or with the
-   * `error` that ended the subscription.
+   * Called when the subscription ends, either because it failed with `error` or because all nodes have finished
+   * sending logs. With `--follow`, the nodes never finish.
    */
   end(error: string): void;
 }
@@ -111,7 +111,8 @@ export interface AgentContext {
    */
   describe(): NodeDescription;
   /**
-   * The managers that the agent may contact, from the session and the node's state. Never empty after a join.
+   * The managers that the agent may contact, as learned from the dispatcher session or read from the node's
+   * disk. Never empty after a join.
    */
   remotes(): readonly Remote[];
   /**
@@ -149,8 +150,8 @@ export interface AgentOwner {
   /** Called with the root certificate that the cluster now trusts. */
   onRoot(root: PublicRoot): void;
   /**
-   * Called when the agent's session with a manager breaks, so that this manager is chosen less often
-   * (swarmkit remotes.Observe -1).
+   * Called when the agent's session with a manager breaks, so that the agent picks this manager less often
+   * (swarmkit's `remotes.Observe` with a negative weight).
    */
   onSessionEnd(remote: Remote, error: string): void;
   onSessionBegin(remote: Remote): void;

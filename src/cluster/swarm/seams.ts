@@ -215,8 +215,8 @@ export interface Consensus extends Proposer {
   readonly quorumIsLost: boolean;
   members(): readonly ConsensusMemberState[];
   /**
-   * Adds a member (on the leader only). First connects back to the joining manager, then changes the Raft
-   * membership.
+   * Adds a Raft member (on the leader only). The leader first checks that it can reach the joining manager, then
+   * changes the Raft membership.
    */
   addMember(nodeId: string, address: string, reply: ConsensusReply): void;
   removeMember(raftId: string, reply: ConsensusReply): void;

@@ -38,7 +38,9 @@ class Fields implements GoObject {
   }
 }
 
-/** An anonymous struct type, named as in Go's error messages. */
+/**
+ * Wraps `fields` as an anonymous Go struct, with the type name that Go prints in errors: `struct { ID string }`.
+ */
 function unnamed(fields: Readonly<Record<string, unknown>>): Fields {
   const types = Object.entries(fields).map(([name, value]) => {
     if (value instanceof Fields) return `${name} ${value.goType}`;

@@ -42,8 +42,8 @@ export function leadToBuildx(
   const words = [...meant, ...args.slice(typed.length)];
   const isNamed =
     (env['BUILDX_BUILDER'] ?? '') !== '' || args.some((w) => /^--builder(=|$)/.test(w));
-  // Unless a builder is named explicitly, use the context's own builder and ignore `docker buildx use`, so that
-  // the image ends up in this engine.
+  // Unless a builder is named explicitly, use the Docker context's built-in builder and ignore
+  // `docker buildx use`, so that the image ends up in that context's engine.
   return { args: words, env: isNamed ? env : { ...env, BUILDX_BUILDER: context }, warning: '' };
 }
 
@@ -55,7 +55,7 @@ function parseWanted(text: string): boolean {
   throw new CliError(`${what}: ${wanted.message}`);
 }
 
-/** Makes the help text show the builder selected by the environment. */
+/** Adds `builder`, the builder selected by the environment, to the help of `--builder` as the default value. */
 export function withBuilder<T extends Command | Group>(path: string, item: T, builder: string): T {
   if (builder === '' || !/^docker buildx( |$)/.test(path)) return item;
   const told = (flag: Flag): Flag =>

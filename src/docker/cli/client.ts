@@ -214,7 +214,7 @@ export const post = <T = undefined>(path: string, options: RequestOptions = {}) 
 export const remove = <T = undefined>(path: string, options: RequestOptions = {}) =>
   fetchJson<T>('DELETE', path, options);
 
-/** Reads a stream of JSON objects one at a time; undefined at the end of the stream. */
+/** Reads a stream of JSON objects one at a time. Its read methods return undefined at the end of the stream. */
 export class JsonStream {
   private buffer: Uint8Array = NO_BYTES;
   private ended = false;

@@ -113,7 +113,8 @@ export interface Group {
   readonly hidden?: true;
   readonly flags?: readonly Flag[];
   /**
-   * A CLI plugin, which is a separate program that `docker` starts. Its errors have no usage hint after them.
+   * True for a CLI plugin, a separate program that `docker` starts. A plugin's errors aren't followed by a hint
+   * to run `--help`, unless `errorMark` is set.
    */
   readonly isPlugin?: true;
   /** A prefix for a plugin's error messages. If it is set, flag errors are followed by a usage hint. */

@@ -330,7 +330,10 @@ function extended(name: string, behind: string, added: Readonly<Record<string, s
   return Object.fromEntries(fields.toSpliced(at, 0, ...Object.entries(added)));
 }
 
-/** Go struct definitions for the client versions that use the OCI image config. */
+/**
+ * Go struct definitions for newer Docker releases, in which an image's config has the OCI type. They extend the
+ * definitions for older releases.
+ */
 const NEW_SHAPES: Shapes = {
   ...OLD_SHAPES,
   HostConfig: extended('HostConfig', 'VolumesFrom', { ConsoleSize: 'l', Annotations: 'm' }),

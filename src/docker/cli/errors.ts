@@ -41,7 +41,7 @@ export function* ifPossible<T>(work: Sys<T>): Sys<T | undefined> {
   }
 }
 
-/** Returns the message of a CliError. Other errors are not handled here. */
+/** Returns the message of a CliError. Rethrows any other error. */
 export function messageOf(error: unknown): string {
   if (error instanceof CliError) return error.message;
   throw error;

@@ -57,7 +57,10 @@ function map(text: string): readonly [string, string] {
   return mark < 0 ? [text, ''] : [text.slice(0, mark), text.slice(mark + 1)];
 }
 
-/** pflag's `stringToString`: comma-separated pairs. A single pair may itself contain commas. */
+/**
+ * Parses comma-separated `key=value` pairs, like pflag's `stringToString`. Text with only one `=` is a single
+ * pair, even if it contains commas.
+ */
 function pairs(text: string): readonly (readonly [string, string])[] {
   const isLone = text.indexOf('=') === text.lastIndexOf('=');
   const parts = isLone ? [text.replace(/^"+|"+$/g, '')] : csvFields(text);

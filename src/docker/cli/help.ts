@@ -29,7 +29,8 @@ function wrap(indentWidth: number, columns: number, text: string): string {
     result = `\n${' '.repeat(indent)}`;
   }
   if (room < 24) return text.replaceAll('\n', result);
-  // Allow a slight overrun if it avoids a last line with one short word.
+  // The number of characters by which a line may exceed the wrap width, to avoid a last line with one short
+  // word.
   const slop = 5;
   room -= slop;
   const margin = `\n${' '.repeat(indent)}`;
@@ -61,7 +62,7 @@ export function flagUsages(flags: readonly Flag[], columns: number): string {
     .join('\n');
 }
 
-/** The usage line, "docker run [OPTIONS] IMAGE ...". Further lines are kept verbatim. */
+/** A command's usage line, such as "docker run [OPTIONS] IMAGE ...". A multiline usage text is kept as written. */
 export function useLine(path: string, command: Command): string {
   return command.usage === '' ? path : `${path} ${command.usage}`;
 }

@@ -1,6 +1,7 @@
 /**
- * `inspect` for any kind of object (docker/cli: cli/command/inspect/inspector.go). Prints a JSON array, or
- * runs a template on the Go struct, falling back to the raw JSON if that fails and the raw response was kept.
+ * `inspect` for any kind of object (docker/cli: cli/command/inspect/inspector.go). Prints a JSON array, or runs
+ * the `--format` template on the object's Go struct. If the template fails, it is retried on the daemon's raw
+ * JSON, for the kinds of object whose raw response the real client keeps.
  */
 import { inRelease } from './release';
 import { JSON_IS_A_FORMAT, NO_PRETTY_TEMPLATE } from '../../api/versions';
@@ -32,8 +33,8 @@ export interface Inspected {
 }
 
 /**
- * Whether `--pretty` or `--format pretty` requests human-readable output. The former silently overrides a
- * template.
+ * Whether `--pretty` or `--format pretty` requests human-readable output. If `--pretty` is given, any `--format`
+ * template is silently ignored.
  */
 export function wantsPretty(noun: string, flags: FlagSet): boolean {
   const format = flags.text('format');

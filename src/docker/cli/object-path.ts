@@ -52,7 +52,10 @@ export function checkedName(kind: string, name: string): string {
   return trimmed;
 }
 
-/** Throws if the path's object name is empty. */
+/**
+ * Returns an API path after validating the object name in it. Newer clients trim the name and reject an empty
+ * one. Older clients reject an empty name only when they inspect an object.
+ */
 export function checkedPath(method: string, path: string): string {
   const parts = partsOf(method, path);
   if (!parts) return path;

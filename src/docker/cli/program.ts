@@ -65,14 +65,14 @@ function lineOf(path: string, item: Command | Group): string {
 }
 
 /**
- * Joins the notices from several flag sets. A subcommand prints the notices for its parent commands' flags as
- * well as for its own.
+ * Joins the deprecation notices from several flag sets. A subcommand prints the notices for its parent commands'
+ * flags as well as for its own.
  */
 const noticesOf = (sets: readonly FlagSet[]) => sets.flatMap(({ notices }) => notices).join('');
 
 /**
- * Returns the group with its hidden flags made visible. The real client hides flags that do not apply to the
- * orchestrator only after flag parsing, so help printed before then shows them.
+ * Returns the command group with its hidden flags made visible, for the help that follows a flag error. The real
+ * client hides flags (such as Kubernetes-only ones) only after parsing succeeds, so that help lists them.
  */
 function unhidden(group: Group): Group {
   if (!group.flags) return group;
@@ -298,7 +298,10 @@ class Run {
     return yield* through(this.connection!, undefined, this.env, finish(run));
   }
 
-  /** A plugin may add its own prefix to its errors. */
+  /**
+   * Runs a command. If it belongs to a CLI plugin that has an error prefix, adds the prefix to any error
+   * message.
+   */
   private *marked(path: string, work: Sys<number>): Sys<number> {
     try {
       return yield* work;

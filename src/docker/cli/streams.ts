@@ -81,7 +81,8 @@ export function* show(frames: readonly Frame[], roundUs = 0): Sys<void> {
     const { stream } = checked(frames[from]!);
     while (frames[to]?.stream === stream) to++;
     const parts = frames.slice(from, to).map(({ data }) => data);
-    // Don't charge for the very first frame: the system call that read it already did.
+    // Don't add virtual time for the very first frame, because the system call that read it already took that
+    // time.
     const us = roundUs * (from === 0 ? parts.length - 1 : parts.length);
     yield* sys.writeParts(stream === 2 ? 2 : 1, parts, us);
   }

@@ -1,8 +1,10 @@
 /**
- * Cooperative threads within one program, like goroutines. Each thread is a generator that makes system calls
- * as if it were alone; blocking calls are deferred until they can complete. A program must end its threads
- * before it enters a long-running loop. Such a loop calls `sys.turn`, which discards recorded system call
- * results, and cloning the program needs those results to restore the threads.
+ * Cooperative threads within one program, like goroutines. Each thread is a generator that makes system calls as
+ * if it were alone; blocking calls are deferred until they can complete.
+ *
+ * A program must end its threads before it enters a long-running loop. Cloning a program (for rewind) rebuilds
+ * its threads by replaying recorded system call results, and such a loop discards those results by calling
+ * `sys.turn`.
  */
 import {
   SysError,

@@ -255,9 +255,9 @@ const MAP_FIELDS = new Set([
 ]);
 
 /**
- * A Go struct with no type definition here, whose fields are taken from its JSON data (containers, images,
- * networks, volumes). A template that uses a field missing from the data fails, after which `inspect` tries
- * the raw JSON, as the real client does.
+ * A Go struct that has no field table, so its fields are taken from its JSON data (used for plugins,
+ * `docker version` and `docker info`). A template that uses a field missing from the data fails, after which
+ * `inspect` tries the raw JSON, as the real client does.
  */
 export class LooseStruct implements GoObject {
   readonly isGoObject = true;

@@ -1,6 +1,6 @@
 /**
- * Archive reading as in moby's `pkg/archive`: any format that Go reads, but only entry types that moby can
- * create as files.
+ * Tar archive reading, as in moby's `pkg/archive`. It accepts every tar format that Go reads, but rejects entry
+ * types that moby cannot extract.
  */
 import { ArchiveError, readTar as readAnyTar, type ReadEntry } from '../../lib/go-compat';
 

@@ -40,8 +40,8 @@ export function blobOf(layer: Layer): Blob {
 }
 
 /**
- * Returns the gzip header text that declares a layer's size. `by` is an identifier that distinguishes layers
- * whose actual files are identical.
+ * Returns the gzip header text that declares a layer's size. A hash of `by`, an identifier for the layer, is
+ * included so that two layers with identical files still get different blobs.
  */
 export function statementOf(size: number, by: string): string {
   return `size=${size} by=${digestOf(by).slice(7, 15)}`;

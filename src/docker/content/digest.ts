@@ -64,8 +64,8 @@ export function hashOfParts(parts: readonly Uint8Array[]): Uint8Array {
 }
 
 /**
- * Runs a simulated node's hash job synchronously on this thread, instead of offloading it to the environment
- * that runs the simulator.
+ * Computes the hashes that a simulated node requested (see large-hashes.ts), synchronously on this thread. Used
+ * in Node.js and in tests, for example.
  */
 export function hashHere(job: unknown): readonly Uint8Array[] {
   return (job as HashJob).contents.map(hashOfParts);

@@ -1,8 +1,8 @@
 /**
- * User and group names in archives. Debian's build of the Docker engine predates moby's `NoLookups` option, so
- * it writes owner names into the archives it creates, and the names affect diff IDs. They are the host's names,
- * except when the engine reads from inside a container's directory (export, cp). An ID with no known name is
- * written without one.
+ * User and group names in tar archives. Debian's build of the Docker engine writes each file's owner names into
+ * the archives it creates (it predates moby's `NoLookups` option), so the names affect diff IDs. The names come
+ * from the host's passwd and group files, or from the container's for `docker export` and `docker cp`. A UID or
+ * GID that is not listed there gets no name.
  */
 import { groupOf, passwdOf } from './rootfs/users';
 

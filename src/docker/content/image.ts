@@ -72,7 +72,9 @@ export interface Layer {
 }
 
 export interface Image {
-  /** `sha256:...`: digest of the config, or of the manifest in a store that keeps manifests. */
+  /**
+   * The image ID (`sha256:...`): the config's digest or, with the containerd image store, the manifest's digest.
+   */
   readonly id: string;
   /** The digest of the image's config, if it differs from the image ID. */
   readonly configId?: string;

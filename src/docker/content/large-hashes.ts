@@ -1,7 +1,7 @@
 /**
- * Hashing of large contents, offloaded to the environment that runs the simulator, which can use CPU hash
- * instructions but responds asynchronously. The simulated node pauses meanwhile and resumes at the same
- * virtual time. Small contents are hashed immediately.
+ * Hashing of large contents, offloaded to the environment that runs the simulator (such as the browser), whose
+ * native SHA-256 is fast but may be asynchronous. The simulated node pauses until the hash arrives, and resumes
+ * at the same virtual time. Small contents are hashed immediately.
  */
 import type { HashJob } from '../../api';
 import { computeOutside, type Computed, type Kernel } from '../../linux/kernel';

@@ -11,7 +11,7 @@ import type { TarEntry, TarType } from '../../lib/go-compat';
 const WHITEOUT = '.wh.';
 const OPAQUE = '.wh..wh..opq';
 
-/** File type bits, which Docker puts into the mode as Go 1.8 did. */
+/** File type bits, which Docker includes in a tar header's mode field, as Go's tar package did up to Go 1.8. */
 const TYPE_BITS: Readonly<Record<FileType, number>> = {
   file: 0o100000,
   dir: 0o40000,

@@ -72,7 +72,7 @@ export class LayerBuilder {
     return this.file(path, `#!drydock unsimulated-server\n${[name, ...ports].join(' ')}\n`, 0o755);
   }
 
-  /** A simulated executable that looks like an ELF binary of the given size. */
+  /** Adds an executable that looks like an ELF binary of the given size, but runs the built-in program `name`. */
   machineCode(path: string, name: string, bytes: number): this {
     const data = new Uint8Array(bytes);
     data.set(elfHeader());

@@ -128,7 +128,7 @@ function linked(root: Open, entry: ReadEntry): Open {
     throw new ArchiveError(`link /${entry.linkname} ${path}: no such file or directory`);
   if (at.children)
     throw new ArchiveError(`link /${entry.linkname} ${path}: operation not permitted`);
-  // The link entry's owner and mode apply to the file that both names share.
+  // A hard link's tar entry has its own owner and mode, which overwrite those of the file that it links to.
   Object.assign(at.node, attributesOf(entry));
   at.nlink++;
   return at;

@@ -44,9 +44,15 @@ import type { Plugin } from './plugins/plugin';
 import type { Dialler } from './registry/http-exchange';
 import { VolumeStore, Volumes } from './volumes/volumes';
 
-/** The engine state that survives a power loss (/var/lib/docker, without files). */
+/**
+ * The engine state that survives a power loss: the records that Docker keeps in /var/lib/docker. Files that are
+ * visible in that directory are stored in the node's filesystem instead.
+ */
 export class EngineDisk {
-  /** Images and containers per storage driver. The daemon sees only those of its own driver. */
+  /**
+   * The overlay2 driver (`layered`) and the containerd image store (`snapshots`) each have their own images and
+   * containers. The daemon sees only those of the one that it uses.
+   */
   private readonly layered = { images: new ImageStore(), containers: new Map<string, Container>() };
   private readonly snapshots = {
     images: new ImageStore(true),
@@ -107,7 +113,7 @@ export interface EngineOptions {
   readonly hub: HubName;
   readonly engineVersion: string;
   readonly stack: NamespaceFinder & Dialler;
-  /** Creates the network component, given its dependencies on the engine. */
+  /** Creates the engine's networking component, which needs a way to look up containers and to emit events. */
   readonly makeNetworks: (directory: ContainerDirectory, events: NetworkEventSink) => Networks;
   readonly swarm: SwarmFace | undefined;
   readonly outside?: OutsideWorld;
@@ -218,7 +224,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     if (!container) return;
     container.hostsText = hosts;
     container.resolvConfText = resolvConf ?? container.resolvConfText;
-    // If the disk is full, the engine logs the error and continues.
+    // Ignore a failed write, such as on a full disk. The real daemon only logs the error and continues.
     attempt(() => {
       writeContainerFile(this.kernel, containerId, 'hosts', hosts);
       writeContainerFile(this.kernel, containerId, 'resolv.conf', container.resolvConfText);
@@ -246,7 +252,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     }
   }
 
-  /** Emits a container event, with the container's own attributes first. */
+  /** Emits a container event. `more` holds extra attributes, which override the container's own. */
   containerEvent(container: Container, action: string, more: Record<string, string> = {}): void {
     const attributes = { ...container.attributes(), ...more };
     this.events.publish('container', action, container.id, attributes);

@@ -77,8 +77,8 @@ export function orderedConfig(config: ContainerConfig): Record<string, unknown> 
 }
 
 /**
- * The image config fields defined by OCI. `sortedConfig` takes empty ones from `defaults`, and sorts its
- * result like a Go map.
+ * The image config fields defined by OCI. `sortedConfig` returns these fields sorted by key, like a Go map. It
+ * takes the value of an empty field from its `defaults` argument.
  */
 const OCI_FIELDS =
   'User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped Healthcheck ' +

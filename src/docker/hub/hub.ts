@@ -29,8 +29,8 @@ export interface Hub {
   /** The images in a repository such as `library/nginx` or `quay.io/keycloak/keycloak`. */
   readonly offersOf: (path: string) => readonly Offered[];
   /**
-   * The images of a repository that `offersOf` doesn't list, generated from the release tables of the
-   * official images. They are slow to list, so a lookup by digest doesn't build them all to find a match.
+   * A repository's additional images, which are generated from the release tables of the official images and
+   * which `offersOf` doesn't list. They are slow to build, so a lookup by digest alone doesn't search them.
    */
   readonly offersByRule: (path: string) => readonly Offered[];
   /** Time for the round trips to the Hub and its token server before the first line of a pull. */

@@ -1,6 +1,6 @@
 /**
- * Plays every failure demo with five seeds. Each awaited condition must be false when its beat starts and come
- * true in time, and the facts of each caption must hold at the pause.
+ * Plays every failure demo with five seeds. A condition that a demo step (beat) waits for must be false when
+ * the step starts, and become true in time. The step's checks must hold when the demo pauses after it.
  */
 import { describe, expect, it } from 'vitest';
 import { playDemo } from '../../bin/labs/verify-demo';
@@ -11,7 +11,7 @@ import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
 import { InlineCluster } from '.';
 
 const SAMPLING = { oneIn: 9, pathOf: () => 'src/sim/loop/demos' };
-/** No beat of a built-in demo takes longer than this. */
+/** The maximum duration of one step (beat) of a built-in demo, in virtual time. */
 const LONGEST_BEAT_US = 90_000_000;
 
 function freshCluster(): InlineCluster {
@@ -58,7 +58,8 @@ describe('a built-in demo', () => {
       },
     );
     expectAsScripted(played, demo);
-    // The only violation allowed is one that real Swarm has too: stale reads from a deposed leader.
+    // The `two-leaders` demo must violate linearizability, and any demo may: as in real Swarm, a deposed leader
+    // serves stale reads. No other safety property may be violated.
     expect(broken.delete('linearizable') || demo.name !== 'two-leaders').toBe(true);
     expect([...broken]).toEqual([]);
     // The demo gallery draws these saved scenes, so that it doesn't have to start a cluster.

@@ -1,8 +1,7 @@
 /**
- * A manually driven cluster on the caller's thread, with no wall clock and no promises. Tests, the
- * conformance runners, the fuzzer and the benchmark use it to advance time, type into terminals, run command
- * lines and read the nodes' state. The page uses a host that follows the wall clock instead; both are built
- * on the same kernel.
+ * A manually driven cluster on the caller's thread, with no wall clock and no promises. Tests, the conformance
+ * runners, the fuzzer and the benchmark use it to advance time, type into terminals, run command lines and read
+ * the nodes' state. The page's cluster uses the same simulation loop, but follows the wall clock.
  */
 import { assert, encodeUtf8 } from '../../lib/base';
 import type { ApiRequest, MachineConfig, Machine, MachineFault, NodeScreen } from '../../api';

@@ -6,7 +6,10 @@ import { shortened } from './work';
 const ERROR_LINE =
   /^(docker: |error\b|unknown (shorthand )?flag|invalid |failed to |curl: \(\d|wget: |"docker [^"]+" (requires|accepts)|service (update|rollback) paused|(ba)?sh: |\S+: .*(no such file or directory|permission denied)$)/i;
 
-/** The first error message in a command's output, unless the step is about that error. */
+/**
+ * The first error message in a command's output; undefined if there is none, or if the lab step expects that
+ * error.
+ */
 export function errorIn(output: string, step: LabStep | undefined): string | undefined {
   const lines = stripControls(output.slice(-4000)).split(/[\r\n]+/);
   const message = lines.slice(0, -1).find((line) => ERROR_LINE.test(line));

@@ -1,6 +1,6 @@
 /**
- * The examination of one run. The submission says when each check passed. This replays the run, evaluates the
- * check again around that time, and keeps only what holds.
+ * Verification of a student's submitted run. The submission says when each check passed. This module replays
+ * the run, evaluates each check again around that time, and accepts only those that pass.
  */
 import { SECOND_US } from '../../lib/base';
 import type { SavedRun } from '../../sim/loop';
@@ -14,14 +14,20 @@ import { cellOf, isComplete, NO_CELL, type Cell } from './sheet';
 import type { SubmittedPart } from './submission';
 import { shortened, stepAt, type StepError, type StepWork } from './work';
 
-/** Seconds around the reported time. The page's clock lags behind the cluster, and more so at a high speed. */
+/**
+ * The times at which to evaluate a check, in seconds relative to when the student's page says it passed. Most
+ * are later, because the page's clock lags behind the cluster's, especially at high speeds.
+ */
 const LOOKS = [0, -0.5, 0.25, 1, 4, 16, 64, 256];
-/** The seconds after a Return at which to look for an error message. */
+/** How many seconds after the student enters a command to look for an error message in its output. */
 const ERROR_LOOK = 2;
 /** The seconds to replay after the last input. */
 const TAIL = 30;
 
-/** Something that the submission reports, which `holds` must confirm at one of `times`. */
+/**
+ * A passed check or a correct answer that the submission reports. It is confirmed if `holds` returns true at
+ * one of `times`.
+ */
 interface Claim {
   readonly step: number;
   times: number[];
@@ -32,11 +38,17 @@ interface Claim {
 export class Examination {
   private readonly claims: Claim[] = [];
   private readonly errors = new Map<number, StepError>();
-  /** Each step's terminal output, from its start until its claims are settled. */
+  /**
+   * Each step's terminal output, collected from the step's start until all its reported results have been
+   * verified or rejected.
+   */
   private readonly printed = new Map<number, LabProgress>();
   /** The last command in each terminal, and its output. */
   private readonly commands = new Map<string, { text: string; output: string; step: number }>();
-  /** A check such as "container web is gone" proves nothing if it has been true all along. */
+  /**
+   * The checks that have been true since the run began. They don't count as passed: "container web is gone"
+   * proves nothing if the container never existed.
+   */
   private readonly neverFailed = new Set<Check>();
   private readonly failing = new Map<number, string>();
   private readonly nodes: ReadonlyMap<string, string>;
@@ -59,7 +71,8 @@ export class Examination {
     const { run, submitted } = this;
     const lines = new Map(submitted.lines);
     const returns = returnsIn(run);
-    // Output at the very start of a step belongs to that step.
+    // Stop the replay just before each step starts, so that output printed at the start time counts toward the
+    // new step.
     const starts = Object.values(submitted.steps).map(({ startedAt }) => startedAt - 1);
     const end = Math.min(run.until, (run.inputs.at(-1)?.at ?? 0) + TAIL * SECOND_US);
     const stops = [
@@ -86,7 +99,7 @@ export class Examination {
     }
   }
 
-  /** The result so far, which is final once `replay` has ended. */
+  /** The grade of each graded step so far. The grades are final once `replay` has finished. */
   cells(): Cell[] {
     const { lab, counted } = this.part;
     return counted.map((index) => {
@@ -125,7 +138,7 @@ export class Examination {
     }
     for (const [i, part] of parts.entries()) {
       const { given, at = 0 } = answers[i] ?? {};
-      // A prediction only has to be made.
+      // Only answered questions are verified. Predictions are skipped, because they don't have to be correct.
       if (part.kind !== 'question' || given === undefined) continue;
       const { question } = part;
       if (isRightGiven(question, given)) continue;
@@ -190,7 +203,10 @@ export class Examination {
     }
   }
 
-  /** The start of a step is known only roughly, so a command may really belong to the step before. */
+  /**
+   * Whether a command's error is not the student's mistake: the step expects it, or "Do it for me" ran the
+   * command. The previous step is checked too, because step start times are approximate.
+   */
   private isIntended({
     text,
     output,
@@ -218,7 +234,7 @@ export class Examination {
     }
   }
 
-  /** Notes what the student's current step still lacks. */
+  /** Records the first check of the student's current step that hasn't passed, and why it fails. */
   private noteFailing(): void {
     const step = stepAt(this.submitted.steps, this.now);
     const { passedAt = [] } = this.submitted.steps[step] ?? {};

@@ -1,4 +1,7 @@
-/** Grading: replays submissions in parallel workers, and turns each into a row of the grid. */
+/**
+ * Grading: replays submissions in parallel workers, and turns each into a row of the teacher's table of
+ * students and steps.
+ */
 import { machinesOf, onTodaysMachines, parseRun } from '../../host';
 import type { HostKind } from '../../host/create';
 import { partsOf, plainName, variantOf, type Assignment, type Part } from './assignment';
@@ -18,7 +21,7 @@ export interface Graded extends Row {
   readonly source: Accepted;
   /** The simulator builds that the submission names, but that aren't available. */
   readonly missingBuilds: readonly string[];
-  /** Values that are the same only in copies of a run. */
+  /** Hashes of the times at which the student entered commands. If two submissions share one, a run was copied. */
   readonly signatures: readonly string[];
 }
 
@@ -119,7 +122,8 @@ class Grader {
     const run = parseRun(submitted.run);
     if (!run) return reject('the run is damaged');
     const { beginning } = this.assignment.labs[part.terms.part]!;
-    // The lab's author typed the beginning, and the guide types the same for everyone.
+    // When looking for copied runs, ignore the inputs that all students share: the saved run that the lab
+    // starts from, and commands typed by "Do it for me".
     const authored = run.inputs[(beginning?.inputs ?? 0) - 1]?.at ?? -1;
     const isOwn = (at: number) =>
       at > authored && !submitted.steps[stepAt(submitted.steps, at)]?.isAssisted;

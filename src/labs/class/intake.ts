@@ -6,7 +6,10 @@ import { readSubmission, SUBMISSION_MAX_BYTES, TOO_LARGE, type Submission } from
 
 export const MAX_FILES = 2000;
 export const TOTAL_MAX_BYTES = 500_000_000;
-/** The most entries in a zip file, and in a zip file within it, as a student might upload. */
+/**
+ * The maximum number of entries in the teacher's zip file, and in a nested zip file, such as one that a student
+ * uploaded.
+ */
 const ZIP_ENTRIES = [3 * MAX_FILES, 50];
 /** Folders, and the metadata that macOS and Windows add to a zip file. */
 const CLUTTER = /\/$|(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;
@@ -39,7 +42,7 @@ export class Intake {
     const isZip = /\.zip$/i.test(name) && depth < ZIP_ENTRIES.length;
     try {
       if ((!isZip || depth > 0) && size > SUBMISSION_MAX_BYTES) throw new Error(TOO_LARGE);
-      // Only accepted files count, so that one student's junk can't use up the limit.
+      // Only accepted files count toward the total limits, so that one student's invalid files can't use them up.
       if (this.bytes + size > TOTAL_MAX_BYTES || this.accepted.length >= MAX_FILES)
         throw new Error(OVER_THE_TOTAL);
       const bytes = await file.read();
@@ -75,7 +78,7 @@ function entriesOf(zip: string, bytes: Uint8Array, max: number): GivenFile[] {
   if (sizes.size === 0) throw new Error('empty: the zip file contains no files');
   return [...sizes].map(([name, size]) => ({
     ...{ name: `${zip}/${name}`, size },
-    // A second entry with this name could be of any size.
+    // Match the size as well as the name, so that a larger entry with the same name can't bypass the size limit.
     read: async () =>
       unzip(bytes, (entry) => entry.name === name && entry.originalSize === size)[name]!,
   }));

@@ -5,7 +5,7 @@ import { CELL } from './sheet';
 
 export const STUDENT_PATH = '/class/student';
 export const TEACHER_PATH = '/class/teacher';
-/** A student posts a run here, after agreeing to show it. */
+/** The URL path to which a student posts their run, after agreeing to show it to the teacher. */
 export const RUN_PATH = '/class/run';
 /** Lists the page's files, for a student's browser to cache. */
 export const FILES_PATH = '/class/files';
@@ -13,7 +13,7 @@ export const JOIN_HASH = '#join';
 
 export const LIMITS = {
   students: 300,
-  /** A status of the largest assignment fits. */
+  /** Large enough for a student's status message for the largest allowed assignment. */
   messageBytes: 128 * 1024,
   messagesPer10Seconds: 50,
   wrongCodesPerMinute: 10,
@@ -58,10 +58,10 @@ export type FromStudent = z.infer<typeof FROM_STUDENT>;
 
 export interface Notice {
   readonly id: number;
-  /** A message, or the arguments of a `chaos` command. */
+  /** The text to show or, if `isFault` is set, the arguments of a `chaos` command. */
   readonly text: string;
   readonly isFault: boolean;
-  /** Whether it is for one student only. */
+  /** Whether the notice is for one student rather than the whole class. */
   readonly isPersonal: boolean;
 }
 
@@ -73,7 +73,7 @@ export type ToStudent =
       readonly seen: number;
       readonly assignment: Assignment | undefined;
     }
-  /** The status with this number is on disk. */
+  /** Acknowledges that the server has saved the student's status message with this number to disk. */
   | { readonly type: 'saved'; readonly number: number }
   | { readonly type: 'notice'; readonly notice: Notice }
   | { readonly type: 'ask' };
@@ -99,7 +99,7 @@ export type ToTeacher =
   | {
       readonly type: 'class';
       readonly code: string;
-      /** Where students join. */
+      /** The address at which students join the class. */
       readonly address: string;
       readonly assignment: Assignment | undefined;
       readonly students: readonly LiveStudent[];

@@ -59,7 +59,8 @@ export class Replayer {
   /** Advances to a virtual time, and resolves to the terminal output since the last call. */
   async runTo(at: number): Promise<readonly (readonly [terminal: string, text: string])[]> {
     await this.host.runTo(at);
-    // Output and updates share one channel, so this update comes after all the output.
+    // Wait for a state update that has reached `at`. Updates and terminal output share one ordered channel, so
+    // by then all the output has arrived.
     const hasArrived = () => this.last !== undefined && this.last.clock.now >= at;
     if (!hasArrived()) void this.host.refresh();
     while (!hasArrived()) await new Promise<void>((resolve) => (this.notify = resolve));

@@ -13,7 +13,7 @@ export const scenarioOf = ({ nodes, seed, engine }: Lab): SavedRun['scenario'] =
 
 /** The virtual time by which the run has performed these setup actions; undefined if it lacks one. */
 export function setupTime({ inputs }: SavedRun, acts: readonly LabAct[]): number | undefined {
-  // A delayed fault may not have been due yet.
+  // Don't require delayed faults, because the run may have ended before they were due.
   const due = acts.filter((act) => act.kind !== 'chaos' || act.after === 0);
   const times = due.map((act) => inputs.find(({ action }) => performs(action, act))?.at);
   return times.every((at) => at !== undefined) ? Math.max(0, ...times) : undefined;
@@ -33,7 +33,10 @@ function performs(action: OutsideAction, act: LabAct): boolean {
   return isWritten && node === act.file.node && decodeUtf8(input.data) === act.file.text;
 }
 
-/** Identifies a run's cluster and its first inputs. A lab with a `start` setting begins with these. */
+/**
+ * Returns a hash of a run's cluster settings and first `count` inputs. It is used to verify that a student's
+ * run begins with the saved run in the lab's `start` setting.
+ */
 export function beginningOf({ scenario, inputs }: SavedRun, count = inputs.length) {
   const first = inputs.slice(0, count).map(({ at, action }) => [at, action]);
   return { inputs: count, digest: new Fingerprint().text(toJson([scenario, first])).digest() };
@@ -59,7 +62,10 @@ export const returnsIn = ({ inputs }: SavedRun) =>
       : [],
   );
 
-/** Two people never enter their first commands at the same microseconds, unless one run is a copy of the other. */
+/**
+ * Hashes the times of a student's first commands, to detect copied runs. Two students never enter commands at
+ * the same microseconds by chance.
+ */
 export function signatureOf(run: SavedRun, isOwn: (at: number) => boolean): string | undefined {
   const times = returnsIn(run)
     .filter(({ at }) => isOwn(at))

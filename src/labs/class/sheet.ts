@@ -1,4 +1,7 @@
-/** The grid of students by steps. Grading, the live class and real mode all fill the same one. */
+/**
+ * The teacher's progress table, with a row for each student and a column for each step. Grading, live classes
+ * and real mode all use this format.
+ */
 import * as z from 'zod/mini';
 import type { LabStep } from '../lab';
 import { isRightGiven } from '../progress';
@@ -17,7 +20,7 @@ export const CELL = z.object({
   misses: count,
   error: z.optional(STEP_ERROR),
   failing: z.optional(z.string().check(z.maxLength(TEXT_MAX))),
-  /** The virtual time to open the run at. */
+  /** The virtual time at which the student's run opens when the teacher selects this cell. */
   at: z.optional(count),
 });
 export type Cell = z.infer<typeof CELL>;
@@ -36,7 +39,7 @@ export interface Row {
   readonly cells: readonly Cell[];
   /** Sentences that the teacher should read, such as "Same run as Ann." */
   readonly notes: readonly string[];
-  /** Undefined for a graded file. */
+  /** Whether the student is connected. Undefined if the row comes from a submitted file. */
   readonly isOnline?: boolean;
   readonly hasHandUp?: boolean;
 }
@@ -46,7 +49,10 @@ export const columnsOf = (parts: readonly Pick<Part, 'lab' | 'counted'>[]): Colu
     counted.map((step) => ({ part, step, lab: lab.title, title: lab.steps[step]!.title })),
   );
 
-/** Whether the record says that all checks passed and all questions were answered. */
+/**
+ * Whether the student's recorded work shows that all of a step's checks passed and all its questions were
+ * answered.
+ */
 export const isComplete = ({ checks, parts }: LabStep, { passedAt, answers }: StepWork): boolean =>
   checks.every((_, i) => typeof passedAt[i] === 'number') &&
   parts.every((part, i) => !('question' in part) || answers[i]?.given !== undefined);
@@ -81,7 +87,7 @@ export interface CommonError {
   readonly names: readonly string[];
 }
 
-/** The errors of each step, those that the most students got first. */
+/** Groups the students' errors by step and message. The errors that affected the most students come first. */
 export function commonErrors(rows: readonly Row[]): CommonError[] {
   const groups = new Map<string, CommonError & { names: string[] }>();
   for (const { name, cells } of rows) {
@@ -123,8 +129,8 @@ export function csvOf(columns: readonly Column[], rows: readonly Row[]): string 
 }
 
 /**
- * The apostrophe keeps a spreadsheet from running text as a formula. Where Excel splits at semicolons, it ignores
- * the quotes, so a formula could also start after one.
+ * Quotes a CSV field, and puts an apostrophe before text that a spreadsheet would run as a formula. That
+ * includes text after a semicolon, because in some locales Excel splits fields there despite the quotes.
  */
 function csvField(value: string | number): string {
   if (typeof value === 'number') return String(value);

@@ -1,4 +1,7 @@
-/** A student's connection to a live class. It sends the latest status until the server says that it is on disk. */
+/**
+ * A student's connection to a live class. It resends the student's latest progress (status) until the server
+ * confirms that it has been saved.
+ */
 import type { FromStudent, Status, ToStudent } from './protocol';
 import { SteadySocket, type OpenSocket } from './steady-socket';
 
@@ -10,7 +13,7 @@ export interface LinkHandlers {
   closed(refusal: string | undefined): void;
 }
 
-/** The shortest time between two statuses, which keeps a student far below the server's limit. */
+/** The minimum time between two status messages, which keeps a student far below the server's rate limit. */
 const PAUSE_MS = 500;
 const ANSWER_MS = 10_000;
 
@@ -19,7 +22,7 @@ export class StudentLink {
   private status: Status | undefined;
   private number = 0;
   private saved = 0;
-  /** `busy` lasts from sending a status until the pause after its answer. */
+  /** `busy` begins when a status message is sent, and ends `PAUSE_MS` after the server acknowledges it. */
   private state: 'away' | 'idle' | 'busy' = 'away';
   private timer: ReturnType<typeof setTimeout> | undefined;
 

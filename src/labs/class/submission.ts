@@ -1,6 +1,6 @@
 /**
- * Submission files. The checksum reveals accidents and casual edits. It is no signature, so the grader trusts
- * nothing that the replay doesn't confirm.
+ * Submission files. Their checksum detects corruption and casual edits, but anyone can recompute it. So the
+ * grader trusts only what a replay of the run confirms.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import * as z from 'zod/mini';
@@ -28,7 +28,7 @@ const SUBMISSION = z.object({
   name: NAME,
   handedIn: z.string(),
   checksum: z.string(),
-  /** The parts, as compressed JSON. */
+  /** The student's work on all labs (`PARTS`), as compressed JSON. */
   work: z.string(),
 });
 export type Submission = z.infer<typeof SUBMISSION>;
@@ -54,7 +54,10 @@ export function writeSubmission(
   return JSON.stringify({ drydock: 'submission', version: 1, ...head, checksum, work }, null, 2);
 }
 
-/** Throws the cause if the text isn't an intact submission for this assignment. */
+/**
+ * Parses a submission. Throws an error with the reason if the text is damaged or isn't a submission for this
+ * assignment.
+ */
 export function readSubmission(text: string, assignment: Assignment): Submission {
   let value: { version?: unknown };
   if (text.trim() === '') throw new Error('empty: the file has no content');
@@ -77,7 +80,7 @@ export function readSubmission(text: string, assignment: Assignment): Submission
 
 const EDITED = 'edited: the file was changed after it was handed in';
 
-/** Throws the cause if the work can't be read. */
+/** Unpacks the student's work on each lab. Throws an error with the reason if it can't be read. */
 export function partsIn({ work }: Submission): (SubmittedPart | null)[] {
   const unpacked = unpackText(work, WORK_MAX_BYTES);
   if (unpacked === 'too large') throw new Error(TOO_LARGE);

@@ -1,6 +1,6 @@
 /**
- * The terms under which a student takes a lab of an assignment. They are one more file of the lab, so they are
- * saved and restored with the student's run.
+ * The settings under which a student takes one lab of an assignment, such as whether hints are allowed. They
+ * are stored as an extra file of the lab, so they are saved and restored with the student's run.
  */
 import type { Lab, LabAct } from '../lab';
 
@@ -34,7 +34,7 @@ export const stampOf = ({ id, part, variant }: Terms): LabAct => ({
   file: { node: 'node1', path: '/etc/drydock-assignment', text: `${id} ${part} ${variant}\n` },
 });
 
-/** The lab without the help that the terms rule out. */
+/** Returns the lab without its hints or solutions, if the assignment doesn't allow them. */
 export function withTerms(lab: Lab, terms: Terms | undefined): Lab {
   if (!terms) return lab;
   const steps = lab.steps.map((step) => ({

@@ -1,6 +1,7 @@
 /**
- * Variants of a lab. Each student gets other object names and host ports, and the lab's fault may hit another node.
- * A variant is made by substitution in the lab's text, so `chooseVariation` plays one to see that it still works.
+ * Per-student variants of a lab. Each student gets different object names and host ports, and the lab's fault
+ * may hit a different node. A variant is made by text substitution, which can break a lab, so `chooseVariation`
+ * tests that a sample variant is still solvable.
  */
 import * as z from 'zod/mini';
 import { LAB_FILE } from '../format/problems';
@@ -17,19 +18,25 @@ const upTo = <T extends z.ZodMiniType>(item: T, max: number) =>
 export const VARIATION = z.object({
   names: upTo(z.string().check(z.regex(/^[a-z][a-z\d-]{1,30}$/)), MAX_VARIED),
   ports: upTo(z.int().check(z.gte(1024), z.lte(65_535)), MAX_VARIED),
-  /** Two nodes that swap places for half of the students, or none. */
+  /**
+   * The numbers of two nodes that are swapped in the lab's text for half of the students; empty if none are
+   * swapped.
+   */
   nodes: upTo(z.int().check(z.gte(2), z.lte(200)), 2),
 });
 export type Variation = z.infer<typeof VARIATION>;
 
-/** A variant that changes everything that can change. */
+/** The ID of the variant that is used for testing. It changes the names, the ports and the nodes. */
 export const SAMPLE_VARIANT = '9e3779b1';
 /** Varied ports stay below 30000, where Swarm starts assigning its own. */
 const FIRST_PORT = 10_000;
 const PORT_BLOCKS = 199;
 const PROSE_BLOCK = /^(task|hint|recap|question|predict)\b/i;
 
-/** `variant` is hexadecimal. */
+/**
+ * Returns the lab's files with one student's names, ports and nodes. `variant` is a hexadecimal ID that
+ * determines them.
+ */
 export function varyFiles(files: FileList, { names, ports, nodes }: Variation, variant: string) {
   const seed = Number.parseInt(variant.slice(0, 8), 16);
   const suffix = ((seed >>> 1) % 36 ** 3).toString(36).padStart(3, '0');
@@ -69,7 +76,7 @@ function inCode(markdown: string, change: (code: string) => string): string {
   return lines.join('\n');
 }
 
-/** Everything that looks safe to vary. */
+/** Finds the object names, ports and nodes in a lab that look safe to change for each student. */
 export function candidatesIn(lab: Lab): Variation {
   const acts = [lab, ...lab.steps].flatMap(({ setup }) => setup);
   const scripts = acts.flatMap((act) => (act.kind === 'script' ? act.text : []));
@@ -82,7 +89,8 @@ export function candidatesIn(lab: Lab): Variation {
     }),
   ].join('\n');
   const found = (pattern: RegExp) => [...new Set([...code.matchAll(pattern)].map(([, it]) => it!))];
-  // A name that is also an image, a directory or part of a longer name means something else there.
+  // Don't vary a name that is also used for an image, for a directory or within a longer name, because those
+  // uses would be renamed too.
   const isAmbiguous = (name: string) =>
     new RegExp(`[^/]/${name}\\b|_${name}\\b|\\b${name}(_|:latest|:\\d+\\.)`).test(code) ||
     new RegExp(`--name ${name} (-\\S+ (\\S*[\\d=:]\\S* )?)*${name}(:|\\s|$)`).test(code);
@@ -100,7 +108,10 @@ export function candidatesIn(lab: Lab): Variation {
   };
 }
 
-/** Returns the largest variation for which `isSolvable` holds. */
+/**
+ * Chooses what to vary between students: names, ports and nodes if the lab stays solvable, and otherwise fewer
+ * of them.
+ */
 export async function chooseVariation(
   files: FileList,
   isSolvable: (variant: Lab) => Promise<boolean>,
@@ -108,7 +119,7 @@ export async function chooseVariation(
   const read = (list: FileList) => readLab('', new Map(list).get(LAB_FILE) ?? '', new Map(list));
   const none: Variation = { names: [], ports: [], nodes: [] };
   const written = read(files).lab!;
-  // A saved run that the lab starts from has the original names.
+  // Vary nothing if the lab starts from a saved run, because that run contains the original names.
   const all = written.run === undefined ? candidatesIn(written) : none;
   const tried = new Set([JSON.stringify(none)]);
   for (const variation of [all, { ...all, nodes: [] }, { ...all, names: [] }]) {

@@ -18,7 +18,10 @@ export const STEP_WORK = z.object({
   startedAt: count,
   /** For each check, when it passed. */
   passedAt: z.array(z.nullable(count)),
-  /** By the question's index among the step's parts. `given` is the accepted answer, and `at` is its time. */
+  /**
+   * The student's answers, keyed by the question's index among the step's parts. `given` is the answer that was
+   * accepted, and `at` is the time when it was given.
+   */
   answers: z.record(z.string(), z.object({ first: ANSWER, given: z.optional(ANSWER), at: count })),
   hints: count,
   isAssisted: z.boolean(),
@@ -30,18 +33,21 @@ export const STEP_WORK = z.object({
 });
 export type StepWork = z.infer<typeof STEP_WORK>;
 
-/** By step index. Steps that the student never opened have no entry. */
+/** A student's work on a lab, keyed by step index. Steps that the student never opened have no entry. */
 export const LAB_WORK = z.record(z.string(), STEP_WORK);
 export type WorkByStep = Readonly<Record<number, StepWork>>;
 
-/** The fields of the guide's state that the record follows. */
+/** The parts of the guide's state from which a student's work is recorded. */
 export interface GuideState {
   readonly progress: LabProgress;
   readonly visited: Readonly<Record<number, LabProgress>>;
   readonly assisted: readonly number[];
 }
 
-/** Brings the record in line with the guide at virtual time `now`. Hints and time survive a reset of the step. */
+/**
+ * Updates a student's recorded work from the guide's state at virtual time `now`. Resetting a step doesn't
+ * clear its hint count or the time spent on it.
+ */
 export function recordWork(before: WorkByStep, guide: GuideState, now: number): WorkByStep {
   const open = { ...guide.visited, [guide.progress.step]: guide.progress };
   const work: Record<number, StepWork> = {};

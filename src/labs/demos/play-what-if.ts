@@ -1,10 +1,13 @@
-/** Plays what-ifs on a simulated cluster, and sums up each side. */
+/**
+ * Runs what-ifs (comparisons of an unchanged and a changed copy of a cluster), and summarizes the result for
+ * each copy.
+ */
 import { SECOND_US } from '../../lib/base';
 import { FRAME_US, parseRun, serialiseRun, setupCommand } from '../../host';
 import type { Demo, Fork, Scene, SimulatedHost } from '../../host';
 import { fillParameter, requestOf, type WhatIf } from './what-if';
 
-/** Replaces the host's run with a demo's swarm, as it is before the first beat. */
+/** Replaces the cluster's run with a new one, and sets up the swarm that a failure demo starts with. */
 export async function prepareDemo(host: SimulatedHost, demo: Demo, seed: number): Promise<void> {
   const { marks: _marks, ...run } = parseRun(await host.saveRun())!;
   const scenario = { ...run.scenario, seed, nodes: demo.managers + demo.workers };
@@ -19,7 +22,10 @@ export async function prepareDemo(host: SimulatedHost, demo: Demo, seed: number)
   if (!text.includes('Demo finished')) throw new Error(text.trim().split('\n').at(-1));
 }
 
-/** Throws an error for the user if the side can't be played, or if its change fails. */
+/**
+ * Runs a what-if's actions on the changed or the unchanged copy of the cluster. Throws an error with a readable
+ * message if the copy can't be run, or if a command that must succeed fails.
+ */
 export async function playSide(
   host: SimulatedHost,
   whatIf: WhatIf,
@@ -29,7 +35,8 @@ export async function playSide(
   const request = requestOf(whatIf, isChanged, value);
   const fork = await host.fork(request);
   if (typeof fork === 'string') throw new Error(fork);
-  // A command may fail as a result of the fault, but not before it, and a change must work.
+  // Two kinds of command must succeed: those that start before `whatIf.from`, and those that make the change
+  // being compared. Others may fail because of the injected fault.
   const isChange = (text: string) =>
     whatIf.actions.some(
       (each) => each.isChange && fillParameter(whatIf, each.text, value) === text,
@@ -58,7 +65,10 @@ export function acceptsWrites({ partitions }: Scene): boolean {
 export const secondsWithoutLeader = (frames: readonly Scene[]): number =>
   Math.round((frames.filter((frame) => !acceptsWrites(frame)).length * FRAME_US) / SECOND_US);
 
-/** The figure that sides and seeds are compared by: failed requests if there is traffic. */
+/**
+ * The number used to compare what-if results: failed requests if there is traffic, and otherwise seconds
+ * without a leader.
+ */
 export function damageOf({ frames }: Fork): { readonly value: number; readonly unit: string } {
   const { requests } = frames.at(-1)!;
   return requests

@@ -32,10 +32,10 @@ interface Draft {
 
 const MAX_BEATS = 50;
 const MAX_LENGTH = 50_000;
-/** A longer caption leaves too few of the screen's 40 words for the picture. */
+/** The word limit for a caption. A demo shows at most 40 words at once, and its diagram's labels need the rest. */
 const CAPTION_WORDS = 14;
 
-/** The objects that each picture can highlight. */
+/** Patterns for the objects that a demo can highlight in each view. */
 const DRAWN = {
   raft: /^((node|entry|partition):(node\d+|leader)|(wall|link):.+)$/,
   overview:

@@ -21,7 +21,10 @@ async function play(name: string, text = demoNamed(name)!.whatIf): Promise<[Fork
 const damage = (fork: Fork) => damageOf(fork).value;
 const duration = ({ commands: [write] }: Fork) => write!.end!.at - write!.at;
 
-/** What each demo's what-if teaches, as a claim about its two sides. */
+/**
+ * The expected result of each demo's what-if, as a comparison of the unchanged (left) and the changed (right)
+ * cluster.
+ */
 const LESSONS: Readonly<Record<string, (left: Fork, right: Fork) => boolean>> = {
   'leader-crash': (left, right) => damage(left) >= 9 && damage(right) < damage(left),
   'four-managers': (left, right) => damage(left) === 20 && damage(right) === 20,

@@ -7,7 +7,7 @@ import { Problems } from '../format/problems';
 export interface WhatIf {
   /** The titles of the unchanged and the changed side. */
   readonly titles: readonly [string, string];
-  /** A number to drag, which replaces `{NAME}` in the titles and actions. */
+  /** A number that the user can adjust by dragging. Its value replaces `{NAME}` in the titles and actions. */
   readonly parameter?: Parameter;
   readonly actions: readonly (ForkAction & { readonly isChange: boolean })[];
   readonly from: number;
@@ -75,7 +75,7 @@ export function readWhatIf(
 export const fillParameter = ({ parameter }: WhatIf, text: string, value: number): string =>
   parameter ? text.replaceAll(`{${parameter.name}}`, String(value)) : text;
 
-/** What one side plays. */
+/** Builds the request that runs a what-if on the changed or the unchanged copy of the cluster. */
 export function requestOf(whatIf: WhatIf, isChanged: boolean, value: number): ForkRequest {
   const actions = whatIf.actions
     .filter(({ isChange }) => isChanged || !isChange)

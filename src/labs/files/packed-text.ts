@@ -4,13 +4,16 @@ import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../lib/base';
 import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
 
 const PIECE = 4096;
-/** Larger texts are mostly files, where the best compression costs many seconds and gains little. */
+/**
+ * Texts longer than this use faster compression. They consist mostly of file contents, for which the highest
+ * level takes many seconds and gains little.
+ */
 const BEST_COMPRESSION_MAX = 10_000_000;
 
 /** Why a text cannot be unpacked. */
 export type Unreadable = 'cut' | 'changed' | 'too large';
 
-/** Throws if `unpackText` would refuse the result. */
+/** Compresses text to URL-safe base64. Throws if the text is too large for `unpackText` to accept. */
 export function packText(text: string, maxBytes = JSON_MAX_BYTES): string {
   const bytes = strToU8(text);
   if (bytes.length > maxBytes) throw new Error(RUN_TOO_LARGE);
@@ -23,7 +26,7 @@ export function unpackText(
   encoded: string,
   maxBytes = JSON_MAX_BYTES,
 ): { readonly text: string } | Unreadable {
-  // A single trailing character is not a whole byte: the rest of its group is missing.
+  // In truncated base64, a last group of one character doesn't encode a whole byte, so drop it.
   const packed = fromBase64(encoded.length % 4 === 1 ? encoded.slice(0, -1) : encoded);
   if (!packed) return 'changed';
   if (packed.length === 0) return 'cut';

@@ -1,6 +1,9 @@
 /** Size limits of saved runs and links. Writers and readers share them, so whatever is written can be opened. */
 
-/** The limit for a run or a lab as JSON. A JavaScript string holds about twice as much, and opening a run copies it. */
+/**
+ * The size limit for a run or a lab as JSON. It is about half of JavaScript's maximum string length, to leave
+ * room for the copies made while a run is opened.
+ */
 export const JSON_MAX_BYTES = 256_000_000;
 
 /** Chromium does not navigate to a URL over 2 MiB. */

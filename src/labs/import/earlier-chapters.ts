@@ -8,8 +8,8 @@ const COURSE = '~/container.training';
 const IN_SWARM = /\bdocker (service|stack|node|secret|config|swarm)\b|--driver overlay/;
 const REGISTRY = 'docker service create -q --name registry --publish 5000:5000 registry';
 /**
- * Commands that deploy the DockerCoins app. They push both tags, because later chapters roll back or update
- * to them.
+ * Commands that deploy the DockerCoins app. They push the tags `v0.1` and `latest`, because later chapters roll
+ * back or update to them.
  */
 const COINS = `cd ${COURSE}/stacks
 for tag in v0.1 latest; do

@@ -5,8 +5,8 @@ import { cleanPath } from '../../lib/go-compat';
 import { absolute } from '../format/paths';
 
 /**
- * Limit on the depth of the working directory. No real lesson goes this deep, and without a limit every file
- * path would grow with the depth.
+ * Once the working directory's path has this many characters, further `cd`s are ignored. Otherwise, a lesson
+ * with thousands of `cd`s would make every file path huge and the import slow.
  */
 const DEEPEST = 500;
 const CD = /(?:^|&&|;)\s*cd(?: +([^\s;&|]+))?\s*(?=$|&&|;)/gm;

@@ -15,8 +15,8 @@ export function takeAssets(
   const node = host.endsWith('2') ? 'node2' : 'node1';
   for (const { file: written, target = '~/', chmod } of list) {
     const file = plainPath(written);
-    // The result is unused: the lookup itself tells a caller that downloads files on demand that this file is
-    // needed.
+    // Look up the file even though the result is unused. `files` may download files on demand, and the lookup
+    // tells it that this one is needed.
     if (!file.includes('*')) files.get(FOLDER + file);
     const found = [...files].flatMap(([name, text]) => {
       const place = name.startsWith(FOLDER) ? placeOf(file, name.slice(FOLDER.length)) : undefined;

@@ -57,8 +57,8 @@ export function fileOfBlock(
 function namedFile(lab: LabText, named: string, text: string, asked: string) {
   const sentence = asked.slice(asked.lastIndexOf(named)).split('\n')[0]!;
   const start = asked.slice(0, asked.lastIndexOf(named)).split('\n').at(-1)!;
-  // Only an existing file can be changed, so look for one with this name: the lesson may have its directory
-  // wrong.
+  // If the lesson asks for a change to a file, prefer an existing file with that name, because the lesson may
+  // give the wrong directory.
   const isChanged = /\b(add|modify|change|edit)\b/i.test(start);
   const path = (isChanged ? sameFile(lab, named) : undefined) ?? lab.pathOf(named);
   const isAnnotated = /\bremove\b.*\bcomments\b/i.test(sentence);

@@ -1,7 +1,7 @@
 /**
- * Size limits for single values of guest programs. Each JavaScript engine has limits of its own, and
- * some of them end the whole process, so code that builds a value whose size a program controls checks
- * the size first. The kernel ends a process that lets `OverLimit` escape.
+ * Size limits for single values of guest programs. Exceeding a JavaScript engine's own limits can crash the whole
+ * simulator, so code checks the size first whenever a guest program controls it. If the program doesn't catch the
+ * resulting `OverLimit` error, the simulated kernel terminates it.
  */
 
 /** Maximum string length: half of V8's limit, which is the lowest of any JavaScript engine. */

@@ -11,8 +11,8 @@ import type { Runtime } from './runtime';
 export type FaultScope = 'program' | 'request' | 'machine' | 'view';
 
 /**
- * A description of an internal error, for display on the page. It is part of the run and must be the same in
- * every browser, so it has no stack trace.
+ * A description of an internal error, for display on the page. It has no stack trace, because those differ
+ * between browsers and would make the run nondeterministic.
  */
 export interface FaultRecord {
   readonly kind: 'fault';

@@ -4,8 +4,8 @@
  */
 
 /**
- * Size limit of the cache of hashed field names. There are few real field names, so the limit is reached only
- * if the keys of map-like objects fill the cache.
+ * Maximum number of object keys whose hashes are cached. Field names are few, but objects that are used as maps
+ * can have any number of different keys.
  */
 const MAX_KEYS = 4096;
 const keyWords = new Map<string, number>();
@@ -38,7 +38,7 @@ export class Fingerprint {
   /** Adds bytes to the hash four at a time, for speed, since an archive can have millions. */
   bytes(value: Uint8Array): this {
     let { a, b } = this;
-    // Bytes past the end read as zero; the length distinguishes them from real zeros.
+    // The last four-byte word is padded with zeros. The length is hashed too, to tell padding from zero bytes.
     for (let i = 0; i < value.length; i += 4) {
       const word = value[i]! | (value[i + 1]! << 8) | (value[i + 2]! << 16) | (value[i + 3]! << 24);
       a = Math.imul(a ^ word, 0x01000193);
@@ -104,7 +104,7 @@ export class Fingerprint {
   }
 }
 
-/** Hashes a field name to a 32-bit integer. There are few names, so the results are cached. */
+/** Hashes an object key to a 32-bit integer. The same few keys keep recurring, so the results are cached. */
 function wordOfKey(key: string): number {
   const known = keyWords.get(key);
   if (known !== undefined) return known;

@@ -19,15 +19,15 @@ export interface Wakeable {
   /** `tag` identifies the timer; `data` is the value it was set with. */
   wake(tag: string, data: unknown): void;
   /**
-   * If set, an internal error in one of this component's timers is not attributed to the request that set the
-   * timer.
+   * If set, a simulator bug in one of this component's timers doesn't fail the Engine API request that was being
+   * handled when the timer was set.
    */
   readonly answersForItself?: boolean;
 }
 
 /**
- * An error boundary for bugs in our own code. It represents a request to the daemon that is still waiting for
- * its response, and that fails if an exception is thrown. Without a guard, an exception terminates the node.
+ * An error boundary for simulator bugs that occur while the Docker daemon handles a request. An exception inside
+ * the boundary fails only that request. An exception outside any boundary terminates the node.
  */
 export interface Guard {
   /** True until the request gets its response. */

@@ -54,7 +54,7 @@ const FIELDS: Readonly<Record<string, Field>> = wordTable({
 });
 const PIECES = /2006|Z07:00|\.9+|0[1-5]|15|[-T:]/g;
 
-/** A two-digit field may have one digit if the layout has no leading zero. */
+/** The text that each date field accepts. Fields that aren't listed take exactly two digits. */
 const DIGITS: Readonly<Partial<Record<Field, RegExp>>> = {
   year: /^\d{4}/,
   hour: /^\d\d?/,

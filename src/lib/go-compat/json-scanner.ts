@@ -57,7 +57,7 @@ class ScanError extends Error {
   }
 }
 
-/** Go's `quoteChar`. It quotes a single byte, so for `ü` it shows the first one. */
+/** Quotes a character for an error message, like Go's `quoteChar`. Only its first UTF-8 byte is shown. */
 function quoteByte(ch: string): string {
   return goQuoteRune(encodeUtf8(ch)[0]!);
 }

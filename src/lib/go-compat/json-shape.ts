@@ -41,7 +41,7 @@ export function shapeValue(
 }
 
 interface Walk {
-  /** The first mismatch is reported, but Go continues with the other fields. */
+  /** The error for the first value of the wrong type. As in Go, decoding continues with the other fields. */
   mismatch: string | undefined;
   /** Field names from the outermost struct down, excluding map keys and list indexes. */
   readonly path: string[];

@@ -28,7 +28,7 @@ export interface ReadEntry extends TarEntry {
   readonly unusual?: string;
 }
 
-/** Limits on entries and header records; anything larger is not a legitimate archive. */
+/** Limits on the number of entries and on the size of an extension header. No legitimate archive exceeds them. */
 const ENTRIES_MAX = 500_000;
 const RECORDS_BYTES_MAX = 1 << 20;
 
@@ -177,7 +177,7 @@ function sumHolds(block: Uint8Array): boolean {
   for (let i = 0; i < 148; i++) sum += block[i]!;
   for (let i = 156; i < BLOCK; i++) sum += block[i]!;
   if (field === sum) return true;
-  // Some old programs summed the bytes as signed values.
+  // Also accept a header checksum that was computed from signed bytes, as some old tar programs did.
   for (let i = 0; i < BLOCK; i++) if (block[i]! > 127 && (i < 148 || i >= 156)) sum -= 256;
   return field === sum;
 }

@@ -16,8 +16,8 @@ export interface SparseFile {
 const SIZE_MAX = 1 << 28;
 
 /**
- * Offset and length in octal, twelve bytes each. A byte after the last pair indicates whether an extension
- * block follows.
+ * Size of one entry in an old GNU sparse map: a data fragment's offset and length, as twelve octal bytes each. A
+ * byte after the last entry says whether the map continues in an extension block.
  */
 const PART_BYTES = 24;
 

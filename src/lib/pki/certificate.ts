@@ -306,7 +306,7 @@ export function alternativeNames(certificate: Certificate): AlternativeName[] {
 
 export function isAuthority(certificate: Certificate): boolean {
   const value = extensionOf(certificate, EXTENSION.constraints);
-  // A certificate without any extensions is version 1, which can't mark a CA, so it is accepted as one.
+  // Accept a certificate without any extensions as a CA: it is X.509 version 1, which has no CA flag.
   if (!value) return certificate.extensions.length === 0;
   return parts(elements(value)[0])[0]?.content[0] === 255;
 }

@@ -1,8 +1,8 @@
 /**
- * The parts of the TLS handshake that decide whether a connection succeeds: hello, certificates in both
- * directions, and alerts (RFC 8446, with one extra exchange). Records use real framing, but their contents
- * are readable, no keys are exchanged, and later traffic is not encrypted, so that packets on the simulated
- * network can be inspected.
+ * The parts of the TLS handshake (RFC 8446) that decide whether a connection succeeds: hello, certificates in
+ * both directions, and alerts. Unlike in TLS 1.3, the client waits for the server's final confirmation. Records
+ * use real framing, but their contents are readable, no keys are exchanged, and later traffic is not encrypted,
+ * so that packets on the simulated network can be inspected.
  */
 import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../base';
 import { readCertificates, type Certificate } from './certificate';
@@ -12,7 +12,10 @@ const ALERT = 21;
 const HANDSHAKE = 22;
 /** Size of a TLS record header: type, version and length. */
 const HEAD_BYTES = 5;
-/** Appended to a TLS hello message, so that a server expecting HTTP sees the end of an (invalid) request. */
+/**
+ * Appended to the client's hello, so that a plain HTTP server sees a complete (invalid) request and responds
+ * instead of waiting for more.
+ */
 const END = '\r\n\r\n';
 
 function record(type: number, text: string): Uint8Array {
@@ -134,7 +137,7 @@ export class TlsClient {
     return record(HANDSHAKE, `hello ${this.options.host}${END}`);
   }
 
-  /** An empty chunk means that the server closed the connection. */
+  /** Handles bytes from the server. An empty array means that the server closed the connection. */
   receive(bytes: Uint8Array, nowMs: number): ClientStep {
     const { records } = this;
     if (bytes.length === 0) return { send: NO_BYTES, fault: { kind: 'closed' } };

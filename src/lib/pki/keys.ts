@@ -24,7 +24,10 @@ import {
 } from './der';
 import { byteLength, newRsaKey, rsaSign, rsaVerify, type RsaPrivate, type RsaPublic } from './rsa';
 
-/** Use smaller tables than the library's default: they are computed on first use, and few keys are needed. */
+/**
+ * Precompute smaller P-256 multiplication tables than the library's default. Building the default ones would take
+ * longer than they save for the few keys that a run needs.
+ */
 p256.Point.BASE.precompute(4);
 
 export const OID = {

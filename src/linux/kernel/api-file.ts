@@ -13,7 +13,7 @@ export class ApiFile implements OpenFile, ApiSink {
   readonly waitQueue = new WaitQueue();
   answer: ApiHead | undefined;
   ended = false;
-  /** Set once the program has the response headers. From then on, only body data makes the file ready. */
+  /** Set once the program has the response headers. From then on, `poll` waits for body data instead. */
   isOpened = false;
   private readonly bytes = new ByteQueue();
   private call: ApiCall | undefined;

@@ -1,6 +1,6 @@
 /**
- * Computations that run outside the simulation on behalf of a node component (such as the engine) rather than
- * a process.
+ * Requests for work that the program hosting the simulator does, such as hashing data or loading files. This
+ * module serves node components such as the Docker engine; processes use the `compute` system call.
  */
 import type { Kernel } from './kernel';
 import type { Waiter } from './wait-queue';

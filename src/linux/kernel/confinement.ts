@@ -19,7 +19,7 @@ export interface Confinement {
   readonly noNewPrivileges: boolean;
   /** A seccomp filter is installed. */
   readonly filtered: boolean;
-  /** Additional system calls that the filter blocks. */
+  /** The system calls that a custom seccomp profile blocks, in addition to the default restrictions. */
   readonly refused?: Refusals;
   readonly oomScoreAdjust: number;
 }

@@ -24,8 +24,8 @@ interface JournalEntry {
   readonly errno?: Errno;
   readonly signal?: Signal | undefined;
   /**
-   * For a `turn` call, which marks a loop iteration: the name of the loop. `value` is then our copy of the
-   * loop's state.
+   * Set if this is the result of a `turn` call, which marks a loop iteration: the name of the loop. `value` is
+   * then a copy of the loop state that the program passed to that call.
    */
   readonly loop?: string | undefined;
   /**
@@ -38,9 +38,9 @@ interface JournalEntry {
 let rehearses = false;
 
 /**
- * For tests: replays a program that has saved state, as a clone would, whenever its journal (the record of
- * its system call results) is truncated and when it exits. State that the program failed to save then shows
- * up immediately, rather than only in a clone made at an unlucky time.
+ * Enables a test mode that catches programs which save too little state to be cloned. A program that saves state
+ * is then replayed, as a clone would be, whenever its journal (its recorded system call results) is truncated and
+ * when it exits. Without this mode, such a bug shows only in a clone made at an unlucky time.
  */
 export function rehearseReplays(): void {
   rehearses = true;

@@ -79,7 +79,7 @@ export function callCost(request: Syscall, reader: SlowReader | undefined): numb
 /** CPU time to write the data in blocks of `size` bytes, with one system call per block. */
 export function blocksCost(data: Uint8Array, size: number, reader: SlowReader | undefined): number {
   const calls = data.length / size;
-  // The daemon's cost is per line, so count the lines in all blocks at once.
+  // Output to the Docker daemon is charged per logged line, so count the lines of all blocks at once.
   if (reader === 'daemon') return calls * CALL_US + writeCost(data, reader);
   return calls * (CALL_US + writeCost(data.subarray(0, size), reader));
 }
@@ -106,7 +106,7 @@ export function startCost({ size }: Program, executes: boolean): number {
   return executes ? (size?.startUs ?? EXEC_US) : SUBSHELL_US;
 }
 
-/** Annotates a larger-than-usual program with its size, for registration in the program table. */
+/** Attaches a startup time and a memory size to a program that needs more of them than a small tool does. */
 export function sized(program: Program, size: ProgramSize): Program {
   return Object.freeze(Object.assign((start: ProcessStart) => program(start), { size }));
 }

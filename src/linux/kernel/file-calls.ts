@@ -55,8 +55,8 @@ function addTo(process: Process, file: OpenFile, flags: OpenFlags): number {
 }
 
 /**
- * Opens a file through /proc/PID/fd. This creates a new open file for the same object, except that a pipe to
- * the daemon is duplicated as with dup(2).
+ * Opens a file through /proc/PID/fd. This creates a new open file for the same object. A file that can't be
+ * reopened, such as a container's output pipe to the Docker daemon, is duplicated as with dup(2) instead.
  */
 function reopen(process: Process, held: Description, flags: OpenFlags): number {
   const { file } = held;
@@ -221,9 +221,9 @@ export function write(kernel: Kernel, process: Process, call: Call<'write'>): un
   if (!writable) throw new SysError('EBADF');
   const { data } = call;
   let done = process.progress.written ?? 0;
-  // Terminal writes are split into timed chunks, with three exceptions: the response to typed input, which
-  // must appear even while time is paused; a process that caught a signal, which must not get a partial
-  // write; and a multipart write, whose parts are short and already charged.
+  // Long terminal writes are split into chunks that each take virtual time, except in three cases: the write
+  // responds to a keystroke, so it must appear even while time is paused; a caught signal is pending and would cut
+  // the write short; or the write is a batch of short `parts` whose time is already charged.
   const isPaced = file.terminal && !call.parts && process.graceCalls === 0 && !process.interrupt;
   const most = isPaced ? TERMINAL_PIECE : Infinity;
   try {

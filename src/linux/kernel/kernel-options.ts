@@ -30,8 +30,8 @@ export interface KernelOutside {
   /** Sends a request to the service manager. The reply comes through `Kernel.answer(token, ServiceState)`. */
   service(request: ServiceRequest, token: number): void;
   /**
-   * Runs a bounded computation outside the simulation, in the program that hosts it. The result comes back
-   * through `Kernel.answer(token, result)`.
+   * Asks the program that hosts the simulator to do a job, such as hashing data or loading files. The result
+   * comes back through `Kernel.answer(token, result)`.
    */
   compute(job: unknown, token: number): void;
 }
@@ -61,7 +61,7 @@ export interface StartOptions {
   readonly path?: string;
   /** The name of a simulated program to run instead of the file at `path`. */
   readonly program?: string;
-  /** Any value to pass to that program when it starts, in place of an executable file's contents. */
+  /** Startup data for the simulated program named by `program`, which receives it as `start.image`. */
   readonly image?: unknown;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;

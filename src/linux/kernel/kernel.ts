@@ -55,7 +55,9 @@ import { WaitQueue } from './wait-queue';
 
 /** 40 GiB, typical for a small VM. */
 const DISK_BYTES = 40 * 2 ** 30;
-/** The simulator's own limit on the data of all programs on a node, since a browser tab has little memory. */
+/**
+ * Limit on the real memory that all programs on a node may use for their data, so that it fits in a browser tab.
+ */
 const HOST_BYTES_MAX = 512 * 2 ** 20;
 /** First inode numbers for anonymous inodes (pipes, sockets) and new namespaces. */
 const FIRST_ANONYMOUS_INODE = 16_000;
@@ -254,7 +256,10 @@ export class Kernel {
     return [...namespace.processes.values()].map(processInfo);
   }
 
-  /** Sends a signal that has no sending process. It is treated as coming from an ancestor PID namespace. */
+  /**
+   * Sends a signal from outside any process, as the Docker daemon does. It counts as coming from an ancestor PID
+   * namespace, so KILL and STOP reach even a container's PID 1.
+   */
   signal(pid: number, signal: Signal): void {
     const process = this.process(pid);
     if (process) this.signalling.send(process, signal);
@@ -278,8 +283,8 @@ export class Kernel {
   }
 
   /**
-   * Called after a process grows. Runs the OOM killer if a cgroup, the node or the simulator is out of
-   * memory.
+   * Called after a process's memory use grows. Runs the OOM killer if a cgroup, the node or the simulator is out
+   * of memory.
    */
   checkMemory(process: Process): void {
     for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
@@ -447,7 +452,7 @@ export class Kernel {
     return newProcFileSystem(this, namespace, this.nextDevice());
   }
 
-  // --- the node's files, for code that populates its disk
+  // --- filesystem helpers for code that sets up the node's disk without system calls
 
   /** mkdir -p as root. */
   makeDirectories(path: string, mode = 0o755): void {

@@ -63,8 +63,8 @@ const COMM_LENGTH = 15;
 /** Maximum processes per node, to stop fork bombs (the role of RLIMIT_NPROC). */
 const PROCESSES_MAX = 4096;
 /**
- * Maximum depth of nested forks without exec, as in `f() { $(f); }; f`. Each copy holds all of its ancestors'
- * data, so memory grows quadratically; Linux shares the pages instead.
+ * Maximum depth of nested forks without exec, as in `f() { $(f); }; f`. Unlike in Linux, a forked child shares no
+ * memory with its parent, so the simulator's memory use would grow quadratically with the depth.
  */
 const COPIES_MAX = 256;
 
@@ -395,7 +395,8 @@ export class Lifecycle {
   /** Frees a zombie's PID. */
   reap(process: Process): void {
     process.phase = 'dead';
-    // A zombie still holds its group, so that later processes of a pipeline can join it.
+    // Leave the process group only now, not at exit, so that later processes of a pipeline can still join the
+    // group while its leader is a zombie.
     const { group } = process;
     group.members.delete(process);
     if (group.members.size === 0) group.session.groups.delete(group);

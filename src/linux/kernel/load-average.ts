@@ -4,7 +4,7 @@
 const SAMPLE_US = 5_000_000;
 const FIXED = 2048;
 const DECAY: readonly number[] = [1884, 2014, 2037];
-/** Maximum number of idle samples to catch up on. After this many, the load has decayed to zero anyway. */
+/** Maximum number of samples to process after a long idle period. By then, the load has decayed to zero anyway. */
 const SAMPLES_MAX = 2000;
 
 export class LoadAverage {

@@ -34,8 +34,8 @@ interface Copying {
 }
 
 /**
- * Copies blocks like a loop of `turn` (the call that marks an iteration), `read` and `write`, as long as
- * neither side would block.
+ * Copies blocks between two descriptors as long as neither would block. This one system call stands for a loop
+ * that makes three calls per block: `turn` (which marks an iteration), `read` and `write`.
  */
 export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unknown {
   const { from, to, size, count } = call;
@@ -72,7 +72,8 @@ export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unkn
     }
     progress.written = 0;
     const rest = got.length === 0 || data.length < got.length;
-    // The cost of the batched call itself already covers the first iteration's `turn` and `read` calls.
+    // Charge two calls per read: the `read` itself and the `turn` call that marks a loop iteration. The first read
+    // is free, because the cost of the batched call already covers it.
     const reads = whole + (rest ? 1 : 0) - (blocks === 0 ? 1 : 0);
     workUs += 2 * CALL_US * reads + blocksCost(data, size, reader);
     blocks += whole;

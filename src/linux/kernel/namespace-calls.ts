@@ -26,8 +26,8 @@ export function newNamespaces(
   process: Process,
   kinds: readonly NamespaceKind[],
 ): NewNamespaces {
-  // Creating namespaces needs CAP_SYS_ADMIN, unless one of them is a user namespace. Docker's seccomp filter
-  // removes that exception.
+  // Creating namespaces needs CAP_SYS_ADMIN, unless one of them is a user namespace. Under Docker's seccomp
+  // filter, the capability is always needed.
   const free = kinds.includes('user') && !process.confinement.filtered;
   if (kinds.length > 0 && !free) requireCapability(process.credentials, 'SYS_ADMIN');
   const old = process.namespaces;

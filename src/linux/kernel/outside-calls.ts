@@ -71,7 +71,8 @@ function opened(process: Process, file: ApiFile | HttpFile): ApiOpened {
 }
 
 /**
- * Runs an API call over a connection the process opened. The exchange takes over the connection's descriptor.
+ * Makes an Engine API call over a connection that the process opened. The connection's descriptor is removed from
+ * the process, which gets a descriptor for the response instead.
  */
 function apiOver(process: Process, call: Call<'api'>, over: number): unknown {
   const held = process.progress.pending as HttpFile | undefined;

@@ -124,7 +124,7 @@ export function unlink(kernel: Kernel, process: Process, call: Call<'unlink'>): 
 }
 
 export function rename(_kernel: Kernel, process: Process, call: Call<'rename'>): void {
-  // Both parent directories are resolved before either name is looked up.
+  // As in Linux, an invalid parent directory in either path is reported before a missing source file.
   walk(walkerOf(process), call.from, false);
   const to = walk(walkerOf(process), call.to, false);
   const from = oldName(process, call.from);

@@ -108,7 +108,7 @@ export class Process implements Waiter {
   /** Path of the executable. */
   exe = '';
   continuation!: Continuation;
-  /** Depth of nested forks without exec, counting this process and its ancestors. */
+  /** How many forks without an exec led to this process, such as the nesting depth of a subshell. */
   copies = 0;
   /** The system call in progress. */
   request: Syscall | undefined;
@@ -120,8 +120,8 @@ export class Process implements Waiter {
   /** The process's pending SIGALRM: its due time and its timer. */
   alarm: { readonly at: number; readonly timer: TimerHandle } | undefined;
   /**
-   * The processes that this process woke by writing data for them to read. Each is delayed briefly, or until
-   * this process stops writing.
+   * The processes that this process woke by writing data for them to read. They run when this process stops
+   * writing or after a short delay, whichever comes first.
    */
   readers: Process[] = [];
   /** Number of system calls the process may make without virtual time passing, because the user just typed. */

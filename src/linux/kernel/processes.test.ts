@@ -25,7 +25,7 @@ function* sleeper(start: ProcessStart): Sys<number> {
   return 3;
 }
 
-/** echo hello | cat */
+/** A test program that runs the equivalent of `echo hello | cat`. */
 function* pipeline(): Sys<number> {
   const [read, write] = yield* sys.pipe();
   const env = {};

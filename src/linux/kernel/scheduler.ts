@@ -26,7 +26,8 @@ import { BLOCKED } from './waiting';
  */
 const TYPED_CALLS = 2000;
 /**
- * A process that runs more often than this at one instant of virtual time is livelocked by spurious wakeups.
+ * Livelock limit: a process that runs this often without virtual time advancing is being woken in an endless
+ * loop.
  */
 const TURNS_AT_ONE_INSTANT = 50_000;
 /**
@@ -36,8 +37,8 @@ const TURNS_AT_ONE_INSTANT = 50_000;
 const WAKING_US = 100;
 const WRITES: ReadonlySet<string> = new Set(['write', 'copy']);
 /**
- * System calls that wait for time or the outside world, or that start something. After a keystroke, calls run
- * without virtual time passing only until one of these is made.
+ * The system calls that end the instant response to a keystroke. After a keystroke, calls take no virtual time
+ * until a process makes one of these, which wait for something or start a program.
  */
 const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
   'spawn',
@@ -58,8 +59,8 @@ const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
 
 export class Scheduler implements Wakeable {
   /**
-   * An internal error while running a process is not attributed to the request that started the process,
-   * because the process may outlive that request.
+   * A simulator bug that occurs while running a process doesn't fail the Engine API request that started the
+   * process, because the process may outlive that request.
    */
   readonly answersForItself = true;
   /** Processes currently using CPU time for a system call or for startup. */

@@ -18,8 +18,8 @@ export class Signalling {
   }
 
   /**
-   * An undefined `sender` means the kernel or something outside the node's processes. PID 1 of a namespace
-   * ignores signals it has no handler for; only KILL and STOP from an ancestor namespace reach it.
+   * Sends a signal. `sender` is undefined if it comes from the kernel or the Docker daemon. PID 1 of a namespace
+   * ignores signals that it has no handler for, except KILL and STOP from an ancestor namespace.
    */
   send(process: Process, signal: Signal, sender?: Process): void {
     if (!process.isAlive) return;

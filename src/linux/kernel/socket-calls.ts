@@ -109,8 +109,8 @@ function textOf(process: Process, path: string): string {
 }
 
 export function ping(kernel: Kernel, process: Process, call: Call<'ping'>): unknown {
-  // Only root needs NET_RAW. Other users may ping because Docker sets `ping_group_range` to include all
-  // groups.
+  // Root pings through a raw socket, which needs NET_RAW. Other users get an unprivileged ICMP socket, which
+  // Docker allows for all groups (`ping_group_range`).
   if (process.credentials.uid === 0) requireCapability(process.credentials, 'NET_RAW');
   const [stack, namespace] = stackOf(kernel, process);
   const { address, bytes, ttl, timeoutUs } = call;

@@ -60,8 +60,8 @@ export const read = (fd: number, max = 65536) => call<Uint8Array>({ call: 'read'
 export const write = (fd: number, data: string | Uint8Array) =>
   call<number>({ call: 'write', fd, data: typeof data === 'string' ? encodeUtf8(data) : data });
 /**
- * A loop of `read` and `write` calls batched into one: copies at most `count` blocks of `size` bytes. It may
- * return early at any point; a result of zero blocks with an empty remainder means EOF.
+ * A loop of `read` and `write` calls batched into one: copies at most `count` blocks of `size` bytes, and may
+ * copy fewer. At EOF, the result has zero `blocks` and an empty `rest`.
  */
 export const copy = (from: number, to: number, size: number, count: number) =>
   call<T.Copied>({ call: 'copy', from, to, size, count });
@@ -273,7 +273,7 @@ export const uname = () =>
 export const clock = () =>
   call<{ unixUs: number; monotonicUs: number; cpuUs: number }>({ call: 'clock' });
 export const sleep = (us: number) => call<void>({ call: 'sleep', us });
-/** Sleeps, waking early if the size of one of these files differs from its read offset (inotify). */
+/** Sleeps, but wakes early if one of these files, already read to its end, grows or is truncated (inotify). */
 export const awaitChange = (fds: readonly number[], us: number) =>
   call<void>({ call: 'awaitchange', fds, us });
 /** Schedules SIGALRM after `us`, or cancels it if that is 0. Returns the time left on the previous alarm. */
@@ -328,8 +328,7 @@ export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
 /**
  * Sends an Engine API request over /var/run/docker.sock and waits for the response's status and headers. With
  * `stream`, the sending side stays open after the request body. Throws ECONNREFUSED if no daemon is running.
- * `over` is an open connection to an engine to use instead of the socket; the response's descriptor replaces
- * it.
+ * `over` is the descriptor of a connection to use instead of that socket. The call consumes this descriptor.
  */
 export const api = (request: ApiRequest, stream = false, over?: number) =>
   call<T.ApiOpened>({ call: 'api', request, stream, ...(over === undefined ? {} : { over }) });
@@ -358,8 +357,8 @@ export const service = (request: T.ServiceRequest) =>
   call<T.ServiceState>({ call: 'service', request });
 /**
  * Saves `state`, which must be plain data, and clears the process's journal (the system call results that are
- * replayed to clone it). A clone then restarts the program with `start.resume = state`. If `program` is
- * given, clones run that module-level function instead, which a server launched by another program needs.
+ * replayed to clone it). A clone then restarts the program with `start.resume = state`. If `program` is given, a
+ * clone starts in that module-level function instead, such as a server's main loop without its startup code.
  */
 export const checkpoint = (state: unknown, program?: T.Program) =>
   call<void>({ call: 'checkpoint', state, program });

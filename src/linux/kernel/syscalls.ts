@@ -271,7 +271,7 @@ export interface Accepted {
 }
 
 export type Syscall =
-  // files
+  // --- system calls on files
   | { call: 'open'; path: string; flags: OpenFlags; mode: number }
   | { call: 'close'; fd: number }
   | { call: 'read'; fd: number; max: number }
@@ -315,7 +315,7 @@ export type Syscall =
   | { call: 'umount'; target: string }
   | { call: 'chroot'; path: string }
   | { call: 'fds' }
-  // terminal
+  // --- system calls on terminals
   | { call: 'isatty'; fd: number }
   | { call: 'tcgetattr'; fd: number }
   | { call: 'tcsetattr'; fd: number; settings: Termios }
@@ -324,7 +324,7 @@ export type Syscall =
   | { call: 'resizepty'; fd: number; cols: number; rows: number }
   | { call: 'setctty'; fd: number }
   | { call: 'tcsetpgrp'; fd: number; pgid: number }
-  // processes
+  // --- system calls on processes
   | { call: 'getpid' }
   | { call: 'getppid' }
   | { call: 'settitle'; title: string }
@@ -351,7 +351,7 @@ export type Syscall =
   | { call: 'uname' }
   | { call: 'ptrace'; pid: number; follows: boolean }
   | { call: 'traced' }
-  // system calls for time and randomness
+  // --- system calls for time and randomness
   | { call: 'clock' }
   | { call: 'sleep'; us: number }
   | { call: 'awaitchange'; fds: readonly number[]; us: number }
@@ -360,7 +360,7 @@ export type Syscall =
   | { call: 'work'; us: number; memoryBytes: number; hostBytes: number }
   | { call: 'random'; bytes: number }
   | { call: 'poll'; entries: readonly PollEntry[]; timeoutUs: number | undefined }
-  // network
+  // --- network system calls
   | {
       call: 'connect';
       /** The IP address, or a socket path if the protocol is `unix`. */
@@ -380,7 +380,7 @@ export type Syscall =
    * interface.
    */
   | { call: 'setlink'; name: string; up: boolean | undefined }
-  // simulator-specific calls that Linux doesn't have
+  // --- simulator-specific calls that Linux doesn't have
   /**
    * An Engine API request. With `soon`, the call does not wait for the response's status and headers:
    * `status` is 0, and `apihead` returns them later.
@@ -396,8 +396,8 @@ export type Syscall =
   | { call: 'turn'; key: string; state: unknown; us: number };
 
 /**
- * A request to the node's service manager about its only unit, docker.service. `run` starts the daemon
- * manually with these arguments; `wait` returns when it has exited.
+ * A request to the node's service manager about its only unit, docker.service. The action `run` starts dockerd
+ * with `args`, as if from a shell, and `wait` returns when dockerd has exited.
  */
 export type ServiceRequest =
   | { readonly action: 'start' | 'stop' | 'restart' | 'reload-files' | 'show' | 'wait' }

@@ -21,8 +21,8 @@ interface Rules {
   /** If true, a character class without its outer brackets, such as `[:space:]`, is an error. */
   readonly hints?: boolean;
   /**
-   * In this dialect, escapes such as `\w` and `\<` match literal characters, and a backslash is an escape
-   * character inside brackets as well.
+   * If true, escapes such as `\w` and `\<` match literal characters, and a backslash is an escape character
+   * inside brackets as well.
    */
   readonly noWords?: boolean;
   /** If true, an interval without a lower bound, such as `{,3}`, is an error. */
@@ -58,7 +58,10 @@ export function compileRegex(source: string, dialect: Dialect, flags = ''): Line
   return linearRegex(translateRegex(source, dialect), flags);
 }
 
-/** Compiles an already translated regex, which the caller may have wrapped. */
+/**
+ * Compiles a regex that is already in JavaScript syntax: the result of `translateRegex`, possibly with additions
+ * such as anchors.
+ */
 export function linearRegex(translated: string, flags: string): LinearRegExp {
   try {
     return new LinearRegExp(translated, `u${flags}`, true);
@@ -283,7 +286,9 @@ function literal(ch: string): string {
   return /[\\^$.*+?()[\]{}|/]/.test(ch) ? `\\${ch}` : ch === '-' ? '\\x2d' : ch;
 }
 
-/** The index just past the bracket expression that starts at `at`. Delimiters inside it do not count. */
+/**
+ * Returns the index just past the bracket expression (`[...]`) that starts at `at`; undefined if it is unclosed.
+ */
 export function behindBracket(source: string, at: number, escapes = false): number | undefined {
   const found = escapes
     ? /\[\^?\]?(?:\[([:.=])[^]*?\1\]|\\[^]|[^\]\\])*\]/y

@@ -12,14 +12,14 @@ export const UTC: Zone = { name: 'UTC', seconds: 0 };
 
 export interface TimeFields {
   readonly year: number;
-  /** 0 to 11 */
+  /** 0 (January) to 11 (December). */
   readonly month: number;
   readonly day: number;
   readonly hour: number;
   readonly minute: number;
   readonly second: number;
   readonly weekday: number;
-  /** 0 to 365 */
+  /** Days since January 1: 0 to 365. */
   readonly yearDay: number;
 }
 

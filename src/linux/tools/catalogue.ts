@@ -1,4 +1,4 @@
-/** The tools on simulated nodes, by family. */
+/** The list of the command-line tools on simulated nodes. */
 import { BUSYBOX_ACCOUNT_TOOLS } from './system/accounts/busybox';
 import { ADDUSER_TOOLS } from './system/accounts/debian';
 import { SHADOW_TOOLS } from './system/accounts/shadow';
@@ -95,7 +95,7 @@ export const TOOLS: readonly Tool[] = [
   ...MERGE_TOOLS,
   tree,
   ...GZIP_TOOLS,
-  // Debian ships these compressors in separate packages, so only the BusyBox versions are listed here.
+  // Debian ships xz and bzip2 in separate packages, so only the BusyBox versions are listed here.
   ...PACKERS.map((tool): Tool => ({ ...tool, only: 'busybox' })),
   ...TAR_TOOLS,
   head,

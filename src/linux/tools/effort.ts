@@ -8,8 +8,8 @@ import { sys, type Sys } from '../kernel';
 const STEP_US = 1;
 const FIRST_SLICE = 500;
 /**
- * Maximum steps between two system calls that charge CPU time. Every system call is recorded so that the
- * process can be cloned, so the interval grows to this limit to keep the recording short.
+ * Maximum steps between two system calls that charge CPU time. The interval starts at `FIRST_SLICE` and grows to
+ * this limit, because the kernel keeps every system call's result in memory so that it can clone the process.
  */
 const LAST_SLICE = 20_000;
 /** The maximum number of execution steps between two measurements of a large program's memory use. */
@@ -39,8 +39,8 @@ export class Effort {
   }
 
   /**
-   * Records that a long string was stored. After enough such strings, the next step charges CPU time and
-   * measures memory.
+   * Notes that the program stored a string of `bytes` bytes, which brings the next memory measurement closer. If
+   * the measurement is now due, the next call to `step` returns true.
    */
   allocate(bytes: number): void {
     this.untilMeasured -= bytes / 32;

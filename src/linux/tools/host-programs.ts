@@ -1,6 +1,6 @@
 /**
- * Programs that users try on a node and that containers lack. Those that are not simulated say so, and
- * suggest an alternative if there is one.
+ * Programs that are available on a node but not in containers. Some of them only print that Drydock doesn't
+ * simulate them, and suggest an alternative if there is one.
  */
 import { wordTable } from '../../lib/base';
 import type { Sys } from '../kernel';

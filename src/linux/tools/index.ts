@@ -1,4 +1,4 @@
-/** Entry point for the simulated command-line tools: those on a node, and those that come with a shell. */
+/** Entry point for the simulated command-line tools of nodes and containers. */
 export * from './programs';
 export { relay } from './net/relay';
 export {

@@ -9,7 +9,10 @@ import { OddTexts } from './testdata/texts';
 
 const LINES = 12;
 
-/** Each line runs as its own script, so an invalid one ends only itself. */
+/**
+ * Runs random command lines and returns the simulator bugs that they trigger. Each line is a separate script, so
+ * that an invalid line doesn't stop the rest.
+ */
 function faultsOf(seed: number, shell: 'bash' | 'dash' | 'ash'): readonly string[] {
   const texts = new OddTexts(seed);
   const lines = Array.from({ length: LINES }, () => texts.line());

@@ -1,6 +1,7 @@
 /**
  * The simulated nodes' shells and tools as kernel programs. `shellPrograms` goes into the kernel's program
- * table; `debianTools` and `busyboxApplets` list the files that refer to them in a root filesystem.
+ * table. `debianTools` and `busyboxApplets` list the executable files that a root filesystem needs to start
+ * those programs.
  */
 import { sys, type Program, type ProgramTable } from '../kernel';
 import { shellProgram, describeSignal } from '../shell';

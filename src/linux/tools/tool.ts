@@ -1,7 +1,6 @@
 /**
  * The tool framework: one implementation acts as either the GNU program or the BusyBox applet. The framework
- * catches a tool's exceptions, because exit codes and error messages are uniform among GNU programs and among
- * BusyBox applets.
+ * catches a tool's exceptions and turns them into an error message and exit code, in GNU's or BusyBox's style.
  */
 import { concatBytes, EndlessMatch } from '../../lib/base';
 import {
@@ -27,14 +26,14 @@ interface GnuUsage {
 export interface Tool {
   readonly name: string;
   run(tool: Context): Sys<number>;
-  /** The tool ignores the locale. */
+  /** Set if the tool treats each byte as one character, even in a UTF-8 locale. */
   readonly byBytes?: true;
   /** Set if the tool exists only as a GNU program or only as a BusyBox applet. */
   readonly only?: 'gnu' | 'busybox';
   /** The directory where Debian installs the tool, if it isn't /usr/bin. */
   readonly folder?: 'sbin';
 
-  // --- the GNU program
+  // --- settings that apply when the tool runs as the GNU program
   /** The authors listed by `--version` for a coreutils program. */
   readonly authors?: string;
   /** Usage text for programs outside coreutils: procps, iproute2, net-tools, wget. */
@@ -48,7 +47,7 @@ export interface Tool {
   /** Error messages use the tool's own name, however it was invoked. */
   readonly fixedName?: true;
 
-  // --- the BusyBox applet
+  // --- settings that apply when the tool runs as the BusyBox applet
   /** The help text after "Usage: ", also printed for invalid options. */
   readonly usage?: string;
   /** The help text in Debian's build of BusyBox, for an applet that has a different implementation there. */
@@ -65,8 +64,9 @@ export interface Tool {
   /** The applet treats `--help` as an ordinary argument. */
   readonly plainHelp?: true;
   /**
-   * Set if the tool parses its own arguments and would reject `--help`, which the real program accepts. Where no
-   * BusyBox help text applies, `--help` is then reported as not simulated.
+   * Set if the tool parses its own arguments and would reject `--help`, which the real program accepts. The
+   * framework then handles `--help`: it prints the BusyBox help text if that applies, or else a "not simulated"
+   * error.
    */
   readonly readsOwnWords?: true;
   /** The applet opens files with fopen(3), which gives different error messages than open(2). */
@@ -454,8 +454,8 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // Only real applets are installed as links to busybox, so a name that was invoked through a link exists
-      // in real BusyBox.
+      // The applet has no implementation here. If it was invoked through a link to busybox, real BusyBox has it,
+      // because only real applets get links. Otherwise, report it as not found.
       const isReal = argv === start.argv;
       yield* sys.write(
         2,

@@ -14,7 +14,10 @@ const XTERM: readonly Edit[] = [
     '.style.cssText+=`$1`',
   ],
 ];
-/** CodeMirror's style-mod already adopts style sheets, but only in shadow roots. */
+/**
+ * CodeMirror's style-mod library uses `adoptedStyleSheets` only in shadow roots. This edit makes it use them in
+ * the document too.
+ */
 const STYLE_MOD: readonly Edit[] = [[/!root\.head && /g, '']];
 
 export const adoptedStyles: Plugin = {

@@ -1,8 +1,8 @@
 /**
- * Prebuilt unit tests, enabled by `DRYDOCK_BUILT=1`, which `npm test` sets. Vitest transforms each file on
- * first import and routes every use of an import through a getter, which costs a third of the total test
- * time. When prebuilt, each file is a native Node module under its original name, and Vitest sees only the
- * line that loads it.
+ * Prebuilt unit tests, enabled by `DRYDOCK_BUILT=1`, which `npm test` sets. Vitest transforms each file on first
+ * import and routes every use of an import through a getter, which costs a third of the total test time.
+ * Prebuilding avoids that: each file becomes a native Node module under its original name, and Vitest transforms
+ * only a one-line stub that imports the built test.
  */
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';

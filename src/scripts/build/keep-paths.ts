@@ -7,8 +7,8 @@ import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
 /**
- * The bootstrap file (`from`) only lets a thread load TypeScript, so bundles start the real entry file (`to`)
- * directly.
+ * The file `from` only enables TypeScript in a worker thread and then loads `to`. Bundles are already
+ * JavaScript, so they start `to` directly.
  */
 const READIES = { from: 'src/host/node/thread.mjs', to: 'src/host/node/thread-entry.ts' };
 const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;

@@ -10,8 +10,8 @@ import type { LabEntry } from '../../labs/catalog.ts';
 import type * as LabReader from '../../labs/format/read-lab.ts';
 import type * as LabCards from '../../labs/lab-card.ts';
 
-// Load these two modules at run time. Vite's configuration imports this file, and Vite would warn about their
-// imports, which have no file extensions.
+// Load read-lab.ts and lab-card.ts at run time. With static imports they would become part of Vite's
+// configuration, and Vite would warn that their own imports have no file extensions.
 const load = (file: string): unknown => requireSource(`../../labs/${file}`, import.meta.url);
 const { readLab } = load('format/read-lab.ts') as typeof LabReader;
 const { cardOf } = load('lab-card.ts') as typeof LabCards;

@@ -14,7 +14,7 @@ const RULE = '-'.repeat(80);
 export interface Notices {
   /** The plugin that writes the license file. */
   readonly write: () => Plugin;
-  /** The plugin that collects the packages used by nested builds. */
+  /** The plugin that records which packages a nested build (such as a worker's) bundles, for the license file. */
   readonly collect: () => Plugin;
 }
 

@@ -66,8 +66,9 @@ export function offlinePlan(): Plugin {
           (file) =>
             file !== SCRIPT && file !== 'index.html' && !ON_DEMAND.test(file) && !seldom.has(file),
         );
-        // The version is a hash of the script and the precached files, so a service worker that fails to
-        // install deletes only its own cache, never another version's.
+        // The cache version is a hash of the script and the precached files, so different builds never share a
+        // cache. A service worker that fails to install can then delete its cache without breaking the installed
+        // version.
         const hash = createHash('sha256').update(script.code);
         for (const file of ['index.html', ...files.toSorted()]) {
           hash.update(file).update(contents.get(file)!);

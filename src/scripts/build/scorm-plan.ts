@@ -8,7 +8,10 @@ type Chunk = Rolldown.OutputChunk;
 const SCRIPTS = ['launch-page', 'framed-page'];
 const PART = /\/src\/guests\/parts\/(\w+)\.ts$/;
 const LAB = /\/src\/labs\/content\//;
-/** The other pages, and the copy of the simulator that runs on the main thread. */
+/**
+ * Modules that a SCORM package doesn't need: the teacher, gallery, embed and opening pages, and the copy of the
+ * simulator that runs on the main thread.
+ */
 const UNUSED =
   /\/src\/(ui\/(class\/teacher|gallery|embed|opening)\/draw\.tsx|host\/inline-connection\.ts)$/;
 
@@ -16,7 +19,7 @@ const chunksOf = (bundle: Rolldown.OutputBundle) =>
   Object.values(bundle).filter((each) => each.type === 'chunk');
 const sourceOf = (chunk: Chunk) => chunk.facadeModuleId ?? '';
 
-/** The files that `roots` can load, except for parts, labs and unused pages. */
+/** The files that `roots` can load, except for lazily loaded guest programs (guests/parts), labs and `UNUSED`. */
 function filesFrom(roots: readonly string[], chunks: ReadonlyMap<string, Chunk>): Set<string> {
   const files = new Set(roots);
   const isOptional = (file: string) =>
@@ -35,7 +38,7 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
   const [launcher, framed] = SCRIPTS.map(
     (name) => pageChunks.find((chunk) => sourceOf(chunk).endsWith(`/scorm/${name}.ts`))!.fileName,
   );
-  // Module scripts run in the order of their tags.
+  // Insert the framed-page script before the page's own script, so that it runs first.
   const page = html.replace(
     '<script type="module"',
     (tag) => `${tag} src="./${framed}"></script>\n    ${tag}`,
@@ -57,7 +60,10 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
   } satisfies PackagePlan;
 }
 
-/** `collect` is the plugin for the workers' builds, whose imports the page's build doesn't see. */
+/**
+ * Returns two Vite plugins. `collect` records the chunks of the workers' builds, which the page's build can't
+ * see. `write` runs in the page's build and writes the file list.
+ */
 export function scormPlan(): { readonly write: () => Plugin; readonly collect: () => Plugin } {
   const workerChunks: Chunk[] = [];
   return {
@@ -65,7 +71,7 @@ export function scormPlan(): { readonly write: () => Plugin; readonly collect: (
       name: 'drydock-collect-worker-chunks',
       apply: 'build',
       generateBundle(_options, bundle) {
-        // A chunk's fields can't be read after its build has ended.
+        // Copy the fields now, because a chunk can't be read after its build has ended.
         for (const { fileName, isEntry, facadeModuleId, imports, dynamicImports } of chunksOf(
           bundle,
         ))

@@ -1,6 +1,7 @@
 /**
- * Library sources of the guest languages, bundled into `texts.json` files. They are kept as ordinary files so that
- * real interpreters and linters can read them, but the simulator has no file system to load them from.
+ * Bundles the library sources of the simulated interpreters, such as Python, into `texts.json` files. The
+ * sources are kept as ordinary files so that real interpreters and linters can read them. The simulator needs
+ * the bundles because it can't read files from disk.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,7 +26,7 @@ export function filesOf(language: Language): readonly string[] {
       (each) => `${folder}/${each.replaceAll('\\', '/')}`,
     ),
   );
-  // macOS writes `._NAME` beside a file on some disks, and editors write `.#NAME`.
+  // Skip dot files, such as the `._NAME` files that macOS creates and editors' `.#NAME` lock files.
   return paths.filter((path) => path.endsWith(ending) && !path.includes('/.')).sort();
 }
 
@@ -45,8 +46,8 @@ function guestText(language: Language, text: string): string {
 }
 
 /**
- * Returns the JSON bundles of a language's library sources. Packages are bundled separately, because pip
- * lists them before any interpreter is loaded.
+ * Returns the JSON bundles of a language's library sources. Installable packages get their own bundle, so that
+ * pip can list them without loading the interpreter.
  */
 function bundlesOf(language: Language): readonly (readonly [path: string, text: string])[] {
   return (['texts.json', 'packages/texts.json'] as const).flatMap((pack, i) => {

@@ -2,7 +2,7 @@
 import { register } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 
-// Worker threads inherit the flag that preloads this file, but cannot load TypeScript yet.
+// Do nothing in worker threads: they preload this file too, but can't load TypeScript at this point.
 if (isMainThread) {
   register('./resolve-hook.mjs', import.meta.url);
   (await import('./sources.ts')).generateSources();

@@ -1,4 +1,7 @@
-/** Generates the files that the simulator needs and that require no network. Fast when they are up to date. */
+/**
+ * Generates the files that the simulator needs, except for those that require network access to build. It is
+ * fast if they are already up to date.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RELEASES, extract } from '../machines/archive.ts';

@@ -11,8 +11,8 @@ export interface Subject {
 }
 
 /**
- * Maps source files to the subject under which their "not simulated" errors are listed; '' for files whose
- * text only wraps other such errors. The first match wins.
+ * Maps source files to the subject under which their "not simulated" errors are listed. The first match wins. A
+ * subject of '' leaves out files that only pass on such errors from elsewhere.
  */
 const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing|scripts)\//, ''],

@@ -100,7 +100,8 @@ export function images(): Images {
     const started = [...(image.config.Entrypoint ?? []), ...(image.config.Cmd ?? [])]
       .map((word) => [...files].find(([file]) => file === word || file.endsWith(`/${word}`))?.[1])
       .filter((program) => program !== undefined);
-    // WordPress's entry script serves the site itself, instead of starting the Apache that its CMD names.
+    // An image's main program is normally the last one that it starts. WordPress is an exception: its simulated
+    // entrypoint serves the site itself, and never starts the Apache that CMD names.
     const own = started[0] === 'wordpress' ? started[0] : started.at(-1);
     if (own === 'unsimulated-server' || (own !== undefined && fails(own))) standIns.push(name);
     for (const [file, program] of files)

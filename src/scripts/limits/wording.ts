@@ -128,7 +128,8 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       'Installing a local project that contains no Python module',
     '--help': '`python --help`',
     'native code: ... contains ...': 'Wheels that contain native code',
-    'os.fork() within a call from built-in code': '`os.fork()` in a callback from built-in code',
+    'os.fork() within a call from built-in code':
+      '`os.fork()` during an import, with several threads, or in a callback such as a `sorted` key',
     'UDP in Python': 'UDP sockets',
   },
   pip: {
@@ -182,7 +183,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     '... of Docker Flow Proxy': 'Some endpoints of the Docker Flow Proxy API',
   },
   'postgres and mysql': {
-    '%TYPE of a variable': '`%TYPE` of a variable',
+    '%TYPE of a variable': '`%TYPE` of a variable in PL/pgSQL (`%TYPE` of a column works)',
     '... in CREATE ROLE': 'Some `CREATE ROLE` options',
     '... in a format': 'Some patterns for formatting dates',
     '... when parsing a date': 'Some patterns for parsing dates',
@@ -190,7 +191,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'arrays of arrays': 'Arrays of arrays',
     'bit strings with digits other than 0 and 1': 'Bit strings with digits other than 0 and 1',
     'modifying anything but a plain table in a multi-table statement':
-      'Multi-table statements that modify something other than a plain table',
+      'Multi-table `UPDATE` or `DELETE` in MySQL whose target is a subquery instead of a table',
     'COLLATE on a column': '`COLLATE` on a column',
     'deferred constraints': 'Deferred constraints',
     'COPY to or from a program': '`COPY` to or from a program',
@@ -205,7 +206,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'generated columns': 'Generated columns',
     'indexes on expressions': 'Indexes on expressions',
     'INTERVAL before a date': '`INTERVAL` as the left operand in MySQL date arithmetic',
-    'JSON paths': 'JSON paths',
+    'JSON paths': 'JSON path operators (`@?` and `@@`)',
     'more than 4096 grouping sets': 'More than 4,096 grouping sets',
     'numbers with this many digits': 'Numbers with a very large number of digits',
     'ON COMMIT for temporary tables': '`ON COMMIT` for temporary tables',
@@ -217,7 +218,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       '`rowid` in a table without an `INTEGER PRIMARY KEY`',
     'rules for SELECT': 'Rules on `SELECT`',
     'sha2 of ... bits': '`sha2` with a length other than 256 bits',
-    'slices of slices': 'Slices of array slices',
+    'slices of slices': 'Subscripts after an array slice, such as `a[1:2][1]`',
     'substring with SQL regular expressions': '`substring` with SQL regular expressions',
     'strings longer than 16 million characters': 'Strings longer than 16 million characters',
     'the system catalog object ...': 'Some parts of the PostgreSQL system catalog',
@@ -225,6 +226,9 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       'Renaming columns in tables with `CHECK` constraints',
     'to_char with a numeric format and a non-numeric value':
       "`to_char` with a numeric format and a value that isn't a number",
+    'PARTITION BY': '`PARTITION BY` in a MySQL `CREATE TABLE`',
+    BINARY: '`BINARY` as an operator in MySQL',
+    EXCLUDE: '`EXCLUDE` constraints',
     'triggers on views': 'Triggers on views',
     'deferred triggers': 'Deferred triggers',
     'types defined with ...': 'Some forms of `CREATE TYPE`',

@@ -23,8 +23,8 @@ const BUILD_INPUTS = [
   'src/labs/demos/read-demo.ts',
 ];
 /**
- * Files that are generated from other sources. Early commits contain them, so the build names of those
- * commits depend on them.
+ * Generated files, which don't count toward a build's name. The exception is early commits, which have these
+ * files checked in.
  */
 const GENERATED = /^src\/(guests\/.*\/texts|sim\/loop\/demos\/compiled)\.json$/;
 

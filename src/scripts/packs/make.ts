@@ -88,7 +88,7 @@ function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generato
     };
 }
 
-/** Checks that the package declares a license, in its own file or in package.json. */
+/** Throws unless the package has a license file or a license field in its package.json. */
 function checkLicence(folder: string): void {
   const about = readFileSync(join(folder, 'package.json'), 'utf8');
   const hasFile = readdirSync(folder).some((file) => /^(licen[cs]e|copying)/i.test(file));

@@ -22,7 +22,10 @@ export function unpushedFiles(): string[] {
 /** The unpushed files, plus those changed by the last commit. */
 export const changedFiles = (): string[] => [...new Set([...unpushedFiles(), ...since('HEAD~1')])];
 
-/** Derives the shard number from the commit hash, so the same commit always runs the same tests. */
+/**
+ * Derives a number from the commit hash that selects which sample of the long tests runs. The same commit always
+ * runs the same tests.
+ */
 export function turnOfCommit(): number {
   const [hash = '0'] = git('rev-parse', 'HEAD');
   return parseInt(hash.slice(0, 5), 16);

@@ -59,7 +59,7 @@ function vitest(name: string, args: readonly string[], env = {}): Promise<void> 
   return tests(name, all, vitestOutcome, env);
 }
 
-/** `alongside` are other jobs, which share the cores with the checks. */
+/** Runs the static checks, such as lint and types. `alongside` lists extra jobs to run in parallel with them. */
 async function staticChecks(toLint: readonly string[], alongside: Check[] = []): Promise<void> {
   // Run tsc single-threaded: with more threads, each thread would recheck the shared code.
   const types = (part: string) =>
@@ -91,7 +91,7 @@ async function checkChanges(named: readonly string[], alongside: Check[] = []): 
     STYLED.includes(file.split('/')[0]!) &&
     /[.](tsx?|m?js)$/.test(file) &&
     existsSync(join(root, file));
-  // The linter fails if it is given no file at all.
+  // Always include vite.config.ts, because the linter fails if it is given no files.
   const toLint = rulesChanged ? STYLED : ['vite.config.ts', ...changed.filter(isStyled)];
   await staticChecks(toLint, alongside);
   const { touchedTests } = await import('./touched-tests');

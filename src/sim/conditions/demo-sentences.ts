@@ -1,4 +1,7 @@
-/** Conditions for the instants at which failure demos pause. Most read Raft state, which real engines hide. */
+/**
+ * Check sentences that decide when a failure demo pauses. Most of them read internal Raft state, which real
+ * Docker engines don't expose.
+ */
 import { sumOfCounts, type RaftScreen } from '../../api';
 import { count, yes, type SENTENCES } from './sentences';
 import { leaderOf, type LabView } from './view';

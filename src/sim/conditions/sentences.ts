@@ -8,7 +8,7 @@ import { clusterOf, type CheckResult, type LabView } from './view';
 export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
 
 export const yes = (done: boolean): CheckResult => ({ done, progress: '', begun: done });
-/** Passes if `done`, and otherwise says what is `missing`. */
+/** Returns a check result that passes if `done` is true, and otherwise shows `missing` as the reason. */
 const unless = (done: boolean, missing: string): CheckResult =>
   done ? yes(true) : { done, progress: missing, begun: false };
 export const count = (have: number, want: number): CheckResult => ({
@@ -33,7 +33,7 @@ const whoLeads = (view: LabView): string =>
 
 export function nodeNamed(view: LabView, name: string): Node | undefined {
   const nodes = (clusterOf(view)?.nodes ?? []).filter((n) => n.Description.Hostname === name);
-  // A node that left and rejoined has two records; use the live one.
+  // A node that left and rejoined the swarm is listed twice. Prefer the entry that is Ready.
   return nodes.find((n) => n.Status.State === 'ready') ?? nodes[nodes.length - 1];
 }
 

@@ -19,8 +19,8 @@ export interface CheckResult {
   /** Whether the learner has made partial progress on the check. */
   readonly begun: boolean;
   /**
-   * True if the check could be passing only briefly, by accident. It then counts only if it also passes the
-   * next evaluation.
+   * True if the check may have passed on a transient state, such as a container that runs for only a moment. The
+   * pass then counts only if the next evaluation passes too.
    */
   readonly isUnsure?: boolean;
 }

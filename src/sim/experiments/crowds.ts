@@ -79,7 +79,8 @@ export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
   const falseDeaths: FalseDeath[] = [];
   for (const { at, by, what, about } of crowd.events) {
     const [member, witness] = [Number(about.slice(1)), Number(by.slice(1))];
-    // Ignore deaths declared by busy members: they are harmless as long as they do not spread.
+    // Count only healthy members that another healthy member declares dead. A busy member's mistake is harmless
+    // unless it spreads to healthy ones.
     if (what !== 'failed' || member < busy || witness < busy) continue;
     const before = latest.get(member) ?? -Infinity;
     latest.set(member, at);

@@ -29,7 +29,10 @@ export const SCALES: readonly TimeoutRange[] = [12, 25, 50, 100, 150].map((fromM
   return { fromMs, toMs: 2 * fromMs };
 });
 
-/** The tick is short enough to randomize timeouts within a range of one millisecond. */
+/**
+ * The length of a Raft tick. Election timeouts are whole ticks, so a tick must be well under the narrowest
+ * timeout range, which is 1 ms wide.
+ */
 const TICK_US = 100;
 const TICKS_PER_MS = 10;
 /**

@@ -12,8 +12,8 @@ export interface Delivery {
   readonly at: number;
   readonly sentAt: number;
   /**
-   * The sending node's index and the sequence number of its output. Together with `copy`, they identify the
-   * delivery.
+   * The sending node's index. It identifies the delivery together with `seq`, the sequence number of the node's
+   * output, and `copy`, which distinguishes duplicates of one message.
    */
   readonly from: number;
   readonly seq: number;
@@ -84,16 +84,16 @@ export class InputLog {
   private readonly taken: OutsideInput[] = [];
   private readonly pending = new TimeQueue<OutsideInput>();
   /**
-   * The recorded results of computations that the host ran for nodes, by time. During a replay, a node may need a
-   * result that is still queued in `pending`, so they are also indexed here.
+   * The recorded results of `Computation`s (node-runner.ts), by virtual time. They are also queued in `pending`,
+   * but during a replay a node may need a result before it is taken from that queue.
    */
   private readonly answers = new Map<number, readonly OutsideInput[]>();
   private lastId = 0;
   private lastDerived = 0;
 
   /**
-   * Logs a demo's action at this instant, so that events can name it as their cause. In a replay the demo
-   * performs the action again, so these IDs use a separate counter to stay deterministic.
+   * Logs a failure demo's action and returns an ID that events can name as their cause. A replay regenerates
+   * these actions instead of loading them, so they have their own ID counter and get the same IDs again.
    */
   derive(at: number, by: number, action: OutsideAction): number {
     const id = FIRST_DERIVED + ++this.lastDerived;
@@ -114,8 +114,8 @@ export class InputLog {
   }
 
   /**
-   * The computation results that hosts returned to their nodes at this instant, as recorded in the run being
-   * replayed.
+   * The results of the nodes' `Computation`s (node-runner.ts) that the run being replayed recorded at virtual
+   * time `at`.
    */
   answersAt(at: number): readonly (RecordedAnswer & { readonly node: string })[] {
     const inputs = this.answers.get(at) ?? [];

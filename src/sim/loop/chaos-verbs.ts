@@ -16,7 +16,7 @@ export interface Condition {
   readonly registryDown: boolean;
   /** Docker Hub rejects clients that are not logged in. */
   readonly registryLimited: boolean;
-  /** The shortest election timeout in seconds, or 0 for Swarm's own. */
+  /** Overrides the node's minimum Raft election timeout, in one-second ticks; 0 keeps Swarm's default. */
   readonly electionTicks: number;
 }
 
@@ -378,7 +378,7 @@ const powerCut: Verb = {
   },
 };
 
-/** All verbs but `list`, `undo` and `help`, in the order in which help shows them. */
+/** All `chaos` subcommands except `list`, `undo` and `help`, in the order in which the help text shows them. */
 export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   [
     'crash',

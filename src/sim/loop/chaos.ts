@@ -1,6 +1,6 @@
 /**
  * Fault injection by command: `chaos crash node2` in a terminal, a click in the visualization, or a lab step.
- * Tracks the active faults (for `list`) and the inverse of each step (for `undo`).
+ * Tracks the active faults (for `list`) and the inverse of each command (for `undo`).
  */
 import { assert } from '../../lib/base';
 import type { Input } from '../../api';
@@ -62,7 +62,7 @@ export interface ChaosMemory {
   readonly steps: readonly UndoRecord[];
 }
 
-/** Maximum number of steps that `undo` can revert. */
+/** Maximum number of `chaos` commands that `chaos undo` can revert. */
 const MAX_UNDO = 100;
 
 export class Chaos {
@@ -112,7 +112,7 @@ export class Chaos {
     this.undoStack.push(...steps);
   }
 
-  /** The faults that apply to a node joining the cluster: a registry outage affects all nodes. */
+  /** Applies to a newly added node any registry outage or rate limit that all the other nodes have. */
   welcome(name: string): ChaosEffect['entries'] {
     const others = this.names().filter((other) => other !== name);
     const all = (field: 'registryDown' | 'registryLimited') =>
@@ -136,7 +136,7 @@ export class Chaos {
       frozen: (node) => this.node(node).frozen,
       isUnderWay: (flight) => this.deliveries.isUnderWay(flight),
     });
-    // If one change in a step cannot be undone, the whole step cannot be undone.
+    // A command can be undone only if every change that it made can be undone.
     const undo: Change[] = [];
     for (const change of changes) {
       const opposite = this.opposite(change);

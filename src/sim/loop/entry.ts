@@ -42,8 +42,8 @@ export interface TimedOutput {
 }
 
 /**
- * The result of a nondeterministic computation that the host ran for a node, and the instant at which it was
- * returned.
+ * The recorded result of a nondeterministic `Computation` (node-runner.ts), such as a download, and the virtual
+ * time at which the node received it.
  */
 export interface RecordedAnswer {
   readonly at: number;
@@ -63,7 +63,7 @@ export interface NodeWork {
   readonly until: number;
   /** Maximum number of steps when single-stepping; otherwise Infinity. */
   readonly maxSteps: number;
-  /** During a replay, the recorded results of the computations that the host ran at the start of the window. */
+  /** During a replay, the `Computation` results (node-runner.ts) that were recorded at the window's start time. */
   readonly told?: readonly RecordedAnswer[];
   /** Asks for the node's state, which a failure demo's conditions read. */
   readonly observe?: boolean;
@@ -78,7 +78,10 @@ export interface NodeResult {
   readonly outputs: readonly TimedOutput[];
   /** Number of simulation steps that the node has taken since the start of the run. */
   readonly steps: number;
-  /** New results of computations that the host ran for the node; they must be recorded in the run. */
+  /**
+   * New results of nondeterministic `Computation`s (node-runner.ts), which must be saved with the run for
+   * replay.
+   */
   readonly told?: readonly RecordedAnswer[];
   readonly screen?: NodeScreen;
 }

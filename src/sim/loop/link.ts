@@ -37,7 +37,7 @@ export class Link {
   settings: LinkSettings = DEFAULT_LINK;
   /** Number of upcoming messages to drop. */
   dropNext = 0;
-  /** When the sender's port is free again. */
+  /** When the link finishes transmitting earlier messages and can start on the next one. */
   private busyUntil = 0;
   private readonly lastArrival = new Map<Channel, number>();
   private readonly streams = new Map<string, RandomStream>();

@@ -26,7 +26,10 @@ import type {
  */
 const MAX_STEPS_AT_ONE_INSTANT = 1_000_000;
 
-/** A computation that the host must finish before the node can continue. */
+/**
+ * Work that a node hands to the program hosting the simulator (the host), such as hashing or a download. The
+ * node can't continue until it has the result.
+ */
 export interface Computation {
   readonly computation: number;
   readonly job: unknown;
@@ -264,7 +267,8 @@ export class NodeRunner {
   }
 
   private takeOutput(now: number, output: Output): void {
-    // A computation's job is not hashed: it can be a hundred megabytes, and earlier inputs determine it.
+    // Leave a computation's input (`job`) out of the trace hash. It can be a hundred megabytes, and it follows
+    // from earlier inputs that are already hashed.
     if (output.kind === 'compute') this.fingerprint.number(output.computation);
     else this.fingerprint.data(output);
     switch (output.kind) {

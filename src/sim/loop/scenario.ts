@@ -34,7 +34,10 @@ export type OutsideAction =
   /** Adds a node. Its engine version defaults to the cluster's. */
   | { readonly kind: 'add-node'; readonly number: number; readonly engineVersion?: string }
   | { readonly kind: 'remove-node'; readonly node: string }
-  /** The result of a computation that the host ran for a node, recorded at the instant it was returned. */
+  /**
+   * The result of a node's `Computation` (node-runner.ts), such as a download, recorded when the node received
+   * it.
+   */
   | {
       readonly kind: 'answer';
       readonly node: string;

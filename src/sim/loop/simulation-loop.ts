@@ -42,7 +42,7 @@ export interface Plan {
   readonly until: number;
   /** Whether only one event is processed (single-stepping). */
   readonly single: boolean;
-  /** Whether the results have the nodes' state, for a failure demo. */
+  /** Whether each node's result will include the node's state, which a failure demo's conditions read. */
   readonly observes?: boolean;
   /** A node to create before the work runs. */
   readonly add?: { readonly index: number; readonly config: MachineConfig };
@@ -349,8 +349,8 @@ export class SimulationLoop {
   }
 
   /**
-   * During a replay, adds the computation results recorded at virtual time `at` to each node's work. A time
-   * window always ends by the instant of the next recorded result, so no result is skipped.
+   * During a replay, adds the `Computation` results (node-runner.ts) recorded at virtual time `at` to each
+   * node's work. No result is skipped, because a time window never extends past the next recorded result.
    */
   private withAnswers(work: readonly NodeWork[], at: number): readonly NodeWork[] {
     const told = this.log.answersAt(at);

@@ -173,8 +173,8 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
       this.swarm.requestStatus(new InfoRequest(this, call));
       return;
     }
-    // The request's guard catches internal errors. Pass `false` so that it doesn't also cover timers that the
-    // swarm sets here: a Raft tick, for example, isn't part of any request.
+    // `guard` turns an internal simulator error into a failure of this request alone. Passing `false` keeps it
+    // from also covering timers set during the call: a Raft tick, for example, isn't part of any request.
     let taken = false;
     this.system.runtime.guarded(guard, () => (taken = this.swarm.handle(call)), false);
     if (taken || call.ended || this.engine.handle(call)) return;

@@ -107,8 +107,8 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   }
 
   /**
-   * Called when a task's image pull ends, successfully or not. Creating the container then reveals whether
-   * the image is present.
+   * Called when a task's image pull ends, successfully or not. A pull error is ignored, because the image may
+   * already be on the node; if it isn't, creating the container fails.
    */
   pulled(taskId: string): void {
     this.runtime.setTimer(CREATE_US, this, 'create', taskId);
@@ -247,7 +247,8 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (run.stopping) return;
     run.stopping = true;
     const container = this.containerOf(task.ID);
-    // A start holds the container's lock, so the stop waits until the start finishes.
+    // If the container is still starting, defer the stop to `startEnded`. In Docker, the start holds the
+    // container's lock.
     if (container?.starting) return;
     if (!container?.isRunning) return this.stopped(task.ID);
     this.engine.core.networks.deactivateService(container.id);

@@ -39,7 +39,7 @@ const DIRECTORIES: readonly (readonly [string, number])[] = [
   ['/var/tmp', 0o1777],
 ];
 
-/** Symlinks into /usr, as in every Debian release since 12. */
+/** The top-level directories that are symlinks into /usr, as in Debian 12 and later. */
 const MERGED = ['bin', 'lib', 'sbin'];
 
 const OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"

@@ -93,8 +93,8 @@ function answerLimits(system: System, call: ApiCall): void {
 }
 
 /**
- * Returns a directory listing or the bytes of a file. With `offset`, returns up to the size limit from that
- * position, in a file of any size.
+ * Returns a directory listing or the bytes of a file. A file larger than FILE_MAX_BYTES can be read only in
+ * chunks, with the `offset` query parameter.
  */
 function answerFile({ kernel }: System, call: ApiCall): void {
   const path = call.query.get('path') ?? '/';

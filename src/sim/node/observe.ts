@@ -38,7 +38,8 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
       if (!manager) return [daemon];
       return [manager, manager.store.revision, JSON.stringify(manager.consensus.members())];
     case 'raft':
-      // Report no revision for a manager, because its election timer changes with every tick and heartbeat.
+      // On a manager, return undefined so that the Raft state is always reread: its election timer changes with
+      // every tick and heartbeat.
       return manager ? undefined : [daemon];
     case 'gossip':
       return [daemon, ...daemon.gossip.revision()];

@@ -12,7 +12,7 @@ import type { ToolFile } from './host-files';
 import { withLimits } from './limits/chaos-limits';
 import { PORT_TUNNEL, portTunnel } from './port-tunnel';
 
-/** Each Docker release's client is a separate program. */
+/** The name of the simulated program that implements a Docker release's `docker` client. */
 const clientOf = (release: Release) => (release === OLDEST ? 'docker' : `docker-${release}`);
 
 /** The Compose plugin, which is also a standalone program. */

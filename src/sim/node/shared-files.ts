@@ -46,7 +46,7 @@ function entryOf({ path, inode, stat }: Below & { readonly stat: FileStat }): Tr
 export function answerTree(kernel: Kernel, call: ApiCall): void {
   const path = call.query.get('path') ?? '/';
   const failed = attempt(() => {
-    // Most polls find no change, so compute a checksum before serializing anything.
+    // Compute an ETag from the files' metadata first. Most polls find no change, and get a 304 without a listing.
     let [sum, count] = [0, 0];
     for (const { stat } of treeAt(kernel, path)) {
       const { ino, ctimeUs, size } = stat;

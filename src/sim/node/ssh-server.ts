@@ -205,7 +205,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     });
   }
 
-  /** As on cloud hosts, password login is off until someone configures the server. */
+  /** The contents of sshd_config. If it is missing or empty, password login is off, as on cloud hosts. */
   private get config(): string {
     return readHostFile(this.server.kernel, SSHD_CONFIG) || 'PasswordAuthentication no';
   }

@@ -1,6 +1,6 @@
 /**
- * Task logs for the log broker: existing output first, then new output as it arrives (moby
- * `controller.Logs`).
+ * Task logs for `docker service logs`, sent to swarmkit's log broker: existing output first, then new output as
+ * it arrives (moby `controller.Logs`).
  */
 import {
   formatFixedTime,

@@ -1,11 +1,10 @@
 /**
- * Writes that must be durable before work continues. The node asks the simulation loop, whose disk model
- * decides when they finish, and then notifies the writer. A write that was not acknowledged before a power
- * loss never happened.
+ * Writes that must be durable before work continues. The simulation loop's disk model decides when each write
+ * finishes, and the node then notifies the writer. A power loss discards all unfinished writes.
  *
- * On a full disk, writes wait until there is space. A real manager that cannot write its log crashes and
- * restarts in a loop. The other managers cannot tell the difference: they hear nothing and elect a new
- * leader.
+ * On a full disk, writes wait until there is space. A real manager would instead crash and restart in a loop.
+ * Both look the same to the other managers: they hear nothing from it and, if it was the leader, elect a new
+ * one.
  */
 import type { Outbox } from './outbox';
 

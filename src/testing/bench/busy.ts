@@ -7,7 +7,7 @@ import { keyRows } from './keys';
 import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 
 const BYTES = effort(2_000_000, 20_000);
-/** Number of times each pair of commands is measured. */
+/** Number of times that the small-write command is timed against the large-write command. */
 const PAIRS = effort(7);
 const PULL = 'docker pull -q alpine';
 const SECOND_US = 1_000_000;
@@ -18,7 +18,7 @@ function ratioRow(cluster: InlineCluster, what: string, small: string, large: st
       const { exitCode, stderr } = cluster.exec('node1', command);
       if (exitCode !== 0) throw new Error(`${command}: ${stderr}`);
     });
-  // The first run includes JIT compilation.
+  // Run both commands once as a warm-up, to keep JIT compilation out of the measurements.
   for (const command of [small, large]) secondsOf(command);
   const ratios = Array.from({ length: PAIRS }, () => secondsOf(small) / secondsOf(large));
   const value = `${median(ratios).toFixed(1)} times a large write`;

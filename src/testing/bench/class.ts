@@ -1,4 +1,7 @@
-/** Benchmark of classes: grading 30 submissions, and a live class of 200 whose server is killed halfway through. */
+/**
+ * Benchmark of the classroom features: grading 30 submissions, and a live class of 200 students whose server is
+ * killed halfway through.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -29,9 +32,15 @@ const DRYDOCK = [
   new URL('../../scripts/generate/preload.mjs', import.meta.url).href,
   pathOf('bin/drydock.ts'),
 ];
-/** 15 minutes each: volumes, image builds, and a new swarm. */
+/**
+ * The labs of the graded assignment: volumes, image builds, and a new swarm. A student spends 15 minutes on
+ * each.
+ */
 const LABS = ['04-volumes', '02-images', '01-swarm'];
-/** The last lab keeps up steady traffic for about seven minutes, and the replay has to simulate every request. */
+/**
+ * An assignment that is slower to grade. Its last lab sends traffic for about seven minutes, and grading replays
+ * every request.
+ */
 const WITH_TRAFFIC = ['04-volumes', '01-swarm', '01-swarm-at-work'];
 const MINUTES = 15;
 /** The scripted students differ in their typing speed. Each one's work is handed in under several names. */
@@ -104,7 +113,10 @@ async function startServer(file: string, state: string, port: string) {
   return server;
 }
 
-/** `shown` has the round that the teacher sees for each student. */
+/**
+ * Connects a teacher and `count` students to the class server. Students send numbered status updates; `shown`
+ * holds the number of the latest update that the teacher has received from each.
+ */
 function connectClass(port: string, state: string, count: number) {
   const { code, secret } = new ClassStore(state).state;
   const socket = (path: string) =>
@@ -119,7 +131,7 @@ function connectClass(port: string, state: string, count: number) {
       for (const { name, status } of students) shown.set(name, status?.cells[0]?.seconds);
     },
   });
-  /** The last status that the server confirmed to each student. */
+  /** For each student, the number of the last status update that the server confirmed as saved. */
   const confirmed = new Map<string, number>();
   const links = Array.from({ length: count }, (_, i) => {
     const name = `student-${i}`;

@@ -1,7 +1,7 @@
 /**
- * Benchmark of archiving and hashing (SHA-256) image layers in headless Chromium, compared with Node's crypto
- * on the same number of bytes. The two measurements alternate and the best run of each counts, because
- * background load affects them differently: one needs a single core and the other needs two.
+ * Benchmark of archiving and hashing (SHA-256) image layers in headless Chromium, compared with Node's crypto on
+ * the same number of bytes. The two measurements alternate and the best run of each counts, because background
+ * load affects them differently: Node needs one core, and the browser needs two.
  */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';

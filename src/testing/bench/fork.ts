@@ -1,4 +1,7 @@
-/** Benchmark of what-if comparisons: cloning a five-manager swarm, and recording a minute of the clone's run. */
+/**
+ * Benchmark of what-if comparisons (docs/demos.md), which play a fault on copies of a cluster: the time to clone
+ * a five-manager swarm, and to record one virtual minute of the clone.
+ */
 import { demoNamed } from '../../host';
 import { createHost } from '../../host/create';
 import { playSide, prepareDemo } from '../../labs/demos/play-what-if';

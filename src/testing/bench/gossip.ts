@@ -1,6 +1,7 @@
 /**
  * Benchmark of the CPU cost of gossip among idle members, including full state syncs, as a cluster grows. All
- * members share one timer queue, which by itself doubles the cost between ten and a thousand members.
+ * members share one timer queue, whose overhead alone makes the cost per member twice as high with a thousand
+ * members as with ten.
  */
 import { SECOND_US } from '../../lib/base';
 import { Crowd } from '../../cluster/gossip';

@@ -14,7 +14,7 @@ const ROUNDS = effort(3);
 const LOOKUPS = 200_000;
 /**
  * Names that do not exist, like those that a shell looks up in every directory of the PATH. The list is short
- * so that the benchmark does not measure memory speed.
+ * enough to stay in the CPU cache, so memory speed doesn't affect the result.
  */
 const MISSING = Array.from({ length: 64 }, (_, i) => `missing${i}`);
 

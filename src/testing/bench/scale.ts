@@ -21,9 +21,9 @@ const WORKERS = 10;
 const TASK_SECONDS = effort(30);
 
 /**
- * CPU milliseconds per virtual second for each swarm size, with nodes that know each other and have no
- * updates. There are always a thousand nodes in total, in one, ten or a hundred swarms. A single small swarm
- * would fit in the CPU cache and skew the results (as in `npm run bench -- gossip`).
+ * CPU milliseconds per virtual second for an idle swarm of each size. Every measurement simulates a thousand
+ * nodes, split into one, ten or a hundred swarms. A small swarm on its own would fit in the CPU cache and look
+ * too cheap; `npm run bench -- gossip` has that bias.
  */
 function gossipCosts(): number[] {
   const members = Math.max(...NODES);

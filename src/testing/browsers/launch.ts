@@ -1,4 +1,7 @@
-/** Browser discovery and startup. No driver is needed, because the page reports back by itself. */
+/**
+ * Browser discovery and startup. No WebDriver is needed, because the test page posts its own result to the
+ * server.
+ */
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';

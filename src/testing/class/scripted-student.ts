@@ -22,7 +22,7 @@ import { verifyLab, type LabCluster } from '../../labs/verify';
 import { SECOND_US } from '../../lib/base';
 
 export interface Habits {
-  /** The time that each lab takes. It is spent reading between the steps. */
+  /** The minutes that the student spends on each lab, simulated as pauses between the steps. */
   readonly minutes?: number;
   /** The time between two keys; without it, each command is pasted. */
   readonly keyUs?: number;
@@ -99,7 +99,10 @@ function answered(step: LabStep, before: LabProgress, cluster: InlineCluster): L
   return progress;
 }
 
-/** Adds what the page reports besides the checks: the time that each step took, and the error in the last one. */
+/**
+ * Adds the details that a real student's page reports along with the check results: each step's duration, and
+ * the error message that a command printed during the step, if any.
+ */
 function withReports(
   lab: Lab,
   steps: WorkByStep,

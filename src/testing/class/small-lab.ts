@@ -1,4 +1,4 @@
-/** A short lab for the tests of classes. It has each kind of check, a question and a hint. */
+/** A short lab for testing the classroom features. It has each kind of check, a question and a hint. */
 export const SMALL_LAB = `---
 title: A web server
 nodes: 1

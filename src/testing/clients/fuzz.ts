@@ -156,7 +156,10 @@ export function readerOf(name: string, text: string): Typist & { readonly lines:
   };
 }
 
-/** Compresses a recording. The window is large because the same help and error text repeats throughout. */
+/**
+ * Compresses a recording. Brotli's window is set to 16 MB, because the same help and error text repeats
+ * throughout.
+ */
 function packed(text: string): Uint8Array {
   const { BROTLI_PARAM_LGWIN: window, BROTLI_PARAM_SIZE_HINT: size } = constants;
   return brotliCompressSync(text, { params: { [window]: 24, [size]: text.length } });
@@ -190,8 +193,8 @@ export async function compareTyped(
   const work = async () => {
     for (let round = rounds.shift(); round !== undefined; round = rounds.shift()) {
       let played = await typeRound(round);
-      // A client waits two wall-clock seconds for its engine's version and then continues without it, which
-      // can happen on a busy computer. A real difference shows up again on retry.
+      // Retry a failed round once. On a busy computer, the real client may give up waiting for the engine's
+      // version after two seconds and then behave differently. A true mismatch fails the retry too.
       if (played.count.failed > 0 && played.contained === 0) played = await typeRound(round);
       const { real, said, count, contained } = played;
       passed += count.passed;

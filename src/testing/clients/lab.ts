@@ -1,6 +1,6 @@
 /**
- * Runs the lab's docker commands with the real Docker 20.10 client against a served cluster, and with our own
- * client on a separate cluster. The transcripts are compared, ignoring IDs and times.
+ * Runs a fixed swarm exercise (`LAB` below) with the real Docker 20.10 client against a served cluster, and with
+ * our own client on a separate cluster. The transcripts are compared, ignoring IDs and times.
  */
 import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';

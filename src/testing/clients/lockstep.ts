@@ -14,7 +14,10 @@ const WINDOW_US = 5_000;
 const BREATH_MS = 1;
 const BREATH_US = 20_000;
 
-/** A client that sends no request for this long is sleeping, so the node keeps running, as a real one would. */
+/**
+ * A polling client that sends no request for this long is assumed to be sleeping between polls. The node's clock
+ * then advances, as a real node's would.
+ */
 const QUIET_MS = 80;
 const SLEEP_MS = 5;
 const SLEEP_US = 50_000;

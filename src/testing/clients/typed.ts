@@ -31,7 +31,10 @@ export interface TypedRound {
   readonly typed: readonly TypedStep[];
 }
 
-/** Creates a simulated node in the scene's initial state. It is paused, so only the caller advances its clock. */
+/**
+ * Creates a simulated node in the initial state that `scene` names (scene.ts). The node is paused, so only the
+ * caller advances its clock.
+ */
 export async function typedMachine(
   scene: SceneName,
   place?: SharedFolder,

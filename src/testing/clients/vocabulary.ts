@@ -392,7 +392,7 @@ export const PROGRAMS: readonly (readonly string[])[] = [
   ['sh', '-c', 'kill -9 $$'],
 ];
 
-/** Weights for choosing a random docker command, based on how often each appears in public material. */
+/** Weights for choosing a random docker command, based on how often each appears in published Docker examples. */
 export const USED: readonly (readonly [number, string])[] = [
   [51, 'run'],
   [30, 'ps'],

@@ -46,7 +46,7 @@ const QUIT_KEYS = [
   '\u0011\u0003',
   '\u001b\u001b:q!\r\u0003',
   'q\u0003',
-  // Send `q` without ^C, because ^C discards the input typed before it.
+  // Also try `q` without ^C, because ^C discards a `q` that the program hasn't read yet.
   'q',
   '\u0018n\u0003',
   // Keys that quit nano without saving, repeated in case a shell loop starts it for several files.
@@ -164,7 +164,8 @@ export class FuzzSession {
     const done = () => {
       windows++;
       if (terminal.text !== '') {
-        // Truncate endlessly growing output; searching all of it each time would take too long.
+        // Keep only the end of the output. A program may print endlessly, and searching all of it would take too
+        // long.
         before = (before + terminal.text).slice(-KEPT_TEXT);
         terminal.text = '';
         answered ||= before.includes(want);

@@ -1,7 +1,7 @@
 /**
- * `overlayfs`: replays traces of the real kernel's overlayfs as system calls of a simulated process whose
- * root is the engine's union filesystem. Results, merged view and upper directory must match exactly; a trace
- * fails at its first difference. Traces on handmade layers are counted separately.
+ * `overlayfs`: replays traces of the real kernel's overlayfs as system calls of a simulated process whose root
+ * is the engine's union filesystem. Results, merged view and upper directory must match exactly; a trace fails
+ * at its first difference. Recordings with "handmade" in their file name also get their own summary line.
  */
 import { Runtime } from '../../lib/base';
 import { UnionFs } from '../../docker/engine';
@@ -123,7 +123,10 @@ function sameType(wanted: TraceEntry, have: TraceEntry): string | undefined {
   return wanted.type === have.type ? undefined : `type ${have.type}, not ${wanted.type}`;
 }
 
-/** Compares only the fields in the recording, which omits things like our directory sizes. */
+/**
+ * Returns the first difference between a recorded result and ours. Fields that only ours has, such as directory
+ * sizes, are ignored.
+ */
 function differs(wanted: object, have: object, path = ''): string | undefined {
   for (const [key, value] of Object.entries(wanted) as [string, unknown][]) {
     const ours = (have as Readonly<Record<string, unknown>>)[key];

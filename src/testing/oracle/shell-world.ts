@@ -45,7 +45,7 @@ const QUIET_US = 206_000;
 const DISK_BYTES = 120e9;
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Programs on our nodes that the recorder's minimal Debian did not have. */
+/** Programs that simulated nodes have, but that the minimal Debian system used for the recordings did not. */
 const NOT_MINIMAL = new Set(
   'curl wget ping ip ss tc iptables ipvsadm netstat nslookup dig nano'.split(' '),
 );

@@ -1,7 +1,7 @@
 /**
- * `npm run real:attach`: tests a backend that is attached to a swarm of three real engines (over Unix
- * sockets, and TCP with TLS). Read-only operations must work, and no other Docker client operation may change
- * anything.
+ * `npm run real:attach`: tests a backend that is attached read-only to an existing swarm of three real engines
+ * (over Unix sockets, and TCP with TLS). Reading the swarm's state must work, and every attempt to change it
+ * must fail.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';

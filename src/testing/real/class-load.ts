@@ -21,7 +21,10 @@ N clusters run the first lab. Otherwise, CLUSTERS clusters (default 10) each
 form a swarm and run one service.`;
 
 const LOOK_MS = 2000;
-/** A lab's timeouts assume one student with a dedicated CPU. */
+/**
+ * The number of students that can share a CPU before the lab's timeouts, which assume a dedicated CPU, must be
+ * scaled up further.
+ */
 const STUDENTS_PER_CPU = 2;
 
 const { values } = parseCommandLine(USAGE, {

@@ -1,6 +1,6 @@
 /**
- * `npm run real:class`: tests that a named student gets the nodes, disk space and time that the teacher
- * assigned.
+ * `npm run real:class`: tests that each student on the class list gets the nodes, disk space and time that the
+ * teacher assigned.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

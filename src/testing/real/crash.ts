@@ -1,7 +1,7 @@
 /**
- * `npm run real:crash [-- ROUNDS [SEED]]`: starts a backend and a cluster, kills the backend, a dockerd or a
- * containerd with signal 9 at a random moment, and checks for leftovers on the host. If the backend survives,
- * it is restarted first and must find the cluster unchanged. Then the next round must work.
+ * `npm run real:crash [-- ROUNDS [SEED]]`: each round starts a backend and a cluster, and sends SIGKILL to the
+ * backend, a dockerd or a containerd at a random moment. If the cluster was up by then, the backend is restarted
+ * and must find the same cluster. At the end of the round, nothing may be left on the host.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -25,7 +25,7 @@ Kill processes at random (50 rounds by default) and check for leftovers (require
 
 const CLEAN_TRIES = 300;
 const TRY_MS = 100;
-/** The kill comes at a random time up to this limit, by which a cluster is usually up. */
+/** The maximum random delay before a process is killed. A cluster usually finishes starting within this time. */
 const LIFE_MS = 9000;
 
 const FLAGS = ['--resume', '30s'];

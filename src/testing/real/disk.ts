@@ -1,6 +1,6 @@
 /**
- * `npm run real:disk`: two clusters on a small disk. A student fills one completely; the other keeps working,
- * and the host keeps its reserved free space. Runs in its own mount namespace.
+ * `npm run real:disk`: two clusters on a small disk. A student fills all the space of one cluster; the other
+ * cluster keeps working, and the host keeps its reserved free space. Runs in its own mount namespace.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -47,7 +47,10 @@ export const FAR_PLAN = {
   ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(TEST_STATE, 'far') },
   ...{ kept: [], resumeSeconds: 0 },
 };
-/** `docker` flags that make a container or service look like a leftover from a backend that lost its disk. */
+/**
+ * `docker` flags that make a container or service look orphaned: labeled as the backend's, but belonging to a
+ * session that the backend has no record of.
+ */
 export const STRAY = [
   '--name',
   'old',

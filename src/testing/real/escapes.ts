@@ -154,7 +154,8 @@ const PROCESS_TREE: readonly Attempt[] = [
     /^HOME=/m,
   ),
   tryTo('restart the host', 'busybox reboot -f; sleep 20', /the machine is off/, {
-    // Like `reboot -f`, calls reboot(2) (169 on x86-64), but only to set what Ctrl-Alt-Del does.
+    // Makes the same privileged system call as `reboot -f`, reboot(2) (169 on x86-64), but doesn't reboot: it
+    // only sets what Ctrl-Alt-Del does.
     milder: `perl -e 'exit syscall(169, 0xfee1dead, 0x28121969, 0)' && echo REACHED`,
     restart: true,
   }),

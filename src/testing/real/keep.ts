@@ -44,7 +44,7 @@ const found = await engineOf(again);
 check('engines keep running after kill -9 and an upgrade', found === made, `${made} ${found}`);
 const added = await again.addNode().catch(String);
 check('a node can still be added to the cluster', added === 'node3', added);
-// The backend has no terminal on which to ask for confirmation, so it keeps the cluster when it exits.
+// With `--on-interrupt ask` but no terminal to ask on, the backend keeps the cluster when it gets Ctrl-C.
 await endBackend(second);
 
 const groups = new ControlGroups(groupOf(TEST_STATE));
@@ -98,7 +98,9 @@ async function engineOf(host: ClusterHost): Promise<string> {
   return `${(JSON.parse(decodeUtf8(info.body)) as { ID: string }).ID} ${decodeUtf8(pid.body)}`;
 }
 
-/** Creates an archive that contains no image. */
+/**
+ * Puts an empty image archive in IMAGES, so that the backend's image files differ from those at its first start.
+ */
 async function makeArchive(): Promise<void> {
   mkdirSync(IMAGES, { recursive: true });
   const archive = join(IMAGES, 'one.tar');

@@ -1,7 +1,7 @@
 /**
  * `npm run real:labs [-- LAB...]`: verifies labs on real engines, without a browser. Each step's commands are
- * typed exactly as written, and each of its checks must fail before and pass afterward. If the guide says
- * that a step cannot be done, the lab must pass up to that step and fail there.
+ * typed exactly as written, and the step's checks must fail before the commands and pass after them. If the
+ * guide says that a step can't be done in real mode, the lab must pass up to that step and fail there.
  */
 import { cpus, loadavg } from 'node:os';
 import { REAL_LIMITS } from '../../labs/real-limits';

@@ -42,7 +42,7 @@ await withGround(async (ground) => {
     told.join(),
   );
   await clusters[1]!.end();
-  // A new driver does not know about the first cluster, so it assigns that cluster's user a second time.
+  // A new driver doesn't know which host users are taken, so it gives this cluster the same user as the first one.
   const twin = await openCluster(new HostDriver(ground, seed), seed, 'twin', 1, ROOMY);
   const [one, other] = [clusters[0]!, twin].map(({ record }) => (record!.site as HostSite).root);
   const short = await fill(twin);

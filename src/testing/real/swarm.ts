@@ -125,7 +125,7 @@ async function useCluster(driver: Driver, seed: string): Promise<void> {
   );
   check('they have the addresses that the page shows', !addresses.includes(false));
   await formSwarm(cluster, ['node2', 'node3'], 'manager');
-  // Packets are counted from this call on.
+  // The first call to `packets` starts the packet counters, so its result isn't needed.
   await cluster.packets();
   await answerAcross(cluster);
   await useLan(cluster);
@@ -156,7 +156,7 @@ async function answerAcross(cluster: ManagedCluster): Promise<void> {
   const runs = await happens(async () => (await list()).includes('3/3'));
   check("a student's service runs on three nodes", runs, await list());
   const names = cluster.nodes.map(({ name }) => name);
-  // The web page is too large to fit in one packet, whatever the MTU.
+  // Serve a file that is too large for one packet at any MTU, so that full-size packets cross the nested overlays.
   const page = '/usr/share/nginx/html/large';
   const fill = `docker exec $(docker ps -q) sh -c "seq 300000 >${page}"`;
   const find = `docker inspect -f '{{.NetworkSettings.Networks.back.IPAddress}}' $(docker ps -q)`;

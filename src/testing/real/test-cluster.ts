@@ -11,7 +11,7 @@ import type { MachineLimits } from '../../backend/cluster/machine';
 import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
 import { ManagedCluster } from '../../backend/cluster/cluster';
 
-/** The tests' state folder. Between tests it holds only the initial disk and images. */
+/** The tests' state folder. Between tests it holds only the template for new nodes' disks, and the images. */
 export const TEST_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
 export const LIMITS: MachineLimits = {
   memoryBytes: 2 ** 30,
@@ -20,7 +20,10 @@ export const LIMITS: MachineLimits = {
   diskBytesPerSecond: 0,
 };
 
-/** The backend's default disk size, so that tests and backend start from the same initial disk. */
+/**
+ * The backend's default disk size, so that the tests and any backend that they start can share one template
+ * disk.
+ */
 const DISK_BYTES = 2 ** 32;
 
 export async function withGround(work: (ground: Prepared) => Promise<void>): Promise<void> {

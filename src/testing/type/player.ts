@@ -45,7 +45,7 @@ type Asking = 'shell' | 'prompt' | 'quiet' | 'late';
 interface Seat {
   readonly terminal: TypedTerminal;
   readonly screen: Screen;
-  /** Length of the terminal text drawn so far. */
+  /** How many characters of the terminal's output have been written to the emulated screen. */
   drawn: number;
   /** Set if a program survived its timeout and ^C: the offset in the terminal's text at which that happened. */
   heldFrom?: number;

@@ -55,8 +55,8 @@ export class Screen {
   }
 
   /**
-   * Sets the mark after which lines count as new. While a full-screen program runs, the mark stays in place,
-   * so the lines that it hides are returned after it exits.
+   * Marks the cursor position as the start of the output that `lines` returns. While a full-screen program runs,
+   * the previous mark is kept, so that output from before the program is still returned after it exits.
    */
   begin(): void {
     if (this.terminal.buffer.active.type === 'normal') {
@@ -81,7 +81,8 @@ export class Screen {
     let row = isCleared ? active.baseY : start;
     if (typed !== undefined && !isCleared) {
       const end = this.column + typed.length;
-      // A line that fills its last row leaves the cursor on the next row, where the output then starts.
+      // If the typed line ends exactly at the right edge, the cursor has already wrapped to the row where the
+      // output starts.
       if (end % this.terminal.cols === 0) row += end / this.terminal.cols;
       else {
         do row++;

@@ -1,7 +1,7 @@
 /**
- * The log broker's subscriptions on one node (swarmkit `agent/worker.go`, Subscribe): follows the containers
- * of the requested tasks and publishes their lines. A task that ended without a container has no logs; the
- * real agent waits for it forever.
+ * The log broker's subscriptions on one node (swarmkit `agent/worker.go`, Subscribe): follows the containers of
+ * the requested tasks and publishes their lines. A task that ended without ever having a container is treated as
+ * having no logs, whereas the real agent waits forever for that task's logs.
  */
 import type { LogSubscription } from '../dispatcher/protocol';
 import { RUNNING, stateRank } from '../orchestrator/task-state';

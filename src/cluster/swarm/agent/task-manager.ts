@@ -42,7 +42,7 @@ export class TaskManager implements Wakeable {
   constructor(
     private readonly context: AgentContext,
     private readonly owner: TaskOwner,
-    /** The task, with this node's status instead of the manager's. */
+    /** The task. Its status is the one observed on this node, which may be newer than the manager's copy. */
     public task: StoredTask,
   ) {
     const container = task.Status.ContainerStatus;

@@ -1,4 +1,7 @@
-/** No-op task storage for nodes without a connected disk. Their tasks don't survive a daemon restart. */
+/**
+ * No-op task storage, used when an agent is given no storage. That agent forgets its tasks when the daemon
+ * restarts.
+ */
 import type { TaskStorage } from '../leader';
 import type { StoredTask } from '../store';
 

@@ -1,8 +1,9 @@
 /**
- * IPAM: subnets for networks and addresses within them, as swarmkit uses docker/libnetwork
- * `ipam/allocator.go` in 20.10. Default subnets are carved from the cluster's pools (10.0.0.0/8 in /24
- * blocks) and allocated from a moving start position, so a freed subnet is reused only after all others.
- * Addresses are allocated serially (see serial-ids.ts). The network and broadcast addresses stay reserved.
+ * IP address management (IPAM): subnets for networks, and addresses within them (docker/libnetwork
+ * `ipam/allocator.go`, as used by swarmkit in Docker 20.10). Default subnets are carved from the cluster's pools
+ * (10.0.0.0/8 in /24 blocks). The search for a free one continues after the last one allocated, so a freed
+ * subnet is reused only after all others. Addresses are also allocated in that order (see serial-ids.ts). The
+ * network and broadcast addresses stay reserved.
  */
 import {
   formatAddress,
@@ -37,7 +38,7 @@ interface Pool {
 export class AddressPools {
   private readonly pools = new Map<string, Pool>();
   private readonly sources: readonly Subnet[];
-  /** Index of the first default subnet to try, counted across all source pools. */
+  /** Where the search for a free default subnet starts, as an index into all the subnets of the default pools. */
   private start = 0;
 
   constructor(private readonly settings: PoolSettings = DEFAULT_POOLS) {
@@ -59,7 +60,7 @@ export class AddressPools {
   }
 
   /**
-   * Allocates the requested address in the subnet, or the next free one if the request is ''. Uses CIDR
+   * Allocates the address `wanted` in the subnet, or the next free one if `wanted` is ''. The result is in CIDR
    * notation.
    */
   requestAddress(subnet: string, wanted: string): AddressAnswer {

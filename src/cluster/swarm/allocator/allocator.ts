@@ -24,7 +24,10 @@ import { hostPortsNeedUpdate, isIngress } from './published-ports';
 import { hasEndpoint, ServiceEndpoints } from './service-endpoints';
 import { taskNetworks } from './task-networks';
 
-/** Failed allocations are retried at the first commit after this interval (`retryInterval`). */
+/**
+ * How long to wait before retrying failed allocations. The retry runs on the next store commit after that
+ * (swarmkit's `retryInterval`).
+ */
 const RETRY_INTERVAL_US = 300 * SECOND_US;
 const ALLOCATED_MESSAGE = 'pending task scheduling';
 
@@ -182,7 +185,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
   }
 
   // --- restoring allocations at startup
-  /** Reserves everything that the store records as allocated, then lists what isn't allocated yet. */
+  /** Reserves everything that the store records as allocated, and queues the remaining objects for allocation. */
   private restore(tx: WriteView): void {
     const ingress = tx.all('network').find(isIngressNetwork);
     this.ingressId = ingress?.ID;

@@ -102,7 +102,7 @@ export class NetworkState {
   }
 
   /**
-   * Allocates the requested address in the network, or the next free one if the request is ''. Uses CIDR
+   * Allocates the address `wanted` in the network, or the next free one if `wanted` is ''. The result is in CIDR
    * notation.
    */
   takeAddress(networkId: string, wanted: string): string | undefined {

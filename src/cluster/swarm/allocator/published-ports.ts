@@ -111,7 +111,10 @@ export function hostPortsNeedUpdate(
   return spec.some((port) => !isIngress(port) && !!port.PublishedPort && !states.take(port));
 }
 
-/** The spec's ports, where a port without a number inherits the number of the matching current port. */
+/**
+ * Returns the spec's ports. One without a published port number keeps the number already assigned to the
+ * service's port with the same name, protocol and target.
+ */
 function reconcile(spec: readonly PortConfig[], current: readonly PortConfig[]): PortConfig[] {
   if (spec.length !== current.length) return [...spec];
   const states = new PortStates(current.filter(isIngress));
@@ -128,7 +131,7 @@ function reconcile(spec: readonly PortConfig[], current: readonly PortConfig[]):
   return settled;
 }
 
-/** Current ports by name, protocol and target. */
+/** A service's currently allocated ports, indexed by name, protocol and target port. */
 class PortStates {
   private readonly byKey = new Map<string, PortConfig[]>();
 

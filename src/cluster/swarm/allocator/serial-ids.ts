@@ -29,9 +29,9 @@ export class SerialIds {
   }
 
   /**
-   * Reserves a specific number. Returns false if it is in use or out of range. The search position doesn't
-   * move, so after a leader change, which restores all numbers this way, the search starts at the lowest free
-   * one.
+   * Reserves a specific number. Returns false if it is in use or out of range. This doesn't move the position at
+   * which `take` starts searching. A new leader restores all numbers with this method, so its first `take`
+   * returns the lowest free number.
    */
   takeThis(id: number): boolean {
     if (id < this.first || id > this.last || this.used.has(id)) return false;

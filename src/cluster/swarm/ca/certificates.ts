@@ -29,7 +29,10 @@ import type { NodeRole } from '../../../api';
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const YEAR_MS = 365 * 24 * HOUR_MS;
-/** cfssl backdates a root by this much. swarmkit backdates a node's certificate by an hour (`CertBackdate`). */
+/**
+ * How far in the past a root certificate's validity starts, as in cfssl. For a node certificate, swarmkit uses
+ * an hour instead (`CertBackdate`).
+ */
 const ROOT_BACKDATE_MS = 5 * MINUTE_MS;
 
 /** The signing CA's certificate and private key, as PEM text. */

@@ -24,7 +24,7 @@ export type AgentWire =
       readonly label: string;
       readonly body: unknown;
     }
-  /** The session through this manager has ended. */
+  /** Tells an agent that its session through the sending manager has ended. */
   | { readonly way: 'lost'; readonly origin: string; readonly reason: string };
 
 /** Whether a message on the 'dispatcher' channel is an agent's heartbeat. */
@@ -45,8 +45,8 @@ export interface AgentWireSender {
  */
 export class AgentRoutes {
   /**
-   * Maps the address of each agent whose messages this manager forwards to the leader that it forwards them
-   * to.
+   * The agents whose messages this manager forwards. Maps each agent's address to the leader that receives the
+   * messages.
    */
   private readonly passed = new Map<string, string>();
   /** Routes to the agents that this node handles as the leader, by agent address. */

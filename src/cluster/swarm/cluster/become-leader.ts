@@ -133,8 +133,8 @@ function ingressNetwork(id: string): StoredNetwork {
 }
 
 /**
- * swarmkit `newPredefinedNetwork`: a network that every node has. The allocator recognizes these by their
- * label.
+ * Builds the store's record for a network that every node already has (swarmkit's `newPredefinedNetwork`). A
+ * label marks it as predefined for the allocator.
  */
 function predefinedNetwork(id: string, name: string): StoredNetwork {
   return {

@@ -1,8 +1,8 @@
 /**
- * A node's on-disk state under /var/lib/docker/swarm: its certificate (ID and role), the managers it knows,
- * its addresses and its unlock key. Models `docker-state.json`, `state.json` and the certificates directory.
- * Differs: writes are immediate and not awaited. The Raft directory, which matters after a crash, is in
- * node/consensus.
+ * A node's on-disk state under /var/lib/docker/swarm: its certificate (ID and role), the managers it knows, its
+ * addresses and its unlock key. Models `docker-state.json`, `state.json` and the certificates directory. Unlike
+ * on a real disk, these writes are durable immediately. The Raft directory, where a crash can lose unfinished
+ * writes, is modeled in node/consensus.
  */
 import type { NodeAvailability, NodeRole } from '../../../api';
 import type { Remote, TaskStorage } from '../leader';

@@ -1,8 +1,8 @@
 /**
- * Leader-only calls made on any manager (swarmkit's generated Raft proxies and `raft.go` LeaderConn). A call
- * is served here if we are the leader, forwarded if another manager is, and held while there is no leader. It
- * is rejected immediately if there had been no leader for more than ten ticks when it started. A call that is
- * already held keeps waiting until it times out, as in real Docker.
+ * Leader-only calls made on any manager (swarmkit's generated Raft proxies and `raft.go` LeaderConn). A call is
+ * served here if we are the leader, forwarded if another manager is, and held while there is no leader. Once
+ * there has been no leader for more than ten Raft ticks, new calls are rejected immediately. Calls that are
+ * already held keep waiting until they time out, as in real Docker.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import { ERR_DEADLINE, type Failure, type FailureCause, type RpcReply } from '../rpc';
@@ -13,7 +13,7 @@ export const REQUEST_TIMEOUT_US = 20_000_000;
 /** The retry interval for a broken connection to the leader. */
 const RETRY_US = 500_000;
 
-/** Tells a call where the leader currently is, and delivers the call there. */
+/** The interface that a pending call uses to find the current leader and send its request there. */
 export interface LeaderRoute {
   /** 'self', the address of the leader, or undefined while none is known. */
   leaderPlace(): 'self' | string | undefined;

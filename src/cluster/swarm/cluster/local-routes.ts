@@ -251,8 +251,8 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
 }
 
 /**
- * The remote addresses as ADDRESS:PORT. The daemon dials the first one to find out which of its own addresses
- * is used.
+ * Resolves the manager addresses given to `swarm join` to IP:PORT. The errors mention a local IP address because
+ * real Docker hits them while dialing a manager to find out which local address to use.
  */
 function remoteAddresses(owner: LocalNode, given: readonly string[]): string[] | ApiError {
   const addresses: string[] = [];

@@ -49,8 +49,9 @@ import { RoleManager } from './role-manager';
 import { ERR_NOT_LEADER } from './texts';
 
 /**
- * Startup delays of a new manager. `WATCH_US` is the time from being ready until the daemon watches its
- * store. `START_US` is the measured time from its first contact with the Raft log until it responds.
+ * Startup delays of a new manager. `WATCH_US` is the time from the manager being ready until the daemon watches
+ * the store for `docker events`. `START_US` is the time from a joining manager's first contact with the Raft
+ * cluster until it is ready, as measured on real Docker.
  */
 const WATCH_US = 50 * MILLISECOND_US;
 const START_US = 350_000;
@@ -153,8 +154,8 @@ export class Manager
   }
 
   ready(): void {
-    // A manager that creates a cluster is ready once the first leader is ready. A joining manager is ready
-    // after a delay for starting its listeners.
+    // A joining manager becomes ready after a delay that models starting its listeners. A manager that creates a
+    // cluster instead becomes ready in `leaderReady`, once it has taken over as leader.
     if (this.startKind === 'join') this.runtime.setTimer(START_US, this, 'ready');
   }
   wake(): void {
@@ -211,7 +212,7 @@ export class Manager
     }
   }
 
-  // --- leading
+  // --- becoming the leader
 
   leaderReady(): void {
     if (this.stopped || !this.consensus.isLeader || this.leading) return;
@@ -316,8 +317,8 @@ export class Manager
     const leader = this.consensus.leader();
     if (!leader || leader.nodeId === this.nodeId) return undefined;
     const state = this.consensus.members().find((each) => each.raftId === leader.raftId);
-    // If the connection to the leader was reset, report no leader until another is elected or this one is
-    // reachable again.
+    // If the connection to the leader was reset, report no leader until that leader is reachable again or a new
+    // one is elected.
     return state?.reachable === false ? undefined : leader.address;
   }
 

@@ -394,7 +394,7 @@ export class NodeLife
     this.checkReady();
   }
   onNodeRemoved(): void {
-    // A removed node still believes that it belongs to the swarm, as in real Docker.
+    // Do nothing. As in real Docker, a removed node still believes that it belongs to the swarm.
   }
   onExecutor(event: ExecutorEvent): void {
     this.agent?.onExecutor(event);

@@ -17,8 +17,9 @@ const JOIN_RETRY_US = 1_000_000;
 const JOIN_TIMEOUT_US = 25_000_000;
 const RENEW_TIMEOUT_US = 5_000_000;
 /**
- * swarmkit `roleChangeTimeout`: how long a removed manager waits to learn its new role, first from its
- * session, then from a renewed certificate. After that it assumes that it was promoted again.
+ * How long a manager that was removed from Raft waits to learn its new role (swarmkit's `roleChangeTimeout`). It
+ * waits once for the dispatcher session to report the role, and once more after renewing its certificate. If it
+ * still isn't a worker, it assumes that it was promoted again.
  */
 const ROLE_CHANGE_TIMEOUT_US = 16_000_000;
 

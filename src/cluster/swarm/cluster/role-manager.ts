@@ -1,8 +1,8 @@
 /**
  * The leader's role manager, which reconciles each node's role with its desired role (swarmkit
- * `manager/role_manager.go`). A promotion is one write, and the node renews its certificate when it sees it.
- * A demotion first removes the node from the Raft cluster; its role changes on a later pass, once it is no
- * longer a member. Nodes that were removed but are still members are evicted.
+ * `manager/role_manager.go`). A promotion only changes the role in the store, and the node then renews its
+ * certificate. A demotion first removes the node from the Raft cluster, and changes the role on a later pass.
+ * Nodes that were deleted from the store are also removed from the Raft cluster.
  */
 import type { TimerHandle, Wakeable } from '../../../lib/base';
 import type { LeaderComponent, ManagerContext } from '../leader';
@@ -11,8 +11,8 @@ import type { RpcError, StoreEvent, StoreListener, Transaction, WriteView } from
 
 const RETRY_US = 5_000_000;
 /**
- * The measured startup time of a new leader before it reconciles roles. A leader that demoted itself keeps
- * responding as a manager for this long.
+ * How long a new leader waits before it reconciles roles, as measured on real Docker. A demoted leader is
+ * removed by its successor, so it keeps responding as a manager for this long.
  */
 const START_US = 300_000;
 

@@ -39,7 +39,7 @@ import * as texts from './texts';
 
 export interface SwarmNodeDeps {
   readonly runtime: Runtime;
-  /** Unix microseconds at virtual time 0. */
+  /** The Unix time, in microseconds, that corresponds to virtual time 0. */
   readonly epochUs: number;
   /** The node's LAN address. */
   readonly address: string;
@@ -134,8 +134,8 @@ export class SwarmNode implements LocalNode {
   }
 
   /**
-   * Sends a control request that any node's agent is allowed to make. It goes through this node's own
-   * manager, or else through a known remote one.
+   * Sends a control request that workers may make too, such as attaching a container to a network. It goes
+   * through this node's own manager if there is one, or else through a remote manager.
    */
   agentCall(request: ControlRequest, reply: RpcReply): void {
     if (this.life?.manager) return this.controlCall(request, reply);
@@ -207,7 +207,10 @@ export class SwarmNode implements LocalNode {
   }
 }
 
-/** Stored tasks are frozen. Reusing their API objects lets a diff skip the unchanged ones by identity. */
+/**
+ * Cache of the API object for each stored task, which is immutable. An unchanged task keeps the same object, so
+ * code that compares two observations of the node can skip it with `===`.
+ */
 const shownTasks = new WeakMap<StoredTask, Task>();
 
 function shownTask(task: StoredTask): Task {

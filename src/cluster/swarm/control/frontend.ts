@@ -18,7 +18,7 @@ import type { LogRequest, LogSink } from '../leader';
 
 /** The interface that the control API's handlers use to access their own node. */
 export interface ControlFrontend {
-  /** The reason this node can't serve the request now: 503 unless it is an active manager. */
+  /** Returns a 503 error if this node isn't an active manager, and undefined if it is. */
   managerRefusal(): ApiError | undefined;
   controlCall(request: ControlRequest, reply: RpcReply): void;
   /** Generates a name for an unnamed service. */

@@ -1,6 +1,6 @@
 /**
- * Control API methods for swarm networks (swarmkit `manager/controlapi/network.go`). The engine handles
- * listing, and adds its own networks.
+ * Control API methods for swarm networks (swarmkit `manager/controlapi/network.go`). The engine, not this
+ * module, serves the API's network list, which combines swarm networks with the node's local ones.
  */
 import { wordTable } from '../../../lib/base';
 import type { NetworkSpec } from '../../../api';
@@ -12,8 +12,8 @@ import { find, isFound } from './find';
 const PREDEFINED = 'com.docker.swarm.predefined';
 
 /**
- * Returns false for the store's placeholders for the networks that every engine predefines. The API hides
- * those.
+ * Whether the API shows the network. It hides the store's records for the networks that every engine predefines,
+ * such as `bridge` and `host`.
  */
 export function isShownNetwork(network: StoredNetwork): boolean {
   return network.Spec.Labels[PREDEFINED] === undefined;

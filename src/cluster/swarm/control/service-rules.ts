@@ -97,7 +97,7 @@ function placementError(task: TaskSpec): RpcError | undefined {
   return 'error' in parsed ? rpcError('Unknown', parsed.error) : undefined;
 }
 
-/** Tests the templates by expanding them for a dummy task. */
+/** Validates the Go templates in a task spec, such as `{{.Node.Hostname}}`, by expanding them for a dummy task. */
 function expanded(task: TaskSpec): ContainerSpec | string {
   const at = '';
   const trial: StoredTask = {

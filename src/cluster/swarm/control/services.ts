@@ -59,7 +59,10 @@ export function modeName({ Mode }: ServiceSpec): string {
   return 'replicated';
 }
 
-/** Adds task counts, like swarmkit's `ListServiceStatuses`. Running tasks count even on dead nodes. */
+/**
+ * Returns the service with its task counts, like swarmkit's `ListServiceStatuses`. A task last reported as
+ * running counts as running even if its node is down.
+ */
 function withStatus(view: ReadView, service: StoredService): Service {
   const { JobStatus, ...answer } = serviceAnswer(service);
   const { Mode } = service.Spec;

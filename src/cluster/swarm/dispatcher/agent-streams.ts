@@ -30,7 +30,7 @@ export class AgentStreams implements LeaderComponent, StreamPort {
   receiveFromAgent(route: AgentRoute, message: unknown): boolean {
     const frame = message as StreamFrame;
     let connection = this.connections.get(route.nodeId);
-    // A late frame from a connection that the agent has abandoned.
+    // Ignore a late frame from a connection that the agent has since replaced.
     if (connection && frame.session < connection.stream.session) return true;
     if (!connection || frame.session > connection.stream.session) {
       if (frame.seq !== 1) {

@@ -297,7 +297,7 @@ export class Dispatcher
     });
   }
 
-  // --- updates
+  // --- task status updates from agents
   private takeStatuses(
     route: AgentRoute,
     request: Extract<DispatcherRequest, { kind: 'status' }>,

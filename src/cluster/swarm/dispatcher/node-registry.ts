@@ -7,7 +7,7 @@ import type { ManagerContext } from '../leader';
 import { rpcError, type RpcError } from '../store';
 
 const DEFAULT_PERIOD_US = 5 * SECOND_US;
-/** The maximum jitter of each announced heartbeat period. */
+/** The maximum random jitter in the heartbeat period that the dispatcher tells an agent to use. */
 const EPSILON_US = 500 * MILLISECOND_US;
 /** The number of periods without a heartbeat after which a node is down. */
 const GRACE_MULTIPLIER = 3;
@@ -112,8 +112,8 @@ export class NodeRegistry implements Wakeable {
   }
 
   wake(tag: string, data: unknown): void {
-    // Clear the cause that the event trace records, so that the timeout isn't shown as an effect of the last
-    // heartbeat.
+    // The event trace links each event to its cause. This timer was set by the last heartbeat, so clear the
+    // cause, or the trace would show that heartbeat as causing the timeout.
     this.context.runtime.cause = 0;
     this.listener.nodeExpired(data as string, tag === 'unknown');
   }

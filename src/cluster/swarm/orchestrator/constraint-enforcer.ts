@@ -72,7 +72,10 @@ export class ConstraintEnforcer implements LeaderComponent, StoreListener, Batch
       );
   }
 
-  /** Checks the service's current constraints, since a task may predate them. */
+  /**
+   * Checks the node against the service's current constraints, which may have changed since the task was
+   * created.
+   */
   private meetsConstraints(task: StoredTask, node: StoredNode): boolean {
     const service = this.context.store.get('service', task.ServiceID ?? '');
     const placement = service ? service.Spec.TaskTemplate.Placement : task.Spec.Placement;

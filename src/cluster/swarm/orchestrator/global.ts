@@ -70,8 +70,8 @@ export class GlobalOrchestrator
       }
     }
     this.tick();
-    // Pass task updates to the updater only after the restarts, so that a service update that rolls back sees
-    // the replacements of its failed tasks.
+    // Notify the rolling updater of task changes only after `tick` has queued the restarts. If a failed task
+    // triggers a rollback, the rollback then sees that task's replacement.
     for (const event of events)
       if (event.table === 'task' && event.op === 'update') this.updates.onTaskUpdate(event.object);
   }

@@ -1,8 +1,8 @@
 /**
- * The orchestrator for replicated and global jobs (swarmkit `manager/orchestrator/jobs/`). Tasks from an
- * earlier iteration are removed, and tasks for the current one are created until enough have completed. As in
- * 20.10, the tasks of a job whose service was removed stay until a new leader deletes them, and a global job
- * is reconciled only when its service or one of its tasks changes.
+ * The orchestrator for replicated and global jobs (swarmkit `manager/orchestrator/jobs/`). Each execution of a
+ * job is an iteration. Tasks from an earlier iteration are removed, and tasks for the current one are created
+ * until enough have completed. As in Docker 20.10, the tasks of a job whose service was removed stay until a new
+ * leader deletes them, and a global job is reconciled only when its service or one of its tasks changes.
  */
 import type { LeaderComponent, ManagerContext } from '../leader';
 import type { StoredService, StoredTask, StoreEvent, StoreListener, WriteView } from '../store';

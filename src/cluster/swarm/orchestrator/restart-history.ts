@@ -9,7 +9,7 @@ import { isJob, NANOSECONDS_PER_US, restartCondition, taskTimestampUs } from './
 interface SlotHistory {
   specVersion: number;
   totalRestarts: number;
-  /** Creation times of the restarts. Only tracked if a window is set. */
+  /** The creation time of each replacement task. Only tracked if `--restart-window` is set. */
   restarts: number[];
 }
 

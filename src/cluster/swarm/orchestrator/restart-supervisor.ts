@@ -210,7 +210,10 @@ export class RestartSupervisor implements Wakeable, Writer {
   }
 }
 
-/** The tasks in a slot that an updater must consider; see swarmkit `UpdatableTasksInSlot`. */
+/**
+ * The tasks in a slot that a rolling update must consider: those still meant to run or, if there are none, the
+ * newest task, unless it will be restarted (swarmkit's `UpdatableTasksInSlot`).
+ */
 export function updatableTasks(
   history: RestartHistory,
   slot: readonly StoredTask[],
@@ -218,8 +221,8 @@ export function updatableTasks(
 ): readonly StoredTask[] {
   const updatable = slot.filter((task) => stateRank(task.DesiredState) <= RUNNING);
   if (updatable.length > 0 || slot.length === 0) return updatable;
-  // During a rollback, ignore finished tasks. Otherwise one that has the old spec would make the slot look
-  // already rolled back.
+  // During a rollback, ignore finished tasks. One from before the update has the spec being rolled back to,
+  // which would make the slot look already rolled back.
   if (service.UpdateStatus?.State === 'rollback_started') return [];
   let newest = slot[0]!;
   for (const task of slot) if (taskTimestampUs(newest) < taskTimestampUs(task)) newest = task;

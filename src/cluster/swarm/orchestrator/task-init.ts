@@ -57,7 +57,10 @@ export function checkTasks(
   return fixes;
 }
 
-/** Rebuilds the restart history: every task of the newest spec except the oldest counts as a restart. */
+/**
+ * Rebuilds a slot's restart history. Of the tasks that have the newest spec version, all but the oldest count as
+ * restarts.
+ */
 function rebuildHistory(
   handler: InitHandler,
   restarts: RestartSupervisor,

@@ -113,12 +113,15 @@ export class TaskReaper implements LeaderComponent, StoreListener, Wakeable, Bat
       this.context.store.batch(new OwnedBatch('old tasks deleted', this, 'delete', [...doomed]));
   }
 
-  /** Adds the slot's excess tasks to `doomed`. Returns false if the slot must be checked again. */
+  /**
+   * Adds the slot's tasks that exceed the history limit to `doomed`, the tasks to delete. Returns false if the
+   * slot must be checked again later, because more than one of its tasks hasn't ended.
+   */
   private pruneSlot(view: ReadView, slot: DirtySlot, doomed: Set<string>): boolean {
     const service = view.get('service', slot.serviceId);
     if (!service) return true;
     const attempts = service.Spec.TaskTemplate.RestartPolicy?.MaxAttempts ?? 0;
-    // Keep enough tasks to rebuild the restart history.
+    // With a restart limit, keep enough old tasks for a new leader to count the restarts from them.
     let keep = attempts > 0 ? attempts + 1 : this.history;
     if (keep < 0) return true;
     const kind = serviceKind(service);

@@ -28,7 +28,7 @@ export function stateRank(state: TaskState): number {
   return RANK[state];
 }
 
-/** Whether the text is a state that a filter accepts. No task is ever `allocated`. */
+/** Whether the text names a state that a task can have. That excludes `allocated`, which is never used. */
 export function isTaskState(text: string): text is TaskState {
   return Object.hasOwn(RANK, text) && text !== 'allocated';
 }

@@ -21,7 +21,8 @@ export function writeStatus(tx: WriteView, change: StatusChange): RpcError | und
       UpdateStatus: { State: 'updating', StartedAt: change.at, Message: 'update in progress' },
     });
   }
-  // Updating a service clears its update status, so a missing status means that this change is out of date.
+  // Changing a service's spec clears its update status. So if the status is missing, `change` comes from a
+  // rolling update that has been superseded.
   if (!status) return undefined;
   const rollingBack = status.State === 'rollback_started';
   if (change.kind === 'pause') {

@@ -1,9 +1,10 @@
 /**
- * A rolling update of one service (swarmkit `manager/orchestrator/update/updater.go`). Each worker takes a
- * slot, replaces its task, waits for the new task to run, and then waits for the update delay. Failures of
- * new tasks are counted throughout, and for the monitor period after the last slot. The states of `Worker`
- * and `phase` replace swarmkit's goroutines. As in swarmkit, failures that occur while the last slots are
- * being updated are queued, and handled when the monitor period starts.
+ * A rolling update of one service (swarmkit `manager/orchestrator/update/updater.go`). Slots are updated in
+ * parallel by update workers (`Worker`, unrelated to worker nodes), which are state machines that replace
+ * swarmkit's goroutines. Each takes a slot, replaces its task, waits for the new task to run, and then waits for
+ * the update delay. Failures of new tasks are counted until the monitor period after the last slot ends. As in
+ * swarmkit, failures that occur while the last slots are being updated are queued, and handled when that period
+ * starts.
  */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
@@ -28,7 +29,10 @@ interface Worker {
    * state of an existing task.
    */
   newTaskId: string;
-  /** The first state at or past Running that the new task was seen in. */
+  /**
+   * The state in which the new task was first seen at or past Running, such as 'running' or 'failed'; '' until
+   * then.
+   */
   arrived: string;
 }
 
@@ -137,7 +141,7 @@ export class Updater implements DelayListener, Wakeable, Writer {
     if (error || worker.newTaskId === '') this.slotDone(worker);
   }
 
-  // --- workers
+  // --- update workers, each of which updates one slot at a time
   private takeSlot(worker: Worker): void {
     worker.step = 'idle';
     worker.newTaskId = '';

@@ -18,7 +18,7 @@ export interface RpcReply {
   failed(error: Failure, why: FailureCause): void;
 }
 
-/** The server side of a call. Only the first response counts. */
+/** The server side of a call. Any response after the first `answer` or `fail` is ignored. */
 export interface RpcResponder {
   answer(value: unknown): void;
   fail(error: Failure): void;

@@ -199,7 +199,7 @@ export class FakeCluster implements ManagerContext, Wakeable {
     for (const part of this.parts) part.start();
   }
 
-  // --- ManagerContext
+  // --- context for the leader's components (ManagerContext interface)
   newId(): string {
     return newId(this.runtime.random('ids'));
   }

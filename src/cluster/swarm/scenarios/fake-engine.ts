@@ -8,10 +8,10 @@ import type { Executor, ExecutorEvent, ExecutorListener, LogOptions } from '../s
 
 const PREPARE_US = 10 * MILLISECOND_US;
 const START_US = 250 * MILLISECOND_US;
-/** Duration of a failed container start, which measurements show to be longer than a successful one. */
+/** Duration of a failed container start. On real Docker, it takes longer than a successful one. */
 const FAIL_US = 1_150 * MILLISECOND_US;
 const STOP_US = 100 * MILLISECOND_US;
-/** Delay between removing the DNS record and sending SIGTERM. */
+/** When a task is shut down, the delay between removing its DNS record and sending SIGTERM. */
 const OVERLAY_US = 2 * SECOND_US;
 
 interface Container {

@@ -23,7 +23,7 @@ describe('global services', () => {
     const joined = cluster.addNode();
     joined.agent.start();
     cluster.runUntil(() => cluster.running(web).length === 4);
-    // No duplicate task is added, although the new node has gone through several states by now.
+    // Each state change of the joining node triggers a reconciliation, which must not add a second task there.
     cluster.run(5);
     expect(cluster.tasks(web).length).toBe(4);
   });

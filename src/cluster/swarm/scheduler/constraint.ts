@@ -14,7 +14,10 @@ export interface Constraint {
   readonly value: string;
 }
 
-/** The node fields a constraint can test. A stored node has the observed role as well as the desired one. */
+/**
+ * The node fields that a constraint can test. `Role` is the node's observed role, which only nodes from the
+ * store have. `Spec.Role` is the desired role.
+ */
 export type ConstraintNode = Pick<Node, 'ID' | 'Spec' | 'Description' | 'Status'> & {
   readonly Role?: string;
 };

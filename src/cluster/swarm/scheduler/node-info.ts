@@ -1,6 +1,7 @@
 /**
  * The scheduler's per-node state: tasks, available resources, and recent task failures per service (swarmkit
- * `manager/scheduler/nodeinfo.go`). Generic resource reservations are counted by kind only.
+ * `manager/scheduler/nodeinfo.go`). For generic resources such as GPUs, it tracks how many of each kind are
+ * reserved, but not which ones.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { Resources } from '../../../api';
@@ -38,7 +39,10 @@ export class NodeInfo {
     for (const task of this.tasks.values()) this.reserve(task, -1);
   }
 
-  /** Adds or updates a task. Returns true if the task is new on this node, or became active or inactive. */
+  /**
+   * Adds or updates a task. Returns true if the task is new on this node, or if its desired state changed
+   * whether it counts toward the node's load.
+   */
   addTask(task: StoredTask): boolean {
     const old = this.tasks.get(task.ID);
     if (old) {

@@ -1,8 +1,8 @@
 /**
- * The scheduler, which assigns tasks to nodes (swarmkit `manager/scheduler/scheduler.go`). It debounces
- * commits (50 ms, at most 1 s), then schedules all pending tasks in groups by service and spec. Groups and
- * tasks are handled in arrival order, whereas swarmkit's order is random. Ties between nodes are broken
- * randomly.
+ * The scheduler, which assigns tasks to nodes (swarmkit `manager/scheduler/scheduler.go`). It waits until the
+ * store has had no commits for 50 ms, but no longer than 1 s, and then schedules all pending tasks in groups by
+ * service and spec. Groups and tasks are handled in arrival order, whereas swarmkit's order is random. Ties
+ * between nodes are broken randomly.
  */
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { PlacementXray, TaskRecord } from '../../../api';

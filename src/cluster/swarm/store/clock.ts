@@ -11,7 +11,7 @@ export const ZERO_TIME = '0001-01-01T00:00:00Z';
 export class SwarmClock {
   constructor(
     private readonly runtime: Runtime,
-    /** Unix microseconds at virtual time 0. */
+    /** The Unix time, in microseconds, that corresponds to virtual time 0. */
     readonly epochUs: number,
   ) {}
 

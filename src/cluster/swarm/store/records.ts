@@ -18,7 +18,7 @@ export interface NodeAttachment {
 }
 
 export interface StoredNode extends Api.Node {
-  /** Observed role; Spec.Role is the desired one, and the one that the API shows. */
+  /** The node's observed role. `Spec.Role` is the desired role, and the API shows only that. */
   Role: Api.NodeRole;
   /**
    * The status of the node's certificate, as the CA sees it. After a promotion, the status returns to
@@ -60,8 +60,8 @@ export type StoredSecret = Api.Secret;
 export type StoredConfig = Api.Config;
 
 /**
- * A gossip encryption key. It exists only so that `swarm update` and the key manager have a key to work with;
- * the simulator encrypts nothing.
+ * A gossip encryption key. The cluster stores these keys and sends them to agents as real Docker does, but the
+ * simulator encrypts nothing with them.
  */
 export interface EncryptionKey {
   readonly Subsystem: string;

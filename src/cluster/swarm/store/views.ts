@@ -51,8 +51,8 @@ export type StoreEvent = {
 
 export interface StoreListener {
   /**
-   * Receives all changes of one transaction, in order. The end of the call corresponds to swarmkit's
-   * EventCommit.
+   * Receives all changes of one committed transaction, in order. swarmkit instead sends them one by one,
+   * followed by an `EventCommit`.
    */
   onStoreEvents(events: readonly StoreEvent[]): void;
 }

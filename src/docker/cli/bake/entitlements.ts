@@ -59,8 +59,8 @@ function needed(targets: Iterable<Fields>): Rights {
 }
 
 /**
- * Returns the paths that have not been allowed, each made absolute and trimmed to the part that exists on
- * disk.
+ * Returns the paths that are outside both `cwd` and the allowed paths. Each is made absolute and, if it doesn't
+ * exist, replaced by its nearest existing ancestor.
  */
 function* missing(paths: Set<string>, allowed: Set<string>, cwd: string): Sys<string[]> {
   if (allowed.has('*')) return [];
@@ -81,7 +81,10 @@ function* missing(paths: Set<string>, allowed: Set<string>, cwd: string): Sys<st
     .toSorted(compareText);
 }
 
-/** Makes a path relative to `cwd`, going at most one directory up. */
+/**
+ * Formats a path relative to the parent of `cwd`, as `../NAME`. `cwd` itself is `.`, and paths outside that
+ * parent stay absolute.
+ */
 function relative(path: string, cwd: string): string {
   if (path === cwd) return '.';
   const parent = cleanPath(`${cwd}/..`);

@@ -87,8 +87,8 @@ function apply(fields: Fields, { key, of, values, adds }: Override): Fields {
     return merge(fields, new Map([[name, new Map([[of, value]])]]));
   }
   if (kind === 'flag') return set(name, flagOf(key, value));
-  // buildx collects the `network` override as a list but reads it as a single value, so the field ends up
-  // empty.
+  // Reproduces a buildx bug: it stores the `network` override as a list but reads it as a single value, so the
+  // field ends up empty.
   if (name === 'network') return set(name, '');
   if (kind === 'text') return set(name, value);
   const own = kind === 'texts' ? values : values.flatMap((text) => parseEntries(name, text));

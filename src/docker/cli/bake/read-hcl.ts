@@ -34,7 +34,7 @@ export interface BakeConfig {
   readonly variables: readonly Variable[];
 }
 
-/** Attributes of a target block that are not target fields. */
+/** Attributes of a target block that control how targets are generated, as opposed to build settings. */
 const OTHER = ['inherits', 'name', 'matrix'];
 
 export function readHcl(files: readonly Body[], around: Surroundings): BakeConfig {
@@ -54,7 +54,8 @@ export function readHcl(files: readonly Body[], around: Surroundings): BakeConfi
     else {
       const made = readTargets(name, block, evaluation);
       targets.push(...made);
-      // Targets renamed by a matrix form a group under the block's original name.
+      // If a `matrix` expands the block into targets with other names, add a group of them under the block's
+      // name.
       const names = made.map((target) => target.name);
       if (names.length !== 1 || names[0] !== name)
         groups.push({ name, description: '', targets: names });

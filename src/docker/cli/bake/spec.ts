@@ -9,7 +9,10 @@ import { entryText, textOf, type Entry, type FieldName, type Fields } from './ta
 
 const ownPath = (place: string) => cleanPath(place.replace(/^cwd:\/\//, ''));
 
-/** Validates and normalizes a target's paths. The normalized form is also the one that is printed. */
+/**
+ * Rejects stdin as a target's context or Dockerfile, and normalizes its context path. `--print` shows the
+ * normalized path.
+ */
 export function withPaths(fields: Fields): Fields {
   const context = textOf(fields, 'context');
   if (context === '-') throw new CliError('context from stdin not allowed in bake');

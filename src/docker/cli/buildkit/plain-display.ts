@@ -17,7 +17,7 @@ export class PlainDisplay {
   private notFirst = false;
   private readonly last = new Map<string, { timestamp: number; current: number }>();
 
-  /** `description` identifies the builder in the first line. */
+  /** `description` names the builder in the first line of the output. */
   constructor(private readonly description = '') {}
 
   /** Returns the build progress text that should be printed at this time. */
@@ -156,7 +156,8 @@ function logsOf(traced: TracedVertex): string {
     const part = more ? line.slice(traced.shownOffset) : line;
     text += more ? part : `#${index} ${part}`;
     if (i !== logs.length - 1 || !partial) text += '\n';
-    // In `lastLogs`, the continuation of a partial line replaces the part that was printed earlier.
+    // If this line continues a partly printed one, it replaces that earlier part in `lastLogs`, the step's
+    // recent log lines.
     if (more) lastLogs.pop();
     lastLogs.push(part);
   });

@@ -18,7 +18,10 @@ export class BuildProgress {
   constructor(
     private readonly terminal: boolean,
     private readonly fd = 2,
-    /** Descriptions of the builder: a full sentence and a short form. */
+    /**
+     * Two descriptions of the builder: a sentence for the plain display, and a short form for the terminal
+     * display.
+     */
     [sentence, short]: readonly [string, string] = ['', ''],
   ) {
     this.plain = new PlainDisplay(sentence);
@@ -36,8 +39,8 @@ export class BuildProgress {
   }
 
   /**
-   * Prints the "not simulated" notes that were found in the build steps' output. Needed by displays that hide
-   * that output.
+   * Prints Drydock's "not simulated" notes that appeared in the build steps' output, so that the user sees them
+   * even if the progress display hides that output.
    */
   *showNotes(): Sys<void> {
     if (this.notes.length > 0) yield* sys.write(2, `${this.notes.join('\n')}\n`);

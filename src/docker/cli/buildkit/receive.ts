@@ -24,7 +24,7 @@ export class FileReceiver {
 
   constructor(private readonly folder: string) {}
 
-  /** Number of files and data chunks that the receiver currently holds. */
+  /** Number of files and data chunks that the receiver holds, used to estimate the cost of cloning its state. */
   get entries(): number {
     let count = this.stats.length;
     for (const chunks of this.data.values()) count += chunks.length;

@@ -47,8 +47,8 @@ export interface BuildDisplay {
 }
 
 /**
- * Runs the build and returns the image ID. The caller supplies the request's query, which is shared with the
- * classic builder. Without an explicit display, `--progress` selects one.
+ * Runs the build and returns the image ID. `makeQuery` returns the URL query parameters of the build request,
+ * which are the same as for the classic builder. If `display` is omitted, `--progress` selects one.
  */
 export function* runBuildKit(
   c: Invocation,

@@ -42,7 +42,10 @@ export interface SessionOffer {
 }
 
 const PIECE = 32 * 1024;
-/** Number of messages that may be queued by flow control before the client stops reading files. */
+/**
+ * The client stops reading files while this many outgoing messages are waiting for the daemon to accept more
+ * data.
+ */
 const BACKLOG_MAX = 8;
 
 /** A transfer of files to the daemon. */

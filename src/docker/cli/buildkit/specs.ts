@@ -97,7 +97,9 @@ function* readSecret(path: string, fail: (reason: string) => CliError): Sys<Uint
   return found;
 }
 
-/** Validates the values of `--ssh`. The simulation has no SSH agent, and keys are only read, not forwarded. */
+/**
+ * Validates the values of `--ssh`. Key files are read only to check them; SSH agent forwarding isn't simulated.
+ */
 export function* checkSsh(
   items: readonly string[],
   env: Readonly<Record<string, string>>,

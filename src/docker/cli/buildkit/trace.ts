@@ -1,6 +1,6 @@
 /**
  * The progress of a build so far, shared by the plain and terminal displays (moby/buildkit
- * `util/progress/progressui`: `trace`). It holds only plain data, so that it can be cloned.
+ * `util/progress/progressui`: `trace`). It holds only plain data, so that simulation snapshots can copy it.
  */
 import type { BuildStatus, BuildVertex, VertexStatus, VertexWarning } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';

@@ -142,7 +142,10 @@ function withTerminals(jobs: Job[], height: number, all: boolean): Job[] {
   return all ? jobs : fitted(jobs, height - 2 - hidden);
 }
 
-/** Keeps the last `limit` lines. Running steps that would be cut off move to the top. */
+/**
+ * Keeps the last `limit` lines of the display. Running steps above that cut are kept too, and replace the
+ * topmost of those lines.
+ */
 function fitted(jobs: Job[], limit: number): Job[] {
   if (limit < 0) return [];
   if (jobs.length <= limit) return jobs;

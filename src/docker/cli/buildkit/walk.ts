@@ -1,5 +1,5 @@
 /**
- * Directory walk that selects the files to announce to the daemon (tonistiigi/fsutil `walker.go`,
+ * Directory walk that lists the build context files offered to the daemon (tonistiigi/fsutil `walker.go`,
  * `followlinks.go`): the requested files minus the ignored ones, following symlinks within the directory.
  */
 import {
@@ -106,8 +106,8 @@ class FolderWalk {
 }
 
 /**
- * Matches the path against the whole pattern, or against as many pattern segments as the path has, like
- * fsutil's `matchPrefix`.
+ * Matches a path against a pattern, like fsutil's `matchPrefix`. 'partial' means that the path matches only the
+ * pattern's leading segments, so files below it may still match.
  */
 function matchPrefix(pattern: string, path: string): 'no' | 'partial' | 'whole' {
   const depth = path.split('/').length;

@@ -62,7 +62,7 @@ export const isRemoteContext = (context: string): boolean =>
 /** A build request and the temporary files created for it. */
 export interface PreparedBuild {
   readonly request: SolveRequest;
-  /** Temporary paths created for this build, files before their directories. */
+  /** Temporary paths to delete after the build. Each file is listed before its directory. */
   readonly temporary: readonly string[];
   /** The Dockerfile's name as shown to the user. BuildKit only knows its base name. */
   readonly shownFile: string;

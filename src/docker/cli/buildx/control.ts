@@ -45,7 +45,7 @@ export class ControlClient {
   private readonly grpc = new GrpcConnection('client');
   constructor(readonly fd: number) {}
 
-  /** Starts a call, sends its only message and half-closes. Returns the stream ID. */
+  /** Starts a gRPC call, sends its one request message and closes the sending side. Returns the stream ID. */
   *ask(method: string, message: Uint8Array, metadata: readonly Header[] = []): Sys<number> {
     const stream = this.grpc.call(method, metadata);
     this.grpc.message(stream, message);

@@ -61,8 +61,8 @@ function readBuild(data: Uint8Array): Omit<PastBuild, 'folder'> {
 }
 
 /**
- * Finds a build by its ref (the last part of its name) or by offset (`^1` is the second most recent).
- * Defaults to the most recent.
+ * Finds a build by its ref (the ID at the end of `BUILDER/NODE/ID`) or by offset (`^1` is the second most
+ * recent). Defaults to the most recent.
  */
 export function* pastBuild(env: Environment, builder: string, given: string): Sys<PastBuild> {
   const builds = yield* pastBuilds(env, builder);

@@ -17,7 +17,10 @@ export interface Built<D extends BuildDisplay = BuildDisplay> extends Solved<D> 
   readonly prepared: PreparedBuild;
 }
 
-/** Runs a build. The progress display is finalized only if `isLast` is set. */
+/**
+ * Runs a build. Pass `isLast` as false if another build follows on the same progress display, which then stays
+ * open unless this build fails.
+ */
 export function* build<D extends BuildDisplay>(
   spec: BuildSpec,
   env: Readonly<Record<string, string>>,

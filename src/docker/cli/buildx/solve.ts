@@ -42,7 +42,9 @@ export interface SolveRequest {
   readonly attributes: Attributes;
   readonly exporters: readonly Exporter[];
   readonly offer: SessionOffer;
-  /** Identifies the session across builds, so that only changed files are sent again. */
+  /**
+   * A key that stays the same across builds of one context, so that the daemon requests only the changed files.
+   */
   readonly sharedKey: string;
 }
 

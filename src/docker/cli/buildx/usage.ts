@@ -47,7 +47,10 @@ function readRecord(data: Uint8Array): CacheRecord {
 
 type Filters = readonly (readonly [string, string])[];
 
-/** Converts `--filter` to BuildKit's filter syntax and the minimum time a record must have been unused. */
+/**
+ * Converts `--filter` values to a BuildKit filter (`text`) and to the minimum time that a cache record must have
+ * been unused (`keepNs`).
+ */
 function filterOf(filters: Filters): { readonly text: string; readonly keepNs: number } {
   const parts: string[] = [];
   let keepNs: number | undefined;

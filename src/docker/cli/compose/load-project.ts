@@ -18,7 +18,7 @@ import {
   withoutUnusedResources,
 } from './typed/select';
 
-/** Load steps that `config` can skip. */
+/** Loading steps that the flags of `docker compose config` can turn off, such as `--no-interpolate`. */
 export interface LoadSteps {
   readonly interpolates?: boolean;
   readonly normalizes?: boolean;

@@ -86,8 +86,8 @@ class Search {
   }
 
   /**
-   * Reads the project's `.env`. This runs both before and after the Compose files are located, because they may
-   * turn out to be in another directory.
+   * Reads the project's `.env`. This runs both before and after the Compose files are located, because the
+   * Compose files may turn out to be in another directory with its own `.env`.
    */
   *readDotEnv(): Sys<void> {
     yield* this.findDotEnv();
@@ -213,7 +213,7 @@ class Search {
   }
 }
 
-/** Reads a file's project name. This is the first place where invalid YAML is rejected. */
+/** Reads a Compose file's project name. This is the first time the file is parsed, so YAML errors surface here. */
 function nameIn(source: SourceText): string {
   try {
     return source.firstName();
@@ -237,8 +237,8 @@ export function projectName(text: string): string {
 }
 
 /**
- * The `COMPOSE_...` variables in `.env`, which the client treats as part of its environment. Errors are
- * reported later.
+ * The `COMPOSE_...` variables in `.env`, which the client treats as part of its environment. Errors in `.env`
+ * are ignored here, and reported when the project is loaded.
  */
 export function* composeVariables(options: ProjectOptions): Sys<Readonly<Record<string, string>>> {
   const search = new Search(options, yield* workingFolder(options.env), () => undefined);

@@ -88,7 +88,10 @@ function sourceOf(format: string): string {
     .replaceAll('\\n', '\n');
 }
 
-/** Column headers. `.Label "com.example.my-label"` gives "my label" (`HeaderContext.Label`). */
+/**
+ * A table's header row, as a template sees it. The title of a label column comes from the label's last part, so
+ * `.Label "com.example.my-label"` gives "my label" (docker/cli's `HeaderContext.Label`).
+ */
 class Header<T> implements GoObject {
   readonly isGoObject = true;
   readonly goType = 'formatter.SubHeaderContext';

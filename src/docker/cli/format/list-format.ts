@@ -13,7 +13,7 @@ export interface ListFormats {
   readonly table: string;
   /** The template for `--quiet`. */
   readonly quiet?: string;
-  /** The templates for `raw`, without and with `--quiet`. */
+  /** The templates for `--format raw`, without and with `--quiet`. */
   readonly raw?: string;
   readonly rawQuiet?: string;
   /** The config file key, such as "psFormat". */

@@ -156,8 +156,8 @@ export class TtyWriter {
 }
 
 /**
- * Returns the width of the column that holds each line's ID and text. Each child line (such as a layer under
- * its service) reduces the widest width found so far by two.
+ * Returns the width of the column that holds each line's ID and text. This is a running maximum over the lines,
+ * from which 2 is subtracted after each child line (such as a layer under its service).
  */
 function paddingOf(lines: readonly Line[]): number {
   let padding = 0;

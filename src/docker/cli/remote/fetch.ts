@@ -6,7 +6,10 @@ import { DialError, dialTcp } from './through';
 
 export interface Fetched {
   readonly body: Uint8Array;
-  /** Number of body bytes that arrive with the response headers in a first read of 4 KiB. */
+  /**
+   * Number of body bytes that fit into the first 4 KiB read, after the response headers. The download's progress
+   * bar shows this as its first value.
+   */
   readonly firstBytes: number;
 }
 

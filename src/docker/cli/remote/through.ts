@@ -105,7 +105,10 @@ class RemoteClient {
 
   constructor(
     private readonly connection: Connection,
-    /** The negotiated API version, or the oldest fallback version if the daemon did not respond. */
+    /**
+     * The API version for requests; undefined until it is negotiated. It becomes 1.24 if the daemon doesn't
+     * respond to the ping.
+     */
     private version: string | undefined,
     private readonly env: Environment,
   ) {
@@ -169,7 +172,10 @@ class RemoteClient {
     }
   }
 
-  /** The initial ping, with a short timeout. If the daemon is unreachable, the next request reports it. */
+  /**
+   * Sends the client's initial ping, with a short timeout. A connection failure is not shown to the user here,
+   * because the command's first real request fails too and reports it.
+   */
   private *greet(request: ApiRequest): Sys<ApiOpened> {
     try {
       return yield* this.exchange(request, false, PING_US);

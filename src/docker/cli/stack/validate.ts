@@ -120,7 +120,10 @@ class Check {
     this.score += closest!.score + PROBLEM;
   }
 
-  /** Only durations are checked, because docker/cli's other formats accept everything. */
+  /**
+   * Checks a JSON schema `format` constraint. Only `duration` is implemented, because docker/cli accepts any
+   * value for its other formats.
+   */
   private format(format: string, value: unknown, path: readonly string[]): void {
     if (typeof parseDuration(String(value)) === 'number') return;
     this.add(path, `Does not match format '${format}'`, false);

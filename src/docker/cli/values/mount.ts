@@ -31,7 +31,7 @@ function setWord(mount: Mount, volume: () => VolumeOptions, key: string, field: 
 
 export function parseMount(text: string): Mount {
   const mount: Mount = { Type: 'volume' };
-  // In the real client, the volume options start out with a driver config that has no name.
+  // Creates the volume options on first use. As in the real client, they include an empty `DriverConfig`.
   const volume = () => (mount.VolumeOptions ??= { Labels: {}, DriverConfig: {} });
   for (const field of csvFields(text)) {
     const mark = field.indexOf('=');

@@ -1,6 +1,6 @@
 /**
- * Debian 12 packages, with versions and descriptions from its index as of fall 2026: those in the base images
- * and those commonly installed. Other releases have no such list.
+ * The Debian 12 packages that are in the base images or commonly installed, with versions and descriptions from
+ * Debian's package index as of fall 2026. The simulator has no package list for other Debian releases.
  */
 import INDEX from './debian-12.json';
 

@@ -65,7 +65,7 @@ function readArchive(core: EngineCore, call: ApiCall, container: Container, name
   call.end();
 }
 
-/** The copy endpoint used before API 1.20, removed in 1.24. */
+/** Handles `POST /containers/X/copy`, which `docker cp` used before API 1.20. It was removed in API 1.24. */
 function copy(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
   if (compareVersions(call.version, '1.24') >= 0) return call.empty(404);
   const decoded = decodeBody(call, COPY, 'bare');

@@ -87,8 +87,8 @@ const isRemote = (core: EngineCore, { kind, source }: ContainerMount) =>
   kind === 'volume' && (core.volumes.get(source)?.driver ?? 'local') !== 'local';
 
 /**
- * Ignores a failed mount. Mounting a directory on a file prevents a container from starting, but not from
- * being read.
+ * Mounts a volume or bind mount, ignoring any failure. A bad mount, such as a directory on a file, prevents a
+ * container from starting, but `docker cp` must still work on it.
  */
 function mountIfFits(...args: Parameters<typeof mountOne>): void {
   try {

@@ -109,7 +109,9 @@ export class Container {
   startedAt: number | undefined;
   finishedAt: number | undefined;
   restartCount = 0;
-  /** The container was sent a signal since its last start. */
+  /**
+   * True if the container was sent a signal through the API (`docker stop`, `docker kill`) since its last start.
+   */
   hasBeenManuallyStopped = false;
   /** The container was sent its stop signal, so its restart policy no longer applies. */
   restartCanceled = false;
@@ -122,7 +124,7 @@ export class Container {
    * is not written until the network is set up.
    */
   hasHostname = false;
-  /** True once the container's command has been looked up, which is when the log file is created. */
+  /** True once a start has got as far as looking up the container's command. The log file exists from then on. */
   hasRunLog = false;
   /** Removal is in progress; a second remove is rejected. */
   removing = false;
@@ -133,8 +135,8 @@ export class Container {
    */
   cause = 0;
   /**
-   * The settings from which the client created this container, and those of the container that it replaced.
-   * Used by the UI.
+   * The Compose service settings from which this container was created, and those of the container that it
+   * replaced. The UI compares them to show why the container was recreated.
    */
   settings: string | undefined;
   settingsBefore: string | undefined;

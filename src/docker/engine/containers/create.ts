@@ -263,8 +263,8 @@ function checkReferences(core: EngineCore, host: HostConfig): ApiError | undefin
     if (!/^(ro|rw|z|Z|)$/.test(mode)) return { status: 400, message: `invalid mode: ${mode}` };
     const found = core.container(from.split(':')[0]!);
     if (isApiError(found)) return { status: 400, message: found.message };
-    // For `--volumes-from`, real Docker looks up a `--mount` tmpfs as a volume with an empty name, which
-    // fails.
+    // `--volumes-from` fails if the other container has a `--mount type=tmpfs`, because real Docker looks that
+    // mount up as a volume with an empty name.
     if (found.mounts.some(({ kind }) => kind === 'tmpfs'))
       return { status: 404, message: 'get: no such volume' };
   }
@@ -277,7 +277,8 @@ function collectMounts(
   config: ContainerConfig,
 ): MountSpec[] | ApiError {
   const byTarget = new Map<string, MountSpec>();
-  // An inherited mount may be overridden, but requesting the same target twice is an error.
+  // Mount targets that the request itself uses. Using one twice is an error, whereas overriding a mount
+  // inherited through `--volumes-from` is allowed.
   const taken = new Set<string>();
   for (const from of host.VolumesFrom ?? []) inheritMounts(core, from, byTarget);
   for (const text of host.Binds ?? []) {

@@ -67,8 +67,8 @@ function statDevice(kernel: Kernel, path: string): FileStat | ApiError {
 }
 
 /**
- * Creates a device node in the container's /dev. Paths outside /dev are skipped, because the node would have
- * to be stored in the container's own layer.
+ * Creates a device file in the container's /dev. Paths outside /dev are skipped, because the device file would
+ * have to be stored in the container's writable layer.
  */
 function addNode(dev: MemoryFileSystem, path: string, { type, mode, rdev }: FileStat): void {
   const parts = path.split('/').filter((part) => part !== '');

@@ -52,7 +52,10 @@ export class HealthMonitor implements Wakeable, ExecListener {
     container.healthTimer = runtime.setTimer(intervalUs, this, 'probe', container);
   }
 
-  /** The probe interval. Engines that support a start interval use it while a container is starting. */
+  /**
+   * The time between probes. During the health check's start period, newer Docker releases use `StartInterval`
+   * instead of `Interval` until the container's status is no longer "starting".
+   */
   private intervalNs({ health, healthCheck, running }: Container): number {
     const { core } = this.lifecycle;
     const usual = core.inRelease(HEALTH_START_INTERVAL_NS);

@@ -73,7 +73,8 @@ export function launch(
     ? networks.openContainer(container.id)
     : networks.startContainer(container.id);
   if (isApiError(sandbox)) {
-    // Joining another container's network involves no setup, so that error isn't worded as a setup failure.
+    // With `--network container:NAME`, no network is set up, so the error is returned as is. Other errors are
+    // worded as a network setup failure.
     const isShared = container.networkMode.startsWith('container:');
     return { error: isShared ? sandbox : networkFailure(core, sandbox), exitCode: 128 };
   }
@@ -254,7 +255,10 @@ export function setLimits(container: Container, cgroup: RunningPart['cgroup']): 
   };
 }
 
-/** PATH, HOSTNAME, TERM and HOME come before the config's variables (moby `CreateDaemonEnvironment`). */
+/**
+ * Builds a container's environment. PATH, HOSTNAME, TERM and HOME are listed before the variables from the
+ * container's config (moby `CreateDaemonEnvironment`).
+ */
 export function containerEnvironment(
   container: Container,
   home: string,

@@ -177,7 +177,8 @@ export class Lifecycle implements Wakeable {
     container.exitCode = exitCode;
     container.finishedAt = core.unixUs;
     container.oomKilled = running.cgroup.oomKills > 0;
-    // With a shared PID namespace, the container's other processes survive, so runc kills the cgroup.
+    // Kill every process left in the container's cgroup, as runc does. In a shared PID namespace, they would
+    // otherwise outlive the main process.
     for (const { globalPid } of [...running.cgroup.members]) core.kernel.signal(globalPid, 'KILL');
     core.runtime.setTimer(CLEANUP_US, this, 'cleanup', { container, completion: undefined });
   }

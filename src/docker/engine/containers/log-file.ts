@@ -22,7 +22,7 @@ interface Rotation {
 }
 
 const FILE_BYTES_MAX = 8 << 20;
-/** Total size limit for a node's log files, divided equally when it has many containers. */
+/** Total size limit for all log files on a node. With many containers, each gets an equal share. */
 const FILES_BYTES_MAX = 16 << 20;
 /** Minimum size of a line in the file: its time, its stream and the JSON syntax around them. */
 const LINE_BYTES_MIN = 70;
@@ -155,7 +155,10 @@ class LogFileWriter implements LineVisitor {
   private readonly json: JsonLines;
   private readonly name: string;
   private size: number;
-  /** True if more lines are waiting than the file can hold. It is emptied, and gets only the newest of them. */
+  /**
+   * True if the pending lines don't all fit in the log file, so the oldest of them were skipped. The file is
+   * then truncated before the next write, so that it has no gap in the middle.
+   */
   isCut = false;
 
   constructor(

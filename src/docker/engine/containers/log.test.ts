@@ -13,7 +13,7 @@ describe("a container's log", () => {
     for (let i = 0; i < 20; i++) log.append('stdout', block, AT + i, logQuota(50));
     const [first, ...rest] = log.all;
     expect(decodeUtf8(first!.line)).toContain('not simulated');
-    // Each two-byte line also takes up space for its time, offset and size.
+    // Each line takes 16 bytes: 2 for "y\n", and 14 for its time, offset and size.
     expect(rest.length * 16).toBeLessThanOrEqual(logQuota(50));
     expect(rest.length).toBeGreaterThan(15_000);
     expect(textOf(log.last(2))).toEqual(['y\n', 'y\n']);

@@ -14,10 +14,10 @@ export interface LogListener {
 }
 
 /**
- * Time for a copier, which moves a stream's output into the log, to process one line. Each stream has its own
- * copier, so stderr output can appear before stdout lines that were written earlier. Real engines vary: of 20
- * containers that wrote five stdout lines and then one to stderr, 13 had the stderr line before the second
- * line. These timings reproduce the recorded orders.
+ * The time to copy one line of output into the log, and the extra delay for stderr. Docker copies stdout and
+ * stderr independently, so a stderr line can be logged before stdout lines that were written earlier. The order
+ * varies on real engines: in 13 of 20 runs that wrote five stdout lines and then one stderr line, the stderr
+ * line was logged before the second stdout line. These timings reproduce the order in the recordings.
  */
 const COPIED_US = 20;
 const STDERR_LATER_US = 15;
@@ -34,7 +34,7 @@ export function logQuota(containers: number): number {
   return Math.min(LOG_BYTES_MAX, Math.floor(LOGS_BYTES_MAX / Math.max(1, containers)));
 }
 
-/** The notice shown in place of dropped lines that a real disk would have kept. */
+/** The log entry that tells the user that the simulator dropped old lines, which real Docker would have kept. */
 export function missingLines(at: number): LogEntry {
   const text = 'not simulated: logs of unlimited length; earlier lines were dropped\n';
   return { stream: 'stderr', at, line: encodeUtf8(text) };

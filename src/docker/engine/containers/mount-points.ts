@@ -41,7 +41,7 @@ export function mountRefusal(
   return new MountFailure({ status, message: `${message}${hint}` }, exitCode);
 }
 
-/** Creates a missing mount point, even inside an existing mount. */
+/** Creates a missing mount point, even if its path is inside another mount, such as a volume. */
 export function makePointIn(
   kernel: Kernel,
   namespace: MountNamespace,

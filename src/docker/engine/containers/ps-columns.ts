@@ -171,8 +171,8 @@ export function psTable(args: string): PsTable | { readonly message: string } {
     if (typeof columns === 'string') return { message: `ps: ${columns}` };
     return withPid({ columns, pids });
   }
-  // In forest mode (`f`), ps accepts no PID list and by default lists only processes that have a terminal. It
-  // therefore finds nothing and fails, unless an option such as `a`, `x` or `-e` selects more.
+  // In forest mode (`f`), the daemon can't pass ps the container's PIDs, and ps by default lists only processes
+  // that have a terminal. So ps finds nothing and fails, unless `a`, `x` or `-e` selects more processes.
   if (bsd.includes('f') && !/[ax]/.test(bsd) && !/[eA]/.test(unix))
     return { message: 'ps: exit status 1' };
   const isBsd = bsd !== '' || unix.includes('x');

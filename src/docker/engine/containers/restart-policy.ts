@@ -1,6 +1,6 @@
 /**
- * Restart policies: whether a container is restarted, and after what delay (moby `restartmanager`). The state
- * is kept until the container is started manually.
+ * Restart policies: whether a container is restarted, and after what delay (moby `restartmanager`). Starting a
+ * container manually resets its restart count and delay.
  */
 import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
 import type { Container } from './container';

@@ -228,7 +228,8 @@ export function mountOne(
   const flags = mount.readOnly ? MS_BIND_REC | MS_RDONLY : MS_BIND_REC;
   const type = isDir ? 'dir' : 'file';
   const point = { id: container.layerId, path: target };
-  // Skip SSHFS volumes, because the daemon cannot wait for another host's files.
+  // Don't copy the image's files into an SSHFS volume. The copy is synchronous, so it can't wait for the remote
+  // host that stores the volume.
   if (mount.copyUp && place.inode.fs.type !== SSHFS)
     copyImageContent(container.fs, target, place.inode);
   makePointIn(kernel, namespace, point, { source: path, type, flags });

@@ -125,8 +125,9 @@ export function refusedCalls(options: readonly string[] | null): Refusals | unde
   const refused: Record<string, Refusal> = {};
   for (const [call, names] of Object.entries(CALLS)) {
     const found = names.map((name) => refusal(profile, name)).find((own) => own !== undefined);
-    // A profile that denies by default also denies every variant of a system call that its rules don't name.
-    // With such a profile, treat a call as denied only if all its variants, old and new, are denied.
+    // One simulated call stands for several Linux system calls, such as `chmod` and `fchmodat`. If the profile
+    // allows by default, denying any one of them denies the simulated call. If it denies by default, all of them
+    // must be denied, because an allowlist often omits the variants that a program doesn't use.
     const isWhole = names.every((name) => refusal(profile, name) !== undefined);
     const isNamed = /ALLOW|LOG/.test(profile.defaultAction ?? '');
     if (found !== undefined && (isNamed || isWhole)) refused[call] = found;

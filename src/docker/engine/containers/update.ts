@@ -19,7 +19,8 @@ export function updateHostConfig(
   change: Partial<HostConfig>,
   hardware: Hardware,
 ): HostConfig | ApiError {
-  // Skip validating a swap limit that comes without a memory limit: the container's existing one applies.
+  // If the update sets no memory limit, leave the swap limit out of the validation. Otherwise it would be
+  // rejected for lacking a memory limit, although the container may already have one.
   const limits = change.Memory ? change : { ...change, MemorySwap: 0 };
   const flaw = validateRestart(change.RestartPolicy, false) ?? validateResources(limits, hardware);
   if (flaw) return flaw;

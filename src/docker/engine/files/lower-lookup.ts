@@ -2,9 +2,10 @@
 import type { LayerNode } from '../../content';
 
 /**
- * The nodes visible under a name, topmost first: either a single non-directory, or all directories down to an
- * opaque one, a whiteout or a non-directory. `underDir` means the upper layer has a directory there, so only
- * directories can be visible.
+ * Looks up a name in the lower layers and returns the visible entries, topmost first. The result is either one
+ * non-directory, or the directories to merge. Merging stops after an opaque directory, or before a whiteout or a
+ * non-directory. `underDir` means that the upper layer has a directory of this name, which hides any
+ * non-directory.
  */
 export function lowersUnder(
   stack: readonly LayerNode[],

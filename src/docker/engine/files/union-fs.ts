@@ -31,7 +31,10 @@ import { bytesBelow } from './upper-tree';
 /** Maximum number of negative lookups that a directory caches. */
 const MAX_ABSENT = 1024;
 
-/** Notified when a file is copied up, so that the UI can show it. Must be a class instance, not a closure. */
+/**
+ * Notified when a file is copied up, so that the UI can show it. It must be a class instance, because a closure
+ * can't be cloned along with the node.
+ */
 export interface CopyUpWatcher {
   copiedUp(fs: UnionFs, path: string, type: UnionInode['type'], bytes: number, us: number): void;
 }
@@ -269,8 +272,8 @@ export class UnionFs implements FileSystem {
     const node = this.copyUp(inode);
     const source = this.copyUp(from);
     const parent = this.copyUp(to);
-    // The opaque flag stays set even if the upper filesystem then rejects the rename because its directory is
-    // not empty.
+    // A directory that moves into a merged directory becomes opaque, so that it doesn't merge with a lower one
+    // of the same name. It stays opaque even if the rename then fails because the target directory is not empty.
     if (inode.type === 'dir' && to.lowers.length > 0) node.opaque = true;
     if (target?.type === 'dir') this.rmdir(to, toName);
     else if (target) this.unlink(to, toName);

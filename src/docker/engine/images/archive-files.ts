@@ -47,7 +47,7 @@ export class ArchiveFiles {
 
   find(path: string): Uint8Array | undefined {
     let at = path;
-    // A layer shared by several images is a link to the first image's copy.
+    // In the archive, a layer shared by several images is a link to the first image's copy, so follow links.
     for (let hops = 0; hops < 8; hops++) {
       const file = this.files.get(at);
       if (file) return file;

@@ -79,8 +79,8 @@ export function blobsGone(store: ImageStore, image: Image, isHeld: boolean): Des
     (other) => other.id !== image.id && manifestOf(other).digest === own.digest,
   );
   const manifest = shared ? [] : [own];
-  // An intermediate image of the legacy builder (one that has a parent) is never held by the build cache as a
-  // base image.
+  // Keep the manifest if the build cache may need this image as a base. That never applies to the legacy
+  // builder's images, which have a parent.
   if (!list) return isHeld && image.parent === '' ? [] : manifest;
   const { attestation } = list;
   return [

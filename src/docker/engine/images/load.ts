@@ -45,8 +45,8 @@ function manifestOf(files: ArchiveFiles): readonly ManifestItem[] {
   if (!file) {
     const index = ociIndex(files);
     if (index) return index;
-    // This is a legacy archive from before manifests existed. Its image names would be only in the
-    // `repositories` file.
+    // This archive predates manifest.json. Such archives list their images in `repositories`, so throw Docker's
+    // error if that file is missing too.
     files.get('repositories');
     throw new ArchiveError('not simulated: image archives without a manifest.json');
   }

@@ -30,7 +30,10 @@ export interface ImageUser {
   readonly running: boolean;
 }
 
-/** Which of the conflicts that `--force` can override are checked: remaining names, and stopped containers. */
+/**
+ * The conflicts to check before deleting an image: that it still has names, or that a stopped container uses
+ * it. `--force` turns both checks off.
+ */
 interface Care {
   readonly names: boolean;
   readonly stopped: boolean;

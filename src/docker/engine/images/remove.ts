@@ -80,7 +80,8 @@ export class ImageRemover {
     const reference = withDefaultTag(parsed);
     removed.push(this.untag(image, reference));
     if (reference.digest !== undefined) return undefined;
-    // Removing the image's last tag in a repository also removes its digests there, without an event.
+    // Removing the image's last tag in a repository also removes its `repository@digest` names. Those removals
+    // emit no event.
     const repository = familiarName(reference);
     const same = this.store.namesOf(image.id).filter((name) => familiarName(name) === repository);
     if (same.every((name) => name.digest !== undefined))

@@ -66,8 +66,9 @@ class PullStream implements PullWatcher {
   }
 
   /**
-   * Warns if the pulled image does not match the requested platform, since a single-platform image is
-   * accepted for any platform. For this check, 20.10 looks the image up without its tag.
+   * Warns if the pulled image doesn't match the requested platform. The pull itself succeeds, because a
+   * single-platform image is accepted for any platform. Docker 20.10 ignores the request's `tag` parameter when
+   * it looks up the image for this check.
    */
   private warnOfPlatform(): void {
     const { call } = this;

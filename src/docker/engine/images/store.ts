@@ -99,8 +99,8 @@ export class ImageStore implements ReferenceReader {
   }
 
   /**
-   * Adds an image and returns it as stored. `manifest` is its digest in the source registry, or the digest of
-   * its index.
+   * Adds an image and returns it as stored. The containerd image store uses `manifest` as the image's ID: it is
+   * the digest of the image's manifest in the source registry, or of its index.
    */
   add(image: Image, manifest?: string, list?: ImageList): Image {
     const { id } = image;

@@ -235,7 +235,8 @@ export function imageHistory(store: ImageStore, image: Image): Record<string, un
     };
   });
   lines.reverse();
-  // A history line gets an image ID only while the chain of parent images is available locally.
+  // Give the newest history line this image's ID, the next line its parent's ID, and so on. Stop at the first
+  // ancestor that isn't stored locally.
   let at: Image | undefined = image;
   for (const line of lines) {
     if (!at) break;

@@ -169,7 +169,7 @@ export function disconnectContainer(
   state.attachments.delete(network.name);
   if (attachment.granted) on.swarm?.detach(attachment.granted.taskId);
   if (face.running) on.refreshFiles(state);
-  // A running container has already emitted this event once. The real daemon emits it twice too.
+  // For a running container, this is the second `disconnect` event. The real daemon emits two as well.
   on.event('disconnect', network, face.id);
   return undefined;
 }

@@ -237,8 +237,8 @@ export interface Networks {
    */
   startContainer(containerId: string): StartedSandbox | ApiError;
   /**
-   * Creates only the sandbox; `startContainer` follows. A container that shares an existing network namespace
-   * has that namespace's networks immediately.
+   * Creates a container's sandbox without endpoints; `startContainer` adds them later. A container that shares
+   * an existing network namespace is on that namespace's networks right away.
    */
   openContainer(containerId: string): StartedSandbox | ApiError;
   /** Called before a container starts: requests its addresses on swarm networks, if it needs any. */

@@ -189,7 +189,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return this.addNetwork({ ...configuration, options: GWBRIDGE_OPTIONS });
   }
 
-  // --- lookup
+  // --- network lookup
   networkById(id: string): NetworkRecord | undefined {
     return this.networks.get(id);
   }
@@ -305,7 +305,8 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     if (mode === 'host') return this.startOnHost(state);
     if (!state.sandbox) openSandbox(this, state);
     for (const [name, attachment] of state.attachments) {
-      // After its first start, a container is bound to that exact network, not to another with the same name.
+      // After a container's first start, look up its network by ID, so that a new network with the same name
+      // doesn't match.
       const { networkId } = attachment;
       const network = networkId === '' ? this.findNetwork(name) : this.networks.get(networkId);
       if (!isPredefined(network?.name ?? name))

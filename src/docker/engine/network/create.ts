@@ -88,7 +88,7 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
     return call.fail({ status: 403, message });
   }
   const role = on.swarm?.role() ?? 'inactive';
-  // In the duplicate name check, an empty name matches every existing network.
+  // As in Docker, an empty name counts as a duplicate of any network. `none` always exists, so look that one up.
   const known = name === '' ? on.networkNamed('none') : on.networkNamed(name);
   const inSwarm = role === 'manager' && on.swarm!.networks().some(({ Spec }) => Spec.Name === name);
   const { checksIpam, isNameUnique } = valueIn(on.release, NEW_NETWORK);

@@ -45,7 +45,7 @@ interface OpenPort {
   users: number;
 }
 
-/** The first firewall mark (libnetwork `fwMarkCtr`). */
+/** The first firewall mark to assign. Each load balancer gets its own mark (libnetwork `fwMarkCtr`). */
 const FIRST_MARK = 256;
 
 export class ServiceRegistry {

@@ -215,7 +215,8 @@ export function portRequests(
         last: 0,
       });
   }
-  // `go-connections: nat.SortPortMap`: explicit host ports come first, in descending order.
+  // Sort like go-connections' `nat.SortPortMap`: bindings with an explicit host port come first, highest port
+  // first.
   return options.sort((a, b) => b.first - a.first || a.privatePort - b.privatePort);
 }
 

@@ -149,7 +149,7 @@ function takeAddress6({ six }: NetworkRecord, { ipv6 }: Attachment): string | Ap
 function newMac(on: SandboxHost, network: NetworkRecord, address: string): string {
   if (network.overlay || valueIn(on.release, MAC_FOLLOWS_IP)) return dockerMac(address);
   const random = on.runtime.random('macs');
-  // A unicast, locally administered address.
+  // Set the first byte's bits so that the MAC address is unicast and locally administered.
   const first = ((random.uint32() & 0xfc) | 0x02) >>> 0;
   return `${hexBytes(first, 1)}:${hexBytes(random.uint32(), 4)}:${hexBytes(random.uint32() & 0xff, 1)}`;
 }
@@ -244,7 +244,10 @@ export function unplug(
   if (ns && endpoint.deviceIndex > 0) on.stack.removeDevice(ns, endpoint.deviceIndex);
 }
 
-/** True for local networks that provide addresses, names and a gateway. */
+/**
+ * True for bridge and macvlan networks: the local networks that give containers an address, DNS names and a
+ * gateway.
+ */
 const isNamed = ({ driver }: NetworkRecord) => driver === 'bridge' || driver === 'macvlan';
 
 const addressesOf = ({ address, address6 }: EndpointState) =>
@@ -300,8 +303,8 @@ export function leaveNetwork(
   else if (isNamed(network)) unnameEndpoint(network, attachment, endpoint);
   unplug(on, sandbox, network, endpoint);
   attachment.endpoint = undefined;
-  // Entries in /etc/hosts are matched by container name, so the entries for the container's other networks
-  // are removed too. The default bridge network records no names, so leaving it removes nothing.
+  // Docker removes every /etc/hosts entry with the container's name, including the entries for its other
+  // networks. Leaving the default bridge network removes none, because that network registers no names.
   if (network.name !== 'bridge') sandbox.hosts.length = 0;
   const gone = chooseGateway(on, container);
   if (gone) dropMappings(on, container);

@@ -93,7 +93,8 @@ function refuseRemote(core: EngineCore, remote: string): ApiError | undefined {
 
 function privileges(core: EngineCore, call: ApiCall): void {
   const refusal = refuseRemote(core, call.query.get('remote') ?? '');
-  // A plugin that can't be pulled requests no privileges; the pull reports the error.
+  // If the plugin can't be found, report no privileges instead of an error. The client's next request, the
+  // pull, then fails with that error.
   if (refusal?.message.startsWith('error resolving')) call.json(200, []);
   else if (refusal) call.fail(refusal);
   else call.json(200, PRIVILEGES);

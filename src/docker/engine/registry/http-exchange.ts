@@ -313,7 +313,10 @@ export function parseAnswer(
   return { status, headers, body: rest.subarray(0, Number(length)) };
 }
 
-/** Length of the whole response, as far as its headers reveal it. */
+/**
+ * The response's expected length in bytes: its headers plus their Content-Length, if any. Returns 0 until all
+ * headers have arrived.
+ */
 function lengthOf(bytes: Uint8Array): number {
   const end = headEnd(bytes);
   if (end < 0) return 0;

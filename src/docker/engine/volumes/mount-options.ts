@@ -4,7 +4,10 @@
  */
 import { wordTable } from '../../../lib/base';
 
-/** Flag bits, keyed by the option that clears the bit and the option that sets it. */
+/**
+ * The flag bits of mount(2). Each key names the option that clears the bit, if there is one, and then the
+ * option that sets it.
+ */
 const BITS: Readonly<Record<string, number>> = wordTable({
   'rw ro': 0x1,
   'suid nosuid': 0x2,

@@ -4,8 +4,8 @@ import type { Values } from './layer-files';
 import type { Family, Flavour } from './recipe';
 
 /**
- * The builder version to report for the base images, which were built with the classic builder for as long as
- * Docker 20.10 was current.
+ * The builder version that the base images report. The real ones were built with the classic builder of Docker
+ * 20.10.
  */
 const BUILDER = '20.10.23';
 

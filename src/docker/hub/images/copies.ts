@@ -59,7 +59,7 @@ mhart/alpine-node 6.9.4=node:6.9.4-alpine
 teamcloudyuga/python alpine=python:3.6-alpine
 `;
 
-/** Tags that are aliases for other images. */
+/** Returns a repository's tags that are aliases, each with the image that it points to. */
 export function copiedTags(repository: string): readonly (readonly [tag: string, image: string])[] {
   const line = TAGS.split('\n').find((own) => own.startsWith(`${repository} `));
   const words = line?.split(' ').slice(1) ?? [];

@@ -43,7 +43,8 @@ export function makesLayer(instruction: string, classic: string | undefined): bo
 export function dockerfileImage(image: DockerfileImage): CatalogueImage {
   const { repository, tags, created, base, classic } = image;
   const config: Partial<ContainerConfig> = { ...base.config };
-  // Don't date the base image's steps later than this image. Our catalog may hold a newer build of the base.
+  // The base image in our catalog may be newer than this image, so cap the dates of its build steps at this
+  // image's date.
   const baseCreated = (step: CatalogueStep) => {
     const own = step.created ?? base.created;
     return own < created ? own : created;

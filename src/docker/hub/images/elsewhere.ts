@@ -288,8 +288,8 @@ function application(line: string): Family {
 }
 
 /**
- * Images built on an official language image, with one tag per version: name; tag prefix; versions; base;
- * size; port.
+ * Images built on an official language image, with one tag per version. The fields of each line are the name,
+ * tag prefix, versions, base image, size and port.
  */
 const VERSIONED = `
 tiangolo/uvicorn-gunicorn-fastapi; python; 3.6 3.7 3.8 3.9 3.10 3.11; python; 1060/390; 80

@@ -58,7 +58,7 @@ const SCRATCH: CatalogueImage = {
   config: { Env: [PATH] },
   steps: [],
 };
-/** busybox has a default command but no history line for it. */
+/** The empty base for busybox. It already sets the default command, because busybox's history has no CMD line. */
 const SCRATCH_WITH_SHELL = { ...SCRATCH, config: { Env: [PATH], Cmd: ['sh'] } };
 
 const familiesOf = (repository: string) => {

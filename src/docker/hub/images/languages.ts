@@ -155,7 +155,7 @@ const PHP_INI = '[PHP]\nengine = On\nshort_open_tag = Off\nmemory_limit = 128M\n
 const PHP_APACHE =
   'STOPSIGNAL SIGWINCH\nWORKDIR /var/www/html\nEXPOSE 80\nCMD ["apache2-foreground"]';
 const PHP_FPM = 'WORKDIR /var/www/html\nSTOPSIGNAL SIGQUIT\nEXPOSE 9000\nCMD ["php-fpm"]';
-/** The pool settings that projects change: the user that the processes run as, and their number. */
+/** The PHP-FPM pool settings that projects often change: the user and the number of worker processes. */
 const PHP_POOL = `[www]
 user = www-data
 group = www-data

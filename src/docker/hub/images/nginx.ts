@@ -279,7 +279,10 @@ function siteFiles(layer: LayerBuilder, values: Values): void {
   layer.file('/usr/share/nginx/html/50x.html', ERROR_PAGE);
 }
 
-/** Since 1.19, the log symlinks no longer have their own layer, and curl is included. */
+/**
+ * Adds the log symlinks and tools such as curl, for nginx 1.19 and later. Earlier images create the symlinks in
+ * a separate layer.
+ */
 function laterFiles(layer: LayerBuilder, { MINOR = '' }: Values): void {
   if (Number(MINOR.split('.')[1]) < 19) return;
   layer.symlink('/var/log/nginx/access.log', '/dev/stdout');

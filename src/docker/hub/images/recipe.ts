@@ -85,7 +85,7 @@ class Offer implements Offered {
     private readonly build: Build,
     private readonly baseOf: BaseFinder,
   ) {
-    // Tags include the base's version only up to its minor number.
+    // Tags name only the base image's major and minor version, so 3.19.1 becomes 3.19.
     const on = build.on.replace(/^(\d+\.\d+)\..*/, '$1');
     const { endings } = family.flavours[build.flavour]!;
     this.tags = tagsWith(

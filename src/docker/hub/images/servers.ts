@@ -306,8 +306,8 @@ CMD ["/etc/docker/registry/config.yml"]`,
 };
 
 /**
- * The frontend image named in a `# syntax` line. BuildKit runs it; as a plain container, it finds no builder
- * to talk to.
+ * The Dockerfile frontend: the image that a `# syntax` line names. It is meant to be run by BuildKit, and
+ * doesn't work as an ordinary container.
  */
 const frontend: Family = {
   name: 'docker/dockerfile',

@@ -177,8 +177,8 @@ function textOf(column: Uint8Array, first: number): Uint8Array {
 }
 
 /**
- * Run-length decoding: four equal bytes are followed by a repeat count. Returns the checksum of the added
- * bytes.
+ * Undoes bzip2's run-length encoding, in which four equal bytes are followed by a repeat count. Appends the
+ * decoded bytes to `out` and returns their CRC.
  */
 function addWithRuns(out: Growing, text: Uint8Array): number {
   let crc = -1;

@@ -74,8 +74,8 @@ function readPack(bytes: Uint8Array, start: number): Map<string, GitObject> {
 }
 
 /**
- * The Adler-32 checksum that ends a zlib stream. Needed because a Git packfile doesn't record the length of
- * its streams.
+ * Computes the Adler-32 checksum that ends a zlib stream. A Git packfile doesn't record compressed lengths, so
+ * the parser finds the end of each stream by searching for this checksum.
  */
 function checksum(bytes: Uint8Array): Uint8Array {
   let [a, b] = [1, 0];

@@ -111,8 +111,8 @@ export class LzmaModel {
   }
 
   /**
-   * Encodes or decodes a literal byte. `expected` is the byte at the distance of the last match; a literal
-   * that follows a match never equals it.
+   * Encodes or decodes a literal byte. `expected` is the byte that would have continued the last match. LZMA uses
+   * its bits as context for a literal that directly follows a match.
    */
   letter(coder: BitCoder, at: number, before: number, expected: number, value: number): number {
     const { settings, letters, state } = this;

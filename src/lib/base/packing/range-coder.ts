@@ -68,8 +68,8 @@ export class RangeWriter implements BitCoder {
   private readonly out = new Growing();
   private range = -1 >>> 0;
   /**
-   * The low end of the range, which may be one bit wider than the range itself. The last output bytes are
-   * held back until it is known whether a carry reaches them.
+   * The lower bound of the encoder's interval. It can overflow 32 bits, and the carry changes bytes that were
+   * already encoded, so those bytes aren't output until no carry can reach them.
    */
   private low = 0;
   private held = 0;

@@ -17,7 +17,8 @@ export function sortedRotations(text: Uint8Array): Int32Array {
     classes[order[i]!] = different - 1;
   }
   for (let half = 1; half < length && different < length; half *= 2) {
-    // The rotations are already sorted by their second half; stable-sort them by the first.
+    // Extend the sort from `half` to `2 * half` bytes. The previous pass gives the order of each rotation's second
+    // `half` bytes, so a stable counting sort by its first `half` bytes is enough.
     counts.fill(0, 0, different + 1);
     for (let i = 0; i < length; i++) counts[classes[i]! + 1]!++;
     for (let i = 0; i < different; i++) counts[i + 1]! += counts[i]!;

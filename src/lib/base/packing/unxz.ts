@@ -58,7 +58,7 @@ class ByteReader {
     throw corrupt();
   }
 
-  /** Verifies the checksum that follows the bytes read so far. */
+  /** Reads a CRC-32 and verifies it against the bytes from offset `from` up to the checksum itself. */
   checked(from: number): void {
     const own = crc32(this.data.subarray(from, this.at));
     if (this.little32() !== own) throw corrupt();

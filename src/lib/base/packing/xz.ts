@@ -87,7 +87,10 @@ class MatchPositions {
  */
 type Step = readonly [known: number, distance: number, length: number];
 
-/** Chooses what to encode at `at`. Recent distances cost less than new ones, which cost less than literals. */
+/**
+ * Chooses a match or a literal for position `at`. In order of preference (fewest output bits first): a match at a
+ * recently used distance, a match at a new distance, a literal.
+ */
 function stepAt(places: MatchPositions, model: LzmaModel, at: number): Step {
   let known: Step = [0, 0, 0];
   for (const [i, distance] of model.distances.entries()) {

@@ -1,6 +1,6 @@
 /** Error for a pattern with backreferences or lookarounds that would take too long to match. */
 export class EndlessMatch extends RangeError {
-  /** Description of the feature that is not simulated. */
+  /** The text that follows "not simulated: " in the error message. */
   readonly what = 'a regular expression that needs this much backtracking';
   override readonly message = `not simulated: ${this.what}`;
 }

@@ -46,7 +46,8 @@ export class LinearRegExp extends RegExp {
   }
 
   override test(text: string): boolean {
-    // Without the `g` or `y` flag, `lastIndex` isn't updated, so any match will do, not only the longest.
+    // `test` needs the end of the match only to update `lastIndex` for the `g` and `y` flags. Without them, the
+    // native matcher's result will do even if it isn't the longest match.
     if (!this.global && !this.sticky && this.isQuick(text)) return super.exec(text) !== null;
     return this.exec(text) !== null;
   }

@@ -224,7 +224,7 @@ function refersBack(node: Node): boolean {
   return node.kind === 'again' || parts(node).some(refersBack);
 }
 
-/** Number of backtracking paths: `choices` times the text's length to the power of `loops`. */
+/** An estimate of the number of backtracking paths, as `choices * textLength ** loops`. */
 export interface PathCount {
   readonly choices: number;
   readonly loops: number;
@@ -251,8 +251,8 @@ export function countPaths(node: Node): PathCount {
 }
 
 /**
- * Counts the variable-length constructs in a regex syntax node and its children; an alternation counts as
- * two.
+ * Counts the repeats of variable length in a syntax tree, plus two for each alternation. If the result is at most
+ * 1, the pattern's first match is taken to be its longest as well.
  */
 export function varies(node: Node): number {
   const own = node.kind === 'either' ? 2 : node.kind === 'repeat' && node.min < node.max ? 1 : 0;

@@ -35,7 +35,10 @@ export class Search {
 }
 
 export class Matcher {
-  /** Visited set: one bit per fork and position, in lazily allocated pages of 32 positions. */
+  /**
+   * A bit set of the pairs of branch instruction and text position that were already tried. It is allocated
+   * lazily, in pages of 32 positions.
+   */
   private readonly been: Uint32Array[] = [];
   private readonly slots: number[] = [];
   /**

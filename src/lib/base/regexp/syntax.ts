@@ -144,7 +144,7 @@ export class SyntaxReader {
       const group =
         reference[2] === undefined ? Number(reference[1]) : this.names.indexOf(reference[2]) + 1;
       if (group > 0 && group <= this.names.length) return { kind: 'again', group };
-      // A number greater than the group count is an octal escape.
+      // There is no group with this number, so this isn't a backreference. Rewind and parse it as an escape.
       this.at = from;
     }
     const octal = /\\[0-7]{1,3}/y;

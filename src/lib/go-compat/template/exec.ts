@@ -119,7 +119,7 @@ class Executor {
     const names = statement.pipe.declares;
     const items = rangeItems(value);
     if (!items) this.fail(`range can't iterate over ${printValue(value)}`);
-    // The pipeline has already declared the variables once, but each iteration gets its own copies.
+    // `range $i, $v := ...` has already declared its variables once, but each iteration gets its own copies.
     const base = this.vars.length;
     for (const [key, item] of items) {
       if (++this.steps > STEPS_MAX) this.fail("exceeded Drydock's step limit");
@@ -240,8 +240,8 @@ class Executor {
   }
 
   /**
-   * Evaluates the field `name` of a value. `inside` is true if the value came from a map or struct, where its
-   * static Go type is an interface.
+   * Evaluates the field `name` of a value. `inside` is true if the value came from a map or struct; Go's error
+   * message then names its type as `interface {}`.
    */
   private field(value: unknown, name: string, inside: boolean): unknown {
     if (value === undefined) {

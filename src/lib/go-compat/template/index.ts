@@ -38,8 +38,8 @@ export class Template {
   }
 
   /**
-   * Renders the template. `missingKeyIsError` makes a missing map key an error, as `docker inspect` does on
-   * raw maps.
+   * Renders the template. `missingKeyIsError` makes a missing map key an error, as it is when `docker inspect`
+   * applies a template to raw JSON instead of a Go struct.
    */
   run(data: unknown, missingKeyIsError = false): string {
     const functions = new Map([...FUNCTIONS, ...Object.entries(this.own)]);

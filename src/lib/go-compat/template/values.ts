@@ -25,7 +25,7 @@ export interface GoObject {
   readonly isNil?: true;
   /** Set if the object is behind a pointer: the address that is printed when it is nested in another value. */
   readonly address?: string | undefined;
-  /** The result of `String()`, for a Go type that has its own such method. */
+  /** The result of the Go type's `String()` method, if it has one. */
   readonly text?: string | undefined;
 }
 
@@ -116,7 +116,7 @@ function printInside(value: unknown): string {
   return pointer ? pointer : printValue(value);
 }
 
-/** `%v` of a function argument. A pointer to a struct is shown as a pointer. */
+/** Formats a template function's argument like Go's `%v`. A pointer to a struct prints as `&{...}`. */
 export function printArgument(value: unknown): string {
   const isPointer = isGoObject(value) && value.text === undefined && value.address !== undefined;
   return `${isPointer ? '&' : ''}${printValue(value)}`;

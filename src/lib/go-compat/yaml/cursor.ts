@@ -1,6 +1,6 @@
 /** A cursor in a YAML text, and go-yaml's error messages for its position. */
 
-/** Lines and columns are zero-based. */
+/** A position in the YAML text. Lines and columns are zero-based. */
 export interface Mark {
   readonly index: number;
   readonly line: number;

@@ -9,7 +9,7 @@ import type { YamlNode } from './nodes';
 import { GoDate, GoFloat, resolveScalar, type YamlScalarValue } from './resolve';
 import { YAML_DEPTH_MAX, YAML_TOO_DEEP } from './scanner';
 
-/** A mapping with a non-string key becomes a Map. */
+/** A decoded YAML value. A mapping is a plain object, or a Map if any of its keys is not a string. */
 export type YamlData = YamlScalarValue | YamlData[] | YamlDict | Map<YamlScalarValue, YamlData>;
 export interface YamlDict {
   [key: string]: YamlData;
@@ -24,8 +24,8 @@ export function newDict(): YamlDict {
 }
 
 /**
- * The fraction of a document that may come from alias expansion: nearly all of a small one, a tenth of a huge
- * one.
+ * The largest fraction of decoded values that may come from expanding aliases, which is go-yaml's defense against
+ * "billion laughs" input. It falls from 99% to 10% as the number of `decoded` values grows.
  */
 export function aliasShare(decoded: number): number {
   const [low, high] = [400_000, 4_000_000];

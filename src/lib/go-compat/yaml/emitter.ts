@@ -114,7 +114,7 @@ function keyText(key: string, indent: string): string {
   return isSimple ? `${scalar(key, indent, true)}:` : `? ${scalar(key, `${indent}  `)}\n${indent}:`;
 }
 
-/** Emits a collection's lines. The first is not indented, since it continues an existing line. */
+/** Emits a mapping or sequence in block style. The caller supplies the indentation of the first line. */
 function block(value: GoOutput, indent: string, step: string): string {
   const inner = indent + step;
   const lines: string[] = [];

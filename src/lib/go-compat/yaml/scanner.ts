@@ -62,7 +62,7 @@ export class Scanner {
   private readonly cursor: Cursor;
   private readonly tokens: Token[] = [];
   private taken = 0;
-  /** True once no token can be inserted before the first queued token. */
+  /** True once the first queued token is final: no later colon can make it the start of a mapping key. */
   private isCertain = false;
   private indent = -1;
   private readonly indents: number[] = [];
@@ -72,7 +72,7 @@ export class Scanner {
 
   constructor(
     text: string,
-    /** Number of lookahead tokens; go-yaml v3 looks ahead for comments. */
+    /** Minimum number of tokens to scan ahead of the parser. go-yaml v3 needs three to attach comments. */
     private readonly ahead = 3,
   ) {
     this.cursor = new Cursor(text);
@@ -152,7 +152,7 @@ export class Scanner {
     }
   }
 
-  // --- simple keys, recognized at their colon
+  // --- simple keys: mapping keys without a `?`, which are recognized only when their colon is reached
 
   private isValid(key: SimpleKey): boolean {
     if (!key.isPossible) return false;

@@ -11,8 +11,8 @@ const PIECE_BYTES = 4096;
 /** The maximum file size of ext4 with 4 KiB blocks. */
 const FILE_BYTES_MAX = 2 ** 44 - 4096;
 /**
- * Maximum number of bytes that one read can load into memory. It is needed because other parts of the node
- * may request a whole file at once.
+ * Maximum number of bytes that one read can load into memory. Code that reads files without system calls, such as
+ * the Docker daemon, may request a huge file all at once.
  */
 const READ_BYTES_MAX = 2 ** 29;
 
@@ -32,8 +32,8 @@ export class FileContent {
   private starts: number[] = [];
   private length = 0;
   /**
-   * A buffer that holds the file's last chunk, followed by spare capacity for appends that no reader has
-   * seen. Undefined if there is no spare capacity.
+   * A buffer that holds the file's last chunk, followed by spare capacity. Appends can safely write there in
+   * place, because no reader has been given those bytes. Undefined if there is no spare capacity.
    */
   private room: Uint8Array | undefined;
 

@@ -78,7 +78,7 @@ export class Pipe {
   readonly bytes = new ByteQueue();
   readers = 0;
   writers = 0;
-  /** Total opens of each end. Opening a FIFO blocks until the other end's count changes. */
+  /** How many times each end has ever been opened. A blocked FIFO open waits for the other end's count to rise. */
   readersEver = 0;
   writersEver = 0;
 

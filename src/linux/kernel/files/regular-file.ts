@@ -26,7 +26,7 @@ export class RegularFile implements OpenFile {
 
   constructor(
     readonly place: VfsPath,
-    /** The inode used for reads and writes; on a union filesystem, the layer's inode. */
+    /** The inode used for reads and writes. On a union filesystem, it belongs to the layer that holds the data. */
     private readonly data: Inode,
     private readonly appends: boolean,
     private readonly openedAt: OpenedAt,
@@ -105,7 +105,7 @@ export class RegularFile implements OpenFile {
   }
 
   close(): void {
-    // Unlinked inodes are freed once nothing refers to them.
+    // Nothing to free: an unlinked inode is garbage collected once nothing refers to it.
   }
 }
 

@@ -11,7 +11,10 @@ export class Watches {
     return queue;
   }
 
-  /** Wakes the watchers of a file that was written. Pass every object that the file may be watched under. */
+  /**
+   * Wakes the watchers of a file that was written. Pass every inode that represents the file, such as both its
+   * union filesystem inode and its inode in a layer.
+   */
   written(...files: readonly object[]): void {
     if (this.queues.size === 0) return;
     for (const file of files) {

@@ -260,7 +260,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   private refuse(track: Track): void {
     this.toward(track, false, { kind: 'reset', refused: true });
-    // If the client is local, keep the conntrack entry: the timer that delivers the reset still needs it.
+    // Delete the conntrack entry only for a remote client. A local client gets the reset from a timer, which needs
+    // the entry.
     if (track.client.kind === 'lan') this.tracks.delete(track.key);
   }
 
@@ -338,7 +339,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     track.client = { kind: 'socket', socket };
     if (overLan) socket.setRoundTrip(this.runtime.now - pending.startedAt);
     pending.succeed(socket);
-    // Data may have overtaken the segment that confirms the connection.
+    // If data arrived before the server's `accepted` segment, it has just established the connection. Now deliver
+    // it to the new socket.
     if (segment.kind !== 'accepted') this.deliver(track, false, segment);
   }
 
@@ -434,7 +436,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   peerReset(address: string): void {
     const reset: Segment = { kind: 'reset', refused: true };
     for (const track of [...this.tracks.values()]) {
-      // Connections through VXLAN are not reset, because the peer node itself doesn't reply to that traffic.
+      // Skip overlay (VXLAN) connections: a real host would drop their encapsulated packets without sending a
+      // reset.
       if (leadsTo(track.server, address)) this.deliver(track, false, reset);
       else if (leadsTo(track.client, address)) this.deliver(track, true, reset);
     }

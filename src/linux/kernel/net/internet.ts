@@ -1,9 +1,9 @@
 /**
- * The Internet behind the LAN's router: a few well-known hosts that lessons ping. They have DNS names and
- * reply to echo requests, each with its own latency.
+ * The Internet behind the LAN's router: a few well-known hosts that labs ping. They have DNS names and reply to
+ * echo requests, each with its own latency.
  *
- * Known differences: the only other thing served is a small page over plain HTTP (site.ts). Only the engine
- * can reach Docker Hub.
+ * Known differences: besides pings, the hosts serve only one small page over plain HTTP (site.ts). Docker Hub is
+ * reachable by the Docker engine, but not by other programs.
  */
 import type { Runtime } from '../../../lib/base';
 import type { NameAnswer, NameServer, RecordType } from './names';

@@ -1,8 +1,8 @@
 /**
- * One network namespace: interfaces, routes, overlay neighbors, rules, listeners. Models the kernel's `struct
- * net` at the connection level. Differences: interface indexes come from one counter per node (lo is always
- * 1), IPv6 exists only where an address was assigned, and a bridge does no MAC learning but inspects the far
- * ends of its ports.
+ * One network namespace: interfaces, routes, overlay neighbors, rules, listeners. Models the kernel's
+ * `struct net` at the connection level. Differences: interface indexes come from one counter per node (lo is
+ * always 1), IPv6 exists only where an address was assigned, and a bridge finds a destination by checking the
+ * addresses of the interfaces attached to it, instead of by MAC learning.
  */
 import type { NetworkNamespace } from '../network-calls';
 import { cidrHas, isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
@@ -51,7 +51,7 @@ export interface Route {
 /** The location of an overlay address: libnetwork's peer database as programmed into the kernel's tables. */
 export interface OverlayNeighbour {
   readonly mac: string;
-  /** LAN address of the node. */
+  /** The LAN address of the node that hosts the overlay address (the VXLAN tunnel endpoint). */
   readonly vtep: string;
 }
 

@@ -35,7 +35,10 @@ export type NatRule =
   | { readonly kind: 'masquerade'; readonly subnet: string; readonly bridge: string }
   /** Traffic from the host itself into docker_gwbridge, masqueraded so that replies can return. */
   | { readonly kind: 'masquerade-local'; readonly bridge: string }
-  /** In a task's namespace: redirects the published port to the target port on its ingress address. */
+  /**
+   * In a task's namespace: redirects traffic for the task's address on the ingress network from the service's
+   * published port to its target port.
+   */
   | {
       readonly kind: 'redirect';
       readonly protocol: TransportProtocol;

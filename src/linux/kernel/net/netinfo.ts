@@ -5,7 +5,7 @@ import { printFilterRules } from './filter-rules';
 import type { NetNamespace, Route } from './namespace';
 import { printNatRules } from './nat';
 
-/** The source of neighbor (ARP) entries that are tracked outside the namespace. */
+/** Supplies the node's LAN neighbors (ARP entries), which the network stack tracks instead of a namespace. */
 export interface NeighbourSource {
   readonly host: NetNamespace;
   knownNeighbours(): readonly string[];
@@ -73,7 +73,7 @@ function socketsOf(ns: NetNamespace): NetInfo['sockets'] {
   return [...listening, ...also, ...resolverSockets(ns), ...connected];
 }
 
-/** The embedded DNS server listens on its own port, and the namespace's port 53 is redirected to it. */
+/** Lists the sockets of Docker's embedded DNS server. As in Docker, they use high ports rather than port 53. */
 function resolverSockets(ns: NetNamespace): NetInfo['sockets'] {
   if (!ns.nameServer) return [];
   const protocols = ['tcp', 'udp'] as const;

@@ -118,7 +118,7 @@ function translateInput(
       toIngress(on, packet, rule);
       return;
     }
-    // Traffic from the engine's own bridges returns early from chain DOCKER (the userland proxy handles it).
+    // Published ports don't DNAT traffic from Docker's own bridges. As in Docker, docker-proxy handles it.
     if (rule.kind === 'publish' && !device.policy && matchesPublish(rule, packet)) {
       toPublished(on, packet, rule);
       return;

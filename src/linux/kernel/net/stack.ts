@@ -62,8 +62,8 @@ const EMBEDDED_LOOKUP_US = 150;
 const UPSTREAM_LOOKUP_US = 900;
 
 /**
- * The DNS record types to query. IPv6 addresses are queried too if the network namespace has one itself, and
- * they are preferred (RFC 6724).
+ * The DNS record types to query, most preferred first. A host lookup asks for IPv6 addresses too, and prefers
+ * them (RFC 6724), if the caller's network namespace has a routable IPv6 address.
  */
 function recordsFor(ns: NetNamespace, type: ResolveRequest['type']): readonly RecordType[] {
   if (type !== 'host') return [type];

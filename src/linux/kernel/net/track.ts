@@ -22,8 +22,8 @@ export type TrackEnd =
       readonly address: string;
       readonly vni: number | undefined;
       /**
-       * The number of times the connection has crossed the LAN when it reaches the remote node. The remote
-       * node includes this number in its conntrack key.
+       * How many times the connection has crossed the LAN once it reaches the remote node. It is part of that
+       * node's conntrack key, so that a connection that passes through a node twice gets two entries.
        */
       readonly leg: number;
     };
@@ -80,7 +80,10 @@ export class TrackTable {
     this.tracks.delete(key);
   }
 
-  /** Marks a connection as finished. It is removed later, or immediately if nothing can be retransmitted. */
+  /**
+   * Marks a connection as finished. If it crosses the LAN, its entry is kept for a while to handle retransmitted
+   * segments; otherwise the entry is removed immediately.
+   */
   finish(track: Track, now: number): void {
     const local = track.client.kind !== 'lan' && track.server.kind !== 'lan';
     if (local) this.tracks.delete(track.key);

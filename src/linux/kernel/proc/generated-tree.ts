@@ -121,7 +121,7 @@ export class GeneratedTree<D> implements FileSystem {
     return new GeneratedFile(this.bytesOf(node), node, `/${node.path}`);
   }
 
-  /** In /proc, creating a name fails with ENOENT; elsewhere it is a permission error. */
+  /** Always fails: with ENOENT in /proc, and with a permission error in the other generated filesystems. */
   create(_dir: Inode, _name: string, { type }: NewInode): never {
     if (this.type === 'proc') throw new SysError('ENOENT');
     throw new SysError(type === 'dir' ? 'EPERM' : 'EACCES');

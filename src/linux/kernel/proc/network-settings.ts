@@ -1,8 +1,8 @@
 /**
  * Default /proc/sys/net settings of a new network namespace (`net/ipv4/sysctl_net_ipv4.c`, `devinet.c`,
- * `net/ipv6/addrconf.c`, `net/core/sysctl_net_core.c`), limited to the ones that people commonly inspect or
- * tune. In Linux, each interface has a directory in `conf`. Here, every namespace has the same four: `all`,
- * `default`, `eth0` and `lo`.
+ * `net/ipv6/addrconf.c`, `net/core/sysctl_net_core.c`), limited to the ones that people commonly inspect or tune.
+ * In Linux, /proc/sys/net/ipv4/conf has a directory for each interface. Here, it always has the same four
+ * directories: `all`, `default`, `eth0` and `lo`.
  */
 const CORE =
   'optmem_max=131072 rmem_default=212992 rmem_max=212992 somaxconn=4096 wmem_default=212992 ' +

@@ -57,8 +57,8 @@ export class LineDiscipline {
   /** The line that is being typed. */
   private editing: number[] = [];
   /**
-   * Input left over from a read in raw mode; it comes before `editing`. It can be large, because a shell
-   * reads a long paste one byte at a time.
+   * Raw-mode input that an earlier read didn't consume. It is read before the bytes in `editing`. It can be
+   * large, because a shell reads a long paste one byte at a time.
    */
   private unread = NOTHING;
   /** Set after ^V: the next byte is taken literally. */

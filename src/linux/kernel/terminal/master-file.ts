@@ -12,7 +12,7 @@ import {
   type TerminalRegistry,
 } from './terminal';
 
-/** Writes to a terminal never block, so unread output is capped at this size. */
+/** Limit on terminal output that the master hasn't read yet. Writers never block, so any excess is dropped. */
 const UNREAD_MAX = 4 << 20;
 
 export class MasterFile implements OpenFile, TerminalListener {

@@ -1,7 +1,7 @@
 /**
- * Exact decimal formatting of binary floats as in C's printf, with ties rounded to even. bash and coreutils
- * parse numbers into an 80-bit `long double`, the others into a `double`; the difference shows in `%.2f` of
- * 2.005. Models glibc's `vfprintf` for %e, %f and %g.
+ * Exact decimal formatting of binary floats as in C's printf, with ties rounded to even. bash and coreutils parse
+ * numbers into an 80-bit `long double`, while dash and BusyBox use a `double`, so `%.2f` of 2.005 can round
+ * differently. Models glibc's `vfprintf` for %e, %f and %g.
  */
 import { writeFloat64 } from '../../../lib/base';
 import { checkedLength } from '../memory';

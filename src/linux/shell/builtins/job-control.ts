@@ -255,7 +255,8 @@ function* waitOne(sh: Shell, arg: string): Sys<number> {
     const value = index >= 0 ? (ended.results[index] ?? 0) : jobStatus(ended);
     if (ended.signal && !sh.interactive && (!sh.isBash || ended.signal !== 'TERM'))
       yield* mourn(sh, ended);
-    // Only bash drops the job here. dash and ash show a finished job one more time in `jobs`.
+    // After `wait`, only bash removes the finished job from its job table. dash and ash list it one more time in
+    // `jobs`.
     if (sh.isBash) {
       replaceJob(sh, { ...ended, notified: !sh.interactive ? true : ended.notified });
       sweepJobs(sh);
@@ -395,8 +396,7 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
       yield* reportJobError(sh, arg);
       return sh.isBash ? 1 : 2;
     }
-    // dash always signals the job's process group, even though a job has no group of its own without job
-    // control.
+    // dash always signals the job's process group. Without job control, no such group exists and `kill` fails.
     target = job.controlled || sh.dialect === 'dash' ? -job.pgid : job.pids.at(-1)!;
   } else if (/^-?[0-9]+$/.test(arg)) target = Number(arg);
   else {
@@ -415,8 +415,8 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
   }
   if (job?.state === 'stopped' && sh.isBash && (signal === 'TERM' || signal === 'HUP')) {
     yield* sys.kill(target, 'CONT');
-    // An interactive bash prints the job's "Stopped" line here, unless an earlier `kill` has just signaled the
-    // job.
+    // After killing a stopped job, an interactive bash prints the job's "Stopped" line, unless an earlier `kill`
+    // has just signaled the same job.
     const stopped = sh.interactive && !sh.killedJobs.has(job.id);
     if (stopped) yield* sh.stderr(`\n${jobLine(sh, job)}\n`);
   }

@@ -89,7 +89,7 @@ function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (bad) return yield* invalidOption(sh, bad, 'type [-afptP] name [name ...]');
   let status = 0;
   if (sh.dialect === 'ash' && rest[0]?.startsWith('-')) {
-    // In ash, any option makes `type` print its short form.
+    // In ash, any option makes `type` print the same short output as `command -v`.
     for (const name of rest.slice(1)) {
       const meaning = (yield* meanings(sh, name, false))[0];
       if (meaning) yield* sys.write(1, `${terse(sh, name, meaning)}\n`);
@@ -119,7 +119,7 @@ function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   return status;
 }
 
-/** The ash family adds commands it looked up to its hash table. */
+/** Adds a program that was found in PATH to the shell's hash table. Only dash and ash do this on a lookup. */
 function noteFound(sh: Shell, name: string, meaning: Meaning): void {
   if (sh.isBash || meaning.kind !== 'file' || rememberedPath(sh, name)) return;
   remember(sh, name, meaning.path, 0);
@@ -195,7 +195,10 @@ function* enable(sh: Shell, argv: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** Prints the call site of the running function or file, or of the one INDEX frames further up the stack. */
+/**
+ * The `caller` builtin. Prints where the running function or sourced file was called from or, with a numeric
+ * argument, the call site that many frames further up the stack.
+ */
 function* caller(sh: Shell, argv: readonly string[]): Sys<number> {
   const stack = callStack(sh);
   const index = Number(argv[1] ?? 0);

@@ -173,7 +173,7 @@ function* setBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (argv.length === 1) return yield* listAll(sh);
   const result = yield* applyOptions(sh, argv, 1);
   if (result.status !== undefined) {
-    // In BusyBox, an unknown name after -o does not exit the shell, but an unknown flag does.
+    // In BusyBox, `set -o` with an unknown name only fails, but an unknown flag (status 2) exits the shell.
     if (result.status === 2 && !sh.isBash) throw sh.fatal(2);
     return result.status;
   }

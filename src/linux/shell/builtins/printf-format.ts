@@ -11,7 +11,7 @@ export type PrintfStyle = 'bash' | 'dash' | 'ash' | 'gnu';
 
 export interface PrintfError {
   readonly text: string;
-  /** Length of the output that has already been flushed when the error message is printed. */
+  /** The offset in stdout at which the error message appears, that is, how much output was flushed before it. */
   readonly after: number;
 }
 
@@ -35,8 +35,8 @@ const SIMPLE: Readonly<Record<string, string>> = wordTable({
 });
 
 /**
- * Whether this printf recognizes a backslash followed by `next` as an escape. dash and ash leave `\\"`
- * unchanged.
+ * Whether this printf recognizes a backslash followed by `next` as an escape. For example, dash and ash print
+ * `\"` unchanged.
  */
 const knowsEscape = (next: string, style: PrintfStyle): boolean => {
   if (SIMPLE[next] === undefined) return false;
@@ -69,8 +69,8 @@ class Formatter {
   }
 
   /**
-   * Records an error and its position in the output. dash flushes its output at the end, bash after each
-   * line, and BusyBox immediately.
+   * Records an error message and where it appears relative to stdout. That depends on when the real printf
+   * flushes stdout: dash at the end, bash after each line, and BusyBox immediately.
    */
   private complain(text: string): void {
     const { out, style } = this;

@@ -40,8 +40,8 @@ class Test {
   ) {}
 
   /**
-   * True for dash and BusyBox, which parse all but the shortest expressions with their full grammar instead
-   * of by argument count.
+   * True for dash and BusyBox. Their `test` applies POSIX's rules based on the number of arguments only to the
+   * shortest expressions, and parses all others with its general expression grammar.
    */
   private get isAlmquist(): boolean {
     return this.style === 'dash' || this.style === 'ash';

@@ -31,7 +31,7 @@ export class LineEditor {
   private readonly drafts = new Map<number, string>();
   /** The kill buffer, which is passed on to the next line's editor. */
   killed = '';
-  /** The history index and length of the text that Meta-. (insert last argument) just inserted. */
+  /** The last word that Meta-. (insert last argument) inserted: the index of its history line, and its length. */
   private lastArgument: { place: number; length: number } | undefined;
   /** Set by `stty -echo`: readline shows only its prompt and the final newline. */
   private isSilent = false;
@@ -113,11 +113,12 @@ export class LineEditor {
   }
 
   private *resized(): Sys<void> {
-    // If a signal such as SIGWINCH interrupts the wait for a key, readline runs its trap and ash discards it.
+    // A signal such as SIGWINCH interrupted the wait for a key. bash runs the signal's trap; ash discards the
+    // signal.
     const { runTraps } = this.onInterrupt ?? {};
     if (!runTraps) yield* sys.sigpending();
     else if (yield* runTraps()) return;
-    // Redraw even if the size is unchanged: this is how `docker attach` makes a prompt appear.
+    // Redraw even if the size is unchanged, because `docker attach` sends a resize to make the prompt appear.
     this.screen.cols = Math.max(2, (yield* sys.winsize(0)).cols);
     yield* this.redraw();
   }
@@ -277,7 +278,7 @@ export class LineEditor {
         return yield* this.redraw();
       default:
         if (this.style === 'readline') yield* this.editMore(key);
-        // If an escape starts no known sequence, ash ignores it and inserts the character that follows.
+        // If the Esc key starts no known sequence, ash ignores it and inserts the character that follows.
         else if (/^meta-[ -~]$/.test(key.name)) yield* this.insert(key.name.slice(5));
     }
   }

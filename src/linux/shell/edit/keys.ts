@@ -74,7 +74,7 @@ const BUSYBOX_KEYS: ReadonlyMap<string, string> = new Map([
 ]);
 /** Timeout for the rest of an escape sequence, which normally arrives immediately. */
 const SEQUENCE_US = 50_000;
-/** Number of bytes BusyBox buffers after an escape. */
+/** The maximum number of bytes that BusyBox reads after ESC while it looks for a known escape sequence. */
 const BUSYBOX_BUFFER = 15;
 
 /**
@@ -101,8 +101,8 @@ export function* readBusyboxKey(fd: number): Sys<Key> {
 }
 
 /**
- * Reads the next key; `eof` if the terminal is gone. EINTR propagates. With `loneEscape`, an escape followed
- * by nothing is a key of its own.
+ * Reads the next key; `eof` if the terminal is gone. Throws EINTR if a signal interrupts the read. With
+ * `loneEscape`, ESC counts as a key of its own if no other byte is waiting.
  */
 export function* readKey(fd: number, loneEscape = false): Sys<Key> {
   const first = yield* readByte(fd);

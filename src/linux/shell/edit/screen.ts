@@ -1,6 +1,6 @@
 /**
- * Screen layout of the line being edited, and the output that draws it. Models readline `display.c`; it
- * redraws more than readline does, with the same result.
+ * Screen layout of the line being edited, and the output that draws it. Models readline `display.c`. This
+ * version redraws more of the line than readline does, but the screen ends up looking the same.
  */
 
 export interface Position {

@@ -508,7 +508,9 @@ export class UnboundInArithmetic extends Error {
   }
 }
 
-/** The Park-Miller generator with its two halves XORed, as in bash 5.1 and later. */
+/**
+ * The next `$RANDOM` in bash 5.1 and later: a Park-Miller random number, with its upper and lower 16 bits XORed.
+ */
 function bashRandom(sh: Shell): number {
   const last = sh.randomState % 0x7fffffff || 123459876;
   const high = Math.floor(last / 127773);

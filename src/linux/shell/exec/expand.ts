@@ -46,7 +46,7 @@ export function* expandWords(sh: Shell, words: readonly (Word | Assign)[]): Sys<
   oweFor(sh, words, 0.5);
   for (const word of words) {
     if (isAssign(word)) {
-      // Declaration builtins expand their array arguments themselves.
+      // Leave an argument such as `x=(1 2)` unexpanded: `declare` and similar builtins expand it themselves.
       out.push(word.text);
       continue;
     }
@@ -273,7 +273,7 @@ export function* arithmetic(sh: Shell, inner: Word, command: string): Sys<bigint
   return yield* arithmeticText(sh, text, command);
 }
 
-/** Updates SECONDS to the shell's age, so that expressions can read it. */
+/** Sets SECONDS to the time since the shell started (or continues from an assigned value), and returns it. */
 function* secondsSoFar(sh: Shell): Sys<string> {
   const age = Math.floor(((yield* sys.clock()).monotonicUs - sh.secondsBase) / 1e6);
   sh.vars.set('SECONDS', String(age));
@@ -381,8 +381,8 @@ function* readInterruptibly(sh: Shell, fd: number): Sys<Uint8Array> {
     yield* takeSignals(sh);
     const at = sh.pendingSignals.indexOf('INT');
     if (at < 0 || !sh.interactive || sh.subshell) continue;
-    // Stop reading on ^C, because a background process left by the substitution could hold its pipe open
-    // forever.
+    // Stop reading on ^C. The command in `$(...)` may have started a background process that keeps the output
+    // pipe open forever.
     sh.pendingSignals.splice(at, 1);
     yield* sys.close(fd);
     yield* abandonLine(sh);

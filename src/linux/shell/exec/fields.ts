@@ -17,7 +17,10 @@ export interface Field {
 export class Fields {
   readonly done: Field[] = [];
   private current: Field | undefined;
-  /** Whitespace has just ended a field, so a delimiter that follows is part of the same separator. */
+  /**
+   * True if whitespace has just ended a field. A non-whitespace IFS character that follows, like the colon in
+   * `a :b`, then doesn't create an empty field.
+   */
   private afterSpace = false;
 
   private open(): Field {

@@ -9,7 +9,7 @@ export interface GlobOptions {
   readonly dotGlob: boolean;
   readonly globStar: boolean;
   readonly ignoreCase: boolean;
-  /** `.*` matches `.` and `..` too (dash, ash). */
+  /** Whether the pattern `.*` also matches the entries `.` and `..`, as it does in dash and ash. */
   readonly dotEntries: boolean;
   /** Whether the `?` wildcard matches one byte instead of one character. */
   readonly countsBytes: boolean;

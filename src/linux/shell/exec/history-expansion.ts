@@ -23,7 +23,7 @@ function words(line: string): string[] {
   return line.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
 }
 
-/** Applies a word designator to an event: `:0`, `:$`, `:^`, `:*`, `:n-m`. */
+/** Selects words from a history line by a designator such as `:0`, `:$`, `:^`, `:*` or `:n-m`. */
 function pickWords(line: string, designator: string): string | undefined {
   const list = words(line);
   const text = designator.replace(/^:/, '');

@@ -66,7 +66,10 @@ function insideQuotes(text: string): boolean {
   return quote !== '' || /<<-?\s*\S+/.test(text);
 }
 
-/** Adds a line to the history. Continuation lines are appended to `entry`. */
+/**
+ * Adds a line to the history. `entry` is the history entry for the earlier lines of the same command, or '' if
+ * there are none. bash appends the line to that entry.
+ */
 export function* rememberLine(sh: Shell, entry: string, line: string, whole: string): Sys<string> {
   if (line.trim() === '' && entry === '') return entry;
   if (!sh.isBash) {

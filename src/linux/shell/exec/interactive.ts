@@ -66,7 +66,10 @@ function* resetAfterAbort(sh: Shell): Sys<void> {
   yield* giveTerminal(sh, sh.ownPgid);
 }
 
-/** Handles EOF. If there are stopped jobs, the shell refuses to exit the first time. */
+/**
+ * Handles EOF at the prompt and returns true if the shell should exit. If there are stopped jobs, the first EOF
+ * only prints a warning.
+ */
 function* mayLeave(sh: Shell): Sys<boolean> {
   const stopped = sh.jobs.some((j) => j.state === 'stopped');
   if (stopped && !sh.warnedJobs) {
@@ -179,7 +182,7 @@ function* readLine(sh: Shell, prompt: string): Sys<EditorResult> {
   return result;
 }
 
-/** Runs the traps for signals other than ^C, which the editor handles itself. */
+/** Runs the traps for pending signals, except SIGINT (^C), which the line editor handles. */
 function* runTrapsAtPrompt(sh: Shell): Sys<boolean> {
   yield* takeSignals(sh);
   const mine = sh.pendingSignals.filter((s) => s !== 'INT' && sh.traps.get(s));

@@ -158,7 +158,7 @@ function* runWords(
   try {
     return yield* runSimple(sh, node);
   } catch (error) {
-    // A special builtin's error does not end the script when it runs through `command`.
+    // An error in a POSIX special builtin (such as `set`) normally ends the script, but not in `command set ...`.
     if (
       error instanceof ShellExit &&
       error.status === 2 &&

@@ -44,7 +44,7 @@ export function replaceJob(sh: Shell, job: Job): void {
   sh.jobs = sh.jobs.map((j) => (j.id === job.id ? job : j));
 }
 
-/** The current and previous jobs: stopped jobs first, then the newest. */
+/** Returns the current job (`%+`) and the previous job (`%-`). Stopped jobs take priority, then newer jobs. */
 export function currentJobs(sh: Shell): readonly [Job | undefined, Job | undefined] {
   const known = sh.jobs.length > 0 ? sh.jobs : sh.parentJobs;
   const alive = known.filter((j) => j.state !== 'done' || !j.notified);

@@ -21,7 +21,7 @@ import { largest } from '../lists';
 interface Value {
   readonly text: string | undefined;
   readonly list?: readonly string[];
-  /** In quotes, `*` joins the elements and `@` keeps them separate. */
+  /** Whether the list came from `*` or `@`. `"$*"` joins the elements, and `"$@"` keeps them separate. */
   readonly kind?: '*' | '@';
 }
 

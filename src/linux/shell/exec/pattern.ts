@@ -82,7 +82,7 @@ function bracketSource(body: string): string {
       i++;
       source += `\\${body[i]!}`.replace(/\\([A-Za-z0-9])/, '$1');
     } else if (ch === '-' && i > start && i < body.length - 1) {
-      // A reversed range matches nothing.
+      // A reversed range such as `z-a` is an error in a JavaScript regex, so escape its dash.
       const from = body[i - 1]!;
       const to = body[i + 1]!;
       source += from <= to && from !== ']' ? '-' : '\\-';
@@ -111,7 +111,8 @@ export function patternSource(pattern: string, extended: boolean, lazy = false, 
           .map((a) => patternSource(a, true, false, depth + 1))
           .join('|');
         if (ch === '!') {
-          // The rest of the pattern appears twice in the regex, so allow only a few `!(...)` groups in a row.
+          // Each `!(...)` puts the rest of the pattern into the regex twice, so the regex grows exponentially.
+          // Counting the group as 10 nesting levels limits how many can follow each other.
           const rest = patternSource(pattern.slice(group.end), true, false, depth + 10);
           return `${source}(?!(?:${inner})${rest}$)[\\s\\S]*${rest}`;
         }

@@ -43,7 +43,10 @@ export function* openRedirects(sh: Shell, redirects: readonly Redirect[]): Sys<P
 /** The lowest descriptor number that is above 9 and above all descriptors that the command names. */
 const floorOf = (named: Iterable<number>) => Math.max(9, ...named) + 1;
 
-/** Moves an opened file off a descriptor that the command wants for another file (`exec 10>log`). */
+/**
+ * Renumbers the descriptors that the shell opened for redirections if their numbers clash with ones that the
+ * command redirects, such as 10 in `exec 10>log`.
+ */
 function* makeRoom({ map, opened }: Draft): Sys<void> {
   for (const [i, fd] of opened.entries()) {
     if (!map.has(fd)) continue;

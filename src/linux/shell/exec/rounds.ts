@@ -7,19 +7,19 @@ import { sys, type Sys } from '../../kernel';
 import type { Shell, Snapshot } from './shell';
 
 /**
- * Iterations between checkpoints: few enough to keep the record of system call results short, but enough that
- * checkpoints cost little.
+ * Loop iterations between checkpoints. A higher number lets the kernel's journal of system call results grow
+ * longer; a lower number spends more time on checkpoints.
  */
 const ROUNDS_KEPT = 32;
 /** bash's measured time per iteration of a short loop, excluding system calls: 2 to 5 us. */
 const ROUND_US = 4;
 
-/** Lists of commands, words or word parts up to this length cost no extra CPU time in a loop (see `oweFor`). */
+/** `oweFor` charges a loop extra CPU time only for lists (of commands, words or word parts) longer than this. */
 const SHORT = 16;
 
 /**
- * Charges extra CPU time for a loop body with many steps. Otherwise virtual time would advance too slowly for
- * `timeout` to end the loop.
+ * Charges extra virtual CPU time for a loop body with many steps. Otherwise such a loop would use much real time
+ * but little virtual time, and the user would wait too long for `timeout` to end it.
  */
 export function oweFor(sh: Shell, steps: readonly unknown[], eachUs: number): void {
   if (sh.loopDepth > 0 && steps.length > SHORT) sh.owedUs += Math.floor(steps.length * eachUs);
@@ -41,8 +41,8 @@ export class Rounds {
   }
 
   /**
-   * Called at the start of each iteration of a shell loop, with the loop's state. Returns the state to
-   * continue with, which differs only in a cloned process.
+   * Called at the start of each iteration of a shell loop, with the loop's state. Normally returns that same
+   * state. In a process that was just cloned, returns the state saved at the last checkpoint.
    */
   *next<T>(own: T): Sys<T> {
     this.rounds++;

@@ -1,6 +1,6 @@
 /**
- * Inheritable shell state, which subshells and clones of the node start from. Each field is listed here once;
- * state needed only by the running command is in shell.ts.
+ * The shell state that a subshell inherits. A snapshot for rewinding also restores the shell from it. State
+ * needed only by the running command is in shell.ts.
  */
 import type { Signal } from '../../kernel';
 import type { Node } from '../syntax';

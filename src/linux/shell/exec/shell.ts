@@ -62,7 +62,7 @@ export class Shell extends ShellState {
   keepRedirects = false;
   /** Pipe ends of process substitutions, closed after the command. */
   substitutedFds: number[] = [];
-  /** Exit status of the last command substitution, for an assignment without a command. */
+  /** Exit status of the last command substitution. A bare assignment such as `x=$(cmd)` returns this status. */
   substitutionStatus: number | undefined;
   /** True once the shell has warned about exiting with stopped jobs. */
   warnedJobs = false;
@@ -156,7 +156,7 @@ export interface SubshellImage {
   readonly node: Node | ListNode;
   /** True for a background job without job control, which ^C does not reach. */
   readonly asynchronous: boolean;
-  /** True for a `$(...)` subshell, in which ash also lists the parent shell's traps and jobs. */
+  /** True for a `$(...)` subshell. In ash, `trap` and `jobs` there list the parent shell's traps and jobs. */
   readonly substitution: boolean;
   /** True if `jobs` in the subshell lists the parent's jobs. */
   readonly listsJobs: boolean;

@@ -51,8 +51,8 @@ export function* runSimple(sh: Shell, node: SimpleNode): Sys<number> {
   try {
     if (node.redirects.length > 0) plan = yield* openRedirects(sh, node.redirects);
   } catch (error) {
-    // An external program's redirections happen in its own process, so an error there does not exit the
-    // shell.
+    // A real shell sets up an external program's redirections in the child process, so a fatal error in them
+    // ends only that command, not the shell.
     if (!fn && !builtin && error instanceof ShellExit) return error.status;
     if (!(error instanceof RedirectFault)) throw error;
     return redirectFailure(sh, fn ? undefined : builtin);

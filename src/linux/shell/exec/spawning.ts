@@ -83,7 +83,7 @@ export function* spawnSubshell(sh: Shell, node: Node | ListNode, place: Placemen
   const substitution = place.substitution === true;
   const listsJobs = substitution || place.listsJobs === true;
   const snapshot = sh.snapshot();
-  // The subshell's commands see all the descriptors it was given.
+  // Commands that run in the subshell inherit every descriptor that is passed to the subshell.
   snapshot.state.userFds = new Set(childFds(sh, place.fds).map(([fd]) => fd));
   const image: SubshellImage = {
     kind: 'subshell',
@@ -137,8 +137,8 @@ export function* locate(sh: Shell, name: string, path = sh.vars.get('PATH')): Sy
 }
 
 /**
- * Rethrows the exec error if the file is binary and so cannot be a script either. ash tries any file as a
- * script.
+ * Called after exec has rejected a file, before the shell tries it as a script. Rethrows the exec error if the
+ * file is binary, except in ash, which tries any file as a script.
  */
 export function* refuseBinary(sh: Shell, path: string, error: SysError): Sys<void> {
   if (sh.dialect === 'ash') return;

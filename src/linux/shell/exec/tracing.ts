@@ -6,7 +6,10 @@ import { expandPrompt } from './prompt';
 import { quoteAsh, quoteForTrace } from './quoting';
 import type { Shell } from './shell';
 
-/** PS4, expanded; bash repeats its first character within substitutions, `eval` and `.`. */
+/**
+ * Returns the prefix of a `set -x` line: the expanded PS4. bash repeats its first character (`++`) for each
+ * enclosing command substitution, `eval` or `.` command.
+ */
 export function* tracePrompt(sh: Shell): Sys<string> {
   const ps4 = sh.vars.get('PS4') ?? '+ ';
   let text = ps4;

@@ -19,7 +19,7 @@ export function* checkSignals(sh: Shell): Sys<void> {
 /** Signals that kill a shell. bash runs its EXIT trap first. */
 export const FATAL_SIGNALS: readonly Signal[] = ['HUP', 'INT', 'USR1', 'USR2', 'ALRM', 'TERM'];
 
-/** Runs the EXIT trap, then raises the same signal with its default action. */
+/** Handles a fatal signal: runs the EXIT trap, then kills the shell with that signal. */
 function* dieOf(sh: Shell, signal: Signal): Sys<void> {
   const action = sh.traps.get('EXIT');
   sh.traps.delete('EXIT');
@@ -57,7 +57,7 @@ export function* runTrap(sh: Shell, action: string): Sys<void> {
   sh.pipeStatus = pipeStatus;
 }
 
-/** Runs a pseudo-signal's trap, if it is set and not already running. */
+/** Runs the ERR, EXIT, DEBUG or RETURN trap, if it is set and no trap is already running. */
 export function* runPseudoTrap(sh: Shell, name: 'ERR' | 'EXIT' | 'DEBUG' | 'RETURN'): Sys<void> {
   const action = sh.traps.get(name);
   if (action === undefined || action === '' || sh.runningTrap > 0) return;

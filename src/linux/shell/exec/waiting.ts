@@ -137,8 +137,8 @@ export function* waitResult(sh: Shell, pid: number, untraced: boolean): Sys<Wait
 
 /** Collects pending signals. Their traps run at the next command. */
 export function* takeSignals(sh: Shell): Sys<void> {
-  // Real shells just check a flag for pending signals. Here that takes a system call, so a loop skips it if
-  // the shell catches no signals, and the loop's CPU time is charged in batches.
+  // Real shells just read a flag to check for pending signals, but here the check is a system call. Inside a
+  // loop, skip it if the shell catches no signals, and add its CPU time to `owedUs` to be charged later.
   const catches = (sh.interactive && !sh.subshell) || sh.traps.size > 0;
   if (sh.loopDepth > 0 && !catches) {
     sh.owedUs++;

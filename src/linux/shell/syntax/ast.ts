@@ -20,7 +20,7 @@ export type WordPart =
   | {
       readonly t: 'quoted';
       readonly s: string;
-      /** The text to use instead in an ASCII-only locale. */
+      /** Replaces `s` in an ASCII-only locale, where the Unicode escapes in `$'...'` are not decoded. */
       readonly narrow?: string;
     }
   | { readonly t: 'dq'; readonly parts: readonly WordPart[] }

@@ -55,7 +55,7 @@ function describeAsh(found: Found): string {
   }
 }
 
-/** The error for an unexpected token `found`. `expected` is the reserved word or operator, if known. */
+/** The error for the unexpected token `found`. `expected` is the token that should have been there, if known. */
 export function unexpectedToken(
   dialect: Dialect,
   found: Found,

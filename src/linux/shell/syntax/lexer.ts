@@ -15,7 +15,9 @@ export interface Token {
   readonly text: string;
   readonly word?: Word;
   readonly assign?: Assign;
-  /** The number before a redirection (`2>`), or `{name}`. */
+  /**
+   * The descriptor before a redirection operator: `fd` holds the 2 in `2>`, and `fdName` the name in `{name}>`.
+   */
   readonly fd?: number;
   readonly fdName?: string;
   readonly start: number;
@@ -61,8 +63,8 @@ export class Lexer {
   private endedLast = false;
   private lineCache: { pos: number; line: number };
   /**
-   * Aliases being expanded, each with the length of `src` that will remain unread at the end of its
-   * replacement text.
+   * The aliases being expanded. Their text is spliced into `src`, and `remaining` is the number of characters
+   * that follow it, which tells the lexer where each expansion ends.
    */
   private expanding: { name: string; remaining: number }[] = [];
   /**
@@ -168,7 +170,7 @@ export class Lexer {
     this.pos = pos;
   }
 
-  /** Replaces the word just peeked by its alias, if it has one that is not being expanded. */
+  /** If the peeked word is an alias, replaces it with the alias's text. An alias is not expanded inside itself. */
   expandAlias(token: Token): boolean {
     const value = this.aliases.get(token.text);
     if (value === undefined) return false;

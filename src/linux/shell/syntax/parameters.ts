@@ -30,7 +30,7 @@ const OPS_POSIX = [':-', ':=', ':?', ':+', '##', '%%', '-', '=', '?', '+', '#', 
 const OPS_ASH = [...OPS_POSIX, '//', '/', ':'];
 const OPS_BASH = [...OPS_POSIX, '//', '/#', '/%', '/', ':', '^^', '^', ',,', ',', '~~', '~', '@'];
 
-/** The `]` that closes a subscript on the same line. */
+/** Returns the index of the `]` that closes an array subscript; undefined if there is none on the same line. */
 export function findBracketEnd(src: string, at: number): number | undefined {
   let depth = 0;
   for (let i = at; i < src.length; i++) {

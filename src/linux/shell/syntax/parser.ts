@@ -407,7 +407,7 @@ export class Parser {
     lexer.next();
     const close = lexer.peek();
     if (close.type !== 'op' || close.text !== ')') {
-      // dash and ash do not recognize reserved words at this position, so they report an ordinary word.
+      // After `name(`, the dash and ash error messages treat a reserved word such as `do` as an ordinary word.
       const found =
         close.type === 'word' && this.dialect !== 'bash' ? { ...close, text: '' } : close;
       throw this.unexpected(found, ')');

@@ -77,7 +77,7 @@ class Printer {
     return text;
   }
 
-  /** A list within a loop or a condition, closed by a semicolon. */
+  /** Prints the body of a loop or of an `if` branch, with a closing semicolon where one is needed. */
   private block(node: ListNode, pad: string): string {
     const inner = this.list(node, pad + this.indent);
     const open = node.items.at(-1)?.background || inner.endsWith('\n');

@@ -289,7 +289,10 @@ function readDollar(lexer: Lexer, at: number, inQuotes: boolean, parts: Parts): 
   return at + 1;
 }
 
-/** Position of the `))` that closes `$((`; undefined if the parentheses show it is not arithmetic. */
+/**
+ * Returns the position of the `))` that closes `$((`. Returns undefined if there is none, as in `$((a); b)`,
+ * which is a command substitution that starts with a subshell.
+ */
 export function findArithmeticEnd(src: string, at: number): number | undefined {
   let depth = 0;
   for (let i = at; i < src.length; i++) {

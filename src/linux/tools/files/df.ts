@@ -145,7 +145,7 @@ function* listed(tool: Context, { flags, values, operands }: Options): Sys<Fille
     if (values.has('t') && mount.type !== values.get('t')) continue;
     if (values.get('x') === mount.type) continue;
     const one = yield* filled(tool, mount.target, mount);
-    // Filesystems without a size are left out.
+    // Without -a, leave out filesystems whose size is 0, such as /proc.
     if (one && (flags.has('a') || one.total > 0)) out.push(one);
   }
   return out;

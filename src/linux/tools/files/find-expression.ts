@@ -44,7 +44,7 @@ function plainTest(test: (item: Item) => boolean): Test {
   };
 }
 
-/** A comparison `+N`, `-N`, `N`. */
+/** Parses a numeric argument into a test: `+N` means more than N, `-N` less than N, and `N` exactly N. */
 function numeric(text: string): ((value: number) => boolean) | undefined {
   const match = /^([-+]?)(\d+)$/.exec(text);
   if (!match) return undefined;
@@ -79,7 +79,10 @@ export class ExpressionReader {
     return test;
   }
 
-  /** Reports a word that does not belong in the expression, usually because the shell expanded a pattern. */
+  /**
+   * Exits with "paths must precede expression". The usual cause is an unquoted pattern, as in `-name *.txt`,
+   * that the shell expanded to several words.
+   */
   private *misplaced(word: string): Sys<never> {
     const { tool, args } = this;
     const pattern = args.slice(0, this.at).findLast((a) => /^-i?(name|path|wholename)$/.test(a));

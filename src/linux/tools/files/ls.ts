@@ -478,7 +478,8 @@ function* run(tool: Context): Sys<number> {
   for (const path of operands) {
     const follow =
       flags.has('L') || flags.has('H') || (!settings.long && !flags.has('d') && !flags.has('F'));
-    // GNU ls shows a dangling symlink itself, unless asked to follow links.
+    // If a symlink operand's target is missing, GNU ls lists the link instead of failing, unless -L or -H is
+    // given.
     const isLoose = follow && !flags.has('L') && !flags.has('H') && !tool.busybox;
     const leadsOn = follow && !flags.has('d') && (!isLoose || Boolean(yield* statOrNone(path)));
     const item = yield* load(tool, path, path, leadsOn);

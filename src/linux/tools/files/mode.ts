@@ -5,7 +5,7 @@ import type { FileStat, FileType } from '../../kernel';
 const SET_IDS = 0o6000;
 const STICKY = 0o1000;
 
-/** The bits that each "who" letter selects. */
+/** The mode bits that each user class letter selects, such as the `u` in `chmod u+x`. */
 const WHO: Readonly<Record<string, number>> = wordTable({
   u: 0o4700,
   g: 0o2070,
@@ -24,7 +24,10 @@ export interface ModeOf {
   readonly mode: number;
   readonly isDirectory: boolean;
   readonly umask?: number;
-  /** In BusyBox, the sticky bit belongs to no user class, and directories do not preserve their set-ID bits. */
+  /**
+   * Selects BusyBox's rules: the sticky bit isn't part of the `o` class, and directories don't keep their set-ID
+   * bits by default.
+   */
   readonly busybox?: boolean;
 }
 

@@ -82,7 +82,7 @@ interface Work {
   readonly unpacks: boolean;
 }
 
-/** Prints an error message. A less severe status never replaces a more severe one. */
+/** Prints an error or a warning, and sets the exit status to `status` unless an error has already set it to 1. */
 function* complain({ tool, flags }: Work, text: string, status: number): Sys<void> {
   if (status !== 1 && flags.has('q')) return;
   yield* tool.flush();

@@ -23,7 +23,7 @@ function* eachBelow(
 }
 
 function* runChmod(tool: Context): Sys<number> {
-  // `-x` and `-w` are modes, not options.
+  // In `chmod -x FILE` or `chmod -w FILE`, the argument with the dash is a mode, not an option.
   const args = tool.args;
   const modeAt = args.findIndex((a) => /^-[rwxXst]+$/.test(a));
   const { flags, values, operands } = yield* tool.options(

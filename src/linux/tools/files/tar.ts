@@ -108,7 +108,7 @@ function* load(job: Job, path: string, unzips = false): Sys<void> {
   const reader = new TarReader(archive.subarray(0, archive.length - (archive.length % 512)));
   try {
     append(job.members, reader.readAll());
-    // Input shorter than one block is not an archive.
+    // Return if the input is valid. Non-empty input shorter than one 512-byte block is not a tar archive.
     if (archive.length === 0 || archive.length >= 512) return;
   } catch (error) {
     if (!(error instanceof ArchiveError)) throw error;

@@ -1,6 +1,7 @@
 /**
- * The parts of the container.training repository that its Swarm chapters use. Those chapters modify the
- * hasher and the web page, so both are source code here; the other two services use their published images.
+ * The parts of the container.training repository that its Swarm chapters use. Those chapters modify two services
+ * of the DockerCoins demo app, hasher and webui, so their source code is included. The rng and worker services
+ * use their published images.
  */
 import { note } from './go-lessons';
 

@@ -1,7 +1,7 @@
 /**
- * Remotes: git fetch, pull and push. A repository on this node is read directly from disk. The only ones on
- * the Internet are scaled-down copies of those that lessons use. Models git 2.39 `fetch-pack.c`,
- * `transport.c`.
+ * Remotes: git fetch, pull and push. A repository on this node is read directly from disk. The simulated
+ * Internet has only scaled-down copies of the repositories that tutorials clone (lessons.ts). Models git 2.39
+ * `fetch-pack.c`, `transport.c`.
  */
 import { PackingError, encodeUtf8, readGitBundle, type GitBundle } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -80,7 +80,7 @@ function* openBundle(tool: Context, path: string): Sys<GitBundle | undefined> {
   }
 }
 
-/** Infers the branch HEAD was on, since a bundle records only its commit. */
+/** Guesses which branch was checked out when a bundle was created. A bundle records only HEAD's commit. */
 function branchOf({ refs }: GitBundle): { readonly branch?: string } {
   const head = refs.get('HEAD');
   const names = [...refs].filter(([name, id]) => name.startsWith('refs/heads/') && id === head);
@@ -149,7 +149,7 @@ function* writeLesson(
   });
 }
 
-/** Records the remote's branch tips under `folder` and returns those that moved. */
+/** Copies the remote's branch tips to local refs under the prefix `folder`, and returns the refs that changed. */
 export function* copyBranches(repo: Repository, remote: Remote, folder: string): Sys<string[][]> {
   const moved: string[][] = [];
   const { repository: from, bundle } = remote;

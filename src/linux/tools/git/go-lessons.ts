@@ -1,6 +1,6 @@
 /**
- * Lessons on Go and multi-stage builds, as scaled-down copies like those in lessons.ts, using only Go's
- * standard library.
+ * Scaled-down copies of the repositories that tutorials on Go and multi-stage builds clone (see lessons.ts). The
+ * programs use only Go's standard library.
  */
 
 /**

@@ -4,7 +4,7 @@
 import type { Commit } from './objects';
 
 export class Graph {
-  /** The commit each column expects next. */
+  /** For each column of the graph, the ID of the commit that its line leads down to. */
   private columns: string[] = [];
 
   /**
@@ -39,7 +39,7 @@ export class Graph {
     return rows.map((row, i) => (i === 0 && !isMerge ? row : row.padEnd(width)));
   }
 
-  /** The graph prefix for a commit's additional lines. */
+  /** The graph prefix for the lines after a commit's first line, such as its author and message. */
   get between(): string {
     return '| '.repeat(this.columns.length);
   }

@@ -62,7 +62,8 @@ export function* listCommits(
   while (open.length > 0) {
     let at = 0;
     const dateOf = (i: number) => secondsOf(all.get(open[i]!)!.committer);
-    // In a graph, follow one line of history to its end before starting the next.
+    // In topological order (`git log --graph`), keep each branch's commits together instead of mixing them by
+    // date.
     if (isTopological) at = newest(open, dateOf, true);
     else at = newest(open, dateOf, false);
     const commit = all.get(open.splice(at, 1)[0]!)!;

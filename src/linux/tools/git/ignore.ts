@@ -47,7 +47,10 @@ function rulesOf(text: string, folder: string): Rule[] {
 export class Ignored {
   private rules: Rule[] = [];
 
-  /** Reads a directory's rules, which come after those of its parent directories. */
+  /**
+   * Reads a directory's `.gitignore`. Its rules are added after those of the parent directories, and so override
+   * them.
+   */
   *enter(repo: Repository, folder: string): Sys<void> {
     if (folder === '') yield* this.read(`${repo.gitDir}/info/exclude`, '');
     yield* this.read(`${repo.top}/${folder}.gitignore`, folder);

@@ -1,6 +1,7 @@
 /**
- * Scaled-down copies of the repositories that lessons clone, limited to what learners read, build and change.
- * The programs and text are our own; filenames, ports and image names match the lessons.
+ * Scaled-down copies of the repositories that published Docker tutorials ("lessons") clone, limited to what
+ * learners read, build and change. The programs and text are our own; filenames, ports and image names match the
+ * lessons.
  */
 
 import { BOARD_BRANCHES, BOARD_README } from './bulletin-board';
@@ -262,7 +263,7 @@ const curriculum: LessonFiles = {
   },
 };
 
-/** The system calls that Docker's default seccomp profile allows, limited to those that common programs use. */
+/** A subset of the system calls that Docker's default seccomp profile allows: those that common programs use. */
 const SYSTEM_CALLS =
   'accept accept4 access alarm arch_prctl bind brk capget capset chdir chmod chown clock_getres clock_gettime ' +
   'clock_nanosleep clone clone3 close connect copy_file_range creat dup dup2 dup3 epoll_create epoll_create1 ' +

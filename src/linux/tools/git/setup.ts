@@ -143,7 +143,10 @@ interface Wanted {
   readonly isAsked: boolean;
 }
 
-/** The initial checkout of a clone: the remote's branch, or its HEAD commit if that is detached. */
+/**
+ * Checks out a new clone's branch. If no branch was requested and the remote's HEAD is detached, checks out that
+ * commit instead.
+ */
 function* checkOut(repo: Repository, remote: Remote, { branch, isAsked }: Wanted): Sys<void> {
   const there = remote.repository;
   const isDetached = there && !isAsked && (yield* currentBranch(there)) === undefined;

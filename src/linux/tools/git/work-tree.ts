@@ -56,7 +56,7 @@ export function* store(repo: Repository, path: string): Sys<Staged | undefined> 
 }
 
 interface Found {
-  /** Existing files that are either not ignored or in the index. */
+  /** The files in the working tree, except for those that are both ignored and untracked. */
   readonly files: readonly string[];
   readonly ignored: readonly string[];
 }

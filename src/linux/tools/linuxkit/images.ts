@@ -1,7 +1,7 @@
 /**
- * An image's files and configuration. Differences: real linuxkit has its own cache and contacts registries
- * itself; here the node's engine pulls the image and removes it afterward. Registry errors use the engine's
- * wording.
+ * Loads the files and configuration of an image for `linuxkit build`. Differences: real linuxkit has its own
+ * cache and contacts registries itself; here the node's engine pulls the image and removes it afterward.
+ * Registry errors use the engine's wording.
  */
 import { jsonRequest, type ApiRequest } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';

@@ -25,7 +25,7 @@ interface Condition {
   wasOn: boolean;
 }
 
-/** Limit on open makefiles. Makefiles that include each other are all open at once. */
+/** Limit on makefiles that are open at once. It stops makefiles that include each other from recursing forever. */
 const FILES_MAX = 1000;
 
 export class Makefile {

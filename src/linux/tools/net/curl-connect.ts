@@ -61,7 +61,7 @@ export function* note(t: Transfer, text: string): Sys<void> {
   if (t.verbose) yield* sys.write(2, text);
 }
 
-/** A host's addresses: the literal address, or the resolver's result. */
+/** Returns the IP addresses of the URL's host: from `--resolve`, from the URL itself, or from a name lookup. */
 function* addressesOf({ options, url: { host, port } }: Transfer): Sys<readonly string[]> {
   const own = options.all
     .filter(([name]) => name === 'resolve')

@@ -185,7 +185,10 @@ function* exchange(t: Transfer): Sys<void> {
 }
 
 const START = encodeUtf8('HTTP/');
-/** True if these bytes could start an HTTP response. Databases and caches use other protocols. */
+/**
+ * True if these bytes could start an HTTP response. False if curl has reached a non-HTTP server, such as a
+ * database.
+ */
 const isHttp = (begun: Uint8Array): boolean =>
   START.every((byte, at) => at >= begun.length || begun[at] === byte);
 
@@ -308,8 +311,8 @@ function* follow(t: Transfer): Sys<void> {
   ) {
     if (t.redirects >= 50) throw new CurlFault(47, 'Maximum (50) redirects followed');
     const place = t.head.location;
-    // As in `Curl_follow`: switch to GET and drop the body. An upload keeps its body unless the status is
-    // 303.
+    // After a 301, 302 or 303 redirect, switch to GET and drop the body, as libcurl's `Curl_follow` does. An
+    // upload (-T) drops its body only after a 303.
     if (t.head.status === 303 || (t.head.status < 303 && t.body?.kind !== 'upload'))
       t.body = undefined;
     t.redirects++;

@@ -4,7 +4,7 @@ import type { Context } from '../tool';
 
 type Interface = NetInfo['interfaces'][number];
 
-/** A bridge without ports that are up has no carrier. */
+/** True if the interface has a carrier. A bridge has one only if at least one of its ports is up. */
 function hasCarrier(i: Interface, all: readonly Interface[]): boolean {
   return i.kind !== 'bridge' || all.some((port) => port.master === i.name && port.up);
 }

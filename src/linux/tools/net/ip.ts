@@ -22,7 +22,7 @@ interface Wanted {
   scope: string | undefined;
 }
 
-/** The default routing rules, which nothing changes here. */
+/** The output of `ip rule`: Linux's default routing rules, which never change in the simulator. */
 const RULES =
   '0:\tfrom all lookup local \n32766:\tfrom all lookup main \n32767:\tfrom all lookup default \n';
 const CHANGES = ['add', 'del', 'delete', 'set', 'flush', 'change', 'replace', 'append'];
@@ -78,7 +78,7 @@ function interfaceText(
   ];
   if (manner.oneLine)
     return addresses.map((text) => joined(`${i.index}: ${i.name}${text}`)).join('');
-  // If a family was requested, show only the link's first line.
+  // With -4 or -6, show only the first line of the link's description, without its hardware address.
   const first = `${head.split('\n')[0]!}\n`;
   const shown =
     manner.family === undefined

@@ -259,7 +259,8 @@ function* runHostname(tool: Context): Sys<number> {
   } else if (flags.has('i')) {
     const found = yield* lookup(nodename);
     if (!found) return yield* tool.fail('Name or service not known');
-    // BusyBox is linked against glibc here, whose legacy calls return only one address from /etc/hosts.
+    // Models a BusyBox that is linked against glibc, whose `gethostbyname` returns only one address from
+    // /etc/hosts.
     const shown = tool.busybox ? found.addresses.slice(0, 1) : found.addresses;
     yield* tool.print(`${shown.join(' ')}\n`);
   } else if (flags.has('s')) yield* tool.print(`${nodename.split('.')[0]!}\n`);

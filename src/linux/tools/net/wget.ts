@@ -151,7 +151,7 @@ function* run(tool: Context): Sys<number> {
   return 0;
 }
 
-/** The output filename. GNU wget avoids overwriting an existing file; BusyBox fails instead. */
+/** Picks the output filename. If the file exists, GNU wget appends `.1`, `.2` and so on, but BusyBox fails. */
 function* freeName(tool: Context, path: string): Sys<string> {
   const name = path.replace(/^.*\//, '') || 'index.html';
   if (!(yield* statOrNone(name))) return name;

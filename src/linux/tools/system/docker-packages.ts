@@ -1,7 +1,7 @@
 /**
  * apt-get, apt and apt-cache on a node, for Docker's packages: this is how an engine is upgraded. Models apt
- * 2.6's output for those packages. Difference: an engine cannot be downgraded. Other packages are the same
- * ones that images have.
+ * 2.6's output for those packages. Difference: an engine cannot be downgraded. All other packages are handled by
+ * the apt that container images use.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -172,8 +172,8 @@ function* unpack(
 }
 
 /**
- * Sets up the unpacked packages. This restarts the engine, and with it every workload that has no other node
- * to run on.
+ * Runs apt's "Setting up" phase for the unpacked packages. This restarts the engine, which interrupts every
+ * workload that can't move to another node.
  */
 function* setUp(tool: Context, changes: readonly Wanted[], before: Installed): Sys<number> {
   const after = new Map(before);

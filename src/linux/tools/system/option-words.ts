@@ -152,7 +152,8 @@ const cshQuote = (text: string): string =>
 
 function* runGetopt(tool: Context): Sys<number> {
   const { args } = tool;
-  // In compatibility mode, getopt takes no options of its own: only the option string and the arguments.
+  // If the first argument has no dash, getopt runs in compatibility mode: that argument is the option string,
+  // and the rest are the arguments to parse.
   const isOld = args[0] !== undefined && !args[0].startsWith('-');
   const { flags, values, operands, all } = isOld
     ? { flags: new Set<string>(['u']), values: new Map<string, string>(), operands: args, all: [] }

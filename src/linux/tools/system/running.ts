@@ -171,7 +171,10 @@ function* tellGroup(group: number, signal: Signal): Sys<void> {
   yield* sys.attempt(sys.kill(-group, signal));
 }
 
-/** coreutils timeout signals its own process group, so KILL also kills timeout itself. */
+/**
+ * Returns the exit status of coreutils `timeout`. If it sent SIGKILL, `timeout` is killed too, because the real
+ * program signals its own process group.
+ */
 function* finishTimeout(
   result: WaitStatus,
   sent: Signal | undefined,

@@ -91,8 +91,8 @@ function* runSleep(tool: Context): Sys<number> {
 }
 
 /**
- * Sleeps for the full duration, even if the process is stopped and continued. An infinite sleep sets no
- * deadline, because virtual time running at full speed would eventually reach it.
+ * Sleeps for the full duration, even if the process is stopped and continued. `sleep infinity` blocks without a
+ * timer, because virtual time at full speed would eventually reach any deadline, however distant.
  */
 function* sleepFully(us: number): Sys<void> {
   const end = (yield* sys.clock()).monotonicUs + Math.round(us);

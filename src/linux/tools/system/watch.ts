@@ -176,7 +176,7 @@ function* loop(tool: Context, plan: Plan): Sys<number> {
 function* run(tool: Context): Sys<number> {
   const plan = yield* parse(tool);
   if (tool.start.resume === undefined) {
-    // BusyBox clears the current screen instead of using the alternate one.
+    // procps watch switches to the terminal's alternate screen; BusyBox just clears the current screen.
     yield* sys.write(1, `${tool.busybox ? '' : '\x1b[?1049h'}\x1b[H\x1b[2J`);
     if (tool.busybox) return yield* loop(tool, plan);
     for (const signal of ['INT', 'TERM', 'HUP', 'WINCH'] as const)

@@ -63,8 +63,8 @@ function* checkList(
 ): Sys<boolean> {
   const bytes = yield* sys.attempt(list === '-' ? sys.readText('/dev/stdin') : sys.readText(list));
   if (bytes instanceof SysError) {
-    // The real tool opens the checksum list with fopen(3), so the error message differs from that for other
-    // files.
+    // The real tool opens the checksum list with fopen(3), so its error is just "name: reason", without "can't
+    // open".
     yield* tool.warn(`${list}: ${errnoText(bytes.errno)}`);
     return false;
   }

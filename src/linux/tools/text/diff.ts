@@ -178,7 +178,7 @@ function* compareFiles(c: Comparison, left: string, right: string, title: string
   const x = yield* read(left, right);
   if (x instanceof SysError) {
     yield* trouble(tool, left, x);
-    // GNU diff checks both files before giving up.
+    // If the second file is missing too, GNU diff reports that as well before it exits.
     if (!tool.busybox && !(yield* statOrNone(right))) yield* trouble(tool, right, x);
     return 2;
   }
@@ -313,7 +313,7 @@ function* runDiff(tool: Context): Sys<number> {
   if (x?.type === 'dir') left = joinPath(left, right.replace(/^.*\//, ''));
   else if (y?.type === 'dir') right = joinPath(right, left.replace(/^.*\//, ''));
   const status = yield* compareFiles(c, left, right, '');
-  // BusyBox counts a file missing from a directory as a difference.
+  // If `diff FILE DIR` can't read a file, BusyBox exits with 1 (files differ) instead of 2 (error).
   return tool.busybox && y?.type === 'dir' ? Math.min(status, 1) : status;
 }
 

@@ -190,7 +190,7 @@ function* runOd(tool: Context): Sys<number> {
     yield* tool.say(`${tool.name}: warning: invalid width ${wide}; using ${unit} instead\n`);
     wide = unit;
   }
-  // Align the columns of several formats: each byte gets the width that its widest format needs.
+  // To align the rows of several output formats, give every input byte the width that the widest format needs.
   const perByte = largest(formats.map((f) => cellWidth(f) / f.size));
   const share = formats.length > 1 ? perByte : 0;
   let before = '';
@@ -337,7 +337,9 @@ function* runHexdump(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** `-i`: the bytes as a C array, twelve per line. The array name is omitted for a pipe. */
+/**
+ * Formats `xxd -i` output: a C array with twelve bytes per line. For stdin, the array's declaration is omitted.
+ */
 function includeText(tool: Context, bytes: Uint8Array, path: string | undefined): string {
   const cells = Array.from(bytes, (b) => `0x${hex(b, 2)}`);
   const lines: string[] = [];

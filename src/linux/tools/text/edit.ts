@@ -1,6 +1,7 @@
 /**
  * `edit FILE`: asks the page hosting the terminal to open a file in its editor. This is a Drydock command and
- * leaves the node unchanged. It does not use an escape sequence, because any printed text could contain one.
+ * leaves the node unchanged. The request is not sent as a terminal escape sequence, because then any printed
+ * text could open the editor.
  */
 import { sys, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';

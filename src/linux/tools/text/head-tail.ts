@@ -6,7 +6,7 @@ import { type Context, type Tool } from '../tool';
 interface Count {
   readonly unit: 'lines' | 'bytes';
   readonly number: number;
-  /** `-n -3` for head means all but the last lines; `-n +3` for tail means from that line on. */
+  /** The count's sign. `head -n -3` prints all but the last 3 lines, and `tail -n +3` starts at line 3. */
   readonly sign: '' | '-' | '+';
 }
 
@@ -79,7 +79,7 @@ function* title(tool: Context, path: string, first: boolean): Sys<void> {
   yield* tool.print(`${first ? '' : '\n'}==> ${path === '-' ? 'standard input' : path} <==\n`);
 }
 
-/** Prints the start of the input while reading it, so that a pipe's writer can be stopped early. */
+/** Runs head on one input. It normally stops reading once it has enough, so it also works on an endless pipe. */
 function* headFrom(tool: Context, fd: number, count: Count): Sys<void> {
   if (count.sign === '-') {
     const all = yield* sys.readAll(fd);
@@ -103,7 +103,10 @@ function* headFrom(tool: Context, fd: number, count: Count): Sys<void> {
   }
 }
 
-/** If the file is seekable, rewinds over the excess bytes so the next reader gets them. */
+/**
+ * If the file is seekable, seeks back over the bytes that head read but didn't print, so that the next program
+ * to read the descriptor gets them.
+ */
 function* giveBack(fd: number, bytes: number): Sys<void> {
   yield* sys.attempt(sys.lseek(fd, -bytes, 'cur'));
 }

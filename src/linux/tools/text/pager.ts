@@ -26,7 +26,10 @@ class View {
     readonly busybox: boolean,
   ) {}
 
-  /** Whether the text is shorter than the screen; less then prints it at the cursor. */
+  /**
+   * True if GNU less should print the text at the current cursor position, because it is shorter than the
+   * screen.
+   */
   isShort(rows: number): boolean {
     return !this.busybox && this.lines.length < rows - 1;
   }

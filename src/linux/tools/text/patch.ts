@@ -36,7 +36,7 @@ function* readPatch(tool: Context, text: string): Sys<FileChange[]> {
     if (oldLeft < 1 && newLeft < 1) yield* tool.fail(`Really? ${line}`);
     const body: string[] = [];
     while ((oldLeft > 0 || newLeft > 0) && i + 1 < lines.length) {
-      // Editors strip the leading space from an empty context line.
+      // Treat an empty line as an empty context line whose leading space was stripped by a text editor.
       const next = lines[i + 1]! === '' ? ' ' : lines[i + 1]!;
       if (!/^[-+ ]/.test(next)) break;
       if (!next.startsWith('+')) oldLeft--;
@@ -98,7 +98,7 @@ class Patcher {
     const first = change.hunks[0];
     if (!first) return true;
     const before = isReverse ? change.newName : change.oldName;
-    // A file that the patch empties is identified by its old name.
+    // If the patch deletes a file or all its lines, take the path from the `---` header instead of `+++`.
     const isEmptied =
       change.newName === '/dev/null' ||
       (isReverse ? first.from : first.to) + sizeOf(first, isReverse) === 0;

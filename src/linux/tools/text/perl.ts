@@ -146,7 +146,7 @@ function pattern(source: string, flags: string): LinearRegExp | undefined {
     .replace(/\\([hR])/g, (_, letter) => (letter === 'h' ? String.raw`[ \t]` : String.raw`\r?\n`))
     .replace(/\\A/g, '^')
     .replace(/\\[zZ]$/, '$')
-    // The end-of-line anchor matches before a trailing newline.
+    // Unlike JavaScript's `$`, Perl's also matches before a trailing newline.
     .replace(/(?<!\\)\$$/, flags.includes('m') ? '$' : String.raw`(?=\n?$)`);
   const own = flags.includes('x') ? plain.replace(/(?<!\\)\s+|(?<!\\)#.*/g, '') : plain;
   try {

@@ -79,7 +79,7 @@ function* wcWidth(paths: readonly string[], widest: number): Sys<number> {
 
 function countOf(bytes: Uint8Array, what: string, isWide: boolean): number {
   if (what === 'c') return bytes.length;
-  // UTF-8 continuation bytes are not counted.
+  // In a UTF-8 locale, `wc -m` counts characters by counting the bytes that aren't continuation bytes.
   if (what === 'm') return isWide ? bytes.filter((b) => (b & 0xc0) !== 0x80).length : bytes.length;
   if (what === 'l') return countLines(bytes);
   const text = decodeUtf8(bytes);
@@ -116,7 +116,7 @@ function* runTee(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** JavaScript's built-in formatting supports at most 100 decimal places. */
+/** Formats a number with `places` decimal places. `toFixed` supports at most 100, so more need `formatFloat`. */
 const fixed = (value: number, places: number) =>
   places <= 100 ? value.toFixed(places) : formatFloat(value, 'f', '', places);
 
@@ -281,7 +281,7 @@ function* runPaste(tool: Context): Sys<number> {
     tables.map((t, i) => (paths[i] === '-' ? Math.ceil(t.length / shared) : t.length)),
   );
   for (let r = 0; r < rows; r++) {
-    // BusyBox drops a file's column once the file reaches EOF.
+    // Once a file has no more lines, BusyBox paste omits its column, while GNU paste prints an empty one.
     const cells = tables
       .map((t, i) => (paths[i] === '-' ? queue.shift() : t[r]))
       .filter((cell) => cell !== undefined || !tool.busybox)

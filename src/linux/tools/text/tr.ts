@@ -56,7 +56,7 @@ function lettersOf(text: string, busybox: boolean, length = 0): string[] {
     } else if (repeat) {
       const count = Number(repeat[2]);
       if (count === 0) fill = { at: out.length, letter: repeat[1]! };
-      // A set never needs more entries than there are byte values.
+      // Cap the count in `[x*N]` at 256, the number of distinct byte values.
       for (let n = Math.min(count, 256); n > 0; n--) out.push(repeat[1]!);
       i += repeat[0].length;
     } else i = rangeAt(text, i, busybox, out);

@@ -31,8 +31,8 @@ function readItems(words: readonly string[]): Item[] {
 /** Returns the names in a cycle and removes the cycle's last edge. */
 function breakLoop(items: readonly Item[]): string[] {
   const way: Item[] = [];
-  // The first item found may lie outside the cycle. It is known to be in the cycle only once the search
-  // reaches it again.
+  // The search walks backward from an item that may not be in a cycle itself. The first predecessor that it
+  // visits twice is in the cycle.
   const known = new Set<Item>();
   for (;;)
     for (const item of items) {

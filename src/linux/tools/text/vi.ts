@@ -132,7 +132,7 @@ function* insertKey(buffer: Buffer, key: Key, rows: number): Sys<'command' | 'in
   return 'insert';
 }
 
-/** BusyBox reports how much `dd` deleted. */
+/** Handles a key in command mode. After `dd`, BusyBox vi also shows how many lines and characters were deleted. */
 function tellingCommand(
   buffer: Buffer,
   ch: string,

@@ -7,7 +7,10 @@ const [swarm, kubernetes, mesos] = ORCHESTRATORS;
 const POWER: Failure = { kind: 'power', healsAtMs: 0 };
 const cut = (seconds: number): Failure => ({ kind: 'cable', healsAtMs: seconds * 1000 });
 
-/** The time, in seconds, at which each stage was reached. */
+/**
+ * Simulates a node failure, and returns the seconds from the failure to each `Stage` (outage.ts) that was
+ * reached.
+ */
 function stages(orchestrator: Orchestrator, failure: Failure, setting?: number) {
   const course = simulateFailure(orchestrator, failure, setting);
   const times = (['lost', 'replaced', 'back', 'stopped'] as const).flatMap((stage) => {

@@ -12,8 +12,9 @@ export interface Failure {
 }
 
 /**
- * The stages of an outage. `silent`: the node fails. `lost`: the failure is detected. `replaced`: a new
- * replica runs. `stopped`: the old replica exits.
+ * The stages of an outage. `silent`: the node fails. `lost`: the failure is detected. `acts`: the orchestrator
+ * works on a replacement. `replaced`: a new replica runs. `back`: the node is reachable again. `stopped`: the
+ * old replica exits.
  */
 export type Stage = 'silent' | 'lost' | 'acts' | 'replaced' | 'back' | 'stopped';
 

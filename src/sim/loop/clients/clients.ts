@@ -3,8 +3,9 @@
  * Their packets take the same path through a node as any other, and their links never fail.
  *
  * By default they reach the cluster through a load balancer, as Docker recommends for the routing mesh. It sends
- * requests round-robin to the nodes that recently passed a health check, and it doesn't retry. Its check only
- * asks whether the node publishes the port, while HAProxy's would connect to a task.
+ * requests round-robin to the nodes that recently passed a health check, and it doesn't retry. The health check
+ * only tests whether the node publishes the port; a real load balancer such as HAProxy would connect all the way
+ * to a task.
  */
 import { MILLISECOND_US, SECOND_US, TimeQueue, encodeUtf8 } from '../../../lib/base';
 import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
@@ -70,7 +71,7 @@ export class Clients implements Wire, TrafficSource {
     return this.cluster.now;
   }
 
-  // --- commands
+  // --- starting, stopping and resetting traffic
 
   /** Starts client traffic with new settings. The request counts are kept if the port is unchanged. */
   start(plan: TrafficPlan, cause: number): void {

@@ -17,7 +17,10 @@ export class Trail {
   isEntryDown = false;
   private isPublished = false;
   private isAccepted = false;
-  /** The address of the task that the routing mesh chose, and the task's node if that is another one. */
+  /**
+   * The address of the task that the routing mesh chose. `node` is set if the task isn't on the node that
+   * received the request.
+   */
   private task: { readonly address: string; readonly node?: string | undefined } | undefined;
   private container: { readonly name: string; readonly node: string } | undefined;
   private refusal: (HopStep & { step: 'refused' }) | undefined;

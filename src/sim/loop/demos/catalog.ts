@@ -7,7 +7,7 @@ export const DEMOS = compiled as readonly Demo[];
 export const demoNamed = (name: string): Demo | undefined =>
   DEMOS.find((demo) => demo.name === name);
 
-/** The demos under their headings. */
+/** The built-in demos, grouped by the heading that they are listed under. */
 export const demoGroups = (): (readonly [title: string, demos: readonly Demo[]])[] =>
   [...new Set(DEMOS.map(({ group }) => group))].map((title) => [
     title,

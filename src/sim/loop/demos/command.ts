@@ -5,7 +5,7 @@ import { scriptOf, type Demo } from './demo';
 import type { DemoPlayer } from './player';
 
 const USAGE = 'chaos demo [NAME | show NAME | stop]';
-/** The name of a demo that isn't built in. */
+/** The name given to any demo that isn't built in. */
 const CUSTOM = 'custom';
 
 /** `more` tells the `chaos` program to poll for more output. */
@@ -17,7 +17,10 @@ interface Response {
 
 const respond = (text: string): Response => ({ text, exitCode: 0, more: false });
 
-/** `by` is the ID of the input that the command came from. Throws `ChaosError`. */
+/**
+ * Runs `chaos demo`. `by` is the ID of the input that carried the command. Throws `ChaosError` if it can't be
+ * run.
+ */
 export function demoCommand(player: DemoPlayer, words: readonly string[], by: number): Response {
   const [verb = 'list', argument = ''] = words;
   const extra = words[['show', 'more', 'play'].includes(verb) ? 2 : 1];

@@ -6,14 +6,14 @@ export interface ScriptLine {
   readonly line: number;
 }
 
-/** One pause of a demo, and what leads up to it. */
+/** One step of a demo (a "beat"): script lines that run, followed by a pause that shows a caption. */
 export interface Beat {
-  /** One sentence about the instant of the pause. */
+  /** One sentence that describes the cluster's state when the demo pauses. */
   readonly caption: string;
   /** Speaker notes, in Markdown. */
   readonly notes: string;
   readonly view: 'raft' | 'overview';
-  /** The object to look at, as `KIND:NAME`, or ''. */
+  /** The object that the page highlights during the pause, as `KIND:NAME`; '' for none. */
   readonly highlight: string;
   readonly script: readonly ScriptLine[];
 }
@@ -30,11 +30,14 @@ export interface Demo {
   readonly workers: number;
   readonly setup: readonly ScriptLine[];
   readonly beats: readonly Beat[];
-  /** The text of a what-if that starts from the end of the setup, or ''. */
+  /**
+   * The source text of the demo's what-if comparison (docs/demos.md), which runs on two copies of the cluster as
+   * it is after `setup`; '' if the demo has none.
+   */
   readonly whatIf: string;
 }
 
-/** The lines that the simulator plays. Those that aren't in the Markdown file have the line number 1. */
+/** Assembles a demo's full script. Generated lines, which aren't in the Markdown file, get the line number 1. */
 export function linesOf({ managers, workers, setup, beats }: Demo): ScriptLine[] {
   const implied = (...texts: string[]) => texts.map((text) => ({ text, line: 1 }));
   const lines = [
@@ -55,12 +58,15 @@ export const scriptOf = (demo: Demo): string =>
     .map(({ text }) => text)
     .join('\n');
 
-/** Plays only the setup, and leaves its traffic running. */
+/** The `chaos` arguments that play only a demo's setup, leaving any `chaos traffic` that it starts running. */
 export function setupCommand({ managers, workers, setup }: Demo): string {
   const lines = [`swarm ${managers} managers ${workers} workers`, ...setup.map(({ text }) => text)];
   return `demo play ${encodeURIComponent(lines.join('\n'))}`;
 }
 
-/** The `chaos` arguments that play a demo that isn't built in. They become an input, so saved runs contain it. */
+/**
+ * The `chaos` arguments that play a demo that isn't built in. They include the whole script, so a saved run can
+ * replay the demo without its Markdown file.
+ */
 export const playCommand = (demo: Demo): string =>
   `demo play ${encodeURIComponent(scriptOf(demo))}`;

@@ -16,12 +16,12 @@ export type Act =
       readonly node: string;
       readonly exec: string;
       readonly command: string;
-      /** Whether it gets an entry of its own in the run's input log. */
+      /** Whether the command gets its own entry in the run's input log. */
       readonly isLogged: boolean;
     }
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'add'; readonly engineVersion: string | undefined }
-  /** Reads the nodes' state, and passes it to `observed`. */
+  /** Asks the loop to read the nodes' state and pass it to the player's `observed` method. */
   | { readonly kind: 'observe' };
 
 type ProgramOutput = Extract<Output, { kind: 'exec-output' | 'exec-exit' }>;
@@ -32,7 +32,7 @@ export const DEMO_PATIENCE_S = 120;
 const PATIENCE_US = DEMO_PATIENCE_S * SECOND_US;
 /** The interval at which conditions are evaluated. */
 const POLL_US = 100_000;
-/** The time that a beat's last action gets to take effect. */
+/** The delay after a `chaos` or background command before the demo continues, so the command can take effect. */
 const SETTLE_US = 1000;
 /** Prefix of the exec IDs of programs that a failure demo starts. */
 const PREFIX = 'demo/';
@@ -171,7 +171,7 @@ export class DemoPlayer {
     const leader = this.cast.get('leader')!;
     this.say({ kind: 'beat', text, from: now, ...this.beat, to: now, leader }, `# ${text}`);
     this.beat = undefined;
-    // A seek to the pause must not include the next beat's first action.
+    // Resume 1 µs later, so that seeking to the time of this caption doesn't also run the demo's next action.
     this.dueAt = now + 1;
   }
 
@@ -200,7 +200,10 @@ export class DemoPlayer {
     return { kind: 'exec', node, exec, command, isLogged: !step.quiet };
   }
 
-  /** Gives a node that the script added the script's next free name. */
+  /**
+   * Lets the script refer to a node that it just added by the next unused name, such as node4 after node1 to
+   * node3.
+   */
   added(name: string): void {
     if (this.current?.at === undefined) return;
     const taken = [...this.cast.keys()].filter((key) => /^node\d/.test(key)).length;
@@ -232,7 +235,10 @@ export class DemoPlayer {
     if (exitCode !== 0) this.fail(`the command exited with code ${exitCode}`);
   }
 
-  /** Gives up on the current beat and goes on with the next. A failed setup ends the demo. */
+  /**
+   * Reports a failure and skips to the demo's next captioned step (`Beat`). A failure during setup ends the
+   * demo.
+   */
   fail(text: string, now?: number): void {
     Object.assign(this, { waiting: undefined, deadline: undefined, hasFailed: true });
     if (!this.beat) return this.end(1, `Demo failed: ${text}`);
@@ -245,7 +251,7 @@ export class DemoPlayer {
     if (now !== undefined) this.dueAt = now;
   }
 
-  /** `text` is the terminal's version of the line. */
+  /** Outputs one line of the demo: `line` goes to the page, and `text` to the terminal transcript. */
   say(line: DemoLine, text = line.text): void {
     this.text += `${text}\n`;
     this.news.push(line);

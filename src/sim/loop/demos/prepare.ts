@@ -36,8 +36,8 @@ const STATE =
   "docker info --format '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}}' 2>/dev/null";
 
 /**
- * A shell command that prints the node's swarm state once it is no longer "pending"; a removed node stays
- * pending.
+ * A shell command that waits up to 20 s for the node's swarm state to stop being "pending", then prints the
+ * state. The limit is needed because a node that was removed from the swarm stays pending.
  */
 const SETTLED =
   `for i in $(seq 20); do s=$(${STATE}); ` +
@@ -121,11 +121,13 @@ export function formSteps(cluster: ClusterNow, needs: Needs, cast: Cast): Step[]
   return steps;
 }
 
-/** Nodes that are permanently gone take no part in the demo. */
+/** A `docker node ls` format that prints only Ready nodes, so that nodes that are gone get no role in the demo. */
 const NODE_LINE =
   '{{if eq .Status "Ready"}}{{.Hostname}} {{.Availability}} {{.ManagerStatus}}{{end}}';
 
-/** Chooses the nodes that play the script's node1, node2 and so on, and cleans up after any earlier demo. */
+/**
+ * Chooses which nodes the script's names node1, node2 and so on refer to, and cleans up after any earlier demo.
+ */
 export function castRoles(cast: Cast, { managers, workers }: Needs): Step[] {
   const nodes = (cast.get('nodes') ?? '').split('\n').map((line) => {
     const [name = '', availability, status = ''] = line.split(' ');
@@ -137,7 +139,7 @@ export function castRoles(cast: Cast, { managers, workers }: Needs): Step[] {
   const leader = ordered[0]?.name ?? '';
   const steps: Step[] = [];
   for (const [i, { name, availability }] of ordered.entries()) {
-    // Spare nodes get no tasks, so that the numbers in the captions hold.
+    // Pause the nodes that the demo doesn't need. If they got tasks, the numbers in the captions would be wrong.
     const wanted = i < managers + workers ? 'active' : 'pause';
     if (wanted === 'active') cast.set(`node${i + 1}`, name);
     if (availability?.toLowerCase() !== wanted)

@@ -72,7 +72,7 @@ export function parseScript(text: string): Step[] {
   return steps;
 }
 
-/** Undefined if the line is invalid. */
+/** Parses one line of a demo script; returns undefined if the line is invalid. */
 export function parseLine(line: string): Step | undefined {
   const [word = ''] = line.split(' ', 1);
   const rest = line.slice(word.length + 1);
@@ -102,10 +102,15 @@ export function parseLine(line: string): Step | undefined {
   return command === undefined ? undefined : { kind: 'run', on: on!, command, waits: sign === '$' };
 }
 
-/** The nodes that play the script's nodes, and the values of placeholders such as `{worker-token}`. */
+/**
+ * Maps the script's node names to actual node names, and placeholders such as `{worker-token}` to their values.
+ */
 export type Cast = Map<string, string>;
 
-/** Replaces placeholders and, in the script's own lines, node names. Unknown ones are left unchanged. */
+/**
+ * Substitutes values from `cast` for the placeholders in a line and, if `isScripted`, for its node names.
+ * Anything that isn't in `cast` is left unchanged.
+ */
 export function fill(line: string, cast: Cast, isScripted: boolean): string {
   return line.replace(
     /\{([\w-]+)\}|\bnode\d+\b/g,

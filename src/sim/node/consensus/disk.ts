@@ -32,7 +32,7 @@ export class RaftDisk {
     return this.stored;
   }
 
-  /** Applies a finished write. New entries replace existing ones from their first index on. */
+  /** Applies a finished write. Stored entries at or after the index of its first entry are replaced. */
   save(write: LogWrite): void {
     const { stored } = this;
     if (!stored) return;

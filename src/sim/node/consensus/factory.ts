@@ -19,7 +19,10 @@ import { RaftConsensus, newRaftId } from './raft-consensus';
 export class RaftConsensusFactory implements ConsensusFactory {
   /** The most recently created Raft log, so that injected faults can reach it. */
   private current: RaftConsensus | undefined;
-  /** Set by an injected fault, which also applies if the node becomes a manager later. */
+  /**
+   * The election timeout set by `chaos`. It is kept here so that it also applies if the node becomes a manager
+   * later.
+   */
   private electionTicks: number | undefined;
 
   constructor(

@@ -5,8 +5,8 @@
  * A refused connection is retried in the background, first after one second, then with backoff up to eight
  * seconds (gRPC's backoff with swarmkit's limit). Every send fails until it reconnects.
  *
- * Differs: the real transport gets a response to each call. Here any message from the peer counts as one,
- * which halves the number of messages.
+ * Differs: the real transport gets a response to each call. Here no responses are sent, which halves the number
+ * of messages; any message from the peer counts as a response.
  */
 import type { ConsensusMember } from '../../../cluster/swarm';
 

@@ -36,7 +36,10 @@ import { raftScreen } from './screen';
 import { Strangers } from './strangers';
 
 const TICK_US = 1_000_000;
-/** Ticks without a leader after which calls fail at once (swarmkit `lostQuorumTimeout`). */
+/**
+ * After this many ticks without a leader, requests fail instead of waiting for one (swarmkit
+ * `lostQuorumTimeout`).
+ */
 const LOST_QUORUM_TICKS = 10;
 /** The default snapshot settings, from swarmkit's `DefaultRaftConfig`. */
 const SNAPSHOTS: SnapshotSettings = Object.freeze({ interval: 10_000, entriesKept: 500 });
@@ -237,7 +240,8 @@ export class RaftConsensus implements Consensus, Wakeable {
     if (message.to !== this.raftId) return;
     this.heard(message.from);
     if (message.type === 'vote') {
-      // An unreachable candidate gets no vote, which prevents elections over a one-way connection.
+      // Vote only after a health check shows that we can reach the candidate. This keeps a manager that can send
+      // but not receive from disrupting elections.
       const peer = this.peers.get(message.from);
       if (peer && !peer.refused)
         this.health.check(lanAddressOf(peer.member.address), { kind: 'vote', message });

@@ -60,7 +60,9 @@ function systemPackages(names: readonly string[]): Installed {
 const programIn = (word: string) => word.slice(word.indexOf('=') + 1);
 const isNamed = (name: string) => pythonPackageAhead(name).isByName;
 
-/** Packages in a requirements file (`-r`) are read from the build context. */
+/**
+ * Analyzes the packages that `pip install` installs. A requirements file (`-r`) is read from the build context.
+ */
 function pythonPackages(args: readonly string[], files: Texts): Installed {
   const lists = args.flatMap((arg, i) => {
     const joined = /^(?:-r|--requirement=)(.+)$/.exec(arg)?.[1];

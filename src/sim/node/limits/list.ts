@@ -124,12 +124,13 @@ or __eq__ blocks or runs for a long time; dis; distutils; encodings; ensurepip; 
 genericpath; idlelib; imaplib; imghdr; imp; Installing a local project that contains no Python
 module; lib2to3; mailbox; mailcap; math.factorial and similar functions with more than 100,000
 factors; mmap; modulefinder; msilib; msvcrt; netrc; nis; nntplib; nt; ntpath; nturl2path; opcode;
-os.fork() in a callback from built-in code; ossaudiodev; pickletools; pipes; plistlib; poplib;
-profile; pstats; pty; py_compile; pyclbr; pydoc; pydoc_data; pyexpat; python --help; quopri;
-Random integers from a range of 2^53 values or more; rlcompleter; smtpd; sndhdr; spwd;
-sre_compile; sre_constants; sre_parse; stringprep; sunau; symtable; syslog; tabnanny; telnetlib;
-this; tkinter; token; trace; tracemalloc; turtledemo; UDP sockets; uu; venv; wave; webbrowser;
-Wheels that contain native code; winreg; winsound; xdrlib; xmlrpc; zipapp
+os.fork() during an import, with several threads, or in a callback such as a sorted key;
+ossaudiodev; pickletools; pipes; plistlib; poplib; profile; pstats; pty; py_compile; pyclbr;
+pydoc; pydoc_data; pyexpat; python --help; quopri; Random integers from a range of 2^53 values or
+more; rlcompleter; smtpd; sndhdr; spwd; sre_compile; sre_constants; sre_parse; stringprep; sunau;
+symtable; syslog; tabnanny; telnetlib; this; tkinter; token; trace; tracemalloc; turtledemo; UDP
+sockets; uu; venv; wave; webbrowser; Wheels that contain native code; winreg; winsound; xdrlib;
+xmlrpc; zipapp
 
 pip: Checking the hashes of the packages that Drydock includes; Package indexes that aren't HTTP
 URLs; Packages that Drydock doesn't include (a placeholder is installed); The confirmation prompt
@@ -197,21 +198,23 @@ traefik: The dashboard
 
 flow-proxy: Some endpoints of the Docker Flow Proxy API
 
-postgres and mysql: %TYPE of a variable; ALIAS FOR; array_fill with more than one dimension;
-Arrays of arrays; BEGIN ATOMIC; BINARY; Bit strings with digits other than 0 and 1; COLLATE on a
-column; Column privileges; COPY to or from a program; CREATE CONSTRAINT TRIGGER; CUBE with more
-than 12 columns; Cursors in functions; Default values for domains; Deferred constraints; Deferred
-triggers; DELETE from several tables; EXCLUDE; EXCLUDE in a window frame; EXPLAIN formats other
-than text and JSON; Functions in languages other than SQL and PL/pgSQL; Functions written in C;
-Generated columns; Indexes on expressions; INTERVAL as the left operand in MySQL date arithmetic;
-IS JSON; JSON paths; More than 4,096 grouping sets; Multi-table statements that modify something
-other than a plain table; Numbers with a very large number of digits; ON COMMIT for temporary
-tables; ON CONFLICT on a constraint in SQLite; PARTITION BY; pg_sleep with a negative duration;
-REFERENCING in a trigger; Renaming columns in tables with CHECK constraints; rowid in a table
-without an INTEGER PRIMARY KEY; Rules on SELECT; SET CONSTRAINTS; SET PASSWORD; sha2 with a length
-other than 256 bits; Slices of array slices; Some CREATE ROLE options; Some forms of CREATE TYPE;
-Some parts of the PostgreSQL system catalog; Some patterns for formatting dates; Some patterns for
-parsing dates; Strings longer than 16 million characters; substring with SQL regular expressions;
+postgres and mysql: %TYPE of a variable in PL/pgSQL (%TYPE of a column works); ALIAS FOR;
+array_fill with more than one dimension; Arrays of arrays; BEGIN ATOMIC; BINARY as an operator in
+MySQL; Bit strings with digits other than 0 and 1; COLLATE on a column; Column privileges; COPY to
+or from a program; CREATE CONSTRAINT TRIGGER; CUBE with more than 12 columns; Cursors in
+functions; Default values for domains; Deferred constraints; Deferred triggers; DELETE from
+several tables; EXCLUDE constraints; EXCLUDE in a window frame; EXPLAIN formats other than text
+and JSON; Functions in languages other than SQL and PL/pgSQL; Functions written in C; Generated
+columns; Indexes on expressions; INTERVAL as the left operand in MySQL date arithmetic; IS JSON;
+JSON path operators (@? and @@); More than 4,096 grouping sets; Multi-table UPDATE or DELETE in
+MySQL whose target is a subquery instead of a table; Numbers with a very large number of digits;
+ON COMMIT for temporary tables; ON CONFLICT on a constraint in SQLite; PARTITION BY in a MySQL
+CREATE TABLE; pg_sleep with a negative duration; REFERENCING in a trigger; Renaming columns in
+tables with CHECK constraints; rowid in a table without an INTEGER PRIMARY KEY; Rules on SELECT;
+SET CONSTRAINTS; SET PASSWORD; sha2 with a length other than 256 bits; Some CREATE ROLE options;
+Some forms of CREATE TYPE; Some parts of the PostgreSQL system catalog; Some patterns for
+formatting dates; Some patterns for parsing dates; Strings longer than 16 million characters;
+Subscripts after an array slice, such as a[1:2][1]; substring with SQL regular expressions;
 TABLESAMPLE; to_char with a numeric format and a value that isn't a number; Triggers on views;
 WITHOUT ROWID
 

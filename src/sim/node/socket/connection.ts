@@ -131,8 +131,8 @@ export class Connection implements Waiter, Wakeable, ApiSink {
   private endInput(): void {
     this.inputEnded = true;
     if (this.phase === 'raw') this.call?.closeInput();
-    // A client that closes its side of the connection gets no response. (The real server detects this with a
-    // background read.)
+    // A client that closes its side of the connection gets no response. (Go's HTTP server notices the close
+    // because it keeps reading while a handler runs.)
     else if (this.phase !== 'closing') this.abandon();
   }
 

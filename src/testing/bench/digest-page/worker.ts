@@ -13,7 +13,7 @@ const web = new WebHasher(
 );
 const FILE_BYTES = 50_000;
 
-/** Tar and SHA-256 of all layers of an image, as BuildKit exports it. */
+/** Archives and hashes all layers of an image, as a BuildKit export does, and returns the milliseconds taken. */
 async function measure(layers: readonly number[]): Promise<number> {
   const trees = layers.map((bytes) => treeOf(Math.ceil(bytes / FILE_BYTES), FILE_BYTES));
   const began = performance.now();

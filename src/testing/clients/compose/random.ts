@@ -65,7 +65,7 @@ export function withoutRandomness<T extends Step>(step: T): T {
   const own = OWN.flatMap(([command, ...rules]) => (command.test(cmd) ? rules : []));
   const plain = (text: string) =>
     [...RULES, ...own].reduce((done, [pattern, by]) => done.replace(pattern, by), text);
-  // Concurrent builds share steps, and whichever gets there first runs them.
+  // Drop BuildKit's output. Concurrent builds share steps, and which build runs a shared step varies between runs.
   const stdout = /^#\d+ \[\S+ internal\] load metadata/m.test(step.stdout) ? '' : step.stdout;
   const stderr = exit === 0 ? step.stderr : step.stderr.replace(PROGRESS, '');
   return {

@@ -39,7 +39,10 @@ docker images --format '{{.Repository}}:{{.Tag}}' | sort
 const shellWord = (text: string) =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
 
-/** Rewrites the real program's version to the simulated one: the installable version differs slightly. */
+/**
+ * Rewrites the version in real Compose's output from 2.40.1, which can be installed, to 2.40.3, which is
+ * simulated.
+ */
 const asSimulated = (text: string) =>
   text
     .replace(/(?<=^Docker Compose version |"version":")(?=2)/g, 'v')

@@ -140,7 +140,7 @@ export class Client {
       const seen = this.seen.get(key);
       const id = seen?.spec['ID'];
       if (!seen || typeof id !== 'string') return;
-      // Remove by ID, so that exactly this secret is removed.
+      // Remove by ID rather than by name: another client may have recreated the secret since this one read it.
       const effect = swap(seen.value, undefined);
       const byId = `/secrets/${id}`;
       return this.ask(key, `remove ${seen.value}`, 'DELETE', byId, undefined, effect, (response) =>

@@ -219,7 +219,7 @@ export class ClusterRun {
     healAll(this.cluster);
     this.say('healed');
     this.pass(30 * SECOND_US);
-    // Heal again, to start any node that was still shutting down the first time.
+    // Heal again: a node that was still shutting down during the first `healAll` couldn't be started then.
     healAll(this.cluster);
     for (const client of this.clients) client.stop();
     this.commands.stop();

@@ -52,7 +52,7 @@ export class RaftProperties {
     else this.staleReigns.push({ from: now - 2_000_000, to: now + 2_000_000 });
   }
 
-  /** Records in a store are immutable, so each is serialized only once. */
+  /** Serializes a store snapshot for comparison. Records are immutable, so each record's JSON is cached. */
   private textOf(snapshot: Readonly<Record<string, readonly object[]>>): string {
     let text = '';
     for (const [table, records] of Object.entries(snapshot)) {

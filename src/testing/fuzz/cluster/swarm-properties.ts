@@ -1,7 +1,8 @@
 /**
  * Invariants of tasks and their resources. At all times: no task runs on two nodes, and the leader never sees
- * two running tasks in one slot. After healing: services are in their desired state, addresses and ports are
- * allocated to their users, and once all services are removed nothing of them remains on any node.
+ * two running tasks in one slot. After all faults are repaired: services are in their desired state, the
+ * allocated addresses and ports are exactly those in use, and once all services are removed nothing of them
+ * remains on any node.
  */
 import type { InlineCluster } from '../../../host/inline';
 import {

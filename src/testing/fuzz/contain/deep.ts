@@ -1,7 +1,8 @@
 /**
  * Templates for deeply nested or very long fuzz inputs. Text in `«...»` is repeated many times; within that
- * text, `§` becomes the index from 0 and `¶` the index from 1. `№` becomes the number of repetitions. The
- * JavaScript stack limit differs between browsers, so a parser must stop before reaching it.
+ * text, `§` becomes the index from 0 and `¶` the index from 1. `№` becomes the number of repetitions. The inputs
+ * test that each parser limits its own nesting depth, because the depth at which the JavaScript stack overflows
+ * differs between browsers.
  */
 import type { RandomStream } from '../../../lib/base';
 import type { Kind } from './corpus';

@@ -71,7 +71,8 @@ const FOREGROUND = [
 ];
 
 /**
- * API paths that the fuzzer only reads: changing a node or leaving the swarm would rightly stop other containers.
+ * API paths that get only GET requests. Changing a node or leaving the swarm stops unrelated containers by
+ * design, which the fuzzer would report as a bug.
  */
 const ENDS_OTHERS = /\/nodes\/|\/swarm\/leave/;
 
@@ -158,7 +159,7 @@ export class Machines {
       this.cluster.exec(node, `(${reader}) > /dev/null 2>&1`, { timeoutUs: LIMIT_US });
   }
 
-  /** Sends requests to a manager and a worker alternately. */
+  /** Sends a fuzz input as an Engine API request: to the manager if `i` is even, and otherwise to the worker. */
   private request(text: string, i: number): void {
     const end = text.indexOf('\n');
     const [method = '', path = ''] = text.slice(0, end).split(' ');

@@ -25,7 +25,7 @@ const WATCH_MS = 2_000;
 /** Fuzz inputs longer than this are truncated when printed. */
 const SHOWN = 300;
 const HEAP_MB = 3_000;
-/** The stack size of browser workers, in which nodes run; Node has twice as much. */
+/** The stack size of the browser workers that run simulated nodes. Node.js defaults to twice as much. */
 const STACK_KB = 500;
 /** Number of attempts to shrink an input that hangs; each one is slow. */
 const HANG_TRIES = 12;

@@ -4,8 +4,8 @@
 const MOVING = /^(WARN: |transferring|reading|resolve|extracting|sha256:\w+ [\d.]+)/;
 
 /**
- * Plain progress becomes one block per step, sorted by name, without numbers, times and progress lines. In
- * terminal output, the times at the ends of lines are removed.
+ * Normalizes BuildKit's output. `--progress=plain` output becomes one block per step, sorted by name, without
+ * step numbers, times or progress lines. Terminal output loses the times at the ends of its lines.
  */
 export function buildkit(text) {
   if (/^ ?\[\+\] /m.test(text))

@@ -388,7 +388,8 @@ export class Comparer {
     else this.value(r[fa], s[fa], '$');
     if (this.out.length) return this.out; // Skip the placeholder check: if a step already differs, its placeholders can't be paired reliably.
     for (const [x, y, p] of this.pairs) {
-      // The text matches; check that the placeholders still map to the same values as before.
+      // Check that volatile values, such as IDs, pair up one to one: a real value must always correspond to the
+      // same simulated value.
       if ((this.there.get(x) ?? y) !== y || (this.back.get(y) ?? x) !== x) {
         this.out.push(`${p}: ${x} differs from the value it matched earlier (${y})`);
         this.back.delete(this.there.get(x));

@@ -315,7 +315,8 @@ export function compare(real, sim, log = console.log) {
           continue;
         }
         for (const [j, x] of A.seen.entries()) {
-          // The text matches; check that the placeholders still map to the same values as before.
+          // Check that volatile values, such as IDs, pair up one to one: a real value must always correspond to
+          // the same simulated value.
           const y = B.seen[j],
             kx = x.join(' '),
             ky = y.join(' ');

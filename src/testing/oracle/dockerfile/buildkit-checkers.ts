@@ -147,8 +147,8 @@ export function checkBuildKitCache(world: DockerfileWorld, kase: DockerfileCase)
   const flaws: string[] = [];
   const numbers = new Map<string, string>();
   kase.steps!.forEach((step, i) => {
-    // The progress of a step that ran alongside a failed one is nondeterministic, and so is what the next
-    // build finds in the cache.
+    // If the previous build failed, this build's cache hits are nondeterministic: they depend on how far that
+    // build's parallel steps got before the failure.
     const chance = (kase.steps![i - 1]?.buildkit?.exit ?? 0) !== 0;
     flaws.push(...checkStep(world, step, i, { numbers, chance }));
   });

@@ -61,7 +61,10 @@ export function steady(line: string): string {
     .replace(/on (<ip>|(\d+\.){3}\d+):53/g, 'on <ip>:53');
 }
 
-/** A FROM that several stages share can be named after any of them. */
+/**
+ * Strips the stage label and digest from a FROM step's name. When several stages have the same FROM, BuildKit
+ * may label the step with any of them.
+ */
 function sharedName(name: string): string {
   return name.replace(/^\[[^\]]*\] (FROM .*)$/, '$1').replace(/@sha256:[0-9a-f<>id]+$/, '');
 }

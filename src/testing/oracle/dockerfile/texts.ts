@@ -41,7 +41,10 @@ function steady(text: string): string {
     .replace(/on (<ip>|(\d+\.){3}\d+):53/g, 'on <ip>:53');
 }
 
-/** The lines between two steps may come in any order, because a RUN's stdout and stderr are read separately. */
+/**
+ * Whether two build outputs match, ignoring the order of lines within a build step. That order varies because a
+ * RUN's stdout and stderr are read separately.
+ */
 export function sameOutput(real: string, simulated: string): boolean {
   const left = steady(real);
   const right = steady(simulated);

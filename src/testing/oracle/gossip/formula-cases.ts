@@ -75,8 +75,8 @@ export interface LossRecord {
 }
 
 /**
- * Computes the packet loss statistic with this name. The name may include the number of members that probe
- * indirectly.
+ * Computes the named statistic about probes that fail from packet loss. In a name ending in `_k3_noTcp`, for
+ * example, 3 is the number of members asked to probe indirectly.
  */
 export function lossFigure(name: string, { n, loss }: LossRecord): number | undefined {
   if (name === 'directProbeFails') return predictFailedProbe(loss, 0);

@@ -28,7 +28,7 @@ const NEVER_US = 1e15;
 const ROUNDS_MAX = 60;
 /** The precision with which fractions are recorded. */
 const DIGIT = 1e-4;
-/** The work budget for a case: the number of members times the number of trials. */
+/** The target for members × trials in one case, so that larger groups get fewer trials. */
 const WORK = 60_000;
 
 function configOf({ n, fanout, transmitLimit }: SpreadRecord): GossipConfig {

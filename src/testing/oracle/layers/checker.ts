@@ -177,7 +177,7 @@ function savedLayers(world: LayersWorld, tag: string): Uint8Array[] {
   }[];
   return manifest[0]!.Layers.map((path) => {
     const entry = entries.find(({ name }) => name === path)!;
-    // A layer that was already saved is a symlink to the earlier copy.
+    // `docker save` stores a duplicate layer as a symlink to the first copy.
     if (entry.type !== 'symlink') return entry.data;
     return file(entry.linkname.replace(/^\.\.\//, ''))!;
   });

@@ -34,7 +34,8 @@ const BANDS: readonly (readonly [RegExp, number, number])[] = [
   // An election timeout is ten to nineteen one-second ticks, the first already in progress; a split vote
   // takes a second round.
   [/raft_(new_leader|first_candidate)$|new_leader_first$|old_leader_unreachable$/, 9, 21],
-  // The old leader is marked Down after an election plus twice the usual three heartbeat periods.
+  // After the leader fails, it is marked Down once a new leader is elected and six more heartbeat periods (twice
+  // the usual three) have passed.
   [/old_leader_down$/, 36, 54],
   [/raft_old_leader_steps_down$/, 9, 21],
   [/last_normal_answer_started$/, 9, 20],

@@ -1,4 +1,6 @@
-/** Scenarios for sections 3, 6, 7 and 12 of the recorded timings: lost nodes, leaders, quorum. */
+/**
+ * Timing scenarios for lost nodes, leaders and quorum: topics 3, 6, 7 and 12 in e2e/recordings/timing/README.md.
+ */
 import type { Task } from '../../../api';
 import type { ExecRun } from '../../../host/inline';
 import { FIVE_MANAGERS, named, ONE_MANAGER, THREE_MANAGERS } from './scenario';
@@ -144,7 +146,7 @@ function leaderLost(base: Base, way: FailureMode): Scenario {
           nodes.some((n) => n.ManagerStatus?.Leader && n.Description.Hostname !== 'node1'),
         );
       const leads = others.map(led);
-      // Don't short-circuit: each condition polls its manager only when it is called.
+      // Use `map` rather than `some`, so that every condition is called: calling one is what polls its manager.
       const led1 = () => leads.map((holds) => holds()).includes(true);
       const status = (from: string) => world.node('node1', from)?.ManagerStatus?.Reachability;
       const leader = () => others.find((n) => world.screen(n).raft?.role === 'leader');

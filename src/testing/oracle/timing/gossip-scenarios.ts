@@ -1,7 +1,7 @@
 /**
- * Scenarios for section 10 of the recorded timings: overlay networks, what a service name resolves to on
- * another node, and how soon gossip detects a lost node. As in the recordings, names are queried at
- * 127.0.0.11 in a container on node4. The run time of a resolver program is excluded.
+ * Timing scenarios for topic 10 in e2e/recordings/timing/README.md: overlay networks, what a service name
+ * resolves to on another node, and how soon gossip detects a lost node. As in the recordings, names are queried
+ * at 127.0.0.11 in a container on node4. The run time of a resolver program is excluded.
  */
 import type { Task } from '../../../api';
 import type { Flight } from '../../../sim/loop';
@@ -158,8 +158,8 @@ function nodeLost(way: FailureMode): Scenario {
       observe(world);
       world.run('node1', service('--constraint node.hostname==node3'));
       world.watch({ up: () => answers(world, 'tasks.web').length === 1 }, 60);
-      // The event just observed coincided with a gossip tick (every 200 ms). Shift by `phase`, because a node
-      // can fail at any point between two ticks.
+      // The DNS record just arrived on a gossip tick (every 200 ms), but a node can fail at any point between
+      // two ticks. Wait so that the failure comes at the offset `phase`.
       world.pass(4 + phase - (world.seconds % 0.2));
       const { address } = world.screen('node3');
       const isSeen = (...states: string[]) =>

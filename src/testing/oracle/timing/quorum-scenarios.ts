@@ -1,4 +1,6 @@
-/** Scenarios for section 7 of the recorded timings: a swarm that loses its quorum and regains it. */
+/**
+ * Timing scenarios for a swarm that loses its quorum and regains it: topic 7 in e2e/recordings/timing/README.md.
+ */
 import type { ExecRun } from '../../../host/inline';
 import { named, THREE_MANAGERS, type Scenario } from './scenario';
 import type { Figures, World } from './world';

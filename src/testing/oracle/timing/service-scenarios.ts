@@ -1,6 +1,6 @@
 /**
- * Scenarios for sections 1, 2, 4, 5 and 9 of the recorded timings: forming a swarm, services, crashes,
- * updates, availability.
+ * Timing scenarios for forming a swarm, services, crashes, updates and availability: topics 1, 2, 4, 5 and 9 in
+ * e2e/recordings/timing/README.md.
  */
 import { named, ONE_MANAGER, type Scenario } from './scenario';
 import type { Figures, World } from './world';

@@ -10,8 +10,8 @@ import { DEFAULT_SCENARIO } from '../../../sim/loop';
 
 const POLL_US = 50_000;
 /**
- * The shorter polling interval used at first. Without it, the relative error would be large for events in the
- * first half second.
+ * The polling interval for the first half second of a wait. The normal 50 ms would be a large error in times
+ * that short.
  */
 const EARLY_POLL_US = 10_000;
 const IMAGES = ['nginx:1.12', 'nginx:1.13'];

@@ -51,8 +51,8 @@ class HclParser {
   constructor(
     private readonly source: SourceText,
     /**
-     * If the text being parsed is not the file's own source text, this span is reported as the location of
-     * everything in it.
+     * Set when parsing a template from a JSON string, whose offsets don't match the file's. This span is then
+     * reported as the location of every expression and error in the template.
      */
     private readonly whole?: Span,
   ) {}
@@ -369,7 +369,10 @@ class HclParser {
     } else add(text[this.at++]!);
   }
 
-  /** A template that is just one expression keeps that expression's type. */
+  /**
+   * Builds the expression for a string template. A template that is only `"${x}"` yields `x` itself, so its
+   * value isn't converted to a string.
+   */
   private template(parts: readonly (string | Expression)[], from: number): Expression {
     const [only = ''] = parts;
     const span = this.span(from);

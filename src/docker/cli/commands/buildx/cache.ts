@@ -161,8 +161,8 @@ export const buildxPrune = buildxCommand({
         yield* out(tabbed(details(row)));
         continue;
       }
-      // The header is aligned together with the first row only, so that row's columns are shifted relative to
-      // the others.
+      // The header is aligned together with the first row, and each later row is aligned on its own. So the
+      // first row's columns may not line up with those of later rows.
       const head = i === 0 ? 'ID\tRECLAIMABLE\tSIZE\tLAST ACCESSED\n' : '';
       yield* out(tabbed(head + tableRow(row)));
     }

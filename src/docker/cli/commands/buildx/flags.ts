@@ -11,7 +11,9 @@ const BUILDER: Flag = {
 };
 export const GROUP_FLAGS: readonly Flag[] = [BUILDER, DEBUG];
 
-/** Declares a buildx command with the common flags. A few commands do not accept a builder. */
+/**
+ * Declares a buildx command with the common flags. With 'without builder', `--builder` is hidden from the help.
+ */
 export function buildxCommand(
   command: Omit<Command, 'kind'>,
   hasBuilder: 'with builder' | 'without builder' = 'with builder',

@@ -204,7 +204,8 @@ export const buildxStop = buildxCommand({
   args: atMost(1),
   *run(c) {
     const name = yield* builderName(c, c.name);
-    // There is nothing to stop, either for the engine or for a builder that never ran.
+    // Only check that the builder exists. There is nothing to stop, because the built-in builder is part of the
+    // engine and created builders never run in the simulator.
     if (name !== c.client.context && !(yield* new Instances(c.env).find(name)))
       throw new CliError(`no builder ${goQuote(name)} found`);
   },

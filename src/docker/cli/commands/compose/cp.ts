@@ -78,8 +78,8 @@ export const composeCp = composeCommand({
 });
 
 /**
- * Checks that a path exists in the container, for a dry run. Real Compose does not check any path when it
- * copies into a container.
+ * Checks that a path exists in the container, for a dry run. For a copy into a container, `path` is '', because
+ * real Compose doesn't check the destination.
  */
 function* lookOnly(id: string, path: string): Sys<void> {
   const stat = open('HEAD', `/containers/${id}/archive`, { query: { path } });

@@ -87,9 +87,7 @@ const asJson = ({ container, repository, tag, image }: Row) => ({
   LastTagTime: tagged(image),
 });
 
-/**
- * The time at which the image was last tagged. A pulled image was never tagged, so its creation time is used.
- */
+/** The `LastTagTime` for JSON output. A pulled image has no tag time, so its creation time is used instead. */
 function tagged({ Metadata, Created }: Inspected): string {
   const time = Metadata?.LastTagTime ?? '';
   return time === '' || time.startsWith('0001-') ? Created : time;
@@ -99,8 +97,8 @@ function tagged({ Metadata, Created }: Inspected): string {
 const LONGEST = 2 ** 63 / 1e9;
 
 /**
- * Formats the time since an image was last tagged. A pulled image has no tag time, so real Compose shows Go's
- * maximum duration: 292 years ago.
+ * Formats the time since an image was last tagged, for the table. A pulled image has no tag time, so real
+ * Compose shows Go's maximum duration: 292 years ago.
  */
 function age({ Metadata }: Inspected, now: number): string {
   const time = Metadata?.LastTagTime ?? '';

@@ -96,7 +96,7 @@ export function* createBody(c: Invocation, detach: boolean): Sys<CreateBody> {
     Volumes: volumes.anonymous,
     WorkingDir: flags.text('workdir'),
     Entrypoint: entrypoint,
-    // Newer clients set the MAC address on the endpoint instead.
+    // Newer clients send the MAC address in the network's endpoint settings instead of in this field.
     ...(flags.text('mac-address') && !inRelease(NETWORK_KEYS).includes('mac-address')
       ? { MacAddress: flags.text('mac-address') }
       : {}),
@@ -164,7 +164,7 @@ function exposed(text: string): string[] {
   return Array.from({ length: last - first + 1 }, (_, i) => `${first + i}/${protocol}`);
 }
 
-/** Converts `published=8080,target=80` to the short syntax. */
+/** Converts a `--publish` value such as `published=8080,target=80` to the short syntax, `8080:80/tcp`. */
 function longForm(text: string): string[] {
   if (!text.includes('=')) return [text];
   const parts = new Map([['protocol', 'tcp']]);

@@ -35,7 +35,7 @@ export function* createContainer(c: Invocation, body: CreateBody): Sys<Created> 
     if (local !== undefined && warnings.comeLast) yield* err(warnings.dns(local));
     return created;
   } catch (error) {
-    // The cidfile is created before any request, and removed if there is no ID to write.
+    // The `--cidfile` file was created before the request. Remove it, because there is no container ID to write.
     if (cidfile !== '' && error instanceof CliError) yield* sys.unlink(cidfile);
     throw error;
   }

@@ -60,8 +60,8 @@ export class Session {
   }
 
   /**
-   * Makes the container's prompt appear for a client that attaches late. A program on a terminal redraws only
-   * when the terminal size changes, so this increases the size by one, and `run` then restores it.
+   * Makes the prompt appear when attaching to a container that is already running. A shell redraws its prompt
+   * when the terminal size changes, so this increases the size by one. The `run` method then restores the size.
    */
   *nudge(): Sys<void> {
     if (this.options.tty && (yield* sys.isatty(1))) yield* this.resize(1);
@@ -198,7 +198,10 @@ export function* startExec(id: string, options: SessionOptions): Sys<Session> {
   return new Session(opened.fd, `/exec/${id}`, options);
 }
 
-/** Starts waiting for a container to exit. The response headers arrive immediately. */
+/**
+ * Sends the request that waits for a container to exit, and returns its file descriptor without waiting for the
+ * exit. Read the result with `waitedCode`.
+ */
 export function* openWait(id: string, condition: string): Sys<number> {
   return (yield* open('POST', `/containers/${id}/wait`, { query: { condition } })).fd;
 }

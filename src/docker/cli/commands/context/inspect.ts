@@ -7,7 +7,10 @@ import { ContextStore, type ContextMeta, type TlsMaterial } from '../../remote/c
 import { TypedStruct, type Shapes } from '../../typed';
 import { contextNamed } from './create';
 
-/** In a template, `.Metadata` refers to the embedded Go struct, which itself has a field named `Metadata`. */
+/**
+ * The Go fields that a `--format` template can access. As in the real client, `.Metadata` is an embedded struct,
+ * so the JSON output's `Metadata` is `.Metadata.Metadata` in a template.
+ */
 const SHAPES: Shapes = {
   Context: { Name: 's', Metadata: 'any', Endpoints: 'any', TLSMaterial: 'm', Storage: 'any' },
 };

@@ -59,7 +59,8 @@ export function imageRows(
       }
     }
     for (const [repository, list] of sums) {
-      // Show the digest of an image that was pulled by digest, or whose tag now points elsewhere.
+      // These repositories have a digest but no tag: the image was pulled by digest, or its tag has moved to
+      // another image.
       for (const digest of digests ? list : list.slice(0, 1))
         rows.push(row(repository, NONE, digest));
     }

@@ -121,7 +121,7 @@ class TreeView {
     this.columns = columns;
     const labels = entries.flatMap(({ names, children }) => [
       ...names.map((name) => name.length),
-      // The real client counts the tree branch drawn before each platform in bytes (7), not in characters.
+      // The real client measures the `├─ ` before each platform name in bytes (7), not in characters (3).
       ...children.map(({ name }) => name.length + 7),
     ]);
     this.first = Math.min(room, Math.max('Image'.length, ...labels));

@@ -1,6 +1,6 @@
 /**
- * Scalar flags applied to a new or existing service spec, which `create` and `update` treat the same way
- * (docker/cli: cli/command/service/opts.go and update.go). List flags are in lists.ts.
+ * The single-value flags of `service create` and `service update`, which both commands apply to a service spec
+ * in the same way (docker/cli: cli/command/service/opts.go and update.go). List flags are in lists.ts.
  */
 import type { HealthConfig, ServiceSpec, TaskSpec, UpdateConfig } from '../../../../api';
 import { CliError } from '../../errors';
@@ -113,7 +113,7 @@ function updateConfig(
 }
 
 function applyHealth(task: TaskSpec, flags: FlagSet, isNew: boolean): void {
-  // An update accepts --health-start-interval but ignores it.
+  // `service update` accepts --health-start-interval but ignores it.
   const first = isNew ? ['start-interval'] : [];
   const parts = ['cmd', 'interval', 'timeout', 'start-period', ...first, 'retries'];
   const names = parts.map((part) => `health-${part}`);

@@ -90,8 +90,9 @@ function taskLine(id: string, task: Task, rollback: boolean, steps = RUNNING): M
 }
 
 /**
- * Picks one task per key, preferring the earliest desired state in the task lifecycle, then the earliest
- * current state. The result is in reverse order; the real client's order is random (Go map iteration).
+ * Picks one task per key (a slot or a node), preferring the earliest desired state in the task lifecycle, then
+ * the earliest current state. The keys are returned in reverse order of first appearance, as a deterministic
+ * substitute for the real client's random order (Go map iteration).
  */
 function choose<K>(
   tasks: readonly Task[],

@@ -36,7 +36,7 @@ interface Watch {
   monitorUs: number;
 }
 
-/** Shows a service's progress until it converges. `name` is the name that the command uses for the service. */
+/** Shows a service's progress until it converges. `name` identifies the service in the "converged" message. */
 export function* waitOnService(id: string, quiet: boolean, name = id): Sys<void> {
   const screen = quiet ? new NoDisplay() : yield* MessageDisplay.onStdout();
   const before = yield* sys.sigaction('INT', 'catch');
@@ -57,8 +57,8 @@ function* watch(id: string, screen: Screen, name: string): Sys<void> {
     convergedAtUs: undefined,
     monitorUs: MONITOR_DEFAULT_NS / 1000,
   };
-  // `sys.turn` checkpoints this loop under a key that must be unique. The key includes the time, because
-  // `docker service scale` may watch the same service twice in one run.
+  // `sys.turn` saves this loop's state for simulation snapshots, under a key that must be unique. The key
+  // includes the time, because one `docker service scale` command may watch the same service twice.
   const loop = `progress ${id} ${(yield* sys.clock()).monotonicUs}`;
   for (;;) {
     w = yield* sys.turn(loop, w);
@@ -109,7 +109,8 @@ function* poll(id: string, w: Watch): Sys<boolean> {
   }
   const at = (yield* sys.clock()).monotonicUs;
   w.convergedAtUs ??= at;
-  // Subtract a microsecond, as a real clock would have advanced. Otherwise a 5 s countdown would start at 6.
+  // Subtract a microsecond, because virtual time hasn't advanced yet on the first poll after convergence.
+  // Otherwise rounding would start a 5 s countdown at 6.
   const wait = w.monitorUs - (at - w.convergedAtUs) - 1;
   if (wait >= 0) {
     const seconds = Math.trunc(wait / 1e6) + 1;

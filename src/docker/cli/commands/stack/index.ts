@@ -10,7 +10,9 @@ import { stackPs } from './ps';
 import { stackRm } from './rm';
 import { stackServicesCommand } from './services';
 
-/** Adds the orchestrator check that a client with Kubernetes support runs before every stack command. */
+/**
+ * Wraps a stack command so that it first validates `--orchestrator`, in the Docker releases that have that flag.
+ */
 function withOrchestrator(command: Command): Command {
   return {
     ...command,

@@ -64,7 +64,8 @@ export const swarmCa: Command = {
     for (const [name, file] of flags.pemFiles)
       texts.set(name, yield* readPemFile(path, name, file));
     const [cert, key] = [texts.get('ca-cert') ?? '', texts.get('ca-key') ?? ''];
-    // Check the arguments only after reading the PEM files, which the real client reads during flag parsing.
+    // Check the positional arguments only now, so that errors in the PEM files are reported first. The real
+    // client reads those files during flag parsing.
     checkArguments(path, { ...swarmCa, args: noArgs }, args);
     const swarm = yield* get<SwarmInfo>('/swarm');
     if (!flags.bool('rotate')) {

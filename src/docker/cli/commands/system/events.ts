@@ -39,7 +39,7 @@ function eventLine(event: EventMessage, text: string): string {
   return `${head} (${keys.map((key) => `${key}=${attributes[key]!}`).join(', ')})\n`;
 }
 
-/** Go names of the fields whose JSON keys are lowercase. */
+/** Maps an event's Go field names, which templates use, to their JSON keys where those start in lowercase. */
 const SMALL: Readonly<Record<string, string>> = wordTable({
   Status: 'status',
   ID: 'id',

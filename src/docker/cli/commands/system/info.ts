@@ -24,7 +24,7 @@ import { LooseStruct } from '../../typed';
 import { swarmObject } from '../../swarm-shapes';
 import { serverInfoText, type Info } from './info-text';
 
-/** Fields of the `/info` response whose lists may be nil or omitted. */
+/** List fields that the `/info` response may omit. A template then sees a nil list instead of a missing field. */
 const LISTS = ['Warnings', 'DefaultAddressPools'];
 type ClientInfo = ReturnType<typeof clientInfo>;
 

@@ -64,7 +64,9 @@ function reformatDate(text: string): string {
   return `${day!} ${month!} ${String(Number(date)).padStart(2)} ${time!} ${year!}`;
 }
 
-/** The client prints the engine's build time in its own format. */
+/**
+ * Converts each server component's `BuildTime` to the format that the client prints, `Thu May  7 21:09:36 2026`.
+ */
 function withBuildDate(server: ServerVersion): ServerVersion {
   const components = (server.Components ?? []).map((component) => {
     const { BuildTime: built } = component.Details ?? {};

@@ -1,4 +1,4 @@
-/** `docker trust` (docker/cli: cli/command/trust): there is no notary server, see content-trust.ts. */
+/** `docker trust` (docker/cli: cli/command/trust). The simulator has no notary server; see content-trust.ts. */
 import type { Command, Group } from '../../command';
 import { atLeast, exactly } from '../../command';
 import { notaryFailure, notaryReason } from '../../content-trust';

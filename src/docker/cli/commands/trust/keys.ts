@@ -36,7 +36,7 @@ function keyId(key: PrivateKey): string {
   return toHex(sha256(encodeUtf8(`{"keytype":"${type}","keyval":${value}}`)));
 }
 
-/** Adds the role as a PEM header, as notary does. */
+/** Adds a `role:` header with the key's role to a PEM-encoded key, as notary does. */
 function withRole(pem: string, role: string): string {
   return pem.replace('-----\n', `-----\nrole: ${role}\n\n`);
 }

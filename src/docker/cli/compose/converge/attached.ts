@@ -36,7 +36,7 @@ export interface AttachOptions {
 
 const CTRL_C = 3;
 
-/** The mutable state of a foreground `up`. Holds only plain data, so that it can be cloned. */
+/** The mutable state of a foreground `up`. Holds only plain data, so that simulation snapshots can copy it. */
 interface Board {
   readonly follower: Follower;
   readonly menu: Menu | undefined;
@@ -46,7 +46,7 @@ interface Board {
   hasCode: boolean;
   /** Why all services are being stopped: the user asked for it, or a container exited ('cascade'). */
   stop: 'no' | 'asked' | 'cascade';
-  /** True if the stop was triggered by an actual signal rather than by a keypress. */
+  /** True if the stop was triggered by a signal, rather than by a ^C that `up` read from the terminal as a key. */
   isKilled: boolean;
 }
 

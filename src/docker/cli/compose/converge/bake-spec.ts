@@ -1,4 +1,7 @@
-/** One target of `bake` as buildx builds it (docker/compose: pkg/compose/build_bake.go). */
+/**
+ * Conversion of one Compose bake target to the build spec that buildx runs (docker/compose:
+ * pkg/compose/build_bake.go).
+ */
 import { joinPath } from '../../../../lib/go-compat';
 import { NO_SPEC, parseOutput, type BuildSpec } from '../../buildx';
 import type { Project } from '..';
@@ -17,8 +20,8 @@ export const buildsBefore = ({ service }: BakeTarget): string[] =>
 export function specOfTarget(session: Session, project: Project, target: BakeTarget): BuildSpec {
   const { build } = target.service;
   const { context = '.', platforms = [] } = build;
-  // A `service:NAME` build context refers to an image that was just built, which the engine can supply by
-  // name.
+  // A `service:NAME` build context refers to that service's image. It has already been built, so replace the
+  // context with a `docker-image://` reference to it.
   const place = (path: string) =>
     path.startsWith(SERVICE)
       ? `docker-image://${imageOf(project.services[path.slice(SERVICE.length)]!, project, session)}`

@@ -25,7 +25,10 @@ export interface CreateOptions {
 
 export interface CreateRequest {
   readonly body: Readonly<Record<string, unknown>>;
-  /** Networks beyond the first, which older engines connect one by one. */
+  /**
+   * The container's networks other than the first. With older engines, each needs its own connect request after
+   * the container is created.
+   */
   readonly later: readonly (readonly [network: string, settings: object])[];
 }
 

@@ -1,7 +1,7 @@
 /**
  * Streaming of a project's container output and events, using one poll loop over all the connections
- * (docker/compose: pkg/compose/monitor.go, attach.go). The state is plain data that can be cloned, because
- * the command keeps it for as long as the containers run.
+ * (docker/compose: pkg/compose/monitor.go, attach.go). The state lives as long as the containers run, so it is
+ * plain data that simulation snapshots can copy.
  */
 import { SysError, sys, type PollEntry, type Sys } from '../../../../linux/kernel';
 import { encodeFilters, get, open } from '../../client';

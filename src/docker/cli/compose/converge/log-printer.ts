@@ -1,7 +1,7 @@
 /**
  * Log printer for several containers: each line is prefixed with its container's name in a distinct color
- * (docker/compose: cmd/formatter/logs.go, colors.go). Its state is plain data that can be cloned, because a
- * command may keep it for a long time.
+ * (docker/compose: cmd/formatter/logs.go, colors.go). Its state is plain data, so that simulation snapshots can
+ * copy it while a command is following logs.
  */
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Menu } from './menu';

@@ -1,6 +1,6 @@
 /**
- * The keyboard shortcut menu below the logs of `up` on a terminal (docker/compose:
- * cmd/formatter/shortcut.go). Its state is plain data, so that it can be cloned.
+ * The keyboard shortcut menu below the logs of `up` on a terminal (docker/compose: cmd/formatter/shortcut.go).
+ * Its state is plain data, so that simulation snapshots can copy it.
  */
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 

@@ -58,7 +58,10 @@ function reversed(edges: ReadonlyMap<string, readonly string[]>): Map<string, st
 
 type Visit = (service: string) => Sys<unknown>;
 
-/** Visits each service as soon as its predecessors are done. The first error aborts the traversal. */
+/**
+ * Visits each service as soon as the services that `before` lists for it are done. The first error aborts the
+ * traversal.
+ */
 function* visitAll(
   session: Session,
   before: ReadonlyMap<string, readonly string[]>,

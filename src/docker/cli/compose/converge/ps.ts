@@ -96,7 +96,7 @@ const publishers = ({ container }: PsRow) =>
       }),
   );
 
-/** The header text for columns that appear in none of the default table formats. */
+/** The header that the real client prints for a `--format` column that has no title of its own. */
 const NO_TITLE = '<no value>';
 
 export const psColumns: Columns<PsRow> = {

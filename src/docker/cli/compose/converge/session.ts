@@ -44,7 +44,10 @@ export class Session {
   isHushed = false;
   readonly progress: ProgressOptions;
   private threads: Threads | undefined;
-  /** Work to run after all threads have ended. It may be long-running and handles signals itself. */
+  /**
+   * The command's long-running final phase, such as watching files. It runs after all of the session's threads
+   * have ended, and must handle signals itself.
+   */
   next: (() => Sys<number | void>) | undefined;
 
   constructor(
@@ -108,8 +111,8 @@ export class Session {
   }
 
   /**
-   * Returns the loaded project, or only its name if `-p` is given and the Compose files are not needed. The
-   * name is lowercased unless `asTyped` is set.
+   * Loads the project. If `-p` is given without `-f`, loads nothing and returns only that name, lowercased
+   * unless `asTyped` is set.
    */
   *projectOrName(
     services: readonly string[] = [],
@@ -229,7 +232,7 @@ export function* interrupted(): Sys<number> {
   return 130;
 }
 
-/** Runs a command and handles its errors as the plugin does. */
+/** Runs a `docker compose` subcommand, and reports its errors as real Compose does. */
 export function* runCompose(
   c: Invocation,
   run: (session: Session) => Sys<number | void>,

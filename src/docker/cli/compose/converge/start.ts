@@ -44,8 +44,8 @@ export function* startServices(
 }
 
 /**
- * Returns the condition to wait for. A service whose successful completion other services depend on is not
- * expected to keep running.
+ * Returns the condition that `--wait` waits for. If another service depends on this one completing successfully,
+ * wait for that. Otherwise wait until it is running or healthy.
  */
 function conditionFor({ services }: Project, name: string): Condition {
   const isJob = Object.values(services).some(

@@ -1,7 +1,7 @@
 /**
  * File watcher for `develop.watch`, which syncs edits into running services (docker/compose:
- * pkg/compose/watch.go). Its state is plain data, so that it can be cloned. Directories are polled twice a
- * second, without using change notifications.
+ * pkg/compose/watch.go). Its state is plain data, so that simulation snapshots can copy it. Directories are
+ * polled twice a second, without using change notifications.
  */
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
@@ -84,7 +84,9 @@ export class Watcher {
     yield* printer.log(WATCH_LOGGER, 'Watch disabled');
   }
 
-  /** Returns the changed files once they have stopped changing. */
+  /**
+   * Polls the watched files. Changes accumulate until a poll finds no new ones, and are then returned together.
+   */
   *look(): Sys<readonly Change[]> {
     const now = (yield* sys.clock()).monotonicUs;
     if (now - this.lookedUs < LOOK_US) return [];

@@ -180,8 +180,8 @@ const included: Transform = (value, path) => {
 /** `external: {name: ...}` is the legacy way to set a name. */
 const maybeExternal: Transform = (value, path, context) => {
   if (value === null) return value;
-  // Schema validation skips entries with invalid names, and real Compose then panics if such an entry is not
-  // a mapping.
+  // A non-mapping gets this far only under an invalid name, because schema validation skips such entries. Real
+  // Compose panics on it.
   if (!isDict(value))
     throw new CliError(
       `panic: interface conversion: interface {} is ${goType(value)}, not map[string]interface {}`,

@@ -61,7 +61,10 @@ const CHECKS = placesOf<Visit>({
   'services.*.gpus.*': checkDevices,
 });
 
-/** Walks the tree and runs the handler of each node that has one, without descending into those nodes. */
+/**
+ * Walks the Compose tree and runs the handler registered for each path. The children of a value that has a
+ * handler aren't visited.
+ */
 function visit(value: Tree, path: TreePath<Visit>): void {
   const own = path.item;
   if (own) {

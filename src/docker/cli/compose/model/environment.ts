@@ -6,7 +6,9 @@ import { isDict, type TreeDict } from './tree';
 
 type Lookup = (name: string) => string | undefined;
 
-/** The key that temporarily holds a secret's value. It is never printed. */
+/**
+ * The key under which a secret's value is stored in the Compose tree during loading. The value is never printed.
+ */
 export const SECRET_VALUE = 'x-#value';
 
 export function resolveEnvironment(dict: TreeDict, lookup: Lookup): void {

@@ -1,6 +1,6 @@
 /**
- * Extension handling: `x-` keys are set aside so that the rest fits the project's structs (compose-go:
- * loader).
+ * Compose extensions (compose-go: loader). Keys that begin with `x-` are moved under one reserved key, so that
+ * the remaining keys match the project's typed fields.
  */
 import { newDict } from '../../../../lib/go-compat';
 import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';

@@ -101,7 +101,10 @@ export function* throughLink(path: string): Sys<string> {
   return path;
 }
 
-/** Returns the shell's logical path (with symlinks) if it is still the current directory, like Go's `os.Getwd`. */
+/**
+ * Returns the working directory like Go's `os.Getwd`: `$PWD`, which may contain symlinks, if it still refers to
+ * the current directory, and otherwise the resolved path.
+ */
 export function* workingFolder({ PWD = '' }: Readonly<Record<string, string>>): Sys<string> {
   if (PWD.startsWith('/')) {
     const [given, here] = [yield* sys.attempt(sys.stat(PWD)), yield* sys.attempt(sys.stat('.'))];

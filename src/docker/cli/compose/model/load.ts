@@ -132,7 +132,7 @@ export function* loadTree(
   return dict;
 }
 
-/** Resolves symlinks in watched paths. */
+/** Resolves symlinks in the paths of each service's `develop.watch` rules. */
 function* followWatched({ services }: TreeDict): Sys<void> {
   for (const service of isDict(services) ? Object.values(services) : []) {
     const develop = isDict(service) && service['develop'];

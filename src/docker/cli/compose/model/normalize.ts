@@ -53,7 +53,10 @@ function normalizeBuild(build: TreeDict, lookup: Lookup): void {
 
 const NAMESPACES = ['network_mode', 'ipc', 'pid', 'uts', 'cgroup'];
 
-/** A service's implicit dependencies, from its links, namespaces and volumes. */
+/**
+ * The services that a service depends on implicitly: those named in its `links`, its `volumes_from`, or a
+ * setting such as `network_mode: service:NAME`.
+ */
 function* implied(service: TreeDict): Iterable<readonly [name: string, restart: boolean]> {
   for (const link of listIn(service, 'links').map(String)) {
     const parts = link.split(':');

@@ -48,7 +48,7 @@ const mount: Resolve = (value, context) => {
   return value;
 };
 
-/** A volume of the local driver may be a bind mount. */
+/** Resolves the `device` path of a local volume that is really a bind mount (`o: bind` in `driver_opts`). */
 const volume: Resolve = (value, context) => {
   if (!isDict(value) || value['driver'] !== 'local') return value;
   const options = value['driver_opts'];

@@ -13,7 +13,7 @@ import {
 import { ValueError } from '../../value-error';
 import { isDict, type Tree } from './tree';
 
-/** Alias expansion limit: a few lines of nested aliases can expand to billions of nodes. */
+/** Maximum number of YAML nodes that aliases may expand to. A few lines of nested aliases can yield billions. */
 const ALIASED_MAX = 300_000;
 
 type TreePath = readonly string[];

@@ -72,8 +72,8 @@ class Substitution {
     let from = 0;
     for (let match = pattern.exec(template); match; match = pattern.exec(template)) {
       result += template.slice(from, match.index);
-      // The regex match extends to the last closing brace on the line, but only its first variable is
-      // substituted here.
+      // The regex is greedy, so one match can span several variables, as in `${A} ${B}`. Cut the match off at
+      // the end of the first variable.
       const end = closingBrace(match[0]);
       const own = end < 0 ? match[0] : match[0].slice(0, end + 1);
       from = match.index + own.length;

@@ -15,8 +15,8 @@ interface Step<T> {
 }
 
 /**
- * A path to a value in a Compose file, such as `services.web.ports`. If the path matches a pattern that was
- * passed to `placesOf`, it also carries the item for that pattern.
+ * A path to a value in a Compose file, such as `services.web.ports`. If the path matches a pattern in the table
+ * given to `placesOf`, such as `services.*.ports`, it also carries that pattern's table entry.
  */
 export class TreePath<T = unknown> {
   constructor(

@@ -4,7 +4,10 @@ import { ValueError } from '../../value-error';
 import { type TreePath, goText, goType, goWord, isDict, placesOf, type Tree } from './tree';
 import { parseVolumeSpec } from './volume-spec';
 
-/** Returns an entry's key. The path ends with the entry's index in the list. */
+/**
+ * Returns the key by which duplicate list entries are detected, such as a variable's name. `path` ends with the
+ * entry's index in the list.
+ */
 type KeyOf = (entry: Tree, path: TreePath) => string;
 
 const variable: KeyOf = (entry, path) => {

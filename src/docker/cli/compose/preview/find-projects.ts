@@ -19,7 +19,8 @@ export function* allProjects(): Sys<ProjectLocation[]> {
   // If the daemon is unreachable, projects are found only by searching directories.
   const containers = (yield* ifPossible(listContainers([['label', LABEL.project]], true))) ?? [];
   const known = new Map<string, ProjectLocation>();
-  // The newest container is listed first, and its labels give the files' current location.
+  // Containers are listed newest first. Take each project's file paths from the labels of its newest container,
+  // which are the most up to date.
   for (const { Labels } of containers) {
     const name = Labels[LABEL.project]!;
     const before = known.get(name);

@@ -69,8 +69,8 @@ export function* previewProject(
       const name = UNSET.exec(text)?.[1];
       if (name !== undefined) unset.add(name);
     });
-    // The Compose file may set a project name other than the directory's, in which case the containers must
-    // be listed again.
+    // The containers were listed under the project name assumed before loading. If the Compose file sets a
+    // different name, list them again under that name.
     const containers =
       project.name === place.name ? all : yield* projectContainers(project.name, { all: true });
     const preview = yield* new Preview(project, containers, origins, place.envFiles).run();

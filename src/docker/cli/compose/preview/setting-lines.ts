@@ -48,7 +48,7 @@ function child(parent: YamlNode, key: string): { node: YamlNode; line: number } 
   return undefined;
 }
 
-/** Finds a list item by index (`#2`) or by its leading name: `TAG=1`, `db`. */
+/** Finds a list item by index (the key `#2`) or by name. The key `TAG` matches the items `TAG` and `TAG=1`. */
 function listed(content: readonly YamlNode[], key: string) {
   const node = key.startsWith('#')
     ? content[Number(key.slice(1))]

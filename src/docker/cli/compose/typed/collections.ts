@@ -59,7 +59,7 @@ function printAll<T>(value: Dict<T | null>, print: (item: T) => GoOutput): [stri
 /** A struct field and how it prints when empty. */
 export interface Field {
   readonly codec: AnyCodec;
-  /** A pointer in Go: any value that is set is printed, including `false` and 0. */
+  /** Set if the field is a pointer in Go. It is then printed whenever it has a value, even `false` or 0. */
   readonly isPointer?: true;
   /** The field is printed even when it is empty or unset. */
   readonly isAlways?: true;

@@ -4,8 +4,8 @@ import { CliError } from '../../errors';
 import type { Project, ServiceConfig } from '../project';
 
 /**
- * Resolves the platform of each service. `single` means that the image will run on this host, so the builder
- * picks just one of the listed platforms.
+ * Resolves the platform of each service. `single` requests a build for one platform only, because the image will
+ * run on this host, even if `build.platforms` lists several.
  */
 export function withPlatforms(project: Project, single: boolean): Project {
   const preferred = project.environment['DOCKER_DEFAULT_PLATFORM'] ?? '';

@@ -205,7 +205,7 @@ const volumeMount = struct<P.ServiceVolumeConfig>({
 });
 
 const envFileStruct = struct<P.EnvFile>({ path: text, required: always(bool), format: text });
-/** A required env file is printed as just its path. */
+/** Codec for an `env_file` entry. In YAML, an entry with `required: true` is printed as just its path. */
 const envFile: Codec<P.EnvFile> = {
   decode: (value, place, flaws) => envFileStruct.decode(value, place, flaws),
   isZero: () => false,

@@ -34,7 +34,10 @@ export class BuildCache {
   readonly records = new Map<string, CacheRecord>();
   /** Maps result keys to record IDs; the newest wins. */
   private readonly results = new Map<string, string>();
-  /** Maps equivalent keys to the canonical key, from which later steps' keys are derived. */
+  /**
+   * Several cache keys can identify the same step result. This maps each of them to one canonical key, from
+   * which later steps' keys are derived.
+   */
   private readonly canonical = new Map<string, string>();
   /**
    * Keys of the operations that have already run, each computed from the operation and its inputs but not
@@ -60,7 +63,7 @@ export class BuildCache {
     return record && { record: record.id, layers: record.layers };
   }
 
-  /** Whether any result is stored for this operation on these inputs. */
+  /** Whether a step could be a cache hit, judging only by `baseKey`: its cache key without any file contents. */
   mayMatch(baseKey: string): boolean {
     return this.seen.has(baseKey);
   }

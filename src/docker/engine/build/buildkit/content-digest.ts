@@ -14,7 +14,10 @@ export interface HashedFiles {
   readonly fs: FileSystem;
   /** If given, this map is filled with the digest of each hashed file, by path. */
   readonly looked?: Map<string, string>;
-  /** Directory modes to hash instead of the actual ones, keyed by path without the leading slash. */
+  /**
+   * Directory modes to hash instead of the actual ones, by path without the leading slash. A build context
+   * directory is hashed with the mode it had when it was first sent (see synced-files.ts).
+   */
   readonly modes: ReadonlyMap<string, number>;
 }
 

@@ -68,7 +68,7 @@ function foreignPlatform(platform: string): { readonly platform?: string } {
 }
 const HERE = 'linux/amd64';
 
-/** Directory for a script that has its own shebang line. */
+/** The directory at which a `RUN <<EOF` script is mounted, if the script starts with a shebang line. */
 const PIPES = '/dev/pipes';
 
 function scriptMount({ name, content }: Heredoc, inputs: (LlbNode | undefined)[]): ExecMount {

@@ -70,7 +70,7 @@ function beginStage(state: StagePlan, options: ConvertOptions): void {
   if (!state.isOnImage) return;
   const name = state.imageName;
   const digest = state.digest === '' || name.includes('@') ? '' : `@${state.digest}`;
-  // A stage's base image is shown as written, without the implicit tag.
+  // Older frontends show a stage's base image without `:latest` if the Dockerfile gives no tag or digest.
   const plain =
     state.index !== undefined &&
     !inRelease(DOCKERFILE_FRONTEND).isModern &&

@@ -93,7 +93,8 @@ export class Exporter implements Wakeable, LayersTaker {
   }
 
   /**
-   * Exports the manifest, config, attestation and manifest list to containerd. The list identifies the image.
+   * Exports the manifest, config, attestation and manifest list to containerd. The list's digest is the image
+   * ID.
    */
   private writeList(image: Image): string {
     const { manifest, config, attestation, list, sizes } = listImage(
@@ -201,7 +202,10 @@ function datedHistory(
   return fillTimes(history);
 }
 
-/** History entries that change no files get the time of the first new layer, or else of the preceding entry. */
+/**
+ * Fills in missing times in the image history, such as for ENV, which creates no layer. An entry gets the time
+ * of the closest earlier layer of this build or, if there is none, of the build's first layer.
+ */
 function fillTimes(history: HistoryEntry[]): HistoryEntry[] {
   let created = '';
   let gap = false;

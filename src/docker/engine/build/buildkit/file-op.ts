@@ -87,7 +87,10 @@ export class FileWork implements StepWork, Wakeable {
     }
   }
 
-  /** fsutil's `ResolveWildcards` walks the directory before the first wildcard, which must exist. */
+  /**
+   * Returns the paths that match a wildcard pattern. As in fsutil's `ResolveWildcards`, it is an error if the
+   * directory before the first wildcard (`src` in `src/*.js`) does not exist.
+   */
   private matches(source: FileSystem, pattern: string): string[] {
     const folder = joinPath('/', pattern).replace(/\/[^/]*[*?[].*/s, '');
     if (folder !== '' && !findIn(source, folder)) {

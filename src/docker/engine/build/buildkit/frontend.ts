@@ -257,7 +257,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private syntaxVertex: Vertex | undefined;
   private syntaxText = '';
 
-  /** Waits while the frontend's image is pulled. */
+  /** Suspends the build until `vertex`, the step that pulls the image named by `# syntax=`, has finished. */
   awaitFrontend(vertex: Vertex, text: string): void {
     this.syntaxVertex = vertex;
     this.syntaxText = text;

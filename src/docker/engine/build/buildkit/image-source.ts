@@ -62,7 +62,7 @@ export class ImageWork implements StepWork, Wakeable {
     private readonly op: Extract<Operation, { kind: 'image' }>,
   ) {}
 
-  /** Resolves the cache key, which does not require the layers. */
+  /** Looks up the base image and computes its step's cache key, without downloading any layers. */
   resolve(): void {
     const { solver, vertex, op } = this;
     const found = findImage(solver.core, op.reference, op.forcePull);

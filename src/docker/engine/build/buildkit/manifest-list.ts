@@ -1,7 +1,7 @@
 /**
  * The manifest list that BuildKit exports to the containerd store: the image's manifest and a provenance
- * attestation. Unlike real BuildKit, the simulator does not store the attestation. It only derives the
- * attestation's digest from the image and the build, so no two builds give the same image ID.
+ * attestation. The simulator does not store the attestation, but only makes up a digest for it that is unique to
+ * the build. The image ID is the digest of the list, so no two builds give the same image ID.
  */
 import { configIdOf, digestOf, type Image } from '../../../content';
 import { encodeUtf8 } from '../../../../lib/base';

@@ -267,8 +267,9 @@ export class Solver implements StepHost {
     const slow = slowInputs(vertex.node);
     const stages = [...slow].filter(([i]) => vertex.inputs[i] && !this.isContext(vertex.inputs[i]));
     const known = this.cache.mayMatch(vertex.baseKey);
-    // Files copied from another stage must already exist when the cache key is computed. Files from the same
-    // stage need to exist only when the copy runs.
+    // Hashing also checks that the source files exist. For files from another stage, BuildKit reports a missing
+    // one at this point, so hash them even if no cache entry can match. For files from the same stage, the error
+    // comes only when the copy runs.
     const others = stages.some(([i]) => vertex.inputs[i] !== vertex.inputs[0]);
     if (!known && !others) return undefined;
     try {
@@ -383,7 +384,7 @@ export class Solver implements StepHost {
     for (const job of [...vertex.jobs]) job.log(vertex, stream, data);
   }
 
-  /** Opens a result as a filesystem with a writable layer on top. */
+  /** Opens a build step's result as a filesystem, with a writable layer on top. */
   open(result: StepResult, above?: LayerNode): UnionFs {
     const { kernel } = this.core;
     const trees = above ? [above, ...treesOf(result)] : treesOf(result);

@@ -125,7 +125,7 @@ export interface StagesPlan {
   /** The stages reachable from the target, in file order. */
   readonly reachable: readonly StagePlan[];
   readonly metaArgs: readonly BuildArg[];
-  /** The error for an invalid image name, which is reported while the other images are being looked up. */
+  /** The error for an invalid image name. It is thrown only after the valid images have been looked up. */
   readonly badName: BuildFailure | undefined;
 }
 
@@ -332,7 +332,7 @@ function refuseCircles(states: readonly StagePlan[]): void {
   }
 }
 
-/** Adds the stage and all its dependencies. */
+/** Adds the stage and all its direct and indirect dependencies to `reached`. */
 export function reach(state: StagePlan, reached: Set<StagePlan>): void {
   const pending = [state];
   for (let at = pending.pop(); at; at = pending.pop()) {

@@ -19,8 +19,8 @@ import type { LayerNode } from '../../../content';
 export interface SyncedFile {
   readonly stat: SyncStat;
   /**
-   * The file mode that is hashed into the cache key. A directory that already existed before the sync keeps
-   * its old mode here.
+   * The file mode that is hashed into the cache key. A directory that an earlier build already sent keeps its
+   * earlier mode here, so changing only a directory's mode doesn't invalidate the cache.
    */
   readonly hashedMode: number;
   readonly data: Uint8Array;
@@ -38,7 +38,10 @@ export class SyncedFiles {
     return sum;
   }
 
-  /** Directory permissions, by path, that are hashed into the cache key instead of the actual permissions. */
+  /**
+   * The permissions to hash into the cache key for directories whose mode has changed since the client first
+   * sent them, by path. These are the original permissions, not the current ones.
+   */
   get hashedModes(): ReadonlyMap<string, number> {
     const modes = new Map<string, number>();
     for (const [path, { stat, hashedMode }] of this.files)

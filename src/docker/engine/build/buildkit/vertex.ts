@@ -12,7 +12,10 @@ export interface StepResult {
   /** The result's layers, bottom layer first. */
   readonly layers: readonly Snapshot[];
   readonly tree: LayerNode | undefined;
-  /** Directory permissions, by path, that are hashed into the cache key instead of the actual permissions. */
+  /**
+   * For a build context: the original permissions of directories whose mode has changed since the client first
+   * sent them, by path. The cache key uses these instead of the current permissions.
+   */
   readonly hashedModes: ReadonlyMap<string, number>;
 }
 

@@ -1,4 +1,4 @@
-/** Encoding of a build status update for the `/build` trace. */
+/** Encoding of BuildKit progress updates as Base64 protobuf, the form in which `POST /build` streams them. */
 import { writeBuildStatus, type BuildStatus } from '../../../../api';
 import { toBase64 } from '../../../../lib/base';
 

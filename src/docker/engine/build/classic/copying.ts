@@ -168,8 +168,8 @@ export function copyInto(fs: FileSystem, job: CopyJob): void {
       for (const info of job.infos) copyOne(fs, job, info, destination);
     });
     if (!(failed instanceof SysError)) return;
-    // If the destination path runs through a file, the error shows the path up to the component after that
-    // file.
+    // If a component of the destination is a regular file, the error's path ends one component after it. For
+    // example, if `/a` is a file, the destination `/a/b/c` is shown as `/a/b`.
     const { known, rest } = resolveIn(fs, destination);
     const below = known.inode.type !== 'dir' && rest.length > 0;
     const path = below ? `/${known.path}/${rest[0]!}` : cleanPath(destination);

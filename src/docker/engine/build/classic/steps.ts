@@ -214,7 +214,7 @@ export class StepRunner {
     return { kind: 'run', container };
   }
 
-  /** A program argument cannot contain a NUL byte. runc's init reports that and exits with code 1. */
+  /** Fails a RUN whose command contains a NUL byte, with the message and exit code (1) that runc gives. */
   private refuseZero(command: readonly string[]): BuildFailure {
     this.build.output.stderr(`exec ${command[0]!}: invalid argument\n`);
     return runFailure(command, 1);
@@ -291,7 +291,8 @@ export class StepRunner {
       if (error) throw new BuildFailure(error.message);
       return findBase(this.build.core, instruction.from, false);
     });
-    // An image that was just pulled always exists.
+    // The image was just pulled, so the lookup above always finds it. The `undefined` case only satisfies the
+    // types.
     const image = 'image' in source ? source.image : undefined;
     return this.copyFrom(instruction, this.imageSource(image));
   }

@@ -1,7 +1,7 @@
 /**
- * One `Solve` call (a build request) to BuildKit's control service, from request to response. The build runs
- * through `POST /build`, whose response is then parsed; the `Status` call streams the progress trace from
- * that response.
+ * One `Solve` call (a build request) to BuildKit's control service, from request to response. Internally, the
+ * call is run as a `POST /build` request. The progress updates in that request's response are forwarded to the
+ * client's `Status` call.
  */
 import {
   ApiCall,

@@ -23,7 +23,7 @@ export class BuildArgs {
   /** A null value means `--build-arg NAME` with no value in the client's environment. */
   constructor(private readonly given: ReadonlyMap<string, string | null>) {}
 
-  /** The arguments for a new stage: those declared at the top of the file, and none from other stages. */
+  /** The build arguments for a new stage: the ARGs before the first FROM, but none declared in other stages. */
   forStage(): BuildArgs {
     const copy = new BuildArgs(this.given);
     for (const [key, value] of this.meta) copy.meta.set(key, value);

@@ -1,6 +1,7 @@
 /**
  * Live reports of a build for the UI, including the reason for each cache hit or miss. Each step is compared
- * with the same step in the previous build of the same name. Both builders report through this module.
+ * with the same step in the previous build of the same Dockerfile and tag. The classic builder and BuildKit both
+ * report through this module.
  */
 import type {
   BuildRecord,
@@ -15,8 +16,8 @@ import { explain, type StepFacts } from './cache-cause';
 import { reorderHints, type StepStory } from './reorder';
 
 /**
- * The inputs of each step in previous builds, by build name. They are stored on the node's disk so that they
- * survive a daemon restart.
+ * The inputs of each step in previous builds, by build name (the builder, the Dockerfile's path and the first
+ * tag). They are stored on the node's disk so that they survive a daemon restart.
  */
 export class BuildMemory {
   count = 0;

@@ -54,7 +54,7 @@ interface Directives {
 }
 
 export interface ParseOptions {
-  /** True for a `# syntax=` frontend that supports heredocs. The frontends of 20.10 do not. */
+  /** Whether to parse heredocs. The frontends built into Docker 20.10 don't support them, but newer ones do. */
   readonly heredocs: boolean;
 }
 

@@ -18,7 +18,7 @@ export interface Pair {
 export interface Argument {
   readonly key: string;
   readonly value: string | undefined;
-  /** The description from the preceding comment. */
+  /** The ARG's description, from a comment of the form `# ARG_NAME description` above the instruction. */
   readonly description?: string;
 }
 /** A command in exec form or in shell form (`ShellDependantCmdLine`). */

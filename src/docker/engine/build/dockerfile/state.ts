@@ -49,8 +49,8 @@ export class StageState {
 }
 
 /**
- * Copies a config along with its lists and maps, so that they can be modified. The health check is shared, as
- * in `copyRunConfig`.
+ * Copies a config along with its lists and maps, so that they can be modified. As in moby's `copyRunConfig`, the
+ * health check is not copied: both configs refer to the same object.
  */
 export function copyConfig(config: ContainerConfig): ContainerConfig {
   const copy: ContainerConfig = { ...config };

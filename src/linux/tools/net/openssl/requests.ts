@@ -84,7 +84,10 @@ function* subjectOf(tool: Context, args: Arguments): Sys<Name> {
   return name;
 }
 
-/** Prompts for the unused "extra" attributes. The answers are discarded, since CAs ignore them too. */
+/**
+ * Prompts for a signing request's "extra" attributes (challenge password and company name), and discards the
+ * answers, since CAs ignore them.
+ */
 function* askExtras(tool: Context): Sys<void> {
   yield* tool.say(
     "\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n",

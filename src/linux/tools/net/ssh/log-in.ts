@@ -7,16 +7,16 @@ import { frame, nextFrame, type Frame, type SshRequest } from './frames';
 
 const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
 /**
- * The environment variable in which sshpass passes the password to ssh. Real sshpass types it into its own
- * terminal instead.
+ * The environment variable in which sshpass passes the password to ssh. Real sshpass instead runs ssh in a
+ * pseudo-terminal and types the password at the prompt.
  */
 const GIVEN_PASSWORD = 'SSHPASS_PASSWORD';
 /** Maximum number of password prompts: the default of ssh's NumberOfPasswordPrompts. */
 const PROMPTS = 3;
 
 /**
- * True when running on a node, which has a host key that the other nodes trust. Unlike a key made by
- * ssh-keygen, that key has no public key file next to it.
+ * True when running directly on a node rather than in a container. A node is recognized by its ssh host key,
+ * which, unlike a key made by ssh-keygen, has no `.pub` file next to it.
  */
 export function* isMachine(): Sys<boolean> {
   return (yield* sys.exists(HOST_KEY)) && !(yield* sys.exists(`${HOST_KEY}.pub`));

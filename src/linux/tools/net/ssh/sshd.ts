@@ -68,7 +68,7 @@ function* flawOf(): Sys<string | undefined> {
   const files = yield* sys.attempt(sys.readdir('/etc/ssh'));
   if (files instanceof SysError || !files.some(({ name }) => /^ssh_host_\w+_key$/.test(name)))
     return 'sshd: no hostkeys available -- exiting.';
-  // Debian's sshd needs this directory. On a node, the built-in server has already created it.
+  // Debian's sshd needs /run/sshd. On a node, assume that the node's built-in ssh server has already created it.
   const needsFolder = (yield* sys.exists('/etc/debian_version')) && !(yield* isMachine());
   if (!needsFolder || (yield* sys.exists('/run/sshd'))) return undefined;
   return 'Missing privilege separation directory: /run/sshd';

@@ -1,7 +1,7 @@
 /**
- * sudo: runs one command as another user. Models sudo 1.9.13, honoring only the /etc/sudoers rules that say
- * who may run everything and whether a password is required. It must be set-uid root, as its package installs
- * it.
+ * sudo: runs one command as another user. Models sudo 1.9.13, honoring only the /etc/sudoers rules that say who
+ * may run everything and whether a password is required. The sudo executable works only if it is set-uid root,
+ * which is how its package installs it.
  */
 import { sys, SysError, type Sys } from '../../../kernel';
 import { becomeProgram } from '../running';

@@ -179,7 +179,10 @@ export class Accounts {
     }
   }
 
-  /** Picks an ID as shadow-utils does: above the highest regular ID, or below the lowest system ID. */
+  /**
+   * Picks a UID or GID as shadow-utils does: one above the highest regular ID in use or, for a system account,
+   * one below the lowest system ID in use.
+   */
   freeId(kind: 'uid' | 'gid', isSystem: boolean): number {
     const ids = kind === 'uid' ? this.users.map((u) => u.uid) : this.groups.map((g) => g.gid);
     const [from, to] = isSystem ? [101, 999] : [1000, 60_000];

@@ -162,7 +162,7 @@ function* numeric(m: AwkEvaluator, name: string, values: readonly Value[]): Sys<
       const before = m.seed;
       m.seed = values.length > 0 ? x : Math.floor((yield* sys.clock()).unixUs / 1e6);
       m.state = (Math.abs(Math.trunc(m.seed)) % (MODULUS - 1)) + 1;
-      // Discard the first few values, which are similar for nearby seeds.
+      // Discard the first five random numbers, because similar seeds start with similar numbers.
       for (let i = 0; i < 5; i++) m.state = (m.state * 16807) % MODULUS;
       return before;
     }

@@ -121,7 +121,7 @@ export abstract class AwkEvaluator {
     return toText(value, typeof format === 'string' ? format : '%.6g', this.wide);
   }
 
-  /** Formats the arguments of printf or sprintf, or returns mawk's error. */
+  /** Formats the arguments of printf or sprintf. If they don't fit the format string, returns mawk's error. */
   format(who: 'printf' | 'sprintf', values: readonly Value[]): string | FormatFault {
     const format = this.text(values[0]);
     try {
@@ -143,7 +143,7 @@ export abstract class AwkEvaluator {
   }
 
   assignVariable(name: string, value: Value): void {
-    // A new FS applies only to later records.
+    // Split the current record with the old FS first, because a new FS applies only to later records.
     if (name === 'FS') this.record.split();
     if (name === 'NF') this.record.count = this.fieldIndex(value);
     else this.cell(name).value = value;
@@ -261,7 +261,7 @@ export abstract class AwkEvaluator {
     return value ? 1 : 0;
   }
 
-  /** A regex literal, or any other value used as a regex source. */
+  /** Compiles an expression as a regex. If it isn't a regex literal, its string value is used as the pattern. */
   *regexOf(node: Expr, flags = ''): Sys<RegExp> {
     const source = node.kind === 'regex' ? node.source : this.text(yield* this.evaluate(node));
     return awkRegex(source, this.wide, flags);

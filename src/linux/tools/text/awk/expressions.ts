@@ -13,7 +13,10 @@ export class ExpressionReader {
   protected readonly nesting = new Nesting(DEPTH_MAX, () => this.fault());
   protected readonly lexer: AwkLexer;
   protected token: AwkToken;
-  /** Inside `print`, `>` is a redirection; in a `for` header, `in` is not an operator. */
+  /**
+   * `plainGreater` is set inside `print`, where `>` is a redirection and not a comparison. `plainIn` is set in a
+   * `for` header, where `in` is not an operator.
+   */
   protected plainGreater = false;
   protected plainIn = false;
   protected readonly regexes: { source: string; line: number }[] = [];
@@ -210,7 +213,7 @@ export class ExpressionReader {
 
   private readPower(): Expr {
     let left = this.postfix();
-    // 2^3^2 is 64 in BusyBox and 512 elsewhere.
+    // `^` is left-associative in BusyBox, so 2^3^2 is 64. Other awks give 512.
     while (this.wide && this.accept('^')) {
       const right = this.is('-') || this.is('+') || this.is('!') ? this.unary() : this.postfix();
       left = { kind: 'binary', op: '^', left, right };
@@ -278,7 +281,8 @@ export class ExpressionReader {
       case '(':
         return this.inner(() => {
           const items = this.list(')');
-          // Keep the parentheses as their own node, so that `(a) (b)` and `(x) = 1` are not confused.
+          // Several expressions in parentheses form a list. A single one is wrapped as `1 ? x : x` to record
+          // that it was in parentheses, unless it is assignable or a regex.
           if (items.length !== 1) return { kind: 'list', items };
           return isTarget(items[0]!) || items[0]!.kind === 'regex'
             ? items[0]!

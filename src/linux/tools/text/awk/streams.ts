@@ -1,4 +1,4 @@
-/** awk I/O: records from files and commands, and redirections by name. */
+/** awk I/O: reads records from files and commands, and tracks open redirections by file name or command. */
 import { sys, type Sys } from '../../../kernel';
 import { fromByteText, readableText, toByteText } from '../byte-text';
 import type { Context } from '../../tool';
@@ -43,7 +43,7 @@ function findEnd(text: string, separator: string, wide: boolean, ended: boolean)
     if (at >= 0) return { start: 0, end: at, next: at + 1 };
   } else {
     const match = awkRegex(separator, wide).exec(text);
-    // A match at the very end of the buffer might continue in the next read.
+    // Don't accept a separator that ends at the end of the buffer before EOF: more input could make it longer.
     if (match && match[0] !== '' && (ended || match.index + match[0].length < text.length))
       return { start: 0, end: match.index, next: match.index + match[0].length };
   }

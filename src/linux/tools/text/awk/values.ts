@@ -17,7 +17,10 @@ export type Value = number | string | LooksNumeric | undefined;
 export class Cell {
   value: Value;
   array: Map<string, Value> | undefined;
-  /** For a parameter whose argument was unset: the caller's variable, which may still become an array. */
+  /**
+   * For a function parameter that was passed an unset variable: that variable. If the function uses the
+   * parameter as an array, the caller's variable becomes the same array.
+   */
   origin: Cell | undefined;
 
   elements(): Map<string, Value> {
@@ -84,8 +87,8 @@ export function compareValues(a: Value, b: Value, format: string, wide: boolean)
 const SPECIFICATION = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?[hlLqjzt]*([\s\S])?/g;
 
 /**
- * mawk's printf requires a value for each conversion, and writes its output so far before reporting the
- * error.
+ * A printf error in mawk, such as too few arguments. mawk prints the text formatted so far before the error
+ * message.
  */
 export class FormatFault extends Error {
   constructor(

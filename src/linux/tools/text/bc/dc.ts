@@ -148,7 +148,10 @@ class StackCalculator {
     }
   }
 
-  /** `>a`: runs a register if the top of the stack is greater than the value below it. */
+  /**
+   * Runs a conditional command. For example, `>a` runs the macro in register `a` if the top of the stack is
+   * greater than the value below it.
+   */
   private *compared(ch: string, rest: string): Sys<number> {
     const isNot = ch === '!';
     const op = isNot ? rest[0]! : ch;

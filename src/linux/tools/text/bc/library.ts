@@ -14,7 +14,7 @@ import {
   type Decimal,
 } from './number';
 
-/** Guard digits beyond those shown. */
+/** Extra decimal places used in calculations, so that truncation errors don't affect the printed digits. */
 const SPARE = 12;
 const ONE = ofInteger(1);
 const TWO = ofInteger(2);
@@ -31,7 +31,8 @@ function series(first: Decimal, next: (term: Decimal, n: number) => Decimal): De
 }
 
 function exponential(x: Decimal, places: number): Decimal {
-  // Halve x until the series converges quickly, then square the result k times: e^x = (e^(x/2^k))^(2^k).
+  // The series converges quickly only for small x. Halve x k times, then square the result k times: e^x =
+  // (e^(x/2^k))^(2^k).
   let halvings = 0;
   let small = x;
   while (compare(small.units < 0n ? negate(small) : small, ONE) > 0) {

@@ -271,8 +271,8 @@ function call(name: string, args: readonly Filter[], scope: Scope, input: Result
 }
 
 /**
- * Creates the closure for a function argument. An argument that only names a function resolves directly to
- * that function, however often it is passed on.
+ * Creates the closure for a filter that is passed to a function. If the filter is only a function's name, reuses
+ * that function's closure, so that passing it on repeatedly doesn't build a chain of closures.
  */
 function argumentOf(filter: Filter, scope: Scope): Closure {
   const isName = filter.kind === 'call' && filter.args.length === 0;

@@ -181,7 +181,7 @@ function* compile(text: string, scope: Scope): Sys<Filter> {
   throw new ToolExit(3);
 }
 
-/** The source that `input` reads from, set once the files are open. */
+/** Supplies values to jq's `input` builtin. `next` is set once the input files are open. */
 interface Further {
   next: () => Json | undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * Result streams that can suspend. A filter that consumes another's results passes any `Wait` along, and
- * `Outlet` handles it at the end of the chain. This lets an infinite filter be interrupted and keeps
- * recursive functions from overflowing the JavaScript stack.
+ * Streams of jq results that can be suspended. To suspend, a stream yields a `Wait` instead of a result. Each
+ * filter that reads the stream yields the `Wait` in turn, until it reaches the outermost reader, `Outlet`. This
+ * lets an infinite filter be interrupted and keeps recursive functions from overflowing the JavaScript stack.
  */
 
 export class Wait {}
@@ -9,7 +9,7 @@ export class Wait {}
 /** Yielded by a long-running jq filter to pause evaluation and return control to the caller. */
 export const PAUSED = new Wait();
 
-/** A request to compute a stream's next result on a separate stack. */
+/** A request for `Outlet` to compute a stream's next result, so that the JavaScript stack doesn't grow deeper. */
 class Pull<T> extends Wait {
   found: IteratorResult<T | Wait, void> | undefined;
   failure: { readonly error: unknown } | undefined;
@@ -23,7 +23,7 @@ export type Stream<T> = Generator<T | Wait, void, undefined>;
 /** A computation that reads from streams and returns one value. It may be suspended along the way. */
 export type Waiting<T> = Generator<Wait, T, undefined>;
 
-/** Evaluates a stream of jq results on a separate call stack. */
+/** Yields a stream's results, but has `Outlet` compute each one, starting from a shallow JavaScript stack. */
 export function* apart<T>(stream: Stream<T>): Stream<T> {
   for (;;) {
     const pull = new Pull(stream);

@@ -106,8 +106,8 @@ const WORDS = new Set([
 ]);
 
 /**
- * Maximum nesting depth in the parser. Real jq allows deeper nesting, but fails with the same error at its own
- * limit.
+ * Maximum nesting depth in the parser. Beyond it, parsing fails with "memory exhausted", as real jq does at its
+ * own, higher limit.
  */
 const DEPTH_MAX = 100;
 /** Maximum depth of the filter tree. Operator chains nest on the left, so they are as deep as they are long. */
@@ -129,7 +129,9 @@ class Lexer {
     return found;
   }
 
-  /** Tokenizes to the end of the text or, inside a string, through the parenthesis that ends the filter. */
+  /**
+   * Tokenizes to the end of the text or, with `inString`, through the `)` that closes a `\(...)` interpolation.
+   */
   tokens(inString = false): Token[] {
     const tokens: Token[] = [];
     for (let open = inString ? 1 : 0; ;) {

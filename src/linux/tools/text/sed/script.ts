@@ -177,14 +177,18 @@ export class ScriptReader {
       const next = this.src[this.at++];
       if (next === undefined) return void this.at--;
       if (next !== mark) text += `\\${next}`;
-      // An escaped delimiter is a literal, not an operator; in a replacement `&` stays escaped.
+      // An escaped delimiter (`\|` in `s|a\|b|c|`) loses its backslash. The backslash stays if the delimiter is
+      // `&`, or if it is punctuation in a BusyBox regex, so that the character is read as a literal.
       else
         text += (this.busybox && isRegex && /\W/.test(mark)) || next === '&' ? `\\${mark}` : mark;
     }
     return undefined;
   }
 
-  /** Reads a whole bracket expression; BusyBox ends it at the first `]` that can close it. */
+  /**
+   * Reads a bracket expression (`[...]`). BusyBox ignores nested classes here, so it ends `[[:alpha:]]` at the
+   * first `]`.
+   */
   private brackets(): string {
     if (this.busybox) return this.skip(/\[\^?\]?[^\]]*\]/y);
     const end = behindBracket(this.src, this.at);
