@@ -168,7 +168,7 @@ test('shells can be split side by side, maximized and closed', async ({ page }) 
   await expect.poll(shown).toEqual(['node1, terminal 2', 'node1, terminal 3']);
   await page.getByRole('tab', { name: /^node2/ }).click();
   await expect.poll(shown).toEqual(['node1, terminal 2', 'node2, terminal']);
-  await expect(page.getByRole('tab', { name: /^node1 \d/ })).toHaveCount(1);
+  await expect(page.getByRole('tab', { name: /^node1:\d/ })).toHaveCount(1);
   await enter(page, 'hostname');
   await shows(page, /\nnode2\n/);
   await accessible(page);

@@ -20,7 +20,7 @@ export interface ContainerTarget {
   readonly netem: boolean;
   /** The number of bytes that a node can write to its disk. */
   readonly diskBytes: number;
-  /** The sessions, left by an earlier backend, whose LAN was running when this backend started. */
+  /** The clusters, left by an earlier backend, whose virtual network was still up when this one started. */
   readonly running: ReadonlySet<string>;
 }
 
