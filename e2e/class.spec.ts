@@ -7,7 +7,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Browser, type Page } from '@playwright/test';
 import { zipSync } from 'fflate';
-import { partsIn, readAssignment, readSubmission, writeSubmission } from '../src/labs/class';
+import {
+  FILES_PATH,
+  partsIn,
+  readAssignment,
+  readSubmission,
+  writeSubmission,
+} from '../src/labs/class';
 import { SMALL_LAB } from '../src/testing/class/small-lab';
 import { accessible } from './accessible';
 import { Program } from './program';
@@ -168,8 +174,11 @@ test('a class is assigned, followed live, and graded from files', async ({
   });
 
   await test.step('Cy works while the server is away', async () => {
+    const assets = await (await fetch(`http://127.0.0.1:${port}${FILES_PATH}`)).json();
     const cy = await joinAs('Cy');
+    const cached = cy.waitForResponse(`**/${(assets as string[]).at(-1)}`, { timeout: 120_000 });
     const own = await startServing(cy);
+    await cached;
     await server.interrupt();
     await expect(cy.getByText('Class offline')).toBeVisible();
     await finish(cy, own);

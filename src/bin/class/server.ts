@@ -1,5 +1,5 @@
 /** The web server of a live class: the page, the WebSockets, and the upload of a run that a student agreed to show. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import fastify, { type FastifyRequest } from 'fastify';
@@ -28,8 +28,7 @@ export async function startClass(store: ClassStore, { host, port, tls }: ListenO
   const closeSockets = serveSockets(app.server, classroom);
   await servePageFiles(app, PAGE_CACHE);
   app.get('/join', (_request, reply) => reply.redirect(`/${JOIN_HASH}`));
-  const assets = join(PAGE, 'assets');
-  const files = existsSync(assets) ? readdirSync(assets).map((name) => `assets/${name}`) : [];
+  const files = pageFiles();
   app.get(FILES_PATH, () => files);
   const senderOf = ({ headers }: FastifyRequest) =>
     classroom.askedStudent(headers.authorization?.replace('Bearer ', '') ?? '');
@@ -60,4 +59,13 @@ export async function startClass(store: ClassStore, { host, port, tls }: ListenO
       await app.close();
     },
   };
+}
+
+/** Smallest first, so that a browser has the whole guide long before it has every language runtime. */
+function pageFiles(): string[] {
+  const assets = join(PAGE, 'assets');
+  return (existsSync(assets) ? readdirSync(assets) : [])
+    .map((name) => ({ name, size: statSync(join(assets, name)).size }))
+    .sort((a, b) => a.size - b.size)
+    .map(({ name }) => `assets/${name}`);
 }

@@ -138,10 +138,16 @@ export async function answerRequest(agrees: boolean): Promise<void> {
   }
 }
 
+/** Browsers open six connections to a server, and the page needs some for itself. */
+const DOWNLOADS = 4;
 let caching: Promise<unknown> | undefined;
 
 /** Plain HTTP has no service worker. This fills the browser's HTTP cache instead, in case the server goes away. */
 async function cachePage(): Promise<void> {
   const files = (await (await fetch(FILES_PATH)).json()) as string[];
-  for (const file of files) await (await fetch(file, { priority: 'low' })).arrayBuffer();
+  const work = async () => {
+    for (let file = files.shift(); file; file = files.shift())
+      await (await fetch(file, { priority: 'low' })).arrayBuffer();
+  };
+  await Promise.all(Array.from({ length: DOWNLOADS }, work));
 }
