@@ -305,8 +305,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     if (mode === 'host') return this.startOnHost(state);
     if (!state.sandbox) openSandbox(this, state);
     for (const [name, attachment] of state.attachments) {
-      // After a container's first start, look up its network by ID, so that a new network with the same name
-      // doesn't match.
+      // After a container's first start, look up its network by ID: a newer one with that name must not match.
       const { networkId } = attachment;
       const network = networkId === '' ? this.findNetwork(name) : this.networks.get(networkId);
       if (!isPredefined(network?.name ?? name))
