@@ -35,7 +35,7 @@ export interface BuildStepPlan {
    * config.
    */
   readonly makesLayer: boolean;
-  /** File sources for COPY, ADD and RUN --mount. */
+  /** The stages, images or other sources that this step reads files from (COPY, ADD and `RUN --mount`). */
   readonly from: readonly BuildEdge[];
 }
 

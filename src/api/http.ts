@@ -73,7 +73,9 @@ function engineHeaders(engineVersion: string): Readonly<Record<string, string>> 
   };
 }
 
-/** The content type of a raw stream, or of a multiplexed one. */
+/**
+ * Returns the Content-Type of a container's output, which says whether stdout and stderr are multiplexed.
+ */
 export function streamType(framed: boolean): string {
   return `application/vnd.docker.${framed ? 'multiplexed' : 'raw'}-stream`;
 }

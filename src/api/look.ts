@@ -69,7 +69,7 @@ export interface ContainerXray {
     | {
         readonly path: string;
         readonly memoryBytes: number;
-        /** For this and the following limits, 0 means unlimited. */
+        /** The memory limit. For this limit and the CPU and process limits, 0 means unlimited. */
         readonly memoryLimit: number;
         readonly cpuUs: number;
         /** The CPU quota, in microseconds per period. */
@@ -85,7 +85,7 @@ export interface ContainerXray {
   readonly hostCpus: number;
   readonly mounts: readonly XrayMount[];
   readonly interfaces: readonly XrayInterface[];
-  /** Virtual time at which this was read. */
+  /** The virtual time at which the container's state was read. */
   readonly at: number;
   /**
    * The ID of the external input (such as a typed command) that led to the container's creation. Not
@@ -189,7 +189,9 @@ export interface GossipXray {
     /** Deleted entries, kept for half an hour so that gossip doesn't resurrect them. */
     readonly tombstones: number;
   }[];
-  /** Virtual time at which this was read, and the date that corresponds to virtual time 0. */
+  /**
+   * The virtual time at which the gossip state was read, and the date that corresponds to virtual time 0.
+   */
   readonly at: number;
   readonly epochUs: number;
 }

@@ -12,7 +12,7 @@ export type RouteParams = Readonly<Record<string, string>>;
 export type Handler<Owner> = (owner: Owner, call: ApiCall, params: RouteParams) => void;
 
 export interface Route<Owner> {
-  /** The route as written: `GET /images/{name:.*}/json`. */
+  /** The route's method and path pattern, such as `GET /images/{name:.*}/json`. */
   readonly line: string;
   /** The name of the missing feature, if the route only reports that it isn't simulated. */
   readonly missing?: string;

@@ -21,7 +21,8 @@ export type SftpRequest =
     >);
 
 /**
- * The server's response to an SFTP operation. The type parameters stand for the simulated kernel's own types.
+ * The server's response to an SFTP operation. The simulated kernel's types for file attributes, directory
+ * entries and error codes are passed as type parameters, because this layer can't import them.
  */
 export interface SftpAnswer<Stat, Entry, Errno> {
   readonly errno?: Errno;

@@ -152,7 +152,7 @@ export type DemoLine =
 /** A beat: one step of a failure demo, which acts on the cluster and then pauses with a caption. */
 export interface DemoBeat {
   readonly kind: 'beat';
-  /** The caption. */
+  /** The caption that is shown when this demo step pauses. */
   readonly text: string;
   /** The virtual times at which this demo step started and paused. */
   readonly from: number;
@@ -162,8 +162,8 @@ export interface DemoBeat {
   /** Why this demo step didn't go as scripted. `at` is the line of the script, counted from 0. */
   readonly problem?: { readonly at: number; readonly text: string };
   /**
-   * Flags a `wait` that had nothing to wait for: the script line of this demo step's last `wait`, set only if
-   * its condition was already true when the step started.
+   * Set if this demo step ends by waiting for a condition that was already true when the step started,
+   * which is a mistake in the demo. The value is the script line of that `wait`.
    */
   readonly wasMet?: number;
 }

@@ -239,8 +239,8 @@ export class ClusterDriver implements ClusterControl {
     else {
       this.begun = true;
       await travel();
-      // Ignore the page's messages so far. Terminals that it opened while the run was loading are either part
-      // of the run, or are reopened once the page is notified.
+      // Ignore the messages that the page sent while the saved run was loading. No terminal is lost: each
+      // one is either part of the run, or is reopened when the page learns that the run has loaded.
       this.outdated = this.received;
       void this.runner.runLoop();
     }

@@ -30,7 +30,8 @@ export class FlowControl {
 
   drawn(terminal: string, length: number): void {
     const rest = (this.characters.get(terminal) ?? 0) - length;
-    // `rest` can be negative: a seek resets the count, but the page may still draw earlier output.
+    // The count of undrawn characters can go negative: rewinding resets it, but the page may then still
+    // report that it drew earlier output.
     if (rest > 0) this.characters.set(terminal, rest);
     else this.characters.delete(terminal);
   }

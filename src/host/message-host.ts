@@ -289,8 +289,8 @@ export class MessageHost implements SimulatedHost {
     } catch (error) {
       if (!(error instanceof NoMachines)) throw error;
       for (const { noMachines } of this.seekHandlers) noMachines?.(error.machines, run, at);
-      // The nodes may be waiting for a saved run before they boot. Load an empty one, so that they start
-      // anyway.
+      // The nodes may be delaying their boot until a saved run is loaded. This run's simulator build is
+      // missing, so load an empty run to let them start.
       return this.control.load('');
     }
     return this.control.load(run, at);
@@ -407,7 +407,8 @@ export class MessageHost implements SimulatedHost {
       if (!this.terminals.has(text.terminal)) this.unopened.set(text.terminal, text);
     }
     const opened = [...this.terminals];
-    // Free the IDs that this run doesn't use, so that a reopened terminal gets the ID it would get after a reload.
+    // Free the terminal IDs that this run doesn't use, so that a reopened terminal gets the same ID as it
+    // would after a page reload.
     for (const [terminal] of opened) if (!known.has(terminal)) this.terminals.delete(terminal);
     for (const [terminal, handlers] of opened) {
       const shown = known.get(terminal) ?? { terminal, text: '', state: 'never' };

@@ -34,7 +34,10 @@ export class Questions {
   }
 }
 
-/** Wraps `compute`, so that `ask` is notified first whenever a node loads simulator code or a pack. */
+/**
+ * Wraps the handler of nodes' jobs, so that `ask` is called before a node loads simulator code or an npm
+ * package archive.
+ */
 export const reporting =
   (ask: Ask, compute: AsyncComputer): AsyncComputer =>
   async (job) => {

@@ -47,7 +47,7 @@ export interface SceneNode {
 export interface Scene {
   /** The groups of nodes that a network partition separates. Without a partition, all nodes are in one group. */
   readonly partitions: readonly (readonly SceneNode[])[];
-  /** Cut links within a partition, each in one direction. */
+  /** The cut links between nodes on the same side of a partition. Each entry is one direction of a link. */
   readonly cuts: readonly (readonly [from: string, to: string])[];
   /** A label for the worst packet loss or delay on any link, such as "10% loss"; '' if all links are normal. */
   readonly network: string;
@@ -179,8 +179,8 @@ function managerOf(
 }
 
 /**
- * The last change that a user's command wrote to a manager's Raft log, preceded by the previous such change if
- * both are from the same term.
+ * Returns the Raft log entries that a failure demo draws for a manager: the latest one that a user's
+ * command caused, and the one before it if both are from the same term.
  */
 function writesOf(
   raft: RaftScreen,
@@ -194,8 +194,8 @@ function writesOf(
     causes.add(cause);
     return { text, term, isCommitted: index <= (raft.commit ?? 0) };
   });
-  // A command whose write was lost can still be listed as the cause of later log entries. So a committed entry
-  // counts only if its value appears in the cluster's state.
+  // If a command's write is lost, unrelated later log entries can still name that command as their cause.
+  // To avoid drawing the lost write as committed, check that its value is in the cluster's state.
   const values = [
     ...(cluster?.nodes ?? []).flatMap(({ Spec }) => Object.values(Spec.Labels)),
     ...(cluster?.services ?? []).map(({ Spec }) => `scale=${Spec.Mode.Replicated?.Replicas}`),

@@ -18,7 +18,10 @@ const CHECKSUM_LENGTH = 8;
 const MAX_LENGTH = 400_000;
 const KEEP_LENGTH = 200_000;
 
-/** Trims at a line break, so that no escape sequence is split. */
+/**
+ * Appends output to a terminal's log. If the log gets too long, drops whole lines from its start, so that
+ * no escape sequence is split.
+ */
 export function grown(before: string, data: string): string {
   const text = before + data;
   if (text.length <= MAX_LENGTH) return text;

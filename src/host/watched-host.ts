@@ -1,4 +1,4 @@
-/** A cluster that reports the code and the packs that its nodes load. */
+/** A cluster that reports which simulator code and npm package archives its nodes load. */
 import { DEFAULT_SCENARIO, type Scenario } from '../sim/loop';
 import { MessageHost } from './message-host';
 import type { Question } from './questions';

@@ -22,7 +22,7 @@ test('contents have the same hashes on one thread, on two threads, and inside a 
   const web = new WebHasher(
     () => new Worker(new URL('../../workers/hash.ts', import.meta.url), { type: 'module' }),
   );
-  // The second iteration uses a worker; the third reuses the buffers.
+  // Hash three times: first on this thread, then with a worker, then with reused buffers.
   for (let i = 0; i < 3; i++) expect(await web.hash({ contents })).toEqual(expected);
   expect(hashHere({ contents })).toEqual(expected);
 });

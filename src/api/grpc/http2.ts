@@ -71,7 +71,7 @@ export class Http2Connection {
   private streamWindow = WINDOW_BYTES;
   private frameBytes = FRAME_BYTES;
   private nextStream = 1;
-  /** A header block that continues in the next frame. */
+  /** The HTTP/2 headers received so far, if the rest of them will arrive in a later frame. */
   private block: { stream: number; end: boolean; parts: Uint8Array[] } | undefined;
   private awaitsPreface: boolean;
   private broken = false;

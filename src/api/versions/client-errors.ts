@@ -56,10 +56,7 @@ export const NO_SCALE: ByRelease<(called: Called, argument: string) => string> =
   '28': (called, argument) => oldUsageError(`invalid scale specifier '${argument}'.`, called),
 };
 
-/**
- * The text that Docker 28 appends to the usage line of some command groups in error messages, where the full
- * help isn't shown.
- */
+/** The argument placeholders that Docker 28 adds to these commands' "Usage:" line in error messages. */
 const GROUP_USES: Readonly<Record<string, string>> = wordTable({
   'docker manifest': ' COMMAND',
   'docker stack': ' [OPTIONS]',

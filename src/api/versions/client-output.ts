@@ -186,7 +186,9 @@ export const DEFAULT_CONTEXT: ByRelease<
   '28': () => ({}),
 };
 
-/** Extra metadata that a context gets when it is copied from the default context. */
+/**
+ * The description that a new Docker context inherits when it is created as a copy of the default context.
+ */
 export const DEFAULT_CONTEXT_COPY: ByRelease<{ readonly Description?: string }> = {
   '20.10': {},
   '28': { Description: 'Current DOCKER_HOST based configuration' },

@@ -25,7 +25,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
   '20.10': [],
   '28': [
     small('Invalid filter '),
-    // The message is unchanged, but its status is now 400.
+    // Docker 28 words this error as 20.10 does, but returns it with HTTP status 400.
     [/(^|: )invalid filter$/, '$&', 400],
     [/(\/v2\/": )(x509: )/, '$1tls: failed to verify certificate: $2'],
     small('Invalid signal: '),
@@ -87,7 +87,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
       /^image with reference (\S+) was found but does not match the specified platform: wanted (.*), actual: (.*)$/,
       'image with reference $1 was found but its platform ($3) does not match the specified platform ($2)',
     ],
-    // These messages are unchanged, but their status is now 400.
+    // Docker 28 words these errors as 20.10 does, but returns them with HTTP status 400.
     [
       /^(extraction point is not a directory|container rootfs is marked read-only|invalid tag format)$/,
       '$1',

@@ -61,9 +61,9 @@ export const UNREAD_FILTERS: ByRelease<string | undefined> = {
 export const PUSH_NEEDS_AUTH: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /**
- * Handling of an image search's `limit` parameter. `unread` builds the error for a non-numeric value, and
- * `isUnsaid` tells whether a number is treated as if no limit was given. If it is true for a negative number,
- * the engine sends an empty 200 response.
+ * Handling of an image search's `limit` parameter. `unread` builds the error for a non-numeric value.
+ * `isUnsaid` selects the numbers that skip the range check: in Docker 28, 0 means the default limit, and a
+ * negative number gets an empty 200 response.
  */
 export const SEARCH_LIMIT: ByRelease<{
   readonly isUnsaid: (limit: number) => boolean;

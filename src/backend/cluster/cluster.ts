@@ -44,7 +44,7 @@ export interface ClusterPlan {
   readonly diskBytes?: number;
 }
 
-/** The data that a later backend needs to resume a cluster. */
+/** The data that a restarted backend needs to resume a cluster. */
 export interface ClusterRecord {
   readonly plan: ClusterPlan;
   readonly site: SiteRecord;

@@ -11,7 +11,10 @@ import type { MachinePlan } from './machine';
 export interface BodyRecord {
   /** The node's init process; absent while the node is powered off. */
   readonly process?: ProcessMark;
-  /** The node's cgroup on this host, or the Swarm node that it runs on. */
+  /**
+   * With the default driver, the cgroup in which to run the node's programs. With `--driver swarm`, the
+   * Swarm host that runs the node.
+   */
   readonly entrance: string;
 }
 
@@ -21,7 +24,10 @@ export type SiteRecord = HostSite | FarSite;
 /** A session's shared resources on a Docker host or a Swarm, where they are all found by name. */
 export interface FarSite {
   readonly driver: 'docker' | 'swarm';
-  /** The hosts of the outer swarm that run a student's nodes. The first also runs the network between them. */
+  /**
+   * With `--driver swarm`, the Docker hosts that run this cluster's nodes. The first host also runs the
+   * cluster's LAN.
+   */
   readonly nodes: readonly string[];
 }
 

@@ -31,7 +31,7 @@ export interface MachinePlan {
   readonly limits: MachineLimits;
 }
 
-/** The data that a later backend needs to find a node again. */
+/** The data that a restarted backend needs to reattach to a node. */
 export interface MachineRecord extends BodyRecord {
   readonly plan: MachinePlan;
   readonly frozen: boolean;

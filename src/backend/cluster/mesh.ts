@@ -49,10 +49,10 @@ const SCRIPT = readFileSync(fileURLToPath(new URL('mesh.sh', import.meta.url)), 
 const IPVS = readFileSync(fileURLToPath(new URL('ipvs.pl', import.meta.url)), 'utf8');
 const INGRESS = 'ingress_sbox';
 /**
- * A script that tests who can configure IPVS, run in a throwaway network namespace. It prints "engine" if the
- * node shares the host's user namespace, so that its engine can, and "ipvs" if the backend can. It prints
- * nothing if neither can, as when an older kernel reserves the `vs/conntrack` sysctl for the host. Without
- * that sysctl, replies aren't routed back.
+ * A script that tests whether IPVS, the kernel's load balancer, works on a node. It runs in a throwaway
+ * network namespace, and prints "engine" if the node's Docker engine can configure IPVS (the node is in the
+ * host's user namespace), or "ipvs" if the backend has to. It prints nothing if IPVS is unusable. For
+ * example, older kernels let only the host set `vs/conntrack`, without which replies aren't routed back.
  */
 const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine

@@ -2,7 +2,9 @@
 
 const HEADER = 12;
 const LABEL_MAX = 63;
-/** Header flags: response, authoritative, recursion available. */
+/**
+ * The DNS header flags of every reply: it is a response, it is authoritative, and recursion is available.
+ */
 const ANSWER = 0x8480;
 const WANTS_RECURSION = 0x0100;
 const NO_SUCH_NAME = 3;

@@ -10,7 +10,7 @@ import { askAnyEngine, openAtAnyEngine } from './api-version';
 
 const folder = mkdtempSync(join(tmpdir(), 'engine-'));
 const socket = join(folder, 'docker.sock');
-/** Responds as Docker 29.0 does. */
+/** A mock engine that rejects API version 1.41 as too old, as Docker 29.0 does. */
 const engine = createServer(({ url = '' }, response) => {
   const message =
     'client version 1.41 is too old. Minimum supported API version is 1.44, please upgrade your client to a newer version';

@@ -25,7 +25,9 @@ export interface RealMachine {
 export interface Talk {
   readonly from: string;
   readonly to: string;
-  /** 2377: managers and their workers; 7946: gossip; 4789: overlay networks (vxlan). */
+  /**
+   * The port: 2377 for cluster management, 7946 for gossip, or 4789 for overlay network traffic (VXLAN).
+   */
   readonly port: 2377 | 7946 | 4789;
   readonly packets: number;
   /** True if both the sender and the receiver are managers. */

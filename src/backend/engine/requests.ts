@@ -94,7 +94,10 @@ function flowOf({ from, fromPort, to, port }: Tracked): string {
   return `${from}:${fromPort} ${to}:${port}`;
 }
 
-/** The steps of the network path to report for a connection that is still unanswered a second later. */
+/**
+ * Returns the network hops to show for a connection that this node opened to a cluster node, and that got
+ * no reply.
+ */
 function silence(
   connection: Tracked,
   { name, address }: NodeScreen,

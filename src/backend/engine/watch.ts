@@ -58,7 +58,7 @@ export class EngineWatch {
   private log: ChildProcess | undefined;
   private running = false;
 
-  /** `changed` is called whenever the known state changes. */
+  /** `changed` is called whenever a change in the engine's state is detected. */
   constructor(
     private readonly machine: Watched,
     private readonly changed: () => void,

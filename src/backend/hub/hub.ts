@@ -35,7 +35,7 @@ export class Hub {
   private readonly server: HttpsServer;
   private listener: PortListener | undefined;
 
-  /** `listen` opens a port on the LAN. */
+  /** Creates a cluster's Docker Hub. `listen` opens a listening port on the cluster's LAN. */
   constructor(
     { folder, library, identity, librarian, maxBytes = PUSHED_MAX_BYTES }: HubPlan,
     private readonly listen: (port: number) => Promise<PortListener>,

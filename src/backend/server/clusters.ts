@@ -20,7 +20,7 @@ export interface Listener {
 export interface Clusters {
   /** A description of the backend, sent to the page before the page requests a cluster. */
   kindFor(role: Role | undefined): RealBackend;
-  /** Connects one page to the user's own session. */
+  /** Connects a browser tab to the session that holds this user's cluster. */
   of(member: string, listener: Listener, role: Role): PageSession & { leave(): void };
   /** Returns the user's cluster, or undefined if the user has none. */
   visit(member: string): Promise<RealCluster | undefined>;

@@ -29,7 +29,7 @@ const machine = {
   ...{ power: 'on', socket },
   openTerminal: (cols: number, rows: number) => openPty(DEAF, cols, rows),
 };
-/** For `ended` below: a fake node whose terminal's shell exits without the page's connection being notified. */
+/** Set up a fake node whose shell exits without notifying the backend. `late` resolves when it exits. */
 let tellLate: () => void;
 const late = new Promise<void>((resolve) => (tellLate = resolve));
 const ended = {

@@ -44,7 +44,7 @@ export interface PageSocket {
 }
 
 const UPDATE_MS = 100;
-/** The page gets a clock update once in this many update intervals, even if nothing has changed. */
+/** While nothing changes, the page is still sent the current time after this many update intervals. */
 const IDLE_UPDATES = 10;
 const TERMINALS_MAX = 40;
 const EXCHANGES_MAX = 200;

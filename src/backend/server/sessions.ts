@@ -30,8 +30,8 @@ const LOOK_MS = 5000;
 const TRIES_MAX = 3;
 const STOPPED = 'The server was stopped';
 /**
- * Clusters alone never use the disk's reserved space. If less than this fraction of the reserve is left,
- * something else is filling the disk.
+ * The host's disk counts as nearly full when its free space drops below this fraction of the amount that
+ * should stay free. Quotas keep clusters from causing that, so something else is filling the disk.
  */
 const SHORT_PART = 0.9;
 
@@ -94,7 +94,7 @@ export class Sessions implements Clusters {
     return 'rooms' as const;
   }
 
-  /** Connects one page to the user's own session. */
+  /** Connects a browser tab to the session that holds this user's cluster. */
   of(member: string, listener: Listener, role: Role): PageSession & { leave(): void } {
     let left = false;
     const enter = async (nodes: number) => {

@@ -37,7 +37,10 @@ export interface TrafficTarget {
 
 interface Uncounted extends FinishedRequest {
   readonly sentAt: number;
-  /** The counters that this request's result goes to: those in use when it was sent. */
+  /**
+   * The success and failure counters that were in use when the request was sent. Its result is added to
+   * them.
+   */
   readonly tally: Tally;
 }
 

@@ -61,7 +61,10 @@ export async function startClass(store: ClassStore, { host, port, tls }: ListenO
   };
 }
 
-/** Smallest first, so that a browser has the whole guide long before it has every language runtime. */
+/**
+ * Lists the page's assets, smallest first, so that a student's browser caches the lab guide's code before
+ * the much larger language runtimes.
+ */
 function pageFiles(): string[] {
   const assets = join(PAGE, 'assets');
   return (existsSync(assets) ? readdirSync(assets) : [])

@@ -153,7 +153,8 @@ class Typist {
       terminal = this.cluster.openTerminal(shell.node, COLUMNS, ROWS);
       this.terminals.set(shellName(shell), terminal);
       this.cluster.runFor(SECOND_US);
-      // Use `type` instead of `press`, because the terminal of a powered-off node closes immediately.
+      // Don't call `press` here: it reopens a closed terminal, and a powered-off node's terminal closes
+      // immediately, so it would recurse forever.
       this.cluster.type(terminal, `${REPORT_STATUS}\r`);
       this.cluster.runFor(SECOND_US);
     }

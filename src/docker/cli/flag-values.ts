@@ -45,7 +45,7 @@ function bytes(text: string): number {
   return value;
 }
 
-/** `name=value` filters; the value's case is kept (opts.FilterOpt). */
+/** Parses a `--filter` value, `name=value`. Only the name is lowercased (docker/cli's `opts.FilterOpt`). */
 function filter(text: string): readonly [string, string] {
   if (!text.includes('=')) throw new ValueError('bad format of filter (expected name=value)');
   const mark = text.indexOf('=');

@@ -1,6 +1,6 @@
 /**
- * `--help`: docker/cli's usage template over cobra, and pflag's wrapping of flag descriptions
- * (FlagUsagesWrapped). The width is that of the terminal on stdin, 80 without one.
+ * The `--help` output, laid out as by docker/cli's usage template and pflag's `FlagUsagesWrapped`. Flag
+ * descriptions wrap at the width of the terminal on stdin, or at 80 columns if there is no terminal.
  */
 import { compareText } from '../../lib/go-compat';
 import { HELP_LAYOUT } from '../../api/versions';

@@ -22,7 +22,7 @@ const WITH_ACTION = ['containers', 'images', 'plugins'];
 interface ObjectPath {
   readonly kind: string;
   readonly name: string;
-  /** An action such as `/stop`, or empty. */
+  /** The part of the API path after the object's name, such as `/stop`; '' if there is none. */
   readonly action: string;
 }
 

@@ -70,7 +70,7 @@ export function* registryAuth(env: Environment, image = ''): Sys<Readonly<Record
   return authHeader(yield* storedLogin(env, registryOf(image)));
 }
 
-/** Without a login, the header is `{}` in URL-safe Base64. */
+/** Encodes registry credentials as an `X-Registry-Auth` header. Without credentials, it encodes `{}`. */
 function authHeader(login: StoredLogin | undefined): Readonly<Record<string, string>> {
   const text = toBase64(encodeUtf8(JSON.stringify(login ?? {})));
   return { 'x-registry-auth': text.replaceAll('+', '-').replaceAll('/', '_') };

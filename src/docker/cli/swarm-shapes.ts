@@ -1,4 +1,7 @@
-/** Fields of the swarm types (moby: api/types/swarm), for typed.ts. */
+/**
+ * Go struct definitions for swarm objects (moby: api/types/swarm). typed.ts uses them to evaluate
+ * `--format` templates.
+ */
 import { MOUNT_SHAPES } from './mount-shapes';
 import { TypedStruct, type Shapes, shapesHere } from './typed';
 

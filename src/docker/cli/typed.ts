@@ -94,7 +94,10 @@ export class TypedStruct implements GoObject {
     readonly goType: string,
     private readonly shape: string,
     private readonly data: Readonly<Record<string, unknown>>,
-    /** The object's ID and the field path to this struct, from which printed pointer addresses are derived. */
+    /**
+     * The object's ID plus the field path to this struct. Go templates print nested pointers as memory
+     * addresses, and the simulator derives fake addresses from this string.
+     */
     private way: string = textOf(data['Id'] ?? data['ID']),
     readonly address?: string,
   ) {}

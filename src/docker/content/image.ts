@@ -93,7 +93,7 @@ export interface Image {
   readonly layers: readonly Layer[];
   /** The local image that this one was built from; '' for pulled images. */
   readonly parent: string;
-  /** The configuration's JSON, whose SHA-256 is the id. */
+  /** The image's config as JSON text. The config's digest is the SHA-256 of this text. */
   readonly configText?: string;
 }
 

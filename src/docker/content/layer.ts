@@ -1,6 +1,6 @@
 /**
  * A layer's file tree as frozen data, and a builder for it. It holds what a real layer's tar holds: files
- * with their attributes, whiteouts, and opaque directory markers. Because a tree is frozen, all machines and
+ * with their attributes, whiteouts, and opaque directory markers. Because a tree is frozen, all nodes and
  * all clones share it.
  *
  * Known difference: `#!drydock NAME` files replace the executables of real images, so a layer's size comes

@@ -1,5 +1,5 @@
 /**
- * The engine's events: the last 256 are kept, and live ones go to the streams of `GET /events`
+ * The engine's event log. It keeps the last 256 events, and sends new ones to the clients of `GET /events`
  * (moby `daemon/events`).
  */
 import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../lib/base';

@@ -76,10 +76,7 @@ export function orderedConfig(config: ContainerConfig): Record<string, unknown> 
   return ordered(config as unknown as Data, CONFIG_FIELDS, ['StopTimeout']);
 }
 
-/**
- * The image config fields defined by OCI. `sortedConfig` returns these fields sorted by key, like a Go map. It
- * takes the value of an empty field from its `defaults` argument.
- */
+/** The names of the image config fields that belong to Docker's OCI image format. */
 const OCI_FIELDS =
   'User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped Healthcheck ' +
   'OnBuild Shell';

@@ -29,8 +29,8 @@ export interface Hub {
   /** The images in a repository such as `library/nginx` or `quay.io/keycloak/keycloak`. */
   readonly offersOf: (path: string) => readonly Offered[];
   /**
-   * A repository's additional images, which are generated from the release tables of the official images and
-   * which `offersOf` doesn't list. They are slow to build, so a lookup by digest alone doesn't search them.
+   * Returns the versions of an official image that have no hand-written definition, and are generated from
+   * the tables in hub/official. They are slow to build, so a lookup by digest alone doesn't search them.
    */
   readonly offersByRule: (path: string) => readonly Offered[];
   /** Time for the round trips to the Hub and its token server before the first line of a pull. */

@@ -1,6 +1,9 @@
 /** The shortest edit between two lists of lines: Myers' algorithm, as in diffutils' `analyze.c`. */
 
-/** Lines `a[fromA..toA)` became `b[fromB..toB)`. */
+/**
+ * One change in a diff: the old lines from `fromA` up to `toA` are replaced by the new lines from `fromB`
+ * up to `toB`. The ends are exclusive.
+ */
 export interface Hunk {
   readonly fromA: number;
   readonly toA: number;

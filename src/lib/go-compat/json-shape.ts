@@ -3,7 +3,10 @@
  * field names (Go matches keys case-insensitively); unknown fields are dropped.
  */
 
-/** A Go type. `strings` is `strslice.StrSlice`: a list of strings, or one string. */
+/**
+ * A description of the Go type that JSON is decoded into. The type 'strings' is moby's `strslice.StrSlice`,
+ * which accepts either a list of strings or a single string.
+ */
 export type Shape =
   | 'string'
   | 'bool'

@@ -39,8 +39,8 @@ export class Effort {
   }
 
   /**
-   * Notes that the program stored a string of `bytes` bytes, which brings the next memory measurement closer. If
-   * the measurement is now due, the next call to `step` returns true.
+   * Records that the program stored a string of `bytes` bytes. The more a program stores, the sooner its
+   * memory use is measured again.
    */
   allocate(bytes: number): void {
     this.untilMeasured -= bytes / 32;

@@ -454,8 +454,8 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // The applet has no implementation here. If it was invoked through a link to busybox, real BusyBox has it,
-      // because only real applets get links. Otherwise, report it as not found.
+      // This applet isn't implemented. Images have links only for real applets, so one that was run through
+      // a link is reported as "not simulated". For `busybox NAME`, print BusyBox's "applet not found".
       const isReal = argv === start.argv;
       yield* sys.write(
         2,

@@ -7,8 +7,8 @@ import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
 /**
- * The file `from` only enables TypeScript in a worker thread and then loads `to`. Bundles are already
- * JavaScript, so they start `to` directly.
+ * The worker script to swap in a bundle. thread.mjs only enables TypeScript and loads thread-entry.ts. A
+ * bundle is already JavaScript, so it starts the built thread-entry.ts directly.
  */
 const READIES = { from: 'src/host/node/thread.mjs', to: 'src/host/node/thread-entry.ts' };
 const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;

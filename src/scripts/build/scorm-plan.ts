@@ -38,7 +38,8 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
   const [launcher, framed] = SCRIPTS.map(
     (name) => pageChunks.find((chunk) => sourceOf(chunk).endsWith(`/scorm/${name}.ts`))!.fileName,
   );
-  // Insert the framed-page script before the page's own script, so that it runs first.
+  // In a SCORM package, the page runs in a frame. Insert the package's script for that frame before the
+  // page's own script, so that it runs first.
   const page = html.replace(
     '<script type="module"',
     (tag) => `${tag} src="./${framed}"></script>\n    ${tag}`,

@@ -1,8 +1,8 @@
 /**
  * The steps from a request for a container down to runc: through Docker, and through a kubelet with
  * containerd or CRI-O. Follows the interface definitions (Kubernetes' cri-api, containerd's runtime v2,
- * conmon, the OCI runtime specification). Differs: calls that only read or wait are omitted, and a pod's
- * `pause` container is one step, although it takes the same path as any other.
+ * conmon, the OCI runtime specification). Known differences: calls that only read or wait are omitted, and
+ * a pod's `pause` container is one step, although it takes the same path as any other.
  */
 
 export type RuntimeComponent =

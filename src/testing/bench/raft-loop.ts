@@ -9,7 +9,7 @@ import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../cl
 const BYTES = 64;
 const IDS = ['a', 'b', 'c'] as const;
 const PAYLOAD = Object.freeze({ text: 'x'.repeat(BYTES) });
-/** Entries a log may hold before it is compacted, as in a long-running cluster. */
+/** The number of entries after which a Raft log is compacted, as it would be in a long-running cluster. */
 const COMPACT_EVERY = 10_000;
 
 class Trio {

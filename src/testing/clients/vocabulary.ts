@@ -351,7 +351,7 @@ export const VALUES: Readonly<Record<string, readonly string[]>> = {
   // No malformed platforms: each build of the client words that error differently.
   platform: ['linux/amd64', 'linux', 'linux/arm64', 'x'],
   signal: ['TERM', '9', 'x', 'SIGKILL', 'HUP', '99'],
-  // No -1, because that timeout waits forever.
+  // Leave out -1, which would make the command wait forever.
   timeout: ['0', '1', 'x', '3'],
   time: ['0', '1', 'x'],
   opt: ['type=tmpfs', 'com.docker.network.driver.mtu=1400', 'x', 'encrypted='],

@@ -11,7 +11,7 @@ import { mergedView, upperView } from './overlay/picture';
 import { layerTree, type Checkpoint, type Trace, type TraceEntry } from './overlay/trace';
 import type { OracleOptions, OracleRunner } from './runner';
 
-/** A timestamp at or after this time was set from the clock while the trace ran. */
+/** File times from this Unix time on were set during the test, rather than taken from its image layers. */
 const NOW_FROM = 1_500_000_000;
 const UPPER_ROOT_MTIME = 1_200_000_000;
 

@@ -32,7 +32,7 @@ function reasonFor(name: string): string {
   return 'no scenario measures it';
 }
 
-/** Swarms to start from, formed once for each seed and copied for each scenario. */
+/** A cache of the swarms that timing scenarios start from. Each is formed once per seed, then cloned. */
 class Bases {
   private readonly formed = new Map<string, World>();
 

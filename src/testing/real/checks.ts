@@ -15,8 +15,8 @@ export class Checks {
   };
 
   /**
-   * A negative control: the caller has deliberately broken what the last check tested, so `holds` must be
-   * false.
+   * Verifies that the previous check can fail (a negative control). The caller breaks the tested feature on
+   * purpose and passes the check's new result as `holds`, which must be false.
    */
   broken(how: string, holds: boolean, found = ''): void {
     this.check(`  negative control: the check fails ${how}`, !holds, found);

@@ -22,8 +22,8 @@ form a swarm and run one service.`;
 
 const LOOK_MS = 2000;
 /**
- * The number of students that can share a CPU before the lab's timeouts, which assume a dedicated CPU, must be
- * scaled up further.
+ * The lab's timeouts assume a dedicated CPU, and are extended when there are more students per CPU than
+ * this.
  */
 const STUDENTS_PER_CPU = 2;
 

@@ -31,7 +31,8 @@ export function fits(expected: string, line: string): boolean {
 
 /** Whether all lines match the expected lines. */
 export function allFit(expected: readonly string[], lines: readonly string[]): boolean {
-  // The lengths of the output prefixes that the expected lines so far can match.
+  // Track every output position that the expected lines so far can reach. There can be several, because
+  // `...` matches any number of lines.
   let reached = new Set([0]);
   for (const want of expected) {
     const next = new Set<number>();

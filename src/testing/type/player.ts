@@ -47,7 +47,7 @@ interface Seat {
   readonly screen: Screen;
   /** How many characters of the terminal's output have been written to the emulated screen. */
   drawn: number;
-  /** Set if a program survived its timeout and ^C: the offset in the terminal's text at which that happened. */
+  /** If a command timed out and ^C didn't stop it, the length of the terminal's output at that moment. */
   heldFrom?: number;
 }
 

@@ -22,7 +22,7 @@ interface Spot {
 export class Screen {
   private readonly terminal: InstanceType<typeof xterm.Terminal>;
   private mark: ReturnType<InstanceType<typeof xterm.Terminal>['registerMarker']> | undefined;
-  /** The cursor column at the mark, the position where the current step's output begins. */
+  /** The cursor column at which the current step's output begins. */
   private column = 0;
   /** Where the last prompt started, if one was printed since `begin` was called. */
   private prompt: Spot | undefined;

@@ -73,7 +73,10 @@ export function issueFor(
   return { nodeId, role, certificate, issuer: signer.CACert };
 }
 
-/** Creates the node object for a node that so far has only a certificate. */
+/**
+ * Creates the store's record for a joining node. Its hostname and platform stay empty until it reports
+ * them.
+ */
 export function newNode(id: string, role: NodeRole, availability: NodeAvailability): StoredNode {
   return {
     ID: id,

@@ -15,7 +15,9 @@ const RETRY_US = 500_000;
 
 /** The interface that a pending call uses to find the current leader and send its request there. */
 export interface LeaderRoute {
-  /** 'self', the address of the leader, or undefined while none is known. */
+  /**
+   * Returns the leader's address, 'self' if this manager is the leader, or undefined if no leader is known.
+   */
   leaderPlace(): 'self' | string | undefined;
   readonly quorumIsLost: boolean;
   serveAsLeader(service: string, body: unknown, reply: RpcReply, from: string): void;

@@ -65,7 +65,10 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
     const service = this.context.store.get('service', task.ServiceID ?? '');
     return service?.Spec.Mode.GlobalJob ? nodeSlot(task) : numberedSlot(task);
   }
-  /** Nothing to fix here: failed tasks are restarted by the reconciliation that follows. */
+  /**
+   * A new leader needs no special handling for job tasks: its first reconciliation restarts any that
+   * failed.
+   */
   fixTask(): undefined {
     return undefined;
   }

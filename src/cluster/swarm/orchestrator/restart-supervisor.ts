@@ -29,7 +29,10 @@ interface DelayedStart {
   oldStopped: boolean;
   /** True once the transaction that starts the task is queued. */
   starting: boolean;
-  /** True if the new task must itself be restarted once its delayed start is over. */
+  /**
+   * True if the task was due for another restart while it was still waiting to start. That restart happens
+   * when the wait ends.
+   */
   restartAfter: boolean;
   delayTimer: TimerHandle | undefined;
   oldTimer: TimerHandle | undefined;

@@ -21,8 +21,8 @@ export function writeStatus(tx: WriteView, change: StatusChange): RpcError | und
       UpdateStatus: { State: 'updating', StartedAt: change.at, Message: 'update in progress' },
     });
   }
-  // Changing a service's spec clears its update status. So if the status is missing, `change` comes from a
-  // rolling update that has been superseded.
+  // Ignore a status change from a rolling update that a newer one has replaced. The service has no update
+  // status in that case, because changing its spec clears the status.
   if (!status) return undefined;
   const rollingBack = status.State === 'rollback_started';
   if (change.kind === 'pause') {

@@ -17,7 +17,7 @@ import { isRollback, updatePlan, type UpdatePlan } from './update-config';
 import { writeStatus, type StatusChange } from './update-status';
 import { OwnedTransaction, type Writer } from './writing';
 
-/** Tasks that share a slot number, or a node for a global service. */
+/** The tasks of one replica: those with the same slot number or, in a global service, on the same node. */
 export type Slot = readonly StoredTask[];
 
 interface Worker {
@@ -30,8 +30,8 @@ interface Worker {
    */
   newTaskId: string;
   /**
-   * The state in which the new task was first seen at or past Running, such as 'running' or 'failed'; '' until
-   * then.
+   * The outcome of starting the replacement task, such as 'running' or 'failed'; '' while it is still
+   * starting.
    */
   arrived: string;
 }

@@ -37,19 +37,22 @@ export class OwnedTransaction implements Transaction {
 
 /** A swarm component that writes batches of changes to the store. */
 export interface BatchWriter {
-  /** Plans the batch's items once the batch reaches the front of the store's write queue. */
+  /**
+   * Returns the list of changes to make, such as tasks to create. Called when the writes queued before this
+   * batch have finished, so that the list is based on the store's latest state.
+   */
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[];
   /**
-   * Writes one item of the batch to the store. An item that fails is skipped, as in swarmkit, which only logs
-   * the failure.
+   * Applies one change from a batch, such as creating a task, to the swarm's store. If the change fails,
+   * the rest of the batch still runs, as in swarmkit.
    */
   writeItem(tag: string, tx: WriteView, item: unknown): void;
   batchWritten(tag: string, data: unknown, error: RpcError | undefined): void;
 }
 
 /**
- * A batch whose items are planned only when it runs, so that the plan is based on the same store state that
- * it changes.
+ * A queued batch of store changes. It asks its component for the list of changes only when its turn comes,
+ * because earlier writes in the queue may alter what needs to be done.
  */
 export class OwnedBatch implements Batch {
   private items: readonly unknown[] | undefined;

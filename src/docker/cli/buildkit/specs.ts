@@ -31,7 +31,10 @@ export function parseOutputs(items: readonly string[]): OutputSpec[] {
   });
 }
 
-/** Opens the output file for an archive before the build starts. */
+/**
+ * Returns the destination for a build's `local` or `tar` output. A tar file is opened now, before the
+ * build.
+ */
 export function* targetOf(output: OutputSpec | undefined): Sys<SessionOffer['target']> {
   if (output?.type !== 'local' && output?.type !== 'tar') return undefined;
   const { dest } = output.attributes;

@@ -143,8 +143,8 @@ function withTerminals(jobs: Job[], height: number, all: boolean): Job[] {
 }
 
 /**
- * Keeps the last `limit` lines of the display. Running steps above that cut are kept too, and replace the
- * topmost of those lines.
+ * Trims the build display to `limit` lines by dropping the oldest ones. Running steps are never dropped
+ * from the top: later lines are dropped to make room for them.
  */
 function fitted(jobs: Job[], limit: number): Job[] {
   if (limit < 0) return [];

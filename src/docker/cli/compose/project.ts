@@ -4,9 +4,9 @@
  * does.
  */
 
-/** Nanoseconds. */
+/** A duration in nanoseconds. */
 export type Duration = number;
-/** Bytes. */
+/** A size in bytes. */
 export type UnitBytes = number;
 export type Mapping = Readonly<Record<string, string>>;
 /** A mapping in which a `KEY` written without a value maps to null. */
@@ -26,7 +26,7 @@ export interface Project extends Extended {
   readonly secrets: Readonly<Record<string, FileObjectConfig>>;
   readonly configs: Readonly<Record<string, FileObjectConfig>>;
   readonly models: Readonly<Record<string, ModelConfig>>;
-  // Fields that `config` does not print.
+  // `docker compose config` doesn't print the fields below.
   readonly workingDir: string;
   readonly composeFiles: readonly string[];
   readonly environment: Mapping;

@@ -96,8 +96,8 @@ class Header<T> implements GoObject {
   readonly isGoObject = true;
   readonly goType = 'formatter.SubHeaderContext';
   /**
-   * Empty, so that a template function applied to the whole header row, rather than to one column title, prints
-   * nothing.
+   * The header row's string form. It is empty, so a template that formats the whole row gets no header
+   * text.
    */
   readonly text = '';
   constructor(private readonly spec: Columns<T>) {}

@@ -1,7 +1,6 @@
 /**
- * Published ports of services: `80:8080/udp`, `8000-8002:80-82` and
- * `published=80,target=8080,protocol=tcp,mode=host` (docker/cli: opts/port.go,
- * go-connections/nat).
+ * Parser for a service's `--publish` values, such as `80:8080/udp`, `8000-8002:80-82` and
+ * `published=80,target=8080,protocol=tcp,mode=host` (docker/cli: opts/port.go, go-connections/nat).
  */
 import { inRelease } from '../release';
 import { BAD_PUBLISH } from '../../../api/versions';

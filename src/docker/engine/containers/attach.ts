@@ -63,7 +63,7 @@ export class Attachment implements ApiReceiver, StreamReader {
     this.call.write(this.raw ? data : streamFrame(stream === 'stdout' ? 1 : 2, data));
   }
 
-  /** Writes a message from the daemon into the stream. */
+  /** Sends the attached client a message from the daemon, as if the container had printed it to stdout. */
   say(text: string): void {
     const bytes = Uint8Array.from([...text].map((ch) => ch.charCodeAt(0) & 255));
     this.call.write(this.raw ? bytes : streamFrame(1, bytes));

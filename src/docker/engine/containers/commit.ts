@@ -1,4 +1,6 @@
-/** `POST /commit` (moby daemon/commit.go): a container's upper directory as the top layer of an image. */
+/**
+ * `POST /commit` (moby daemon/commit.go): creates an image whose top layer is a container's writable layer.
+ */
 import {
   familiarString,
   isApiError,

@@ -12,7 +12,10 @@ import type {
 import type { EngineCore } from '../core';
 import type { Container } from './container';
 
-/** The container that `container:NAME` names; undefined for other modes. */
+/**
+ * Returns the container whose namespace is shared, for a mode such as `--pid container:NAME`. Returns
+ * undefined for other modes.
+ */
 function joined(core: EngineCore, mode: string): Container | ApiError | undefined {
   if (!mode.startsWith('container:')) return undefined;
   const other = core.container(mode.slice('container:'.length));

@@ -33,7 +33,9 @@ export const DEFAULT_CAPABILITIES: readonly Capability[] = Object.freeze([
   'AUDIT_WRITE',
 ]);
 
-/** dockerd's own limits, which its containers inherit: systemd's LimitNOFILE and LimitCORE. */
+/**
+ * The resource limits that containers inherit from dockerd (LimitNOFILE and LimitCORE in its systemd unit).
+ */
 const DAEMON_LIMITS: Readonly<Partial<Record<ResourceName, ResourceLimit>>> = Object.freeze({
   core: Object.freeze([Infinity, Infinity] as const),
   nofile: Object.freeze([1_048_576, 1_048_576] as const),

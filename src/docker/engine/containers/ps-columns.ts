@@ -1,6 +1,6 @@
 /**
  * The columns that `ps` (procps) prints for its options, and their values. `docker top` runs the host's ps.
- * Differs: process selection options other than `-p` are ignored.
+ * Known difference: process selection options other than `-p` are ignored.
  */
 import type { ProcessInfo } from '../../../linux/kernel';
 

@@ -2,7 +2,7 @@
  * Profiles for `--security-opt seccomp=FILE`, which deny system calls to a container's processes (moby
  * `profiles/seccomp`, runc `libcontainer/seccomp`).
  *
- * Differs: rules on arguments (`args`), capabilities and kernel versions are ignored.
+ * Known difference: rules on arguments (`args`), capabilities and kernel versions are ignored.
  */
 import type { ApiError } from '../../../api';
 import type { Refusals } from '../../../linux/kernel';
@@ -125,9 +125,10 @@ export function refusedCalls(options: readonly string[] | null): Refusals | unde
   const refused: Record<string, Refusal> = {};
   for (const [call, names] of Object.entries(CALLS)) {
     const found = names.map((name) => refusal(profile, name)).find((own) => own !== undefined);
-    // One simulated call stands for several Linux system calls, such as `chmod` and `fchmodat`. If the profile
-    // allows by default, denying any one of them denies the simulated call. If it denies by default, all of them
-    // must be denied, because an allowlist often omits the variants that a program doesn't use.
+    // The simulated kernel has a single call where Linux has several variants, such as `chmod` and
+    // `fchmodat`. With a denylist profile, block the call if any variant is denied. With an allowlist,
+    // block it only if all variants are denied, because allowlists often omit the variants that a program
+    // doesn't use.
     const isWhole = names.every((name) => refusal(profile, name) !== undefined);
     const isNamed = /ALLOW|LOG/.test(profile.defaultAction ?? '');
     if (found !== undefined && (isNamed || isWhole)) refused[call] = found;

@@ -29,7 +29,7 @@ const BLOCK_LISTS = [
 ];
 const UNLIMITED = 9223372036854772000;
 
-/** Removes the name and ID from a stats sample, since undefined fields are omitted from the JSON. */
+/** Spread into a stats sample to leave the container's name and ID out of the JSON. */
 const NAMELESS = { name: undefined, id: undefined };
 
 class StatsStream implements Wakeable, ApiReceiver {

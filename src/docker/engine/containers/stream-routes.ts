@@ -1,4 +1,4 @@
-/** Attach, exec and resize: the calls that turn a connection into a raw stream. */
+/** The Engine API routes that attach to a container, run `docker exec` processes and resize terminals. */
 import {
   checkJsonType,
   decodeBody,

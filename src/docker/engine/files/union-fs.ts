@@ -4,7 +4,8 @@
  * overlay2 driver mounts it (no index, redirect_dir, metacopy, xino): renaming a directory that has lower
  * parts fails with EXDEV, and copy-up breaks a hard link.
  *
- * Differs: access times stay as they were set, and a memory mapping made before a copy-up is not modeled.
+ * Known differences: access times stay as they were set, and a memory mapping made before a copy-up is not
+ * modeled.
  */
 import { NO_BYTES, assert, encodeUtf8 } from '../../../lib/base';
 import {
@@ -47,7 +48,7 @@ export class UnionFs implements FileSystem {
   private readonly watches = new Watches();
   /** Inode numbers of hard-linked lower files, so that all their names report the same number. */
   private readonly linkedInos = new Map<LayerNode, number>();
-  /** All whiteouts of a mount are hard links to one node. */
+  /** The inode that all of this mount's whiteouts (markers for deleted files) are hard links to. */
   private whiteout: UpperNode | undefined;
 
   constructor(
@@ -301,7 +302,7 @@ export class UnionFs implements FileSystem {
     node.ctimeUs = this.clock.now();
   }
 
-  /** setxattr(2) and, without a value, removexattr(2). */
+  /** Sets an extended attribute, or removes it if `value` is undefined. */
   setXattr(inode: Inode, name: string, value: string | undefined): void {
     if (value === undefined && !this.xattrs(inode).has(name)) throw new SysError('ENODATA');
     const node = this.copyUp(inode as UnionInode);
@@ -346,7 +347,7 @@ export class UnionFs implements FileSystem {
     return { totalBytes: this.disk.totalBytes, freeBytes: this.disk.freeBytes };
   }
 
-  /** The size of the upper layer: `SizeRw`. */
+  /** The size of the container's writable layer, which the API reports as `SizeRw`. */
   upperBytes(): number {
     return bytesBelow(this.root.upper!);
   }

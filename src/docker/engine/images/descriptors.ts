@@ -39,7 +39,7 @@ export function platformManifest(store: ImageStore, id: string): object {
   return { ImageManifestDescriptor: { ...manifestOf(image), platform: { architecture, os } } };
 }
 
-/** An image's `Manifests`, each with its size. */
+/** Builds the `Manifests` field of an image's API response, which lists each manifest with its size. */
 export function manifestsOf(store: ImageStore, image: Image, containers: readonly string[]) {
   const { architecture, os } = image;
   const own = manifestOf(image);

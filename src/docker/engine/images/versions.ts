@@ -29,8 +29,8 @@ export function listedFor(call: ApiCall, summary: ImageSummary): Partial<ImageSu
 }
 
 /**
- * Fields that appear in an image config even when empty. API 1.50 and later get only the first group; older
- * versions get both.
+ * The image config fields that `docker inspect` shows even when they are empty. Clients of API 1.50 and
+ * later get those under '1.50'. Older clients also get those under '1.24'.
  */
 const CONFIG_FIELDS = {
   '1.50': {

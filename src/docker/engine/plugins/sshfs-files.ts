@@ -147,8 +147,8 @@ export class SshFileSystem implements FileSystem {
 
   setAttributes(inode: Inode, attributes: Attributes): void {
     const node = remote(inode);
-    // The key that identifies this request across retries omits the attributes, because the time set by
-    // `touch` changes with each retry.
+    // The system call is retried until the server responds, and this key matches each retry to the pending
+    // request. The key omits the attributes, because the time that `touch` sets changes with each retry.
     const key = `${this.dev} setstat ${node.path}`;
     const { stat, errno } = askRemote<Answer>(this.kernel, key, (question) =>
       this.server.send({ op: 'setstat', path: node.path, ...attributes }, question),

@@ -78,7 +78,7 @@ const DIAL_TIMEOUT_US = 30_000_000;
 const OWNER = { pid: 0, program: 'dockerd' } as const;
 /** A stub of a TLS ClientHello record. It ends in a blank line, so that a plain HTTP server responds to it. */
 const CLIENT_HELLO = encodeUtf8('\u0016\u0003\u0001\u0000\u0005\u0001\r\n\r\n');
-/** The first byte of a plain HTTP response. */
+/** The "H" of "HTTP/1.1", which shows that a server answered in plain HTTP instead of TLS. */
 const LETTER_H = 72;
 
 const ERRNO_TEXT: Readonly<Partial<Record<Errno, string>>> = {

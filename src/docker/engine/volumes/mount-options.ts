@@ -5,8 +5,8 @@
 import { wordTable } from '../../../lib/base';
 
 /**
- * The flag bits of mount(2). Each key names the option that clears the bit, if there is one, and then the
- * option that sets it.
+ * The flag bits of mount(2), keyed by a pair of mount options. In 'rw ro', `rw` clears the bit and `ro`
+ * sets it. A key that starts with a space has no option that clears the bit.
  */
 const BITS: Readonly<Record<string, number>> = wordTable({
   'rw ro': 0x1,

@@ -162,7 +162,10 @@ function busyboxOf(library: string): string {
   return `= BusyBox %V% (${library}\n  rest &root`;
 }
 
-/** Defines a distribution of the Red Hat family. `NAME` in `releases` is the name in /etc/os-release. */
+/**
+ * Defines the images of a Red Hat-like distribution. `releases` is its table of versions, in which `NAME`
+ * gives the distribution's name for /etc/os-release.
+ */
 function redhat(name: string, shell: string, releases: string): Family {
   return {
     name,

@@ -157,7 +157,7 @@ ghcr.io/linuxserver/baseimage-alpine; 3.18 3.19 3.20; 2024-11-01; 26/10; alpine:
 public.ecr.aws/lambda/provided; latest al2 al2023; 2024-11-14; 330/110; amazonlinux:2; /lambda-entrypoint.sh
 `;
 
-/** `1.@20..22` is 1.20, 1.21 and 1.22. */
+/** Expands version ranges in a list of tags: `1.@20..22` becomes `1.20 1.21 1.22`. */
 function withRanges(line: string): string {
   return line.replace(
     /(\S*)@(\d+)\.\.(\d+)(\S*?)(?=[ ;])/g,

@@ -23,8 +23,8 @@ import { distributionOf, filesOf, type Fills, type Values } from './layer-files'
 import { dockerfileImage, makesLayer, type LayerFacts } from './dockerfile-image';
 
 /**
- * A variant of an image, such as Debian or Alpine. `%` in its fields is replaced by the base version given in
- * a release's line.
+ * A variant of an image, such as Debian or Alpine. In its fields, `%` is a placeholder for the base image's
+ * version, such as `bookworm` in `debian:%-slim`.
  */
 export interface Flavour {
   /** The base image, such as `debian:%-slim`. */

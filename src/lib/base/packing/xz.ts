@@ -108,8 +108,8 @@ function stepAt(places: MatchPositions, model: LzmaModel, at: number): Step {
 }
 
 /**
- * LZMA2 chunk reset modes: reset dictionary, properties and probabilities; reset only the last two; reset
- * nothing.
+ * Flags that tell an LZMA2 decoder what to reset before a chunk. `FORGET_ALL` resets the dictionary, the
+ * properties and the probabilities. `FORGET_SETTINGS` keeps the dictionary.
  */
 const FORGET_ALL = 0x60;
 const FORGET_SETTINGS = 0x40;

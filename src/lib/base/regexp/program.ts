@@ -22,11 +22,11 @@ export interface Step {
     /** Saves the current position in the text. */
     | 'keep'
     /**
-     * Fails if no input was consumed since the last `keep` instruction, because a loop over an empty match
-     * would never end.
+     * Fails if the current repetition consumed no input. Otherwise a pattern such as `(a*)*` would loop
+     * forever.
      */
     | 'moved'
-    /** Backreference to a group's text; `flag`: ignore case. */
+    /** A backreference, such as `\1`. It ignores case if `flag` is set. */
     | 'again'
     /**
      * Lookahead or lookbehind. The subpattern `inner` must match if `flag` is set, and must not match
@@ -251,8 +251,8 @@ export function countPaths(node: Node): PathCount {
 }
 
 /**
- * Counts the repeats of variable length in a syntax tree, plus two for each alternation. If the result is at most
- * 1, the pattern's first match is taken to be its longest as well.
+ * Scores a pattern's ambiguity: 1 for each variable repetition, such as `a*`, and 2 for each alternation.
+ * With a score of at most 1, the pattern's first match is assumed to be its longest too.
  */
 export function varies(node: Node): number {
   const own = node.kind === 'either' ? 2 : node.kind === 'repeat' && node.min < node.max ? 1 : 0;

@@ -18,7 +18,7 @@ export interface GoObject {
   toJson(): unknown;
   /** True if the Go type has its own JSON marshaler, whose output escapes HTML characters. */
   readonly escapesHtml?: true;
-  /** Field values in order, for `{{.}}`. */
+  /** The struct's field values in order, which a template prints for `{{.}}`. */
   values(): readonly unknown[];
   readonly isGoObject: true;
   /** A nil pointer: it prints as `<nil>` and has no fields. */

@@ -244,7 +244,7 @@ export class YamlDocuments {
     this.scanner.next();
   }
 
-  /** `[a: b]`, a single-pair mapping. */
+  /** Parses a key-value pair inside a flow sequence, as in `[a: b]`, into a mapping with one entry. */
   private pair(): YamlNode {
     const { start } = this.scanner.next();
     const pair = this.make('mapping', { start, tag: '', anchor: '' });

@@ -36,7 +36,7 @@ export interface Token {
   readonly end: Mark;
   /** A scalar's text, an anchor's name, a tag's handle, or a version number. */
   readonly value: string;
-  /** For tags, the part after the handle. */
+  /** For a YAML tag, the part after its prefix (handle), such as `str` in `!!str`. */
   readonly suffix: string;
   readonly style: ScalarStyle;
 }

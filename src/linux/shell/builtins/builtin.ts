@@ -5,7 +5,10 @@ import type { Shell } from '../exec/shell';
 
 export interface Builtin {
   readonly name: string;
-  /** A POSIX special builtin: its errors end a script in the ash family, and assignments before it persist. */
+  /**
+   * A POSIX special builtin: its errors end a script in dash and ash, and variable assignments in front of
+   * it persist.
+   */
   readonly special?: boolean;
   /** The dialects that have this builtin. Defaults to all. */
   readonly only?: readonly Dialect[];
@@ -16,7 +19,7 @@ export interface Builtin {
   run(sh: Shell, argv: readonly string[], words: readonly (Word | Assign)[]): Sys<number>;
 }
 
-/** Reports an invalid option. bash adds the usage line; the ash family has its own wording. */
+/** Reports an invalid option. bash adds the usage line; dash and ash have their own wording. */
 export function* invalidOption(sh: Shell, option: string, usage: string): Sys<number> {
   if (sh.isBash) {
     yield* sh.complain(`${option}: invalid option`);

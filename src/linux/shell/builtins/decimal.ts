@@ -69,7 +69,10 @@ export function fixedDigits(value: Fraction, precision: number): string {
   return `${text.slice(0, -precision)}.${text.slice(-precision)}`;
 }
 
-/** `%.Ne`, with the exponent written as JavaScript does (`1.5e+3`). */
+/**
+ * Formats a number in scientific notation, like printf's `%.Ne`, but without padding the exponent
+ * (`1.5e+3`).
+ */
 export function exponentDigits(value: Fraction, precision: number): string {
   if (precision > DIGITS_MAX) {
     const [digits, power] = exponentDigits(value, DIGITS_MAX).split('e');

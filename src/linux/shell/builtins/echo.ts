@@ -8,7 +8,9 @@ import { rawByte, unicodeEscape } from '../raw-bytes';
  * (bash with `shopt -s xpg_echo`) interpret backslash escapes by default.
  */
 export type EchoStyle = 'bash' | 'xpg' | 'dash' | 'ash' | 'gnu';
-/** Contexts that interpret escapes: the echo styles, and `%b` in bash's printf. */
+/**
+ * The set of backslash escapes to interpret: that of an `echo` implementation, or of `%b` in bash's printf.
+ */
 type EscapeStyle = EchoStyle | 'printf';
 
 const SIMPLE: Readonly<Record<string, string>> = wordTable({

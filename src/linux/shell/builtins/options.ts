@@ -179,7 +179,7 @@ function* setBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   }
   if (result.explicit || result.next < argv.length) {
     sh.positional = argv.slice(result.next);
-    // In the ash family, setting new arguments restarts getopts at the first one.
+    // In dash and ash, setting new arguments restarts getopts at the first one.
     if (!sh.isBash) sh.vars.set('OPTIND', '1');
   }
   return 0;

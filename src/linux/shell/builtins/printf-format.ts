@@ -366,7 +366,9 @@ class Formatter {
   }
 }
 
-/** The part of a directive before its length modifier. */
+/**
+ * Returns a printf directive without its length modifier and conversion letter, such as `%5` for `%5ld`.
+ */
 function beforeModifier(match: RegExpExecArray): string {
   return match[0].slice(0, match[0].length - match[4]!.length - (match[5]?.length ?? 0));
 }

@@ -288,7 +288,7 @@ export class LineEditor {
     return isPair ? 2 : 1;
   }
 
-  /** Keys that only readline has. */
+  /** Handles the editing keys that bash (readline) supports and BusyBox ash doesn't. */
   private *editMore(key: Key): Sys<void> {
     const { line, at } = this;
     switch (key.name) {

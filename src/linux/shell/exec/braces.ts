@@ -28,7 +28,8 @@ function wordFrom(units: readonly Unit[]): Word {
   for (const unit of units) {
     const before = parts.at(-1);
     if (typeof unit === 'string' && literal === '' && before && joinsName(before, unit)) {
-      // `$x{a,b}` is `$xa $xb`, because braces are expanded first.
+      // Braces are expanded before variables, so they can extend a variable's name: `$x{a,b}` becomes `$xa
+      // $xb`.
       const name = before.name + unit;
       parts[parts.length - 1] = { ...before, name, text: `$${name}` };
       text += unit;

@@ -79,8 +79,9 @@ function takeWord(line: string, at: number): Typed {
 }
 
 /**
- * Starts a new word after `=`, and in readline also after `:`. ash completes the new word as a command name
- * if the original word is in command position.
+ * Narrows the word being completed to the part after its last `=` (in bash, `=` or `:`), so that
+ * `--file=na` completes `na`. ash completes that part as a command name if the whole word is in command
+ * position.
  */
 function behindBreak(sh: Shell, typed: Typed, line: string, at: number): Typed {
   const { start, text, quote } = typed;

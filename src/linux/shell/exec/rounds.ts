@@ -14,7 +14,9 @@ const ROUNDS_KEPT = 32;
 /** bash's measured time per iteration of a short loop, excluding system calls: 2 to 5 us. */
 const ROUND_US = 4;
 
-/** `oweFor` charges a loop extra CPU time only for lists (of commands, words or word parts) longer than this. */
+/**
+ * In a shell loop, lists of commands, words or word parts up to this length cost no extra virtual CPU time.
+ */
 const SHORT = 16;
 
 /**
@@ -51,8 +53,8 @@ export class Rounds {
     this.sh.owedUs = 0;
     const given: Held<T> = { shell: this.sh.snapshot(), rounds: this.rounds, own };
     const held = yield* sys.turn(this.key, given, spentUs);
-    // In the original run, `held` is the value passed in; in a cloned process, it is the state at the last
-    // checkpoint.
+    // The kernel normally returns the state that was just saved. A cloned process gets the state of the
+    // last checkpoint instead, and has to restore the shell from it.
     if (held === given) return own;
     this.sh.restore(held.shell);
     this.rounds = held.rounds;

@@ -263,7 +263,7 @@ function* runPipes(sh: Shell, node: PipelineNode): Sys<number> {
   return status;
 }
 
-/** `shopt -s lastpipe`: the last command of a pipeline runs in the shell itself. */
+/** Runs a pipeline with its last command in this shell instead of a subshell (`shopt -s lastpipe`). */
 function* runLastHere(sh: Shell, node: PipelineNode): Sys<number> {
   const [readEnd, writeEnd] = yield* sys.pipe();
   const input = yield* sys.dup(readEnd, 10);

@@ -20,7 +20,7 @@ export type WordPart =
   | {
       readonly t: 'quoted';
       readonly s: string;
-      /** Replaces `s` in an ASCII-only locale, where the Unicode escapes in `$'...'` are not decoded. */
+      /** The text to use in an ASCII-only locale, where the Unicode escapes in `$'...'` are not decoded. */
       readonly narrow?: string;
     }
   | { readonly t: 'dq'; readonly parts: readonly WordPart[] }
@@ -34,7 +34,7 @@ export type WordPart =
        */
       readonly fault?: { readonly line: number; readonly lines: readonly string[] };
     }
-  /** `$((...))`; the inside is expanded as in double quotes, then computed. */
+  /** An arithmetic expansion, `$((...))`. Its contents are expanded as if double-quoted, then evaluated. */
   | { readonly t: 'arith'; readonly inner: Word }
   | { readonly t: 'proc'; readonly write: boolean; readonly body: ListNode };
 
@@ -93,7 +93,7 @@ export interface PipelineNode {
   readonly negate: boolean;
   readonly timed?: 'bash' | 'posix';
   readonly commands: readonly Node[];
-  /** True at index i if `|&` follows command i. */
+  /** For each command of the pipeline, whether its stderr is piped along with its stdout (`|&`). */
   readonly both: readonly boolean[];
   readonly line: number;
 }
@@ -203,7 +203,7 @@ export type Node =
   | CoprocNode
   | CompoundNode;
 
-/** A word that is an assignment in an argument position (`export a=1`, `declare x=(1 2)`). */
+/** Whether a command's argument was parsed as an assignment, as in `export a=1` or `declare x=(1 2)`. */
 export function isAssign(word: Word | Assign): word is Assign {
   return 'append' in word;
 }

@@ -4,7 +4,9 @@
  */
 import type { Dialect } from './ast';
 
-/** The text ends inside a construct: more lines may complete it. */
+/**
+ * Describes shell input that is incomplete, such as an unclosed quote, and that more lines may complete.
+ */
 export interface Unfinished {
   /** Where the text ends: inside quotes or an expansion (`quote`), or inside a command (`structure`). */
   readonly kind: 'quote' | 'structure';

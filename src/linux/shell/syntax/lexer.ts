@@ -50,7 +50,10 @@ const DEPTH_MAX = 200;
 export class Lexer {
   pos: number;
   src: string;
-  /** `@(...)` and the like are one word: within `[[ ]]` and under `shopt -s extglob`. */
+  /**
+   * Whether an extended glob such as `@(a|b)` is read as one word: true in `[[ ]]` and with `shopt -s
+   * extglob`.
+   */
   extGlob = false;
   /** bash's warnings about here-documents delimited by EOF. */
   readonly warnings: { line: number; text: string }[] = [];

@@ -449,7 +449,7 @@ function asAssign(word: Word, appends: boolean): Assign | undefined {
   return { name: match[1]!, append: match[2] === '+', value, text: word.text };
 }
 
-/** `name[subscript]=value` at the start of a word. */
+/** Reads an assignment to an array element, `name[subscript]=value`, if the word is one. */
 function readElementAssign(
   lexer: Lexer,
   start: number,

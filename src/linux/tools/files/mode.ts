@@ -68,8 +68,8 @@ export function newFolderMode(text: string, umask: number): number | undefined {
   const from = (mode: number) => applyMode(text, { mode, isDirectory: true, umask });
   const mode = from(0o777);
   if (mode === undefined) return undefined;
-  // The mode string explicitly sets or clears a permission bit if the bit ends up the same whatever the
-  // starting mode.
+  // Find the permission bits that the mode string sets or clears explicitly. They are the bits that come
+  // out the same whether the string is applied to 0000 or to 7777.
   const asked = ~(from(0)! ^ from(0o7777)!) & 0o7777;
   const isSticky = (mode & STICKY) !== 0 && (mode & asked & SET_IDS) === 0;
   const made = isSticky ? mode & ~0o022 : mode;

@@ -35,7 +35,7 @@ function wayOf(name: string): keyof typeof WORDS | undefined {
 export function* readBody(options: Options): Sys<Body | undefined> {
   const asked = options.all.map(([name]) => wayOf(name)).filter((way) => way !== undefined);
   const ways = [...new Set(asked)];
-  // When options ask for conflicting request methods, curl's error message names PUT (-T) last.
+  // If options ask for conflicting HTTP methods, put PUT (-T) last, as curl's error message does.
   if (ways[0] === 'put') ways.reverse();
   if (ways.length > 1 && !(options.flags.has('G') && !ways.includes('put')))
     yield* twoWays(options, ways[0]!, ways[1]!);

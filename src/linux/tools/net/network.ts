@@ -77,7 +77,8 @@ function* runPing(tool: Context): Sys<number> {
     return 1;
   }
   yield* checkNumbers(tool, values);
-  // A cloned process resumes just after its last checkpoint, with the state saved there.
+  // If the node was cloned while ping was running (for example, for rewind), continue from ping's saved
+  // state.
   const before = tool.start.resume as PingResume | undefined;
   let address = before?.address ?? host;
   if (!before && !/^\d+\.\d+\.\d+\.\d+$/.test(host)) {

@@ -156,7 +156,8 @@ interface Shown {
 function* loop(tool: Context, plan: Plan): Sys<number> {
   const resumed = tool.start.resume as Shown | undefined;
   let { lines, previous }: Shown = resumed ?? { lines: [], previous: undefined };
-  // A cloned process has just resumed from the checkpoint, so its first iteration skips saving one.
+  // Save the state before each run of the command, so that the process can be cloned (for example, for
+  // rewind). A clone skips the first save, because it resumes right after one.
   for (let first = resumed !== undefined; ; first = false) {
     if (!first) yield* sys.checkpoint({ lines, previous } satisfies Shown);
     const got = yield* sys.attempt(capture(tool, plan), 'EINTR');

@@ -17,7 +17,7 @@ class View {
   top = 0;
   search = '';
   message: string | undefined;
-  /** The user has scrolled away from the first screen. */
+  /** True once the user has scrolled away from the first screen. */
   moved = false;
   constructor(
     readonly lines: readonly string[],

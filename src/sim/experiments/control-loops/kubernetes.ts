@@ -1,7 +1,8 @@
 /**
  * Model of Kubernetes 1.32 and later, for one pod of a Deployment: the kubelet's lease, the node lifecycle
  * controller, taint-based eviction, the ReplicaSet controller (kubernetes: pkg/controller/nodelifecycle,
- * tainteviction, replicaset). Differs: no eviction rate limits, which matter when many nodes are lost.
+ * tainteviction, replicaset). Known difference: no eviction rate limits, which matter when many nodes are
+ * lost.
  */
 import type { Orchestrator, Outage } from './outage';
 

@@ -1,7 +1,8 @@
 /**
- * Model of Mesos with Marathon as its framework. The master only pings agents and offers resources; Marathon
- * decides when to replace a task (mesos: src/master/master.cpp, SlaveObserver; marathon: docs/unreachable.md,
- * with both `unreachableStrategy` delays at 0). Differs: no rate limit on agent removal, which DC/OS sets.
+ * Model of Mesos with Marathon as its framework. The master only pings agents and offers resources;
+ * Marathon decides when to replace a task (mesos: src/master/master.cpp, SlaveObserver; marathon:
+ * docs/unreachable.md, with both `unreachableStrategy` delays at 0). Known difference: no rate limit on
+ * agent removal, which DC/OS sets.
  */
 import type { Orchestrator, Outage } from './outage';
 

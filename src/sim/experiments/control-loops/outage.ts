@@ -21,7 +21,7 @@ export type Stage = 'silent' | 'lost' | 'acts' | 'replaced' | 'back' | 'stopped'
 export interface LoopEvent {
   readonly atMs: number;
   readonly stage: Stage;
-  /** The component that acted: one of the orchestrator's `parts`. */
+  /** The name of the orchestrator component that acted, such as Swarm's dispatcher. */
   readonly by: string;
   readonly text: string;
 }

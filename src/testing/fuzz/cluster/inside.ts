@@ -74,7 +74,7 @@ export function managerOf(cluster: InlineCluster, node: string): ManagerInside |
   return systemOf(cluster, node)?.daemon?.swarm.life?.manager;
 }
 
-/** A container of a task, as its engine holds it. */
+/** A swarm task's container, as recorded by the Docker engine on its node. */
 export interface TaskContainer {
   readonly id: string;
   readonly task: string;

@@ -44,7 +44,7 @@ export class SwarmProperties {
     if (leader) noSlotTwice(leader);
   }
 
-  // --- after healing
+  // --- properties that must hold once all faults are repaired
 
   /** Describes what is missing, or returns undefined if every service is in its desired state. */
   missing(): string | undefined {

@@ -17,7 +17,7 @@ const COLUMNS = 13;
 
 interface Plant {
   readonly scope: 'program' | 'request' | 'machine';
-  /** Injects the fault into the code that `meet` will run; the returned function removes it. */
+  /** Injects the deliberate bug, which `meet` then triggers. Returns a function that removes the bug. */
   readonly plant: () => () => void;
   readonly meet: (cluster: InlineCluster) => void;
   /** The expected effects of the fault on the rest of the cluster, such as a node being off. */

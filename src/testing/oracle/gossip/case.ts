@@ -36,8 +36,8 @@ export function checkMean(
 ): readonly string[] {
   const value = mean(ours);
   const error = Math.sqrt(variance(ours) * (1 / trials + 1 / ours.length));
-  // Keep the tolerance at `1 / trials` or more, which is how far one trial that differs by 1 moves the mean. A
-  // sample with no variance would otherwise have to match almost exactly.
+  // Always allow a difference of `1 / trials`, the effect on the mean if a single trial is off by 1.
+  // Otherwise a sample with no variance would have to match almost exactly.
   const room = Math.max(SHARE * recorded, ERRORS * error, 1 / trials);
   if (Math.abs(value - recorded) <= room) return [];
   return [`${what}: ${value.toFixed(4)}, recorded ${recorded} (within ${room.toFixed(4)})`];

@@ -86,7 +86,7 @@ const appearing: Scenario = {
       '10.dns.vip_resolves_after_create': vip,
       '10.dns.both_task_records_after_create': both,
       '10.overlay_service_create_2.all_running': running,
-      // A DNS record that exists before the task's status is reported counts as no delay.
+      // If the name resolves even before the task is reported as running, count the delay as 0.
       '10.dns.vip_after_first_task_running_status': Math.max(0, vip - Math.min(...times)),
       '10.dns.task_records_after_last_running_status': Math.max(0, both - Math.max(...times)),
     };
@@ -158,8 +158,8 @@ function nodeLost(way: FailureMode): Scenario {
       observe(world);
       world.run('node1', service('--constraint node.hostname==node3'));
       world.watch({ up: () => answers(world, 'tasks.web').length === 1 }, 60);
-      // The DNS record just arrived on a gossip tick (every 200 ms), but a node can fail at any point between
-      // two ticks. Wait so that the failure comes at the offset `phase`.
+      // The clock is now at a gossip tick (one every 200 ms), but real nodes fail at any time. Wait so that
+      // the failure comes `phase` seconds after a tick.
       world.pass(4 + phase - (world.seconds % 0.2));
       const { address } = world.screen('node3');
       const isSeen = (...states: string[]) =>

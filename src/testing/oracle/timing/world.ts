@@ -17,7 +17,10 @@ const EARLY_POLL_US = 10_000;
 const IMAGES = ['nginx:1.12', 'nginx:1.13'];
 const ADDRESS = '192.168.0.11:2377';
 
-/** Direct access to a container's resolver, so a query needs no process. */
+/**
+ * The node internals that lead to a container's DNS resolver, so that a test can query it without running a
+ * program.
+ */
 interface MachineInside {
   readonly system?: {
     readonly daemon?: {

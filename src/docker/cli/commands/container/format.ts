@@ -86,8 +86,7 @@ export function displayPorts(ports: readonly PortSummary[]): string {
     else {
       if (group) done.push(text(group));
       const next = { ip, type: port.Type, first: current, last: current };
-      // Setting an existing key does not change its position in the map, so the new port range takes the old
-      // one's place.
+      // Start a new range of consecutive ports. It keeps the finished range's position in the map's order.
       groups.set(key, next);
     }
   }

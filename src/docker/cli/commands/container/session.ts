@@ -42,7 +42,9 @@ export class Session {
     this.inputOpen = options.stdin;
   }
 
-  /** Runs until the other side closes or the user types the detach keys. */
+  /**
+   * Relays input and output until the container closes the connection or the user types the detach keys.
+   */
   *run(): Sys<'closed' | 'detached'> {
     const terminal = this.options.tty && (yield* sys.isatty(1));
     const saved = yield* this.makeRaw();

@@ -1,4 +1,4 @@
-/** `docker service update`, and what `rollback` and `scale` share with it. */
+/** `docker service update`, and the code that it shares with `service rollback` and `service scale`. */
 import type { Service, ServiceSpec } from '../../../../api';
 import type { Command } from '../../command';
 import { exactly } from '../../command';
@@ -23,7 +23,7 @@ export function* inspectService(name: string, insertDefaults = false): Sys<Servi
   });
 }
 
-/** Sends a spec; warnings go to stderr. */
+/** Sends a service's updated spec to the engine, and prints any warnings to stderr. */
 export function* sendSpec(
   service: Service,
   spec: ServiceSpec,

@@ -180,8 +180,8 @@ const included: Transform = (value, path) => {
 /** `external: {name: ...}` is the legacy way to set a name. */
 const maybeExternal: Transform = (value, path, context) => {
   if (value === null) return value;
-  // A non-mapping gets this far only under an invalid name, because schema validation skips such entries. Real
-  // Compose panics on it.
+  // Real Compose panics if a resource, such as a volume, isn't a mapping. Schema validation normally
+  // rejects that first, but it skips resources whose names are invalid.
   if (!isDict(value))
     throw new CliError(
       `panic: interface conversion: interface {} is ${goType(value)}, not map[string]interface {}`,

@@ -47,7 +47,7 @@ export function shellWords(line: string): string[] {
       open['('] = true;
       word += ch;
     } else if (';&|<>'.includes(ch) && !isOpen()) {
-      // `2>` is a redirection, and the number belongs to it.
+      // In a redirection such as `2>`, the number is a file descriptor, so don't keep it as an argument.
       if (ch === '>' && /^\d/.test(word)) hasWord = false;
       break;
     } else {

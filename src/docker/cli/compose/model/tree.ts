@@ -15,8 +15,8 @@ interface Step<T> {
 }
 
 /**
- * A path to a value in a Compose file, such as `services.web.ports`. If the path matches a pattern in the table
- * given to `placesOf`, such as `services.*.ports`, it also carries that pattern's table entry.
+ * A path to a value in a Compose file, such as `services.web.ports`. It also tracks which rule applies to
+ * the value. Rules are registered with `placesOf`, under patterns such as `services.*.ports`.
  */
 export class TreePath<T = unknown> {
   constructor(
@@ -30,9 +30,8 @@ export class TreePath<T = unknown> {
   }
 
   /**
-   * True if a pattern passed to `placesOf` can match a path below this one, as `services.*.ports` does below
-   * `services.web`. The patterns select the parts of a Compose file to transform or check, so a traversal can
-   * skip this subtree if the result is false.
+   * True if a rule may apply to a value nested under this path, as a rule for `services.*.ports` does under
+   * `services.web`. If false, a traversal of the Compose file can skip this subtree.
    */
   get leadsOn(): boolean {
     return this.step !== undefined && this.step.keys.size > 0;

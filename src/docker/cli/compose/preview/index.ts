@@ -25,8 +25,8 @@ export function* lookAtProjects(
   const projects = yield* allProjects();
   const place =
     projects.find((project) => project.name === name && project.folder === folder) ??
-    // Otherwise match by directory alone, because a project's name can change: once it has containers, the
-    // name is taken from them.
+    // If no project matches both name and directory, match the directory alone. A project's listed name can
+    // change once it has containers, because the name is then taken from them.
     projects.find((project) => project.folder === folder) ??
     projects[0];
   if (!place) return { projects };

@@ -14,7 +14,7 @@ import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { yamlText } from '..';
 import { CliError } from '../../errors';
 
-/** Maximum number of files to read when locating a line. */
+/** Maximum number of Compose files to search for the line that defines a setting. */
 const FILES_MAX = 50;
 
 interface ProjectFile {

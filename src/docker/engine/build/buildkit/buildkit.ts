@@ -1,4 +1,7 @@
-/** BuildKit inside the daemon (moby `builder/builder-next`): its builds, its cache, its sessions. */
+/**
+ * The BuildKit instance inside the daemon (moby `builder/builder-next`), with its running builds, build
+ * cache and client sessions.
+ */
 import { isApiError, type ApiCall } from '../../../../api';
 import type { BuildOptions } from '../dockerfile/options';
 import { refusePlatform } from '../dockerfile/platform';

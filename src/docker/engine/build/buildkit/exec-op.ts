@@ -2,7 +2,7 @@
  * Execution of RUN: a process with its own namespaces, but not a container that `docker ps` would show
  * (moby/buildkit `executor/runcexecutor`, `solver/llbsolver/ops/exec.go`).
  *
- * Differs: a locked or private cache mount is shared like any other.
+ * Known difference: a locked or private cache mount is shared like any other.
  */
 import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
 import { isApiError } from '../../../../api';
@@ -108,7 +108,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
     this.solver.fail(this.vertex, words(this.op.args, reason));
   }
 
-  /** runc's error goes to the step's output. */
+  /** Fails a RUN step whose process couldn't start, and prints runc's error in the step's output. */
   private runcFailed(reason: string): void {
     this.say(`runc run failed: unable to start container process: ${reason}\n`);
     this.failed('exit code: 1');

@@ -62,7 +62,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private parsed: ParsedDockerfile | undefined;
   private excludes: readonly string[] = [];
   private images: ReadonlyMap<string, FoundImage> = new Map();
-  /** Set once a `# syntax=` directive has been resolved. */
+  /** The Dockerfile frontend that a `# syntax=` directive selects, once it has been resolved. */
   private frontend: SyntaxFrontend | undefined;
   private finished = false;
   private readonly ways;

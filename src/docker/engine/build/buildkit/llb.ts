@@ -132,8 +132,8 @@ export function llbNode(
 }
 
 /**
- * Returns the part of a node's display name that goes into its digest. Only a local source's name is
- * included, so that the same source can be shown as two steps under different names.
+ * Returns the name to include in a build step's digest. Steps with equal digests are merged, so transfers
+ * of the client's files include their names in order to stay separate. Other steps include none.
  */
 function shownPart(op: Operation, name: string): string {
   return op.kind === 'local' ? name : '';

@@ -8,8 +8,8 @@ import { readPruneRule, type CacheUsage, type PruneRule, type SpaceLimits } from
 
 function isShared(core: EngineCore, record: CacheRecord): boolean {
   if (record.kind !== 'regular') return false;
-  // A snapshot gets its `layer` only when it is exported in an image. If any snapshot lacks one, no image shares
-  // this record.
+  // A step's files become a layer only when they are exported in an image. If any step in this cache record
+  // was never exported, no image can share the record.
   const layers = record.layers.flatMap(({ layer }) => layer ?? []);
   if (layers.length < record.layers.length) return false;
   const chain = chainOf(layers);

@@ -6,7 +6,7 @@ import { queryJson, type BuildOptions } from '../dockerfile/options';
 export interface BuildKitOptions {
   readonly session: string;
   readonly buildId: string;
-  /** The `-o` setting; defaults to the daemon's image store. */
+  /** The build's `--output` destination; defaults to the daemon's image store. */
   readonly output: BuildKitExport;
 }
 

@@ -13,7 +13,10 @@ import type { LlbNode } from './llb';
 /** A build argument's name and value. The value is undefined if the argument is unset. */
 export type BuildArg = readonly [name: string, value: string | undefined];
 
-/** One stage, or an image that a COPY or a mount names (`dispatchState`). */
+/**
+ * The state of one build stage (BuildKit's `dispatchState`). An external image that `COPY --from` or a
+ * mount reads from is represented as a stage too.
+ */
 export class StagePlan {
   base: StagePlan | undefined;
   /**

@@ -1,8 +1,8 @@
 /**
- * `# syntax=IMAGE` (buildkit `dockerfile2llb/directives.go`, `frontend/gateway`). That image's frontend reads
- * the Dockerfile, so the image is looked up and pulled first.
+ * `# syntax=IMAGE` (buildkit `dockerfile2llb/directives.go`, `frontend/gateway`). That image's frontend
+ * reads the Dockerfile, so the image is looked up and pulled first.
  *
- * Differs: only Docker's own frontends are known, and they run inside the simulator.
+ * Known difference: only Docker's own frontends are known, and they run inside the simulator.
  */
 import { MILLISECOND_US, decodeUtf8, type Wakeable } from '../../../../lib/base';
 import { fullName, isReferenceError, parseReference, withDefaultTag } from '../../../../api';

@@ -75,7 +75,7 @@ export class Vertex {
   /** True if the step's result is needed, not just its cache key. */
   wanted = false;
   work: StepWork | undefined;
-  /** The image that a FROM names, if it is local. */
+  /** For a FROM step, the base image if the node already has it. */
   base: Image | undefined;
   /** For each input whose file contents are part of the cache key, the digest of those files, by input index. */
   readonly contents = new Map<number, string>();

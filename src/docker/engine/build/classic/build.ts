@@ -1,7 +1,7 @@
 /**
  * One build of the classic builder, run step by step in virtual time (moby `builder/dockerfile/builder.go`,
- * `evaluator.go`). It holds only plain data and references into the engine, so that a machine can be cloned
- * in the middle of a RUN.
+ * `evaluator.go`). It holds only plain data and references into the engine, so that a node can be cloned in
+ * the middle of a RUN.
  */
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import {

@@ -291,8 +291,7 @@ export class StepRunner {
       if (error) throw new BuildFailure(error.message);
       return findBase(this.build.core, instruction.from, false);
     });
-    // The image was just pulled, so the lookup above always finds it. The `undefined` case only satisfies the
-    // types.
+    // The image was just pulled, so the lookup always finds it. The fallback is only for the type checker.
     const image = 'image' in source ? source.image : undefined;
     return this.copyFrom(instruction, this.imageSource(image));
   }

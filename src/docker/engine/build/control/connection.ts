@@ -123,7 +123,7 @@ export class ControlConnection implements ApiReceiver {
     }
   }
 
-  /** Sends a response message, or ends the response. */
+  /** Sends a gRPC response message if `data` is given, and ends the response if `status` is given. */
   say(stream: number, data: Uint8Array | undefined, status?: GrpcStatus): void {
     if (this.closed) return;
     if (data) this.grpc.message(stream, data);

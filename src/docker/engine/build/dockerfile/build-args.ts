@@ -65,7 +65,7 @@ export class BuildArgs {
       .map(([key, value]) => `${key}=${value}`);
   }
 
-  /** The given arguments that no ARG declared. */
+  /** Returns the `--build-arg` names that no ARG instruction declares, except for the predefined ones. */
   unused(): string[] {
     return [...this.given.keys()]
       .filter((key) => !this.referenced.has(key) && !PREDEFINED.includes(key))

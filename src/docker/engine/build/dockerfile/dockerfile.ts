@@ -47,7 +47,7 @@ const WHITESPACE = /[\t\v\f\r ]+/;
 interface Directives {
   escape: string;
   readonly seen: Set<string>;
-  /** Whether `# check=` is also a directive. */
+  /** Whether `# check=` is recognized as a parser directive, like `# syntax=` and `# escape=`. */
   readonly knowsCheck: boolean;
   /** True while every line so far has been a parser directive, so that another directive is still allowed. */
   looking: boolean;

@@ -27,7 +27,7 @@ export function findIn(fs: FileSystem, path: string): Found | undefined {
 export interface Resolved {
   /** The longest prefix of the path that exists. */
   readonly known: Found;
-  /** The path components after that existing prefix (`known`). They do not exist yet. */
+  /** The trailing components of the path that don't exist yet. */
   readonly rest: readonly string[];
 }
 

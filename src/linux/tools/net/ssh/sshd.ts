@@ -16,7 +16,10 @@ interface Settings {
   readonly logs: boolean;
 }
 
-/** The startup data of an sshd child process: a login to run, or the server's settings. */
+/**
+ * The data that sshd passes to a child process: the authenticated login whose shell the child starts, or
+ * the server's settings.
+ */
 type Image = { login: Login } | (Settings & { peer?: SocketAddress });
 
 /** Unsupported settings that restrict access, and so must not be silently ignored. */

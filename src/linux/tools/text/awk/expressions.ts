@@ -281,8 +281,8 @@ export class ExpressionReader {
       case '(':
         return this.inner(() => {
           const items = this.list(')');
-          // Several expressions in parentheses form a list. A single one is wrapped as `1 ? x : x` to record
-          // that it was in parentheses, unless it is assignable or a regex.
+          // `(a, b)` is a list. The syntax tree has no node for plain parentheses, so `(x)` is stored as
+          // the equivalent `1 ? x : x`. Assignable expressions and regexes are stored as they are.
           if (items.length !== 1) return { kind: 'list', items };
           return isTarget(items[0]!) || items[0]!.kind === 'regex'
             ? items[0]!

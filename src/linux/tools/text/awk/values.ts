@@ -1,4 +1,6 @@
-/** Awk's values: numbers, strings, and input that is a number only if it looks like one. */
+/**
+ * awk's value types: numbers, strings, and input text, which is treated as a number if it looks like one.
+ */
 import { toRadix } from '../../../../lib/base';
 import { formatFloat, checkedLength } from '../../../shell';
 

@@ -83,7 +83,7 @@ export function squareRoot(a: Decimal, scale: number): Decimal {
 
 const DIGITS = '0123456789ABCDEF';
 
-/** Parses a number in the given base. A single digit keeps its value regardless of the base. */
+/** Parses a number in the given base. A one-digit number ignores the base, so `A` is always 10. */
 export function parseNumber(text: string, base: number): Decimal {
   const [whole = '', part = ''] = text.split('.');
   const isLone = text.length === 1;

@@ -23,8 +23,8 @@ const isTrue = (v: Json) => v !== null && v !== false;
 /** Maximum function call depth. */
 const CALLS_MAX = 10_000;
 /**
- * Number of nested jq function calls that run on one JavaScript stack before evaluation moves to a separate
- * one.
+ * After this many nested jq function calls, evaluation continues on an empty JavaScript stack, so that deep
+ * recursion can't overflow it.
  */
 const CALLS_TOGETHER = 3;
 

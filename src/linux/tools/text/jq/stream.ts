@@ -9,7 +9,10 @@ export class Wait {}
 /** Yielded by a long-running jq filter to pause evaluation and return control to the caller. */
 export const PAUSED = new Wait();
 
-/** A request for `Outlet` to compute a stream's next result, so that the JavaScript stack doesn't grow deeper. */
+/**
+ * A request to the top-level evaluation loop (`Outlet`) to compute a stream's next result. Unlike a direct
+ * call, it doesn't deepen the JavaScript stack.
+ */
 class Pull<T> extends Wait {
   found: IteratorResult<T | Wait, void> | undefined;
   failure: { readonly error: unknown } | undefined;
@@ -23,7 +26,10 @@ export type Stream<T> = Generator<T | Wait, void, undefined>;
 /** A computation that reads from streams and returns one value. It may be suspended along the way. */
 export type Waiting<T> = Generator<Wait, T, undefined>;
 
-/** Yields a stream's results, but has `Outlet` compute each one, starting from a shallow JavaScript stack. */
+/**
+ * Yields a stream's results. The top-level evaluation loop (`Outlet`) computes each one, so that the
+ * JavaScript stack stays shallow.
+ */
 export function* apart<T>(stream: Stream<T>): Stream<T> {
   for (;;) {
     const pull = new Pull(stream);

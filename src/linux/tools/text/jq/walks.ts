@@ -60,8 +60,8 @@ export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
       if (item instanceof Wait) yield item;
       else {
         checkItems(all.push(item), 16);
-        // For memory accounting, a value counts as one extra result per 64 bytes. A value over about 4 KiB also
-        // costs one step of CPU time per 64 bytes.
+        // Charge for the value's size: one unit of memory per 64 bytes and, for values over about 4 KiB,
+        // one step of CPU time per 64 bytes.
         const more = ownBytes(item) >> 6;
         units += 1 + more;
         pace.gathered += 1 + more;
