@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
 import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
+import { deferredImports } from './src/scripts/build/deferred-imports.ts';
 import { embedScript } from './src/scripts/build/embed-script.ts';
 import { labConstants } from './src/scripts/build/lab-catalog.ts';
 import { notices } from './src/scripts/build/notices.ts';
@@ -143,7 +144,11 @@ export default defineConfig({
   ],
   base: './',
   define,
-  worker: { format: 'es', plugins: () => [collectNotices(), collectWorkerChunks()] },
+  worker: {
+    format: 'es',
+    rolldownOptions: { checks: { pluginTimings: false } },
+    plugins: () => [deferredImports(), collectNotices(), collectWorkerChunks()],
+  },
   build: {
     target: 'es2022',
     chunkSizeWarningLimit: 10_000,

@@ -8,6 +8,7 @@ import { jobsOf } from '../src/host/jobs';
 import type { WorkerScope } from '../src/host/node-worker';
 import { quickHasher } from '../src/host/quick-hash';
 import { WebHasher } from '../src/host/web-hash';
+import { createMachine, hashHere, hashLargeWith, loadDeferred, loadPart } from '../src/sim/node';
 
 const web = new WebHasher(
   () => new Worker(new URL('hash.ts', import.meta.url), { type: 'module' }),
@@ -19,16 +20,13 @@ const web = new WebHasher(
  */
 const here = import.meta.url;
 
+// Large contents are hashed in plain JavaScript until the fast hasher has loaded, and also in environments that
+// don't allow it to run.
+void quickHasher().then(hashLargeWith, () => undefined);
+const hash = (job: HashJob) => web.hash(job).catch(() => hashHere(job));
+
 serveEither(
   globalThis as unknown as WorkerScope,
   () => new Worker(import.meta.url, { type: 'module' }),
-  async () => {
-    const machines = await import('../src/sim/node');
-    const { createMachine, hashHere, hashLargeWith } = machines;
-    // Large contents are hashed in plain JavaScript until the fast hasher has loaded, and also in
-    // environments that don't allow it to run.
-    void quickHasher().then(hashLargeWith, () => undefined);
-    const hash = (job: HashJob) => web.hash(job).catch(() => hashHere(job));
-    return { makeMachine: createMachine, compute: jobsOf(machines, here, hash) };
-  },
+  { makeMachine: createMachine, compute: jobsOf({ loadPart, hashHere }, here, hash), loadDeferred },
 );

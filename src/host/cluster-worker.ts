@@ -11,6 +11,7 @@ import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './f
 import type { ClusterPlan, FromCluster, ToCluster } from './messages';
 import { serveNodes, type WorkerScope } from './node-worker';
 import { asking, reporting, type Ask } from './questions';
+import { StagedFleet, type LoadDeferred } from './staged-fleet';
 import { WorkerFleet, type WorkerLike } from './worker-fleet';
 
 /**
@@ -66,10 +67,11 @@ function serve({ control, streams, lock }: Ports, makeFleet: MakeFleet): void {
   if (lock !== undefined) void navigator.locks.request(lock, () => driver.stop());
 }
 
-/** The functions that become available once the simulator code has loaded. */
-export interface LoadedMachines {
+/** The simulator's functions, which the worker's entry point passes in. */
+interface Simulator {
   readonly makeMachine: MachineFactory;
   readonly compute: AsyncComputer;
+  readonly loadDeferred: LoadDeferred;
 }
 
 /**
@@ -81,32 +83,22 @@ export interface LoadedMachines {
 export function serveEither(
   scope: WorkerScope & { onconnect?: ((event: MessageEvent) => void) | null },
   spawn: () => WorkerLike,
-  loadMachines: () => Promise<LoadedMachines>,
+  { makeMachine, compute, loadDeferred }: Simulator,
 ): void {
-  const makeFleet: MakeFleet = async ({ workers, scenario, reportsLoads }, ask) => {
+  const makeFleet: MakeFleet = ({ workers, scenario, reportsLoads }, ask) => {
     if (workers !== 1) return new WorkerFleet(spawn, workers, scenario.nodes, ask);
-    const { makeMachine, compute } = await loadMachines();
     const computer = reportsLoads ? reporting(ask, compute) : compute;
-    return new OwnFleet(makeMachine, asking(ask, computer), true);
+    const own = (jobs: AsyncComputer) => new OwnFleet(makeMachine, jobs, true);
+    return new StagedFleet(own, asking(ask, computer), loadDeferred);
   };
   scope.onconnect = ({ ports: [port] }) => {
     port!.onmessage = ({ data }) => serve(data as Ports, makeFleet);
   };
   scope.onmessage = ({ data }) => {
     if ('control' in (data as object)) serve(data as Ports, makeFleet);
-    else void serveNodesSoon(scope, data, loadMachines);
+    else {
+      serveNodes(scope, makeMachine, compute, loadDeferred);
+      scope.onmessage!({ data } as MessageEvent);
+    }
   };
-}
-
-/** Messages that arrive before the simulator code has loaded are queued. */
-async function serveNodesSoon(
-  scope: WorkerScope,
-  first: unknown,
-  loadMachines: () => Promise<LoadedMachines>,
-): Promise<void> {
-  const early = [first];
-  scope.onmessage = ({ data }) => early.push(data);
-  const { makeMachine, compute } = await loadMachines();
-  serveNodes(scope, makeMachine, compute);
-  for (const data of early) scope.onmessage({ data } as MessageEvent);
 }

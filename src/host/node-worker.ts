@@ -4,9 +4,10 @@
  * response is sent once that result has arrived and the node has finished.
  */
 import type { MachineFactory } from '../sim/loop';
-import { LocalFleet, type AsyncComputer } from './fleet';
+import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
 import { Questions, asking } from './questions';
+import { StagedFleet, type LoadDeferred } from './staged-fleet';
 
 /** The subset of a worker's global scope that is used here. */
 export interface WorkerScope {
@@ -19,9 +20,12 @@ export function serveNodes(
   scope: WorkerScope,
   makeMachine: MachineFactory,
   compute?: AsyncComputer,
+  loadDeferred?: LoadDeferred,
 ): void {
   const questions = new Questions((fetch, job) => reply({ kind: 'fetch', fetch, job }));
-  const fleet = new LocalFleet(makeMachine, asking(questions.ask, compute));
+  const local = (jobs: AsyncComputer) => new LocalFleet(makeMachine, jobs);
+  const jobs = asking(questions.ask, compute);
+  const fleet = loadDeferred ? new StagedFleet(local, jobs, loadDeferred) : local(jobs);
   const reply = (answer: FromNodes) => {
     const given = answer.kind === 'look' && answer.answer.fresh === true;
     if (given) scope.postMessage(answer, [answer.answer.body.buffer]);
@@ -45,9 +49,16 @@ export function serveNodes(
   };
 }
 
+/** Calls `use` once the value is available, which is usually right away. */
+function once<T>(value: Eventually<T>, use: (value: T) => void): Promise<void> | undefined {
+  if (value instanceof Promise) return value.then(use);
+  use(value);
+  return undefined;
+}
+
 /** The simulation loop waits for each response before sending again, so only one request is in flight. */
 function serve(
-  fleet: LocalFleet,
+  fleet: Fleet,
   message: Exclude<ToNodes, { kind: 'fetched' }>,
   reply: (answer: FromNodes) => void,
 ): Promise<void> | undefined {
@@ -55,26 +66,20 @@ function serve(
     case 'add':
       fleet.add(message.index, message.config);
       return undefined;
-    case 'run': {
-      const results = fleet.run(message.work);
-      if (results instanceof Promise) {
-        return results.then((late) => reply({ kind: 'results', results: late }));
-      }
-      reply({ kind: 'results', results });
-      return undefined;
-    }
+    case 'run':
+      return once(fleet.run(message.work), (results) => reply({ kind: 'results', results }));
     case 'remove':
-      reply({ kind: 'digest', digest: fleet.remove(message.index) });
-      return undefined;
+      return once(fleet.remove(message.index), (digest) => reply({ kind: 'digest', digest }));
     case 'observe':
-      reply({ kind: 'screens', patches: fleet.observe(message.indices, message.how) });
-      return undefined;
+      return once(fleet.observe(message.indices, message.how), (patches) =>
+        reply({ kind: 'screens', patches }),
+      );
     case 'look':
-      reply({ kind: 'look', answer: fleet.look(message.index, message.request, message.now) });
-      return undefined;
+      return once(fleet.look(message.index, message.request, message.now), (answer) =>
+        reply({ kind: 'look', answer }),
+      );
     case 'digests':
-      reply({ kind: 'digests', digests: [...fleet.digests()] });
-      return undefined;
+      return once(fleet.digests(), (digests) => reply({ kind: 'digests', digests: [...digests] }));
     case 'keep':
       fleet.keep(message.mark);
       return undefined;

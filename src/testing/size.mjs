@@ -1,12 +1,13 @@
 /**
- * Size check for the JavaScript that a first visit loads before the first prompt: the limit is 350 kB
- * gzipped. The workers' scripts are reported separately.
+ * Size check for the JavaScript that a first visit loads before the first prompt: the page's own, and the
+ * total with the workers' startup code. e2e/startup.spec.ts counts what a browser really downloads.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { pathToFileURL } from 'node:url';
 
 const LIMIT = 350_000;
+const TOTAL_LIMIT = 800_000;
 /** Files that always load: the entry, the code that renders the page, and the first view. */
 const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 
@@ -25,9 +26,9 @@ export function firstLoad(dist) {
   const assets = readdirSync(`${dist}/assets`);
   const entry = assets.find((at) => /^cluster-.*js$/.test(at));
   const text = readFileSync(`${dist}/assets/${entry}`, 'utf8');
-  // The files that the first worker always loads; languages and servers load on demand.
+  // The files that the first worker always loads; deferred code, languages and servers load later.
   const workers = assets.filter(
-    (at) => at === entry || (at.startsWith('node-') && text.includes(at)),
+    (at) => at === entry || (at.startsWith('startup-') && text.includes(at)),
   );
   const size = (file) => gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length;
   const sum = (list) => list.reduce((total, at) => total + size(at), 0);
@@ -39,8 +40,10 @@ export function firstLoad(dist) {
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const { files, page } = firstLoad('dist');
+  const { files, page, workers } = firstLoad('dist');
   const bytes = (page / 1000).toFixed(1);
   console.log(`${files.length} files, ${bytes} kB gzip of ${LIMIT / 1000} kB`);
-  process.exitCode = page > 0 && page <= LIMIT ? 0 : 1;
+  const total = page + workers;
+  console.log(`with the workers, ${(total / 1000).toFixed(1)} kB of ${TOTAL_LIMIT / 1000} kB`);
+  process.exitCode = page > 0 && page <= LIMIT && total <= TOTAL_LIMIT ? 0 : 1;
 }

@@ -1,12 +1,12 @@
 /** Lookup of commands and groups by command path. */
 import type { Command, Group } from './command';
-import { commandTree } from './tree';
+import { commandTree, treeFor } from './tree';
 
 /** Finds a command or group by its path; undefined if there is none. */
 export function find(
   words: readonly string[],
 ): readonly [path: string, item: Command | Group] | undefined {
-  let item: Command | Group = commandTree();
+  let item: Command | Group = treeFor(words[0]);
   let path = 'docker';
   for (const word of words) {
     if (item.kind !== 'group') return undefined;

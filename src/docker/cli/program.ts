@@ -16,7 +16,7 @@ import {
 import { goQuote } from '../../lib/go-compat';
 import { SysError, sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
 import { leadToBuildx, withBuilder } from './buildx-alias';
-import { complete } from './completion';
+import { complete } from './completion'; // deferred
 import type { Command, Group } from './command';
 import { loadConfig, type Environment } from './config-file';
 import { CliError } from './errors';
@@ -30,12 +30,13 @@ import { Invocation, err, out } from './invocation';
 import { chooseEndpoint, type Connection } from './remote/endpoint';
 import { through } from './remote/through';
 import { asRelease, inRelease } from './release';
-import { commandTree } from './tree';
+import { commandTree, treeFor } from './tree';
 import { checkArguments } from './usage';
 
 /** The plugin that a command path belongs to. */
 function pluginOf(path: string): Group | undefined {
-  const item = find(path.split(' ').slice(1, 2))?.[1];
+  const [, word] = path.split(' ');
+  const item = word === undefined ? undefined : find([word])?.[1];
   return item?.kind === 'group' && item.isPlugin ? item : undefined;
 }
 
@@ -129,7 +130,7 @@ class Run {
     }
     if (args.length === 0) return yield* this.help('docker', commandTree(), true);
     if (args[0] === 'help') return yield* this.helpFor(args.slice(1));
-    return yield* this.descend('docker', commandTree(), args);
+    return yield* this.descend('docker', treeFor(args[0]), args);
   }
 
   private *parse(

@@ -5,17 +5,32 @@
 import { COMMAND_CHANGES, HELP_LAYOUT, type CommandChange, type Release } from '../../api/versions';
 import type { Sys } from '../../linux/kernel';
 import type { Command, Flag, Group } from './command';
-import { root } from './commands';
+import { root } from './commands'; // deferred
+import { startupRoot } from './commands/startup';
 import { asRelease, inRelease } from './release';
 
 type Changes = Readonly<Record<string, CommandChange>>;
-const trees = new Map<Changes, Group>();
 
-export function commandTree(): Group {
-  const changes = inRelease(COMMAND_CHANGES);
-  let tree = trees.get(changes);
-  if (!tree) trees.set(changes, (tree = changedGroup(root, '', changes)));
-  return tree;
+/** Returns a function that gives the tree of the running client's release, and caches it. */
+function treeOf(declared: () => Group): () => Group {
+  const trees = new Map<Changes, Group>();
+  return () => {
+    const changes = inRelease(COMMAND_CHANGES);
+    let tree = trees.get(changes);
+    if (!tree) trees.set(changes, (tree = changedGroup(declared(), '', changes)));
+    return tree;
+  };
+}
+
+export const commandTree = treeOf(() => root);
+const startupTree = treeOf(() => startupRoot);
+
+/** A tree in which to look up this top-level command. The full tree needs deferred code. */
+export function treeFor(word: string | undefined): Group {
+  const isStartup = startupRoot.commands.some(
+    ({ kind, name }) => kind === 'command' && name === word,
+  );
+  return isStartup ? startupTree() : commandTree();
 }
 
 /** All commands of a release. */
@@ -31,15 +46,16 @@ export function commandsOf(release: Release): Group {
  * Maps each command's handler to its full name, so that a shortcut such as `docker ps` gets the same
  * release-specific changes as `docker container ls`.
  */
-const LONG_NAMES = new Map(
-  root.commands.flatMap((group) =>
-    group.kind === 'group'
-      ? group.commands.flatMap((item) =>
-          item.kind === 'command' ? [[item.run, `${group.name} ${item.name}`] as const] : [],
-        )
-      : [],
-  ),
-);
+const longNamesIn = ({ commands }: Group) =>
+  new Map(
+    commands.flatMap((group) =>
+      group.kind === 'group'
+        ? group.commands.flatMap((item) =>
+            item.kind === 'command' ? [[item.run, `${group.name} ${item.name}`] as const] : [],
+          )
+        : [],
+    ),
+  );
 
 /** All the forms of a command: in its group, by its aliases, and by its top-level shortcut. */
 function waysToType(words: string, changes: Changes): readonly string[] {
@@ -69,12 +85,13 @@ function waysToType(words: string, changes: Changes): readonly string[] {
 function changedGroup(group: Group, words: string, changes: Changes): Group {
   const commands: (Command | Group)[] = [];
   const listsWays = inRelease(HELP_LAYOUT).aliases === 'commands';
+  const longNames = words === '' ? longNamesIn(group) : undefined;
   for (const item of group.commands) {
     const own = words === '' ? item.name : `${words} ${item.name}`;
     if (item.kind === 'group') {
       if (!changes[own]?.isMissing) commands.push(changedGroup(item, own, changes));
     } else {
-      const long = (words === '' && LONG_NAMES.get(item.run)) || own;
+      const long = longNames?.get(item.run) ?? own;
       const change = changes[long];
       if (change?.isMissing) continue;
       const here = change ? changed(item, change) : item;

@@ -4,7 +4,7 @@
  * field carries the declared size so that it survives a round trip through any registry. The manifest holds
  * the declared compressed size.
  */
-import { gzipSync } from 'fflate';
+import { gzipSync } from 'fflate'; // deferred
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { digestOf } from './digest';
 import { plainArchive } from './gunzip';

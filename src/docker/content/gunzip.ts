@@ -1,6 +1,6 @@
 /** Archive decompression. A small archive that would expand beyond a node's capacity is rejected. */
-import { Gunzip } from 'fflate';
-import { bunzip2, concatBytes, isBzip2, isXz, PackingError, TooLarge, unxz } from '../../lib/base';
+import { Gunzip } from 'fflate'; // deferred
+import { bunzip2, concatBytes, isBzip2, isXz, PackingError, TooLarge, unxz } from '../../lib/base'; // deferred
 import { ArchiveError } from '../../lib/go-compat';
 
 /** Maximum archive size: 512 MiB. A larger archive would exhaust the web page's memory. */

@@ -8,6 +8,8 @@ import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes';
 import { IMAGE_ROUTES } from './images/routes';
 import { NETWORK_ROUTES } from './network/handlers';
 import { PLUGIN_ROUTES } from './plugins/routes';
+import { MANIFEST_ROUTES } from './registry/manifest-lists';
+import { REGISTRY_ROUTES } from './registry/routes';
 import { SYSTEM_ROUTES } from './system/routes';
 import { VOLUME_ROUTES } from './volumes/routes';
 
@@ -17,6 +19,8 @@ export const ENGINE_ROUTES = [
   ...STREAM_ROUTES,
   ...IMAGE_ARCHIVE_ROUTES,
   ...IMAGE_ROUTES,
+  ...REGISTRY_ROUTES,
+  ...MANIFEST_ROUTES,
   ...BUILD_ROUTES,
   ...SESSION_ROUTES,
   ...VOLUME_ROUTES,

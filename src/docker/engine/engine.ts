@@ -14,26 +14,28 @@ import {
   type SystemInfo,
 } from '../../api';
 import type { Kernel } from '../../linux/kernel';
-import { BUILD_ROUTES } from './build/classic';
-import { BuildKit, SESSION_ROUTES } from './build/buildkit';
-import { ARCHIVE_ROUTES } from './containers/archive-routes';
+import { BUILD_ROUTES } from './build/classic'; // deferred
+import { BuildKit, SESSION_ROUTES } from './build/buildkit'; // deferred
+import { ARCHIVE_ROUTES } from './containers/archive-routes'; // deferred
 import { Execs } from './containers/exec';
 import { HealthMonitor } from './containers/health';
 import { Lifecycle, STOP_TIMEOUT_SECONDS } from './containers/lifecycle';
 import { CONTAINER_ROUTES } from './containers/routes';
-import { STREAM_ROUTES } from './containers/stream-routes';
+import { STREAM_ROUTES } from './containers/stream-routes'; // deferred
 import { summarise } from './containers/view';
 import { EngineCore, type Completion, type EngineDisk, type EngineOptions } from './core';
 import { makeEngineFolders } from './disk-folders';
 import { showOverlayTree } from './overlay-tree';
 import { CopyUpReporter } from './files/copy-up-report';
-import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes';
+import { IMAGE_ARCHIVE_ROUTES } from './images/archive-routes'; // deferred
 import { IMAGE_ROUTES } from './images/routes';
 import { imageSummary } from './images/view';
 import { systemInfo } from './system/info';
 import { SYSTEM_ROUTES } from './system/routes';
 import type { EngineParts } from './parts';
-import { PLUGIN_ROUTES } from './plugins/routes';
+import { PLUGIN_ROUTES } from './plugins/routes'; // deferred
+import { MANIFEST_ROUTES } from './registry/manifest-lists'; // deferred
+import { REGISTRY_ROUTES } from './registry/routes'; // deferred
 import { VOLUME_ROUTES } from './volumes/routes';
 
 /**
@@ -61,14 +63,17 @@ export class Engine implements EngineParts, Wakeable {
   readonly core: EngineCore;
   readonly lifecycle: Lifecycle;
   readonly execs: Execs;
-  readonly buildKit: BuildKit;
+  private builder: BuildKit | undefined;
 
   constructor(runtime: Runtime, kernel: Kernel, options: EngineOptions, disk: EngineDisk) {
     this.core = new EngineCore(runtime, kernel, options, disk);
     this.lifecycle = new Lifecycle(this.core);
     this.execs = new Execs(this.core);
-    this.buildKit = new BuildKit(this.core);
     this.lifecycle.monitor = new HealthMonitor(this.lifecycle, this.execs);
+  }
+
+  get buildKit(): BuildKit {
+    return (this.builder ??= new BuildKit(this.core));
   }
 
   /**
@@ -77,17 +82,20 @@ export class Engine implements EngineParts, Wakeable {
    */
   handle(call: ApiCall): boolean {
     return (
-      dispatch(ARCHIVE_ROUTES, this.core, call) ||
       dispatch(CONTAINER_ROUTES, this, call) ||
+      dispatch(IMAGE_ROUTES, this.core, call) ||
+      dispatch(VOLUME_ROUTES, this.core, call) ||
+      dispatch(SYSTEM_ROUTES, this.core, call) ||
+      this.core.networks.handle(call) ||
+      // Deferred routes come last, so that other requests don't wait for their code.
+      dispatch(ARCHIVE_ROUTES, this.core, call) ||
       dispatch(STREAM_ROUTES, this, call) ||
       dispatch(IMAGE_ARCHIVE_ROUTES, this.core, call) ||
-      dispatch(IMAGE_ROUTES, this.core, call) ||
+      dispatch(REGISTRY_ROUTES, this.core, call) ||
+      dispatch(MANIFEST_ROUTES, this.core, call) ||
       dispatch(BUILD_ROUTES, this, call) ||
       dispatch(SESSION_ROUTES, this, call) ||
-      dispatch(VOLUME_ROUTES, this.core, call) ||
-      dispatch(PLUGIN_ROUTES, this.core, call) ||
-      dispatch(SYSTEM_ROUTES, this.core, call) ||
-      this.core.networks.handle(call)
+      dispatch(PLUGIN_ROUTES, this.core, call)
     );
   }
 

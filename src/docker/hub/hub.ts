@@ -9,9 +9,9 @@
 import { DEFAULT_DOMAIN, type ImageReference } from '../../api';
 import { buildManifest, type CatalogueImage } from './catalogue';
 import type { Manifest } from '../content';
-import { offersByRule, offersIn } from './images';
+import { offersByRule, offersIn } from './images'; // deferred
 import type { Offered } from './images/recipe';
-import { RECORDED_HUB } from './recorded-hub';
+import { RECORDED_HUB } from './recorded-hub'; // deferred
 import { isPublicRegistry } from './registries';
 
 export type HubName = 'real' | 'stand-in';
@@ -45,8 +45,8 @@ export interface Hub {
 
 const PUBLIC_HUB: Hub = Object.freeze({
   isRegistry: (domain: string) => domain === DEFAULT_DOMAIN || isPublicRegistry(domain),
-  offersOf: offersIn,
-  offersByRule,
+  offersOf: (path: string) => offersIn(path),
+  offersByRule: (path: string) => offersByRule(path),
   resolveUs: 220_000,
   takesNewAccounts: true,
   hasPlugins: true,

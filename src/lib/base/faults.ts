@@ -3,6 +3,7 @@
  * rest keeps running. Every fault is reported to the page. Code that runs clusters in this process (tests,
  * recordings, fuzzers) can collect all faults here and must fail if there are any.
  */
+import { NotLoaded } from './deferred';
 import type { Runtime } from './runtime';
 
 /**
@@ -55,6 +56,7 @@ export function noteFault(
   where: string,
   thrown: unknown,
 ): FaultRecord {
+  if (thrown instanceof NotLoaded) throw thrown;
   const record: FaultRecord = { kind: 'fault', scope, where, message: faultMessage(thrown) };
   count++;
   const stack = thrown instanceof Error ? (thrown.stack ?? '') : '';

@@ -21,3 +21,4 @@ export * from './runtime';
 export * from './table';
 export { decodeGoJson, recordOf } from './outside-json';
 export * from './packing';
+export { DeferredCode, deferred } from './deferred';

@@ -11,7 +11,7 @@ import type { Namespaces } from './namespaces';
 import type { NetworkCalls, NetworkNamespace } from './network-calls';
 import type { OpenFile } from './open-file';
 import type { ProcessListener } from './process';
-import type { ProgramTable, ServiceRequest } from './syscalls';
+import type { ProgramLookup, ServiceRequest } from './syscalls';
 
 /**
  * The kernel's interface to the rest of the simulator: the Docker daemon, the simulation loop's fault
@@ -44,7 +44,7 @@ export interface KernelOptions {
   readonly memoryBytes: number;
   /** Disk size. Defaults to 40 GiB. */
   readonly diskBytes?: number;
-  readonly programs: ProgramTable;
+  readonly programs: ProgramLookup;
   readonly outside: KernelOutside;
   /** The network stack and the node's initial network namespace. */
   readonly network?: NetworkCalls;

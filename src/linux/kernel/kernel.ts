@@ -47,7 +47,7 @@ import { type SysFileSystem, newSysFileSystem } from './proc/sysfs';
 import { processInfo } from './process-info';
 import { Scheduler } from './scheduler';
 import { Signalling } from './signalling';
-import { SysError, type ProgramTable, type Signal } from './syscalls';
+import { SysError, type ProgramLookup, type Signal } from './syscalls';
 import { Terminal, TerminalRegistry, type TerminalOptions } from './terminal/terminal';
 import { WallClock } from './wall-clock';
 import type { UnixListener } from './unix-socket';
@@ -74,7 +74,7 @@ export class Kernel {
   readonly wallClock: WallClock;
   readonly disk: Disk;
   readonly locks = new FileLocks();
-  readonly programs: ProgramTable;
+  readonly programs: ProgramLookup;
   readonly outside: KernelOutside;
   readonly network: NetworkCalls | undefined;
   readonly cpus: number;

@@ -41,6 +41,7 @@ export interface ProgramSize {
 }
 /** Programs by name. An executable file selects one with its `#!drydock NAME` line. */
 export type ProgramTable = ReadonlyMap<string, Program>;
+export type ProgramLookup = Pick<ProgramTable, 'get' | 'has'>;
 
 export type Errno =
   | 'E2BIG'

@@ -24,7 +24,7 @@ import {
   type HealthListener,
   type Image,
   type PullWatcher,
-} from '../../docker/engine';
+} from '../../docker/engine'; // deferred
 import type {
   Executor,
   ExecutorEvent,

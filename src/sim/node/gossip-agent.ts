@@ -12,7 +12,7 @@ import {
   type GossipListener,
   type GossipMessage,
   type GossipTransport,
-} from '../../cluster/gossip';
+} from '../../cluster/gossip'; // deferred
 
 /** The LAN interface that gossip needs (sim/node/lan.ts). */
 export interface GossipLan {

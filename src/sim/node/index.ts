@@ -2,3 +2,6 @@
 export { createMachine } from './machine';
 export { loadPart, type PartName } from '../../guests';
 export { hashHere, hashLargeWith } from '../../docker/engine';
+
+/** Downloads the code that the first prompt doesn't need. */
+export const loadDeferred = () => import('./deferred-code');

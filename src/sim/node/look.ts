@@ -4,7 +4,7 @@
  */
 import { ApiCall, type ApiRequest, type LookAnswer } from '../../api';
 import { NO_BYTES } from '../../lib/base';
-import { askBuildLimits } from '../../docker/cli';
+import { askBuildLimits } from '../../docker/cli'; // deferred
 import { attempt, SysError } from '../../linux/kernel';
 import { containerXray } from './container-xray';
 import { gossipXray } from './gossip-xray';

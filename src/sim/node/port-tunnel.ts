@@ -14,7 +14,7 @@ import {
   type ProcessStart,
   type Sys,
 } from '../../linux/kernel';
-import { relay } from '../../linux/tools';
+import { relay } from '../../linux/tools'; // deferred
 
 export const PORT_TUNNEL = 'port-tunnel';
 const PATH = /^\/_drydock\/port\/(\d{1,5})$/;

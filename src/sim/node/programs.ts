@@ -4,13 +4,12 @@
  */
 import { composeOf, dockerOf } from '../../docker/cli';
 import { BACKGROUND_PROGRAM, background } from '../../docker/engine';
-import { guestPrograms } from '../../guests';
-import { sized, type Program, type ProgramTable } from '../../linux/kernel';
+import { sized, type Program, type ProgramLookup } from '../../linux/kernel';
 import { OLDEST, RELEASES, releaseOf, type Release } from '../../api/versions';
-import { APT_OF_IMAGES, debianTools, hostOnlyTools, shellPrograms } from '../../linux/tools';
+import { shellProgram } from '../../linux/shell';
+import { APT_OF_IMAGES, debianTools, hostOnlyTools } from '../../linux/tools'; // precomputed
 import type { ToolFile } from './host-files';
-import { withLimits } from './limits/chaos-limits';
-import { PORT_TUNNEL, portTunnel } from './port-tunnel';
+import { otherPrograms } from './other-programs'; // deferred
 
 /** The name of the simulated program that implements a Docker release's `docker` client. */
 const clientOf = (release: Release) => (release === OLDEST ? 'docker' : `docker-${release}`);
@@ -18,21 +17,22 @@ const clientOf = (release: Release) => (release === OLDEST ? 'docker' : `docker-
 /** The Compose plugin, which is also a standalone program. */
 const COMPOSE = 'docker-compose';
 
+/** The programs that a node needs to boot, show a prompt and run `docker`. */
 const table = new Map<string, Program>([
   [BACKGROUND_PROGRAM, background],
-  [PORT_TUNNEL, portTunnel],
-  ...guestPrograms,
-  ...shellPrograms,
+  ['bash', shellProgram('bash')],
   // The docker client gets a high startup time and memory use, because the real one is a 60 MB Go binary.
   ...RELEASES.map((release): [string, Program] => [
     clientOf(release),
     sized(dockerOf(release), { startUs: 40_000, memoryBytes: 24 << 20 }),
   ]),
-  ['chaos', withLimits(shellPrograms.get('chaos')!)],
   [COMPOSE, sized(composeOf('28'), { startUs: 60_000, memoryBytes: 32 << 20 })],
 ]);
 
-export const programs: ProgramTable = Object.freeze(table);
+export const programs: ProgramLookup = Object.freeze({
+  get: (name: string) => table.get(name) ?? otherPrograms.get(name),
+  has: (name: string) => table.has(name) || otherPrograms.has(name),
+});
 
 /**
  * Returns the client programs to install for a Docker version: `docker` and, except in the oldest release,

@@ -3,7 +3,7 @@
  * (cli/preview).
  */
 import { isApiError, type ProjectLocation, type ProjectsXray } from '../../api';
-import { lookAtProjects, type Origins } from '../../docker/cli';
+import { lookAtProjects, type Origins } from '../../docker/cli'; // deferred
 import { SysError, attempt, find, pathOf } from '../../linux/kernel';
 import { OLDEST, releaseOf } from '../../api/versions';
 import { readNow } from './read-now';

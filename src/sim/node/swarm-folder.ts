@@ -4,7 +4,7 @@
  * engine holds all of it in memory, so a copy taken then contains only the certificates; one compressed file
  * replaces real Docker's encrypted files.
  */
-import { deflateSync, inflateSync } from 'fflate';
+import { deflateSync, inflateSync } from 'fflate'; // deferred
 import { decodeUtf8, encodeUtf8, fromJson, NO_BYTES, toJson } from '../../lib/base';
 import { attempt, SysError, type Kernel } from '../../linux/kernel';
 import type { NodeIdentity, StoredTask } from '../../cluster/swarm';

@@ -22,7 +22,7 @@ import {
   samePublicKey,
   subjectKeyExtension,
   type PrivateKey,
-} from '../../../lib/pki';
+} from '../../../lib/pki'; // deferred
 import { fromBase64, toBase64, type RandomStream } from '../../../lib/base';
 import type { NodeRole } from '../../../api';
 

@@ -28,7 +28,7 @@ import { newId } from '../store';
 import { checkDataPath, checkListening, isIpv4, resolveAddresses } from './addresses';
 import type { NewClusterSettings } from './become-leader';
 import type { NodeIdentity } from './identity';
-import { NodeLife, type ReadyWaiter } from './node-life';
+import { NodeLife, type ReadyWaiter } from './node-life'; // deferred
 import { checkPools } from './pools';
 import type { LocalNode } from './local-node';
 import * as texts from './texts';

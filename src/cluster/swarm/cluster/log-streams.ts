@@ -7,7 +7,7 @@ import type { LogBroker, LogRequest, LogSink } from '../leader';
 import type { LogStream } from '../control';
 import type { LogLine } from '../seams';
 import type { LifeParts } from './node-life';
-import { hostOf, type Manager } from './manager';
+import { hostOf, type Manager } from './manager'; // deferred
 
 /**
  * Messages between two managers for a service log subscription. `id` is the ID that the subscriber gave the

@@ -33,7 +33,7 @@ import type { LocalNode } from './local-node';
 import { LOCAL_ROUTES } from './local-routes';
 import { LOG_ROUTES } from './log-routes';
 import { LogStreams } from './log-streams';
-import { NodeLife, type LifeParts, type SwarmHost } from './node-life';
+import { NodeLife, type LifeParts, type SwarmHost } from './node-life'; // deferred
 import { StatusRequest, type StatusReceiver } from './status';
 import * as texts from './texts';
 

@@ -23,7 +23,7 @@ import {
   type ControlFrontend,
 } from './frontend';
 import { specFor } from './older-specs';
-import { normaliseServiceSpec } from './service-spec';
+import { normaliseServiceSpec } from './service-spec'; // deferred
 import type { LocalNetworks, ServiceFilters } from './services';
 import { SERVICE_SPEC } from './shapes';
 import { isTaskState } from '../orchestrator/task-state';

@@ -9,7 +9,7 @@ import {
   readPrivateKey,
   samePublicKey,
   type Certificate,
-} from '../../../lib/pki';
+} from '../../../lib/pki'; // deferred
 import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { CliError } from '../errors';
 import type { TlsMaterial } from './context-store';

@@ -12,7 +12,7 @@ import { newId } from '../ids';
 import type { Attachment } from './attach';
 import { environmentOf, execFailure, findCommand, type CommandFailure } from './command';
 import type { Container, ContainerExec } from './container';
-import { containerEnvironment, skipRuncThreadPids } from './launch';
+import { containerEnvironment, skipRuncThreadPids } from './launch'; // deferred
 import { linkEnvironment } from './links';
 import { privilegesOf } from './privileges';
 import { Stdio, type StdioOwner } from './stdio';

@@ -19,7 +19,7 @@ import { haveServersAnswered, unmountVolumes } from './volume-use';
 import { endBackground } from '../background';
 import { setHealthMonitor, stopHealthMonitor, type HealthMonitor } from './health';
 import type { Container, ExitWaiter } from './container';
-import { isLaunchFailure, launch, networkFailure } from './launch';
+import { isLaunchFailure, launch, networkFailure } from './launch'; // deferred
 import { logQuota } from './log';
 import { LogFiles, removeContainerFolder, writeLogFile } from './log-file';
 import { delayOfRestart, forgetRestarts, wantsRestart } from './restart-policy';

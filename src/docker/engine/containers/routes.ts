@@ -23,7 +23,7 @@ import { AnswerEmpty, type Completion } from '../core';
 import type { EngineParts } from '../parts';
 import { untilFilter } from '../system/time-filter';
 import type { Container } from './container';
-import { chooseName, createContainer } from './create';
+import { chooseName, createContainer } from './create'; // deferred
 import {
   CREATE_SHAPE,
   RESOURCE_FIELDS,
@@ -31,14 +31,14 @@ import {
   type CreateRequest,
   type HostConfig,
 } from './host-config';
-import { setLimits } from './launch';
+import { setLimits } from './launch'; // deferred
 import { removeLink } from './links';
 import { understand } from './older-requests';
 import { openLogs } from './log-stream';
 import { openStats } from './stats';
-import { openTop } from './top';
+import { openTop } from './top'; // deferred
 import { resourceWarnings } from './validate-resources';
-import { updateHostConfig } from './update';
+import { updateHostConfig } from './update'; // deferred
 import { inspectContainer, LIST_FILTERS, listContainers, writtenBytes } from './view';
 import { openWait } from './waits';
 

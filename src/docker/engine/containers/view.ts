@@ -21,7 +21,7 @@ import { platformManifest } from '../images/descriptors';
 import { SNAPSHOT_DRIVER, graphDriver } from '../images/view';
 import type { Container } from './container';
 import { namesOf } from './links';
-import { shownImage } from './create';
+import { shownImage } from './create'; // deferred
 import { appArmorProfile } from './host-config';
 
 /** Returns a status such as "Up 5 minutes (healthy)", like moby's `State.String`. */

@@ -26,15 +26,13 @@ import { IMAGE_NOT_INSPECTED, MORE_IMAGE_FILTERS, TAGS_STRICTLY } from '../../..
 import { giveName, nameOf } from '../containers/commit';
 import type { EngineCore } from '../core';
 import { untilFilter } from '../system/time-filter';
-import { importFromRequest } from './import-routes';
+import { importFromRequest } from './import-routes'; // deferred
 import { basicAuth, credentialsOf } from '../registry/credentials';
 import { platformMismatch, refusePlatform } from '../build/dockerfile/platform';
-import { MANIFEST_ROUTES } from '../registry/manifest-lists';
-import { REGISTRY_ROUTES } from '../registry/routes';
 import { descriptorOf, manifestsOf } from './descriptors';
 import type { PullWatcher } from './pulling';
-import { ImageRemover } from './remove';
-import { ManifestRemover, type ImageUser } from './remove-manifest';
+import { ImageRemover } from './remove'; // deferred
+import { ManifestRemover, type ImageUser } from './remove-manifest'; // deferred
 import { ambiguousName } from './store';
 import { withUsage } from './usage';
 import { inspectedFor, listedFor } from './versions';
@@ -254,8 +252,6 @@ function prune(core: EngineCore, call: ApiCall): void {
 
 export const IMAGE_ROUTES: Router<EngineCore> = [
   route('GET /images/json', list),
-  ...REGISTRY_ROUTES,
-  ...MANIFEST_ROUTES,
   route('GET /images/{name:.*}/history', history),
   route('GET /images/{name:.*}/json', inspect),
   route('POST /images/create', pull),

@@ -30,7 +30,7 @@ import { compareText, goQuote, type Shape } from '../../../lib/go-compat';
 import { untilFilter } from '../system/time-filter';
 import { attachContainer, connectContainer, disconnectContainer } from './connecting';
 import type { AttachEnd, RemovalEnd } from './contract';
-import { createNetwork } from './create';
+import { createNetwork } from './create'; // deferred
 import { isPredefined } from './endpoint-rules';
 import { isChosen, pruneNetworks, removeNetwork } from './prune';
 import type { NetworkHost } from './network-host';

@@ -15,7 +15,7 @@ import {
   type Waiter,
   isUnresolved,
 } from '../../../linux/kernel';
-import { goFaultText, readCertificates, TlsClient } from '../../../lib/pki';
+import { goFaultText, readCertificates, TlsClient } from '../../../lib/pki'; // deferred
 import { listHostFolder, readHostFile } from './host-file';
 
 export interface HttpTarget {

@@ -6,7 +6,7 @@
  */
 import { filterValues, type ApiError, type Filters } from '../../../api';
 import { parseAtoi } from '../../../lib/go-compat';
-import { describedRepositories } from '../../hub';
+import { describedRepositories } from '../../hub'; // deferred
 import type { EngineCore } from '../core';
 
 interface SearchResult {

@@ -8,7 +8,7 @@ import {
   RUNTIMES,
   REPORTS_RUNTIME_FEATURES,
 } from '../../../api/versions';
-import { cacheUsage, type CacheUsage } from '../build/buildkit';
+import { cacheUsage, type CacheUsage } from '../build/buildkit'; // deferred
 import { withUsage } from '../images/usage';
 import { imageSummary } from '../images/view';
 import type { Container } from '../containers/container';

@@ -14,7 +14,7 @@ import type {
 import type { RaftDisk } from './disk';
 import type { MembershipContext, SnapshotData } from './entries';
 import type { ConsensusPorts, RaftWire } from './ports';
-import { RaftConsensus, newRaftId } from './raft-consensus';
+import { RaftConsensus, newRaftId } from './raft-consensus'; // deferred
 
 export class RaftConsensusFactory implements ConsensusFactory {
   /** The most recently created Raft log, so that injected faults can reach it. */

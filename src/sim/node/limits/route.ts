@@ -2,7 +2,7 @@
 import { decodeUtf8 } from '../../../lib/base';
 import { BUILD_LIMITS, type ApiCall, type BuildLimitsQuestion } from '../../../api';
 import type { Engine } from '../../../docker/engine';
-import { buildLimits } from './build-limits';
+import { buildLimits } from './build-limits'; // deferred
 
 type Texts = Readonly<Record<string, string>>;
 

@@ -13,7 +13,7 @@ import {
   type ApiSink,
 } from '../../../api';
 import { NO_BYTES, concatBytes, encodeUtf8, type Runtime, type Wakeable } from '../../../lib/base';
-import { TlsServer, type ServerTls } from '../../../lib/pki';
+import { TlsServer, type ServerTls } from '../../../lib/pki'; // deferred
 import {
   attempt,
   SysError,

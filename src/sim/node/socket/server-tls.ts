@@ -1,7 +1,7 @@
 /** The daemon's certificate, key and CA, read at startup (docker/go-connections tlsconfig.Server). */
 import { readHostFile } from '../../../docker/engine';
 import { attempt, SysError, type Kernel } from '../../../linux/kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
+import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki'; // deferred
 import type { TlsFiles } from './daemon-config';
 
 function isThere(kernel: Kernel, path: string): boolean {

@@ -8,7 +8,7 @@ import { takeFaults } from '../../../lib/base';
 import { Engine } from '../../../docker/engine';
 import type { InlineCluster } from '../../../host/inline';
 import { Kernel, sys, type TerminalOptions } from '../../../linux/kernel';
-import { programs } from '../../../sim/node/programs';
+import { otherPrograms } from '../../../sim/node/other-programs';
 import { bystanders, formMachines } from './machines';
 
 const PLANTED = 'planted';
@@ -43,7 +43,7 @@ const PLANTS: readonly Plant[] = [
   {
     scope: 'program',
     plant: () => {
-      const known = programs as Map<string, unknown>;
+      const known = otherPrograms as Map<string, unknown>;
       known.set(PLANTED, function* () {
         yield* sys.write(1, 'at work\n');
         throw new TypeError(PLANTED);

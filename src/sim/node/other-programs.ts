@@ -1,0 +1,13 @@
+/** The programs that the first prompt doesn't need. programs.ts has the rest. */
+import { guestPrograms } from '../../guests';
+import type { Program, ProgramTable } from '../../linux/kernel';
+import { shellPrograms } from '../../linux/tools';
+import { withLimits } from './limits/chaos-limits';
+import { PORT_TUNNEL, portTunnel } from './port-tunnel';
+
+export const otherPrograms: ProgramTable = new Map<string, Program>([
+  [PORT_TUNNEL, portTunnel],
+  ...guestPrograms,
+  ...shellPrograms,
+  ['chaos', withLimits(shellPrograms.get('chaos')!)],
+]);

@@ -1,0 +1,65 @@
+/**
+ * A static web server behind a slow link, which counts the bytes that it sends. A browser's own throttling
+ * applies to each worker separately, whereas all requests share this link.
+ */
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
+
+const PIECE_BYTES = 16_384;
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+};
+
+/** Serves `folder` with gzip on a free port. */
+export async function serveSlowly(folder: string, bitsPerSecond: number) {
+  const compressed = new Map<string, Buffer>();
+  let freeAtMs = 0;
+  const site = {
+    /** Bytes of response bodies sent so far. */
+    sent: 0,
+    /** Paths that get "not found". */
+    withheld: undefined as RegExp | undefined,
+  };
+
+  async function send(body: Buffer, response: ServerResponse): Promise<void> {
+    for (let at = 0; at < body.length && !response.destroyed; at += PIECE_BYTES) {
+      const piece = body.subarray(at, at + PIECE_BYTES);
+      freeAtMs = Math.max(freeAtMs, performance.now()) + (piece.length * 8000) / bitsPerSecond;
+      await sleep(Math.max(0, freeAtMs - performance.now()));
+      site.sent += piece.length;
+      response.write(piece);
+    }
+    response.end();
+  }
+
+  const server = createServer((request, response) => {
+    const path = new URL(request.url!, 'http://localhost').pathname.replace(/\/$/, '/index.html');
+    const file = join(folder, path);
+    if (site.withheld?.test(path) || extname(file) === '' || !existsSync(file)) {
+      response.writeHead(404).end();
+      return;
+    }
+    const body = compressed.get(path) ?? gzipSync(readFileSync(file));
+    compressed.set(path, body);
+    response.writeHead(200, {
+      'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
+      'Content-Encoding': 'gzip',
+      'Content-Length': body.length,
+      'Cache-Control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
+    });
+    void send(body, response);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return Object.assign(site, {
+    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    close: () => server.close().closeAllConnections(),
+  });
+}
