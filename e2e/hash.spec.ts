@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { build, preview, type PreviewServer } from 'vite';
+import { deferredImports } from '../src/scripts/build/deferred-imports';
 import type { TraceRequest } from './hash-page/page';
 
 const RUN = { seed: 7, nodes: 4, untilUs: 40_000_000 };
@@ -24,7 +25,7 @@ test.beforeAll(async () => {
   const options = { root, configFile: false, logLevel: 'error', base: './' } as const;
   await build({
     ...options,
-    worker: { format: 'es' },
+    worker: { format: 'es', plugins: () => [deferredImports()] },
     build: {
       outDir,
       emptyOutDir: true,

@@ -72,6 +72,18 @@ async function evaluate(imports: readonly Marked[]): Promise<readonly unknown[]>
   return ((await import(url)) as { readonly code: readonly unknown[] }).code;
 }
 
+/** Whether this syntax tree reads deferred code as soon as its module is evaluated. */
+function usesOnLoad(node: unknown): boolean {
+  if (typeof node !== 'object' || node === null) return false;
+  const {
+    type = '',
+    name,
+    static: isStatic,
+  } = node as { type?: string; name?: string; static?: boolean };
+  if (type.includes('Function') || (type === 'PropertyDefinition' && !isStatic)) return false;
+  return name === '$deferred' || Object.values(node).some(usesOnLoad);
+}
+
 export function deferredImports(): Plugin {
   let isSimulator = false;
   let deferred: Marked[] = [];
@@ -109,7 +121,9 @@ export function deferredImports(): Plugin {
         }
         const rest = text.replace(MARKED, '');
         if (MARK.test(rest)) this.error('only named imports can be marked');
-        const { code, map } = await transformWithOxc(constants + rest, file, { define });
+        const { code, map = null } = await transformWithOxc(constants + rest, file, { define });
+        if (usesOnLoad(this.parse(code)))
+          this.error('a deferred import is used outside a function');
         const base = quotedPath(SOURCE, 'lib/base/deferred.ts');
         return { code: `${code}\nimport { deferred as $deferred } from ${base};`, map };
       },
