@@ -25,3 +25,4 @@ export * from './build-xray';
 export * from './buildkit';
 export * from './xray';
 export * from './grpc';
+export * from './topology';

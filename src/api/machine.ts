@@ -45,6 +45,10 @@ export interface MachineConfig {
   readonly name: string;
   /** The node's IP address on the LAN, such as 192.168.0.11. */
   readonly address: string;
+  /** The prefix length of the LAN's subnet; 24 by default. */
+  readonly prefixLength?: number;
+  /** If set, the node starts to gossip only after a `gossip-baseline` input. */
+  readonly awaitsBaseline?: boolean;
   readonly cpus: number;
   readonly memoryBytes: number;
   /**
@@ -128,6 +132,10 @@ export type Input =
    * receives it, whether powered on or off.
    */
   | { readonly kind: 'published'; readonly record: unknown }
+  /** Asks for the node's own gossip records, which it returns in an output of the same kind. */
+  | { readonly kind: 'gossip-report' }
+  /** The gossip records of all nodes of a swarm that the simulation loop has formed. */
+  | { readonly kind: 'gossip-baseline'; readonly reports: readonly unknown[] }
   | { readonly kind: 'add-interface'; readonly name: string; readonly address: string }
   /** A fault inside the node: a slow or full disk, clock skew, or a killed container. */
   | { readonly kind: 'fault'; readonly fault: MachineFault };
@@ -302,6 +310,7 @@ export type Output =
    * connection resets while it is down.
    */
   | { readonly kind: 'power'; readonly on: boolean; readonly cause: number }
+  | { readonly kind: 'gossip-report'; readonly report: unknown; readonly cause: number }
   | { readonly kind: 'xray'; readonly record: XrayRecord; readonly cause: number };
 
 /** One simulated node as the simulation loop runs it: a pure step function. */

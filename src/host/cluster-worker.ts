@@ -7,7 +7,13 @@ import { expose, transfer } from 'comlink';
 import type { ApiRequest, LookAnswer } from '../api';
 import type { MachineFactory } from '../sim/loop';
 import { ClusterDriver } from './driver';
-import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './fleet';
+import {
+  LocalFleet,
+  needsOneThread,
+  type AsyncComputer,
+  type Eventually,
+  type Fleet,
+} from './fleet';
 import type { ClusterPlan, FromCluster, ToCluster } from './messages';
 import { serveNodes, type WorkerScope } from './node-worker';
 import { asking, reporting, type Ask } from './questions';
@@ -86,7 +92,8 @@ export function serveEither(
   { makeMachine, compute, loadDeferred }: Simulator,
 ): void {
   const makeFleet: MakeFleet = ({ workers, scenario, reportsLoads }, ask) => {
-    if (workers !== 1) return new WorkerFleet(spawn, workers, scenario.nodes, ask);
+    if (workers !== 1 && !needsOneThread(scenario))
+      return new WorkerFleet(spawn, workers, scenario.nodes, ask);
     const computer = reportsLoads ? reporting(ask, compute) : compute;
     const own = (jobs: AsyncComputer) => new OwnFleet(makeMachine, jobs, true);
     return new StagedFleet(own, asking(ask, computer), loadDeferred);

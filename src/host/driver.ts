@@ -3,12 +3,12 @@
  * worker, or the page's thread for the inline host). runner.ts advances time, and seeker.ts rewinds it.
  */
 import { parseRun, serialiseRun } from '../sim/loop';
-import type { ApiRequest, LookAnswer } from '../api';
+import { MAX_NODES, type ApiRequest, type LookAnswer } from '../api';
 import { NO_BYTES } from '../lib/base';
 import { attempt } from './attempt';
 import type { ClockState, RunPart, Speed, Topic } from './cluster-host';
 import { ExecRecord } from './execs';
-import type { Eventually, Fleet } from './fleet';
+import { needsOneThread, type Eventually, type Fleet } from './fleet';
 import { fork } from './fork';
 import type { Fork, ForkRequest } from './fork-data';
 import { changesNothing } from './known-run';
@@ -101,9 +101,11 @@ export class ClusterDriver implements ClusterControl {
   async addNode(): Promise<string> {
     let name = '';
     await this.runner.perform(() => {
+      if (this.runner.loop.isFull) return;
       this.seeker.branch();
       name = this.runner.loop.addNode();
     });
+    if (name === '') throw new Error(`A cluster can't have more than ${MAX_NODES} nodes.`);
     return name;
   }
 
@@ -232,6 +234,12 @@ export class ClusterDriver implements ClusterControl {
       return false;
     }
     const travel = async () => {
+      const { plan, fleet } = this.runner;
+      if (needsOneThread(run.scenario) && plan.workers !== 1) {
+        fleet.stop();
+        this.runner.plan = { ...plan, workers: 1 };
+        this.runner.use(await this.makeFleet(this.runner.plan, this.questions.ask));
+      }
       await this.seeker.goTo(run, at ?? run.until);
       this.seeker.pause();
     };

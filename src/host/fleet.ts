@@ -5,7 +5,13 @@
  */
 import { NO_BYTES, assert, encodeUtf8, noteFault } from '../lib/base';
 import type { ApiRequest, LookAnswer, Machine, MachineConfig } from '../api';
-import { NodeRunner, type MachineFactory, type NodeResult, type NodeWork } from '../sim/loop';
+import {
+  NodeRunner,
+  type MachineFactory,
+  type NodeResult,
+  type NodeWork,
+  type Scenario,
+} from '../sim/loop';
 import { ScreenSource, type Observation, type ScreenPatch } from './screens';
 
 export type Eventually<T> = T | Promise<T>;
@@ -35,6 +41,14 @@ export interface Fleet {
 
 /** Runs a computation on behalf of a node. The computation may take wall time, but no virtual time passes. */
 export type AsyncComputer = (job: unknown) => unknown;
+
+/** The most nodes that are spread over several workers. */
+const MAX_SPREAD_NODES = 50;
+
+/** Whether all nodes must run on one thread, because there are too many or because they share their gossip tables. */
+export function needsOneThread({ nodes, managers }: Scenario): boolean {
+  return nodes > MAX_SPREAD_NODES || managers !== undefined;
+}
 
 /** Runs all simulated nodes on the current thread. */
 export class LocalFleet implements Fleet {

@@ -16,6 +16,11 @@ const SNAPSHOT_AFTER_MS = 600;
  */
 const RUN_PER_SNAPSHOT = 10;
 const MAX_SNAPSHOTS = 16;
+/**
+ * The most nodes that all snapshots hold together. A cluster with no room for two snapshots gets none, and
+ * rewinds by replaying from the start.
+ */
+const MAX_COPIED_NODES = 400;
 
 interface Snapshot {
   readonly id: number;
@@ -43,6 +48,8 @@ export class History {
    * windows.
    */
   consider(loop: SimulationLoop, terminals: TerminalLog): void {
+    const most = Math.min(MAX_SNAPSHOTS, MAX_COPIED_NODES / loop.nodes.length);
+    if (most < 2) return;
     if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * this.snapshotMs)) return;
     this.spentMs = 0;
     const startedMs = performance.now();
@@ -56,7 +63,7 @@ export class History {
     };
     this.snapshots.push(snapshot);
     this.snapshots.sort((a, b) => a.at - b.at);
-    if (this.snapshots.length > MAX_SNAPSHOTS) this.thin();
+    if (this.snapshots.length > most) this.thin();
     this.snapshotMs = performance.now() - startedMs;
   }
 

@@ -21,6 +21,8 @@ import { UpdateMaker } from './update-maker';
 
 /** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
 const SLICE_MS = 10;
+/** The same while a swarm is being formed, when the only message to handle is a request to cancel. */
+const FORMING_SLICE_MS = 200;
 /** Maximum duration of a host timer; setTimeout can't handle Infinity. */
 const MAX_REST_MS = 60_000;
 /** The delay of updates to the page during a seek, when the page only needs to show the clock advancing. */
@@ -63,17 +65,22 @@ export class Runner {
 
   prepare(plan: ClusterPlan, fleet: Fleet): void {
     this.plan = plan;
-    this.fleet = fleet;
-    this.history = new History(fleet);
+    this.use(fleet);
     this.loop = new SimulationLoop(plan.scenario);
     this.updates = new UpdateMaker(this.loop, fleet, plan.topics);
     this.pacer = new Pacer(performance.now(), plan.speed, plan.paused);
+  }
+
+  use(fleet: Fleet): void {
+    this.fleet = fleet;
+    this.history = new History(fleet);
   }
 
   /** Starts the nodes and the clock. */
   async begin(): Promise<void> {
     // The time spent booting doesn't count toward the next snapshot, since a seek can always replay from the
     // start of the run.
+    await this.form();
     await this.runWindows(0, Infinity);
     // If the page opened a terminal during boot, show its prompt before sending the first update of the
     // nodes' state.
@@ -82,6 +89,16 @@ export class Runner {
     this.pacer.anchor(performance.now(), this.loop.now);
     await this.sendUpdate();
     void this.runLoop();
+  }
+
+  /** Forms the scenario's swarm, if it has one, at full speed. Inputs wait until the swarm is ready. */
+  async form(): Promise<void> {
+    const isFormed = () => !this.loop.forming();
+    while (!this.stopped && !isFormed()) {
+      await this.runWindows(Infinity, performance.now() + FORMING_SLICE_MS, isFormed);
+      if (this.updateWait() <= 0) await this.sendUpdate();
+      await this.turn.yield();
+    }
   }
 
   stop(): void {

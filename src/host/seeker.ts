@@ -52,6 +52,7 @@ export class Seeker {
     this.runner.flowControl.forget();
     this.runner.send([{ kind: 'rewound', at: loop.now }]);
     this.runner.isSeeking = true;
+    await this.runner.form();
     await this.runner.rush(at, () => false);
     this.runner.isSeeking = false;
     this.runner.marks.pass(loop.now, this.runner.terminals);

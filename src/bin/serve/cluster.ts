@@ -1,9 +1,11 @@
 /** Starts the cluster for `serve`, in the requested state. */
+import { RACK_SIZE } from '../../api';
 import type { SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
 import { onTodaysMachines } from '../../host/machines';
 import { installWorkers } from '../../host/node/worker-threads';
 import { fetchWhere } from '../../host/outside';
+import { raiseHeapLimit } from './memory';
 import type { ServeOptions } from './options';
 
 /** Starts the cluster. Until its initial state has settled, it runs without waiting for the wall clock. */
@@ -13,9 +15,16 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   const startedUs = Date.now() * 1000;
   const { epochUs = startedUs } = options;
   const version = engineVersion === undefined ? {} : { engineVersion };
-  const scenario = { seed, nodes, hub, epochUs, ...version };
+  // Joining nodes one at a time is too slow for more than a rack of them.
+  const isLarge = managers > 0 && nodes > RACK_SIZE;
+  const scenario = { seed, nodes, hub, epochUs, ...version, ...(isLarge && { managers }) };
   const awaitsRun = run !== undefined;
-  const host = createHost(kind, { ...scenario, speed, paused: true, awaitsRun });
+  const host = createHost(raiseHeapLimit(nodes) ? 'worker' : kind, {
+    ...scenario,
+    speed,
+    paused: true,
+    awaitsRun,
+  });
   host.onFailure((message) => {
     console.error(message);
     process.exit(1);
@@ -23,7 +32,7 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   host.fetchOutside = fetchWhere((origin) => registries.includes(origin));
   await host.start();
   if (run !== undefined) await goOnFrom(host, run);
-  else if (managers > 0) await formSwarm(host, nodes, managers);
+  else if (managers > 0 && !isLarge) await formSwarm(host, nodes, managers);
   // Catch up with the wall clock, which advanced during startup, because clients compute times such as "since
   // 10m" from this computer's clock.
   if (run === undefined && options.epochUs === undefined)

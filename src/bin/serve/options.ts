@@ -2,10 +2,12 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { MAX_NODES } from '../../api';
 import type { HostKind } from '../../host/create';
 import { versionNamed } from '../../api/versions';
 import { readRun } from '../../ui/share/read-run';
 import { decodeTextFile } from '../../labs/files';
+import { checkMemory } from './memory';
 
 export interface ServeOptions {
   readonly nodes: number;
@@ -81,6 +83,8 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
   if (hub !== 'real' && hub !== 'stand-in') throw new Error('--hub must be "real" or "stand-in"');
   const nodes = whole('nodes', values.nodes, 1);
   const managers = whole('managers', values.managers, 0);
+  if (nodes > MAX_NODES) throw new Error(`--nodes can't be greater than ${MAX_NODES}`);
+  checkMemory(nodes);
   if (managers > nodes)
     throw new Error(`--managers (${managers}) can't be greater than --nodes (${nodes})`);
   if (values.run !== undefined && managers > 0)

@@ -37,10 +37,11 @@ export class PublishedPorts {
       ({ screens, nodes }) => {
         for (const [name, screen] of Object.entries(screens)) this.screens.set(name, screen);
         const all = nodes.flatMap(({ name }) => this.screens.get(name) ?? []);
+        const managers = all.filter(({ cluster }) => cluster);
         const wanted = new Map<number, string>();
-        for (const { name } of nodes)
-          for (const port of publishedPorts(all, name))
-            if (!wanted.has(port)) wanted.set(port, name);
+        for (const screen of all)
+          for (const port of publishedPorts([screen, ...managers], screen.name))
+            if (!wanted.has(port)) wanted.set(port, screen.name);
         for (const [port, node] of wanted) void this.open(port, node, true);
         for (const [port, { shown }] of this.servers)
           if (shown && !wanted.has(port)) this.close(port);

@@ -1,4 +1,5 @@
 /** Gossip between the nodes of a swarm: membership, failure detection and the overlay network tables. */
+export { baselineOf, type Baseline, type NodeReport } from './baseline';
 export { LAN_CONFIG, PLAIN_SWIM, type GossipConfig } from './config';
 export { Crowd, type CrowdEvent } from './crowd';
 export * from './formulas';

@@ -6,7 +6,7 @@
  * Differences from memberlist: a TCP exchange is modeled as one message, there are no protocol versions or
  * node metadata, and the 200 ms gossip timer runs only while there are updates to send.
  */
-import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
+import type { ReadonlySharedMap, Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import { BroadcastQueue } from './broadcast-queue';
 import { LAN_CONFIG, type GossipConfig } from './config';
 import { PACKET_BYTES_MAX, pushPullIntervalUs } from './formulas';
@@ -24,7 +24,7 @@ import {
   type News,
 } from './messages';
 import { Prober, type PacketMessage, type ProbingNode } from './prober';
-import { Roster, isGone, memberOf, type Member } from './roster';
+import { Roster, isGone, memberOf, sharedRecord, type Member } from './roster';
 import { Suspicions } from './suspicion';
 
 /** The callbacks from memberlist to networkdb, the layer above it (memberlist's "delegate"). */
@@ -35,7 +35,7 @@ export interface MemberDelegate {
   /** Called for a gossip update that isn't about membership. */
   onNews(news: ClusterNews | EntryNews, from: string): void;
   /** Returns the state that the layer above memberlist (its delegate) adds to a push/pull state sync. */
-  localState(): Pick<ClusterState, 'attachments' | 'time'>;
+  localState(): Pick<ClusterState, 'attachments' | 'attachmentMask' | 'time'>;
   mergeState(state: ClusterState): void;
   onBulkSync(from: string, message: GossipMessage & { kind: 'bulk-sync' }): void;
 }
@@ -83,7 +83,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.suspicions = new Suspicions(runtime, config, this);
   }
 
-  get members(): ReadonlyMap<string, Member> {
+  get members(): ReadonlySharedMap<Member> {
     return this.roster.byName;
   }
 
@@ -128,9 +128,7 @@ export class Memberlist implements Wakeable, ProbingNode {
 
   /** Members that are neither dead nor left, excluding this one. */
   living(): Member[] {
-    return [...this.members.values()].filter(
-      (member) => member.name !== this.name && !isGone(member),
-    );
+    return this.members.values().filter((member) => member.name !== this.name && !isGone(member));
   }
 
   wake(tag: string): void {
@@ -226,7 +224,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     const before = member.state;
     this.suspicions.clear(node);
     member = this.believe(member, 'alive', incarnation, address);
-    this.tell(node, news);
+    this.broadcast(node, news);
     if (!isSelf && (before === 'dead' || before === 'left')) this.delegate.onMemberJoin(member);
   }
 
@@ -236,13 +234,12 @@ export class Memberlist implements Wakeable, ProbingNode {
     if (!member || incarnation < member.incarnation) return;
     const suspicion = this.suspicions.of(node);
     if (suspicion) {
-      if (this.suspicions.confirm(suspicion, node, from))
-        this.tell(node, { ...news, news: 'suspect' });
+      if (this.suspicions.confirm(suspicion, node, from)) this.broadcast(node, news);
       return;
     }
     if (member.state !== 'alive') return;
     if (node === this.name) return this.refute(incarnation);
-    this.tell(node, { ...news, news: 'suspect' });
+    this.broadcast(node, news);
     this.believe(member, 'suspect', incarnation);
     this.suspicions.begin(node, from, this.members.size);
   }
@@ -265,7 +262,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.suspicions.clear(node);
     if (isGone(member)) return;
     if (node === this.name && !this.leaving) return this.refute(incarnation);
-    this.tell(node, news);
+    this.broadcast(node, news);
     const lost = this.believe(member, node === from ? 'left' : 'dead', incarnation);
     if (node !== this.name) this.delegate.onMemberLeave(lost, node === from);
   }
@@ -278,7 +275,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     const { incarnation } = this;
     this.teller = '';
     this.believe(this.members.get(name)!, 'alive', incarnation);
-    this.tell(name, { news: 'alive', node: name, address, incarnation });
+    this.broadcast(name, { news: 'alive', node: name, address, incarnation });
   }
 
   private believe(
@@ -288,24 +285,23 @@ export class Memberlist implements Wakeable, ProbingNode {
     address = before.address,
   ): Member {
     const { now } = this.runtime;
-    const record = { name: before.name, address, incarnation, state };
+    const { name } = before;
     const member: Member = {
-      ...record,
-      record,
+      name,
+      address,
+      incarnation,
+      state,
+      record: sharedRecord({ name, address, incarnation, state }),
       changedAt: before.state === state ? before.changedAt : now,
       heardAt: now,
       heardFrom: this.teller,
       suspectedAt: state === 'suspect' ? now : before.suspectedAt,
     };
-    this.roster.replace(before, member);
+    this.roster.replace(member);
     return member;
   }
 
   // --- gossip
-  private tell(subject: string, news: MemberNews): void {
-    this.broadcast(`member ${subject}`, news);
-  }
-
   /** Queues an update to be gossiped to all members. */
   broadcast(subject: string, news: MemberNews | ClusterNews): void {
     this.queue.add(subject, news, newsBytes(news));
@@ -354,8 +350,11 @@ export class Memberlist implements Wakeable, ProbingNode {
 
   private pushPull(to: string, answer: boolean): void {
     const members = this.roster.records();
-    const state: ClusterState = { members, ...this.delegate.localState() };
-    const bytes = 200 + 70 * members.length + 60 * state.attachments.length;
+    const memberMask = this.roster.byName.mask();
+    const state: ClusterState = { members, memberMask, ...this.delegate.localState() };
+    // Each member of the shared baseline has one attachment, to the ingress network.
+    const attachments = state.attachments.length + this.members.size - members.length;
+    const bytes = 200 + 70 * this.members.size + 60 * attachments;
     this.sendAlone(to, 'push/pull', bytes, { kind: 'push-pull', answer, state });
   }
 
@@ -365,9 +364,9 @@ export class Memberlist implements Wakeable, ProbingNode {
    */
   private mergeState(state: ClusterState): void {
     const from = this.name;
-    for (const { name: node, address, incarnation, state: theirs } of this.roster.newsIn(
-      state.members,
-    )) {
+    const records = this.roster.newsIn(state.members);
+    if (state.memberMask) records.push(...this.roster.byName.keptBy(state.memberMask));
+    for (const { name: node, address, incarnation, state: theirs } of records) {
       if (theirs === 'alive') this.takeAlive({ news: 'alive', node, address, incarnation });
       else if (theirs === 'left') this.takeDead({ news: 'dead', node, incarnation, from: node });
       else this.takeSuspect({ news: 'suspect', node, incarnation, from });

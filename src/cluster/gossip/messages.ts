@@ -1,4 +1,6 @@
 /** Gossip messages: memberlist's (`net.go`) and networkdb's (`networkdb.proto`), as immutable plain data. */
+import type { Mask } from '../../lib/base';
+
 export type MemberState = 'alive' | 'suspect' | 'dead' | 'left';
 
 export interface MemberRecord {
@@ -65,7 +67,26 @@ export interface NetworkAttachmentRecord {
   readonly time: number;
   readonly leaving: boolean;
 }
+
+/** An entry of a NetworkDB table, as a node stores it. */
+export interface TableEntry {
+  readonly networkId: string;
+  readonly table: string;
+  readonly key: string;
+  readonly owner: string;
+  readonly value: unknown;
+  readonly time: number;
+  /** When the entry was deleted. Set only if the entry is a tombstone. */
+  readonly deletedAt: number | undefined;
+}
+
+/**
+ * The state that a push/pull exchanges. A list that comes with a mask also includes every record of the shared
+ * baseline (baseline.ts) that isn't in the mask.
+ */
 export interface ClusterState {
+  readonly memberMask?: Mask | undefined;
+  readonly attachmentMask?: Mask | undefined;
   readonly members: readonly MemberRecord[];
   readonly attachments: readonly NetworkAttachmentRecord[];
   readonly time: number;
@@ -98,6 +119,8 @@ export type GossipMessage =
       readonly unsolicited: boolean;
       readonly networks: readonly string[];
       readonly entries: readonly EntryNews[];
+      /** If set, the message also includes every entry of the shared baseline that isn't in the mask. */
+      readonly mask: Mask | undefined;
       readonly time: number;
     };
 

@@ -5,10 +5,13 @@
  * network.
  *
  * Differences from networkdb: the caller chooses the node's name, and tombstones are reaped by a single timer
- * set for the earliest one.
+ * set for the earliest one. In a large swarm (baseline.ts), a node that joins a network syncs with three of the
+ * nodes on it instead of all, and doesn't gossip about the baseline's members when it learns of them.
  */
-import { SECOND_US } from '../../lib/base';
-import type { RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base';
+import { SECOND_US, SharedMap } from '../../lib/base';
+import type { Mask, RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base';
+import { Attachments } from './attachments';
+import { pathOf, type Baseline, type NodeReport } from './baseline';
 import { BroadcastQueue } from './broadcast-queue';
 import { LAN_CONFIG } from './config';
 import { PACKET_BYTES_MAX } from './formulas';
@@ -21,6 +24,7 @@ import {
   type GossipMessage,
   type GossipTransport,
   type NetworkAttachmentRecord,
+  type TableEntry,
 } from './messages';
 import { isGone, type Member } from './roster';
 
@@ -36,6 +40,8 @@ export interface EntryEvent {
 
 export interface GossipListener {
   onEntry(event: EntryEvent): void;
+  /** Called when the node learns the entries of the shared baseline, other than those in `except`. */
+  onBaseline?(baseline: Baseline, except: Mask): void;
   /**
    * Called when a node joins or leaves. `failed` means that it was declared dead, and `leave` that it left
    * gracefully.
@@ -53,20 +59,6 @@ export interface GossipOptions {
   readonly address: string;
 }
 
-interface Entry {
-  readonly networkId: string;
-  readonly table: string;
-  readonly key: string;
-  readonly owner: string;
-  value: unknown;
-  time: number;
-  /** When the entry was deleted. Set only if the entry is a tombstone. */
-  deletedAt: number | undefined;
-}
-interface Attachment {
-  time: number;
-  leaving: boolean;
-}
 interface OwnNetwork {
   readonly queue: BroadcastQueue<EntryNews>;
   inSync: boolean;
@@ -80,21 +72,26 @@ const NODE_REAP_US = 24 * 3600 * SECOND_US;
 /** The interval between attempts to rejoin the cluster (networkdb's `rejoinClusterInterval`). */
 const REJOIN_US = 60 * SECOND_US;
 const GOODBYE_US_MAX = SECOND_US;
+/** The number of peers that a node of a large swarm syncs with at one time. */
+const SYNC_PEERS = 3;
+/** The size on the wire of an entry of the shared baseline. */
+const BASELINE_ENTRY_BYTES = 256;
 
 export class NetworkDb implements MemberDelegate, Wakeable {
   readonly memberlist: Memberlist;
+  /** The state that the nodes of a large swarm share. Their messages refer to it. */
+  baseline: Baseline | undefined;
   private readonly random: RandomStream;
   private networkTime = 0;
   private tableTime = 0;
   /** Keyed by "network/table/key". */
-  private readonly entries = new Map<string, Entry>();
-  /** Every node's network memberships, keyed by node and then by network. */
-  private readonly attachments = new Map<string, Map<string, Attachment>>();
+  private readonly entries = new SharedMap<TableEntry>();
+  private readonly attachments: Attachments;
   private readonly own = new Map<string, OwnNetwork>();
   /** The node that most recently joined from each address. */
-  private readonly hosts = new Map<string, string>();
+  private readonly hosts = new SharedMap<string>();
   /** Nodes that were declared dead, by name. They are retried every second for a day. */
-  private readonly failed = new Map<string, Member & { readonly at: number }>();
+  private readonly failed = new Map<string, Member>();
   /** Nodes that announced that they are leaving. */
   private readonly goodbyes = new Set<string>();
   private bootstrap: readonly string[] = [];
@@ -105,6 +102,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   constructor(private readonly options: GossipOptions) {
     this.random = options.runtime.random('networkdb');
     this.memberlist = new Memberlist(options, this);
+    this.attachments = new Attachments(this.memberlist.roster, this.random);
   }
 
   get name(): string {
@@ -158,6 +156,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   }
 
   receive(from: string, message: GossipMessage): void {
+    if (message.kind === 'push-pull') this.learnBaseline(message.state);
     this.memberlist.receive(from, message);
   }
 
@@ -171,26 +170,74 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     else this.gossipTables();
   }
 
+  // --- the shared baseline
+  /** This node's contribution to the baseline; undefined if it isn't on the ingress network yet. */
+  report(): NodeReport | undefined {
+    const [entry] = this.entries.values();
+    const attachment = entry && this.attachments.get(this.name, entry.networkId);
+    const member = this.memberlist.members.get(this.name)!.record;
+    return attachment && { member, attachment, entry };
+  }
+
+  /** Makes the node know the whole baseline, as it would once gossip had converged. */
+  converge(baseline: Baseline): void {
+    this.baseline = baseline;
+    this.memberlist.queue.clear();
+    this.adoptMembers(baseline, [], []);
+    this.adoptEntries([]);
+  }
+
+  /** Takes over the baseline's members from the first peer that a new or restarted node contacts. */
+  private learnBaseline({ memberMask, attachmentMask = [] }: ClusterState): void {
+    if (!memberMask || !this.baseline || this.hosts.base || !this.memberlist.isRunning) return;
+    this.adoptMembers(this.baseline, memberMask, attachmentMask);
+    for (const networkId of this.own.keys()) this.syncNetwork(networkId);
+    // Entries that the node wrote while it had no peers haven't been gossiped.
+    for (const entry of this.entries.values())
+      if (entry.owner === this.name) this.tellEntry(this.newsOf(entry));
+  }
+
+  private adoptMembers(baseline: Baseline, exceptMembers: Mask, exceptAttachments: Mask): void {
+    this.memberlist.roster.adopt(baseline.members, exceptMembers);
+    this.attachments.adopt(baseline, exceptAttachments);
+    this.hosts.adopt(baseline.hosts);
+  }
+
+  private adoptEntries(except: Mask): void {
+    const { baseline, entries, attachments } = this;
+    if (!baseline || entries.base || !this.hosts.base || !this.own.has(baseline.networkId)) return;
+    entries.adopt(baseline.entries, except);
+    this.options.listener.onBaseline?.(baseline, entries.mask()!);
+    for (const { node, networkId } of attachments.byNode.keptBy(except).flat())
+      if (!attachments.isIn(node, networkId)) this.dropEntries(node);
+  }
+
   // --- networks
   joinNetwork(networkId: string): void {
     if (this.own.has(networkId)) return;
     const time = ++this.networkTime;
-    this.setAttachment(this.name, networkId, time, false);
+    this.attachments.set({ node: this.name, networkId, time, leaving: false });
     this.own.set(networkId, { queue: new BroadcastQueue<EntryNews>(), inSync: false });
     const node = this.name;
     this.tellNetwork({ news: 'network-join', node, networkId, time });
-    for (const peer of this.nodesOf(networkId)) this.sendBulkSync(peer, true);
+    this.syncNetwork(networkId);
     this.own.get(networkId)!.inSync = true;
+  }
+
+  private syncNetwork(networkId: string): void {
+    for (const peer of this.attachments.sample(networkId, SYNC_PEERS))
+      this.sendBulkSync(peer, true);
   }
 
   /** Leaves a network and drops all of its entries locally. */
   leaveNetwork(networkId: string): void {
     if (!this.own.delete(networkId)) return;
     const time = ++this.networkTime;
-    this.setAttachment(this.name, networkId, time, true);
+    this.attachments.set({ node: this.name, networkId, time, leaving: true });
     const node = this.name;
     this.tellNetwork({ news: 'network-leave', node, networkId, time });
-    for (const [path, entry] of [...this.entries]) {
+    if (networkId === this.baseline?.networkId) this.entries.adopt(undefined);
+    for (const [path, entry] of this.entries.own) {
       if (entry.networkId !== networkId) continue;
       // Keep this node's own entries as tombstones, for peers that don't yet know that it left the network.
       if (entry.owner === this.name) this.bury(path, entry, entry.time + 1);
@@ -198,7 +245,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     }
   }
 
-  private bury(path: string, entry: Entry, time: number): void {
+  private bury(path: string, entry: TableEntry, time: number): void {
     if (entry.deletedAt !== undefined) return;
     this.entries.set(path, { ...entry, time, deletedAt: this.runtime.now });
     this.armReap();
@@ -208,26 +255,11 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.memberlist.broadcast(`network ${news.networkId} ${news.node}`, news);
   }
 
-  private setAttachment(node: string, networkId: string, time: number, leaving: boolean): void {
-    let networks = this.attachments.get(node);
-    if (!networks) this.attachments.set(node, (networks = new Map<string, Attachment>()));
-    networks.set(networkId, { time, leaving });
-  }
-
-  private isIn(node: string, networkId: string): boolean {
-    return this.attachments.get(node)?.get(networkId)?.leaving === false;
-  }
-
-  /** The live nodes on the network, excluding this one. */
-  nodesOf(networkId: string): Member[] {
-    return this.memberlist.living().filter(({ name }) => this.isIn(name, networkId));
-  }
-
   /** All live nodes on the network, this one first. */
   peersOf(networkId: string): { readonly name: string; readonly address: string }[] {
     const { name, address } = this.options;
     const own = this.own.has(networkId) ? [{ name, address }] : [];
-    return [...own, ...this.nodesOf(networkId)];
+    return [...own, ...this.attachments.peers(networkId)];
   }
 
   /**
@@ -258,7 +290,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   }
 
   deleteEntry(table: string, networkId: string, key: string): void {
-    const entry = this.entries.get(pathOf(networkId, table, key));
+    const entry = this.entries.get(pathOf({ networkId, table, key }));
     if (entry && entry.deletedAt === undefined)
       this.write('delete', table, networkId, key, entry.value);
   }
@@ -274,23 +306,23 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     const time = ++this.tableTime;
     const owner = this.name;
     const deletedAt = op === 'delete' ? this.runtime.now : undefined;
-    const entry: Entry = { networkId, table, key, owner, value, time, deletedAt };
-    this.entries.set(pathOf(networkId, table, key), entry);
+    const entry: TableEntry = { networkId, table, key, owner, value, time, deletedAt };
+    this.entries.set(pathOf({ networkId, table, key }), entry);
     if (op === 'delete') this.armReap();
     this.tellEntry(this.newsOf(entry, op));
   }
 
-  private newsOf(entry: Entry, op: EntryNews['op']): EntryNews {
+  private newsOf(entry: TableEntry, op?: EntryNews['op']): EntryNews {
     const { owner: node, networkId, table, key, value, time, deletedAt } = entry;
-    const age = deletedAt === undefined ? 0 : this.runtime.now - deletedAt;
-    const residualUs = deletedAt === undefined ? 0 : REAP_US - age;
+    op ??= deletedAt === undefined ? 'create' : 'delete';
+    const residualUs = deletedAt === undefined ? 0 : REAP_US - (this.runtime.now - deletedAt);
     return { news: 'entry', op, node, networkId, table, key, value, time, residualUs };
   }
 
   private tellEntry(news: EntryNews): void {
     const network = this.own.get(news.networkId);
-    if (!network || this.nodesOf(news.networkId).length === 0) return;
-    network.queue.add(pathOf(news.networkId, news.table, news.key), news, newsBytes(news));
+    if (!network || this.attachments.peerCount(news.networkId) === 0) return;
+    network.queue.add(pathOf(news), news, newsBytes(news));
     this.tableTimer ??= this.runtime.setTimer(this.memberlist.untilTick(), this, 'tables');
   }
 
@@ -298,14 +330,14 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.tableTimer = undefined;
     let more = false;
     for (const [networkId, { queue }] of this.own) {
-      const nodes = this.nodesOf(networkId);
-      if (nodes.length === 0) continue;
-      const { messages, bytes } = queue.take(nodes.length + 1, PACKET_BYTES_MAX);
+      const peers = this.attachments.peerCount(networkId);
+      if (peers === 0) continue;
+      const { messages, bytes } = queue.take(peers + 1, PACKET_BYTES_MAX);
       if (messages.length === 0) continue;
       // All recipients in one gossip tick get the same message, which counts as one transmission.
       const label = `${messages[0]!.table === 'endpoint_table' ? 'endpoint' : 'peer'} news`;
       const message: GossipMessage = { kind: 'news', news: messages };
-      for (const { address } of this.random.shuffle(nodes).slice(0, LAN_CONFIG.gossipNodes))
+      for (const { address } of this.attachments.pick(networkId, LAN_CONFIG.gossipNodes))
         this.options.transport.send(address, label, 40 + bytes, message);
       if (queue.size > 0) more = true;
     }
@@ -334,10 +366,10 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   private takeAttachment(record: NetworkAttachmentRecord): boolean {
     const { node, networkId, time, leaving } = record;
     if (node === this.name) return false;
-    const known = this.attachments.get(node)?.get(networkId);
+    const known = this.attachments.get(node, networkId);
     if (known && known.time >= time) return false;
     if (!known && leaving) return false;
-    this.setAttachment(node, networkId, time, leaving);
+    this.attachments.set(record);
     if (leaving) this.buryEntries(node, networkId);
     return true;
   }
@@ -353,8 +385,8 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.tableTime = Math.max(this.tableTime, news.time);
     const { networkId, table, key, node: owner, value, time } = news;
     if (!this.own.has(networkId) || owner === this.name) return false;
-    if (!this.isIn(owner, networkId)) return false;
-    const path = pathOf(networkId, table, key);
+    if (!this.attachments.isIn(owner, networkId)) return false;
+    const path = pathOf({ networkId, table, key });
     const known = this.entries.get(path);
     if (known && known.time >= time) return false;
     const gone = news.op === 'delete';
@@ -372,8 +404,8 @@ export class NetworkDb implements MemberDelegate, Wakeable {
 
   /** Deletes the entries of a node that has left a network, and broadcasts the deletions. */
   private buryEntries(owner: string, networkId: string): void {
-    for (const [path, entry] of [...this.entries]) {
-      if (entry.owner !== owner || entry.networkId !== networkId) continue;
+    for (const [path, entry] of this.entriesOf(owner)) {
+      if (entry.networkId !== networkId) continue;
       if (entry.deletedAt !== undefined) continue;
       this.bury(path, entry, entry.time);
       const { table, key, value } = entry;
@@ -381,12 +413,21 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     }
   }
 
-  private dropEntries(which: (entry: Entry) => boolean): void {
-    for (const [path, entry] of [...this.entries]) {
-      if (!which(entry)) continue;
+  /** The entries that a node owns, with their paths. */
+  private entriesOf(owner: string): [string, TableEntry][] {
+    const { entries } = this;
+    const found: [string, TableEntry][] = [];
+    for (const pair of entries.own) if (pair[1].owner === owner) found.push(pair);
+    const path = entries.base?.keys[this.baseline!.members.positions.get(owner) ?? -1];
+    const shared = path === undefined || entries.own.has(path) ? undefined : entries.get(path);
+    return shared ? [[path!, shared], ...found] : found;
+  }
+
+  private dropEntries(owner: string): void {
+    for (const [path, entry] of this.entriesOf(owner)) {
       this.entries.delete(path);
       if (entry.deletedAt !== undefined) continue;
-      const { table, networkId, key, value, owner } = entry;
+      const { table, networkId, key, value } = entry;
       this.options.listener.onEntry({ op: 'delete', table, networkId, key, value, owner });
     }
   }
@@ -398,7 +439,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   private reap(): void {
     this.reapTimer = undefined;
     let earliest = Infinity;
-    for (const [path, { deletedAt }] of [...this.entries]) {
+    for (const [path, { deletedAt }] of this.entries.own) {
       if (deletedAt === undefined) continue;
       if (deletedAt + REAP_US <= this.runtime.now) this.entries.delete(path);
       else earliest = Math.min(earliest, deletedAt + REAP_US);
@@ -426,14 +467,14 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.forget(name);
     this.options.listener.onNode(left ? 'leave' : 'failed', name, address);
     if (left) return;
-    this.failed.set(name, { ...member, at: this.runtime.now });
+    this.failed.set(name, member);
     this.reconnectTimer ??= this.runtime.setTimer(RECONNECT_US, this, 'reconnect');
   }
 
   /** Removes a node's table entries and network memberships. */
   private forget(name: string): void {
-    this.attachments.delete(name);
-    this.dropEntries(({ owner }) => owner === name);
+    this.attachments.forget(name);
+    this.dropEntries(name);
   }
 
   /** Tries to reconnect to one of the dead nodes. */
@@ -442,31 +483,33 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     if (this.failed.size === 0) return;
     const candidates = [...this.failed.values()];
     this.memberlist.contact(this.random.pick(candidates).address);
-    for (const [name, { at }] of this.failed)
-      if (this.runtime.now - at > NODE_REAP_US) this.failed.delete(name);
+    for (const { name, changedAt } of candidates) {
+      if (this.runtime.now - changedAt <= NODE_REAP_US) break;
+      this.failed.delete(name);
+    }
     this.reconnectTimer = this.runtime.setTimer(RECONNECT_US, this, 'reconnect');
   }
 
   // --- push/pull
-  localState(): Pick<ClusterState, 'attachments' | 'time'> {
+  localState(): ReturnType<MemberDelegate['localState']> {
+    const { byNode } = this.attachments;
     const attachments: NetworkAttachmentRecord[] = [];
-    for (const [node, networks] of this.attachments)
-      for (const [networkId, { time, leaving }] of networks)
-        attachments.push({ node, networkId, time, leaving });
-    return { attachments, time: this.networkTime };
+    for (const records of byNode.own.values()) attachments.push(...records);
+    return { attachments, attachmentMask: byNode.mask(), time: this.networkTime };
   }
 
   mergeState(state: ClusterState): void {
     this.networkTime = Math.max(this.networkTime, state.time);
     const before = new Map<string, number>();
-    for (const record of state.attachments) {
+    const kept = state.attachmentMask ? this.attachments.byNode.keptBy(state.attachmentMask) : [];
+    for (const record of state.attachments.concat(...kept)) {
       const owner = this.memberlist.members.get(record.node);
       if (!owner || isGone(owner) || owner.name === this.name) continue;
       if (this.takeAttachment(record) && !record.leaving && this.own.has(record.networkId))
         before.set(record.node, record.time);
     }
     // Request a bulk sync of table entries from the nodes that turned out to share a network with this one.
-    for (const name of before.keys()) {
+    for (const name of [...before.keys()].slice(0, this.baseline && SYNC_PEERS)) {
       const member = this.memberlist.members.get(name);
       if (member) this.sendBulkSync(member, true);
     }
@@ -476,7 +519,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.runtime.setTimer(LAN_CONFIG.pushPullIntervalUs, this, 'bulk-sync');
     const asked = new Set<string>();
     for (const networkId of this.own.keys()) {
-      const nodes = this.nodesOf(networkId).filter(({ name }) => !asked.has(name));
+      const nodes = this.attachments.sample(networkId, 1).filter(({ name }) => !asked.has(name));
       if (nodes.length === 0) continue;
       const peer = this.random.pick(nodes);
       asked.add(peer.name);
@@ -485,13 +528,19 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   }
 
   private sendBulkSync(peer: Member, unsolicited: boolean): void {
-    const networks = [...this.own.keys()].filter((networkId) => this.isIn(peer.name, networkId));
+    const networks = [...this.own.keys()].filter((networkId) =>
+      this.attachments.isIn(peer.name, networkId),
+    );
     if (networks.length === 0) return;
     const entries: EntryNews[] = [];
+    const mask = networks.includes(this.baseline?.networkId ?? '')
+      ? this.entries.mask()
+      : undefined;
     let bytes = 100;
-    for (const entry of this.entries.values()) {
+    if (mask) bytes += BASELINE_ENTRY_BYTES * (this.entries.size - this.entries.own.size);
+    for (const entry of this.entries.own.values()) {
       if (!networks.includes(entry.networkId)) continue;
-      const news = this.newsOf(entry, entry.deletedAt === undefined ? 'create' : 'delete');
+      const news = this.newsOf(entry);
       entries.push(news);
       bytes += newsBytes(news);
     }
@@ -501,6 +550,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
       unsolicited,
       networks,
       entries,
+      mask,
       time: this.tableTime,
     });
   }
@@ -508,14 +558,15 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   onBulkSync(_from: string, message: GossipMessage & { kind: 'bulk-sync' }): void {
     this.tableTime = Math.max(this.tableTime, message.time);
     for (const networkId of message.networks)
-      if (!this.isIn(message.node, networkId))
-        this.setAttachment(message.node, networkId, 0, false);
+      if (!this.attachments.isIn(message.node, networkId))
+        this.attachments.set({ node: message.node, networkId, time: 0, leaving: false });
+    if (message.mask) {
+      this.adoptEntries(message.mask);
+      for (const entry of this.entries.keptBy(message.mask))
+        this.takeEntry(this.newsOf(entry), true);
+    }
     for (const news of message.entries) this.takeEntry(news, true);
     const member = this.memberlist.members.get(message.node);
     if (message.unsolicited && member) this.sendBulkSync(member, false);
   }
-}
-
-function pathOf(networkId: string, table: string, key: string): string {
-  return `${networkId}/${table}/${key}`;
 }

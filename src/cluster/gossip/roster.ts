@@ -2,8 +2,8 @@
  * The members that one node knows, with its probe order and random selection (memberlist `state.go`: `probe`,
  * `resetNodes`; `util.go`: `kRandomNodes`).
  */
-import type { RandomStream } from '../../lib/base';
-import type { MemberRecord } from './messages';
+import { SharedMap, type Mask, type RandomStream, type SharedBase } from '../../lib/base';
+import type { MemberRecord, MemberState } from './messages';
 
 /**
  * A node's view of one member. It is immutable, so nodes with the same view can share one record. Otherwise,
@@ -44,9 +44,31 @@ export function isGone({ state }: Member): boolean {
   return state === 'dead' || state === 'left';
 }
 
+/** Maximum number of members whose records are cached. */
+const CACHED_MAX = 20_000;
+const latestRecords = new Map<string, Partial<Record<MemberState, MemberRecord>>>();
+
+/** Returns an immutable record with these values, which all nodes on the thread share. */
+export function sharedRecord(wanted: MemberRecord): MemberRecord {
+  if (latestRecords.size > CACHED_MAX) latestRecords.clear();
+  let byState = latestRecords.get(wanted.name);
+  if (!byState) latestRecords.set(wanted.name, (byState = {}));
+  const known = byState[wanted.state];
+  if (known?.incarnation === wanted.incarnation && known.address === wanted.address) return known;
+  return (byState[wanted.state] = Object.freeze(wanted));
+}
+
+const NO_NAMES: readonly string[] = [];
+
 export class Roster {
-  readonly byName = new Map<string, Member>();
-  private list: Member[] = [];
+  readonly byName = new SharedMap<Member>();
+  /** The names of the members that aren't in the shared baseline, in probe order. */
+  private list: string[] = [];
+  /**
+   * The probe order of a large swarm, where a shuffled list on every node would take too much memory. An odd
+   * stride visits every position once, because the number of positions is a power of two.
+   */
+  private round = { positions: 0, first: 0, stride: 1 };
   private nextProbe = 0;
   /** The cached result of `records`, cleared on any change. */
   private told: readonly MemberRecord[] | undefined;
@@ -54,17 +76,19 @@ export class Roster {
 
   constructor(
     private readonly random: RandomStream,
-    private readonly own: string,
+    readonly own: string,
   ) {}
 
-  get size(): number {
-    return this.list.length;
+  /** Adds the members of the shared baseline, other than those in `except`. */
+  adopt(members: SharedBase<Member>, except?: Mask): void {
+    this.byName.adopt(members, except);
+    this.list = this.list.filter((name) => !members.positions.has(name));
   }
 
-  /** All members in the order in which they were discovered, for a push/pull exchange. */
+  /** The members that differ from the shared baseline, in order of discovery, for a push/pull exchange. */
   records(): readonly MemberRecord[] {
     if (!this.told) {
-      this.told = Array.from(this.byName.values(), ({ record }) => record);
+      this.told = Object.freeze(Array.from(this.byName.own.values(), ({ record }) => record));
       this.anySuspect = this.told.some(({ state }) => state === 'suspect');
     }
     return this.told;
@@ -98,45 +122,63 @@ export class Roster {
 
   /** Inserts a member at a random position in the probe order, so that new members aren't always probed last. */
   add(member: Member): void {
-    this.byName.set(member.name, member);
-    this.told = undefined;
+    this.replace(member);
+    const { name } = member;
+    if (this.byName.base?.positions.has(name)) return;
     const { list } = this;
     const at = this.random.below(list.length + 1);
-    list.push(member);
-    [list[at], list[list.length - 1]] = [member, list[at]!];
+    list.push(name);
+    [list[at], list[list.length - 1]] = [name, list[at]!];
   }
 
   /** Replaces a member's state, keeping its position in the probe order. */
-  replace(old: Member, member: Member): void {
+  replace(member: Member): void {
     this.byName.set(member.name, member);
     this.told = undefined;
-    this.list[this.list.indexOf(old)] = member;
   }
 
   /** The next member to probe; undefined if there are no others. */
   nextToProbe(now: number, gossipToDeadUs: number): Member | undefined {
-    for (let checked = 0; checked < this.list.length; checked++) {
-      if (this.nextProbe >= this.list.length) {
+    const isLarge = this.byName.base !== undefined;
+    const length = () => (isLarge ? this.round.positions : this.list.length);
+    if (length() < this.positions) this.reshuffle(now - gossipToDeadUs);
+    for (let checked = 0; checked < length(); checked++) {
+      if (this.nextProbe >= length()) {
         this.reshuffle(now - gossipToDeadUs);
-        this.nextProbe = 0;
         continue;
       }
-      const member = this.list[this.nextProbe++]!;
-      if (member.name !== this.own && !isGone(member)) return member;
+      const { first, stride } = this.round;
+      const member = this.at((first + stride * this.nextProbe++) % length());
+      if (member && member.name !== this.own && !isGone(member)) return member;
     }
     return undefined;
   }
 
-  /** Drops members that died before the time `before`, and shuffles the rest. */
+  /** The number of positions that `at` accepts: those of the baseline, followed by those of `list`. */
+  private get positions(): number {
+    return (this.byName.base?.keys.length ?? 0) + this.list.length;
+  }
+
+  private at(position: number): Member | undefined {
+    const shared = this.byName.base?.keys ?? NO_NAMES;
+    const name = position < shared.length ? shared[position] : this.list[position - shared.length];
+    return name === undefined ? undefined : this.byName.get(name);
+  }
+
+  /** Drops members that died before the time `before`, and starts a round of probes in a new order. */
   private reshuffle(before: number): void {
-    const kept = this.list.filter((member) => {
-      if (!isGone(member) || member.changedAt >= before) return true;
-      if (member.name === this.own) return true;
+    for (const member of this.byName.own.values()) {
+      if (!isGone(member) || member.changedAt >= before || member.name === this.own) continue;
       this.byName.delete(member.name);
       this.told = undefined;
-      return false;
-    });
-    this.list = this.random.shuffle(kept);
+    }
+    const { random } = this;
+    this.list = random.shuffle(this.list.filter((name) => this.byName.has(name)));
+    this.nextProbe = 0;
+    if (!this.byName.base) return;
+    let positions = 2;
+    while (positions < this.positions) positions *= 2;
+    this.round = { positions, first: random.below(positions), stride: random.below(positions) | 1 };
   }
 
   /**
@@ -145,10 +187,11 @@ export class Roster {
    */
   pick(count: number, wanted: (member: Member) => boolean): Member[] {
     const found: Member[] = [];
-    const { list } = this;
-    for (let tries = 3 * list.length; tries > 0 && found.length < count; tries--) {
-      const member = this.random.pick(list);
-      if (member.name === this.own || !wanted(member) || found.includes(member)) continue;
+    const { positions } = this;
+    for (let tries = 3 * positions; tries > 0 && found.length < count; tries--) {
+      const member = this.at(this.random.below(positions));
+      if (!member || member.name === this.own || !wanted(member) || found.includes(member))
+        continue;
       found.push(member);
     }
     return found;

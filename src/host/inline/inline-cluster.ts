@@ -54,6 +54,7 @@ export class InlineCluster {
     const scenario = { ...DEFAULT_SCENARIO, ...change };
     this.local = new LocalCluster(scenario, createMachine, compute);
     this.runTo(0);
+    this.runUntil(() => !this.local.loop.forming(), Infinity);
   }
 
   /** Replays a saved run to its end. */

@@ -107,7 +107,9 @@ export function deepFreeze<T>(value: T): T {
     const next = pending.pop();
     if (typeof next !== 'object' || next === null || next instanceof Uint8Array) continue;
     if (Object.isFrozen(next)) continue;
-    for (const item of Object.values(Object.freeze(next))) pending.push(item);
+    for (const item of Array.isArray(next) ? next : Object.values(next))
+      if (typeof item === 'object') pending.push(item);
+    Object.freeze(next);
   }
   return value;
 }

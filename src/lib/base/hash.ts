@@ -72,7 +72,10 @@ export class Fingerprint {
   private composite(value: object): this {
     if (Array.isArray(value)) {
       this.word(8).word(value.length);
-      for (const item of value) this.data(item);
+      for (const item of value as unknown[]) {
+        if (typeof item === 'object' && item !== null) this.word(wordOfItem(item));
+        else this.data(item);
+      }
       return this;
     }
     if (value instanceof Uint8Array) return this.word(7).bytes(value);
@@ -102,6 +105,20 @@ export class Fingerprint {
   digest32(): number {
     return (this.a ^ Math.imul(this.b, 0x27d4eb2f)) >>> 0;
   }
+}
+
+const itemWords = new WeakMap<object, number>();
+
+/**
+ * Hashes an object in a list to a 32-bit integer. Gossip repeats the same frozen records in thousands of
+ * messages, so their results are cached.
+ */
+function wordOfItem(item: object): number {
+  const known = itemWords.get(item);
+  if (known !== undefined) return known;
+  const word = new Fingerprint().data(item).digest32() | 0;
+  if (Object.isFrozen(item)) itemWords.set(item, word);
+  return word;
 }
 
 /** Hashes an object key to a 32-bit integer. The same few keys keep recurring, so the results are cached. */

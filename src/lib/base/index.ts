@@ -22,3 +22,5 @@ export * from './table';
 export { decodeGoJson, recordOf } from './outside-json';
 export * from './packing';
 export { DeferredCode, deferred } from './deferred';
+export * from './memo';
+export * from './shared-map';

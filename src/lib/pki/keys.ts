@@ -52,7 +52,19 @@ export function newKey(random: RandomStream, type: 'ec' | number): PrivateKey {
   const secret = random.bytes(32);
   // Keep the secret below the order of the curve.
   secret[0] = secret[0]! & 0x7f;
-  return { kind: 'ec', secret, point: p256.getPublicKey(secret, false) };
+  return { kind: 'ec', secret, point: pointOf(secret) };
+}
+
+/** Recently derived public keys. Deriving one takes a millisecond, and a CA's key is read for each signature. */
+const points = new Map<string, Uint8Array>();
+const POINTS_MAX = 1000;
+
+function pointOf(secret: Uint8Array): Uint8Array {
+  const key = secret.join();
+  if (points.size >= POINTS_MAX) points.clear();
+  const point = points.get(key) ?? p256.getPublicKey(secret, false);
+  points.set(key, point);
+  return point;
 }
 
 const RSA_ALGORITHM = sequence(oid(OID.rsa), der(TAG.null));
@@ -166,7 +178,7 @@ function readRsa(bytes: Uint8Array): PrivateKey {
 function readEc(bytes: Uint8Array): PrivateKey {
   const [, secret] = parts(elements(bytes)[0]);
   if (secret?.content.length !== 32) throw new DerError('not a P-256 key');
-  return { kind: 'ec', secret: secret.content, point: p256.getPublicKey(secret.content, false) };
+  return { kind: 'ec', secret: secret.content, point: pointOf(secret.content) };
 }
 
 function readPkcs8(bytes: Uint8Array): PrivateKey {

@@ -40,7 +40,9 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       'A request body when starting a container (API versions before 1.24)',
   },
   swarm: {
-    'a swarm with more than 10000 tasks': 'More than 10,000 tasks in a swarm',
+    'a swarm with more than 20000 tasks': 'More than 20,000 tasks in a swarm',
+    "more than 100000 overlay records (a network's tasks times its nodes)":
+      'More than 100,000 overlay records in a swarm of over 100 nodes',
     'services that run plugins': 'Services that run plugins',
   },
   builds: {

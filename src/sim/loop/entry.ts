@@ -95,6 +95,6 @@ export interface Exported {
   readonly node: string;
   readonly output: Exclude<
     NodeOutput,
-    { kind: 'send' | 'reset-peer' | 'chaos' | 'publish' | 'address' }
+    { kind: 'send' | 'reset-peer' | 'chaos' | 'publish' | 'address' | 'gossip-report' }
   >;
 }

@@ -35,8 +35,8 @@ export class Lan {
   private readonly byIndex = new Map<number, NodeEntry>();
   private readonly byAddress = new Map<string, NodeEntry>();
 
-  constructor(seed: number) {
-    this.network = new Network(seed);
+  constructor(seed: number, isLarge: boolean) {
+    this.network = new Network(seed, isLarge);
   }
 
   attach(node: NodeEntry): void {
@@ -73,7 +73,7 @@ export class Lan {
     if (target) this.transmit(origin, target, input, wire);
   }
 
-  /** Sends an RST to one address, or to all other nodes. */
+  /** Sends an RST to one address, or to all nodes that may have a connection to the sender. */
   reset(origin: Origin, to: string): void {
     const input: Input = { kind: 'reset', from: origin.node.config.address };
     const wire: Wire = { channel: 'control', bytes: RESET_BYTES, label: undefined };
@@ -82,7 +82,11 @@ export class Lan {
       return;
     }
     for (const peer of this.byIndex.values()) {
-      if (peer !== origin.node) this.transmit(origin, peer, input, wire);
+      if (
+        peer !== origin.node &&
+        this.network.mayBeConnected(origin.node.config.name, peer.config.name)
+      )
+        this.transmit(origin, peer, input, wire);
     }
   }
 
@@ -111,7 +115,13 @@ export class Lan {
     const shown = label !== undefined && target !== node;
     const flight = shown
       ? this.traffic.record({
-          ...{ from, to, channel, label, kind, cause },
+          id: this.traffic.nextId,
+          from,
+          to,
+          channel,
+          label,
+          kind,
+          cause,
           sentAt: at,
           arrivesAt: arrivals[0],
         })

@@ -34,7 +34,8 @@ export const MIN_DELAY_US = 50;
 const REORDER_FACTOR = 10;
 
 export class Link {
-  settings: LinkSettings = DEFAULT_LINK;
+  /** Settings for this link alone; undefined if it follows those of the network. */
+  settings: LinkSettings | undefined;
   /** Number of upcoming messages to drop. */
   dropNext = 0;
   /** When the link finishes transmitting earlier messages and can start on the next one. */
@@ -44,12 +45,12 @@ export class Link {
 
   constructor(
     private readonly seed: number,
-    private readonly name: string,
+    readonly from: string,
+    readonly to: string,
   ) {}
 
   /** Arrival times of the copies of a message sent at `now`; empty if it is lost. */
-  transmit(now: number, bytes: number, channel: Channel): number[] {
-    const { settings } = this;
+  transmit(now: number, bytes: number, channel: Channel, settings: LinkSettings): number[] {
     if (this.dropNext > 0) {
       this.dropNext--;
       return [];
@@ -58,15 +59,14 @@ export class Link {
     const begin = Math.max(now, this.busyUntil);
     this.busyUntil = begin + Math.floor((bytes * 1_000_000) / settings.bytesPerSecond);
     if (this.happens('loss', settings.lossPermille)) return [];
-    const arrivals = [this.arrival(channel)];
+    const arrivals = [this.arrival(channel, settings)];
     if (this.happens('duplicate', settings.duplicatePermille)) {
-      arrivals.push(this.arrival(channel));
+      arrivals.push(this.arrival(channel, settings));
     }
     return arrivals;
   }
 
-  private arrival(channel: Channel): number {
-    const { settings } = this;
+  private arrival(channel: Channel, settings: LinkSettings): number {
     const delayUs = Math.max(MIN_DELAY_US, settings.delayUs);
     let at = this.busyUntil + delayUs;
     if (settings.jitterUs > 0) at += this.stream('jitter').below(settings.jitterUs + 1);
@@ -85,7 +85,7 @@ export class Link {
   private stream(what: string): RandomStream {
     let stream = this.streams.get(what);
     if (!stream) {
-      stream = new RandomStream(this.seed, `link/${this.name}/${what}`);
+      stream = new RandomStream(this.seed, `link/${this.from}>${this.to}/${what}`);
       this.streams.set(what, stream);
     }
     return stream;

@@ -144,14 +144,18 @@ export class NodeRunner {
     this.work = undefined;
     const { outputs, told } = this;
     this.outputs = [];
-    this.told = [];
-    return {
+    const result = {
       node: this.node,
       nextAt: this.nextAt(),
       power: this.power,
       frozen: this.frozen,
       outputs,
       steps: this.steps,
+    };
+    if (told.length === 0 && !observe) return result;
+    this.told = [];
+    return {
+      ...result,
       ...(told.length > 0 && { told }),
       ...(observe && { screen: this.machine.observe(['engine', 'swarm', 'raft']) }),
     };
@@ -270,7 +274,11 @@ export class NodeRunner {
     // Leave a computation's input (`job`) out of the trace hash. It can be a hundred megabytes, and it follows
     // from earlier inputs that are already hashed.
     if (output.kind === 'compute') this.fingerprint.number(output.computation);
-    else this.fingerprint.data(output);
+    else if (output.kind === 'send') {
+      const { to, channel, label, kind, bytes, payload } = output.envelope;
+      this.fingerprint.text(to).text(channel).text(label).data(kind);
+      this.fingerprint.number(bytes).number(output.cause).data(payload);
+    } else this.fingerprint.data(output);
     switch (output.kind) {
       case 'persist':
         this.disk.write(now, output.write, output.bytes, output.cause);
@@ -297,11 +305,11 @@ export class NodeRunner {
     this.outputs.push({ at, seq: this.nextSeq++, output });
   }
 
-  /** Adds an input to the trace hash. A message's payload is skipped, because its sender already hashed it. */
+  /** Adds an input to the trace hash. Data from other nodes is skipped, because they already hashed it. */
   private hashInput(now: number, input: Input | undefined): void {
     this.fingerprint.number(now);
     if (input?.kind === 'message') this.fingerprint.text(input.from).text(input.channel);
-    else this.fingerprint.data(input);
+    else if (input?.kind !== 'gossip-baseline') this.fingerprint.data(input);
   }
 
   private nextAt(): number {

@@ -3,10 +3,8 @@
  * reasonable size, inputs in order, and the fields of each input that nodes rely on.
  */
 import { fromJson, toJson } from '../../lib/base';
-import type { Input } from '../../api';
+import { MAX_NODES, type Input } from '../../api';
 import type { OutsideInput, SavedRun, Scenario } from './scenario';
-
-const MAX_NODES = 1000;
 
 /** Serializes a run to JSON; bytes are stored as base64 under one reserved key. */
 export function serialiseRun(run: SavedRun): string {
@@ -83,7 +81,9 @@ function isScenario(value: unknown): value is Scenario {
     epochUs: isTime,
     engineVersion: isText,
   };
-  return fits(value, fields) && (value as Scenario).nodes <= MAX_NODES;
+  if (!fits(value, fields)) return false;
+  const { nodes, managers = 1 } = value as Scenario;
+  return nodes <= MAX_NODES && isSize(managers) && managers <= nodes;
 }
 
 /**

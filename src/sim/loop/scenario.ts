@@ -8,6 +8,8 @@ import type { Input, KeptAnswer, MachineConfig } from '../../api';
 export interface Scenario {
   readonly seed: number;
   readonly nodes: number;
+  /** If set, the run starts by forming a swarm of all nodes with this many managers (formation.ts). */
+  readonly managers?: number;
   readonly hub: 'real' | 'stand-in';
   readonly cpus: number;
   readonly memoryBytes: number;
@@ -96,5 +98,8 @@ export function machineConfig(
     epochUs: scenario.epochUs,
     engineVersion: scenario.engineVersion,
     hosts,
+    // A /19 has room for the largest cluster.
+    ...(!nodeAddress(scenario.nodes).startsWith('192.168.0.') && { prefixLength: 19 }),
+    ...(scenario.managers !== undefined && { awaitsBaseline: true }),
   };
 }

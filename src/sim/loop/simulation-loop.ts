@@ -7,22 +7,23 @@
  * External inputs and faults take effect one at a time, at window boundaries. An input at time T comes before
  * everything else that happens at T.
  */
-import { Fingerprint, TimeQueue, assert } from '../../lib/base';
-import type { Input, MachineConfig } from '../../api';
-import { InputLog, type Delivery } from './agenda';
+import { Fingerprint, TimeQueue, assert, deepFreeze } from '../../lib/base';
+import { MAX_NODES, type Input, type MachineConfig } from '../../api';
+import { InputLog } from './agenda';
 import { Chaos, type ChaosEffect, type Fault } from './chaos';
 import { Clients } from './clients/clients';
 import type { Entry, Exported, NodeResult, NodeWork, TimedOutput } from './entry';
+import { Formation } from './formation';
 import { Lan } from './lan';
 import { machineConfig, nodeAddress, nodeName } from './scenario';
 import type { OutsideAction, OutsideInput, SavedRun, Scenario } from './scenario';
+import { Wakeups } from './wakeups';
 
 /** The simulation loop's record of a node. */
 export interface NodeEntry {
   /** The node's index; never reused after removal. */
   readonly index: number;
   readonly config: MachineConfig;
-  nextAt: number;
   power: 'on' | 'off';
   frozen: boolean;
   /**
@@ -71,6 +72,13 @@ interface NowTarget {
   readonly entry: Omit<Entry, 'at' | 'cause'>;
 }
 
+type Host = NonNullable<MachineConfig['hosts']>[number];
+const hostOf = (number: number): Host => ({ name: nodeName(number), address: nodeAddress(number) });
+
+/** Greater than the index of any node. */
+const MAX_INDEX = 1_000_000;
+const NO_ENTRIES: readonly Entry[] = [];
+
 export class SimulationLoop {
   /** The current virtual time. Every event due before it has been processed, and no later one has. */
   now = 0;
@@ -80,11 +88,13 @@ export class SimulationLoop {
   readonly clients: Clients;
   readonly log = new InputLog();
   private readonly chaos: Chaos;
-  /**
-   * Changes that nodes have published to the outside world (Docker Hub's contents), kept for nodes that are
-   * added later.
-   */
-  private readonly published: unknown[] = [];
+  /** The inputs that every node must receive, such as changes to Docker Hub, kept for nodes added later. */
+  private readonly published: Input[] = [];
+  private readonly wakeups = new Wakeups();
+  private readonly byName = new Map<string, NodeEntry>();
+  /** The names and addresses of the scenario's nodes. They all share this list for /etc/hosts. */
+  private readonly firstHosts: readonly Host[];
+  private formation: Formation | undefined;
   private readonly typed = new TimeQueue<TypedChaos>();
   /** Numbers of the scenario's nodes that have not been created yet. */
   private readonly toAdd: number[] = [];
@@ -101,11 +111,22 @@ export class SimulationLoop {
   private typedDoneAt = -1;
 
   constructor(readonly scenario: Scenario) {
-    this.lan = new Lan(scenario.seed);
+    this.lan = new Lan(scenario.seed, scenario.managers !== undefined);
     this.clients = new Clients(this, this.lan.deliveries);
     this.chaos = new Chaos(this.lan.network, this.lan.deliveries, this.nodes, this.clients);
     for (let number = 1; number <= scenario.nodes; number++) this.toAdd.push(number);
     this.nextNumber = scenario.nodes + 1;
+    this.firstHosts = deepFreeze(this.toAdd.map(hostOf));
+    if (scenario.managers !== undefined)
+      this.formation = new Formation(scenario.nodes, scenario.managers);
+  }
+
+  /** The progress in creating the nodes and forming the scenario's swarm; undefined if there is none to form. */
+  forming(): { readonly done: number; readonly total: number } | undefined {
+    const { formation, nodes, scenario } = this;
+    if (!formation) return undefined;
+    // Joining the swarm takes about three times as long as creating a node.
+    return { done: nodes.length + 3 * formation.done, total: scenario.nodes + 3 * formation.total };
   }
 
   // --- inputs
@@ -121,6 +142,11 @@ export class SimulationLoop {
   /** Queues a chaos command; `takeAnswers` returns the response. */
   giveChaos(line: string): number {
     return this.log.add(this.edge(), { kind: 'chaos', line });
+  }
+
+  /** Whether all node numbers have been used. */
+  get isFull(): boolean {
+    return this.nextNumber > MAX_NODES;
   }
 
   /** Adds a node and powers it on; returns its name. */
@@ -192,12 +218,10 @@ export class SimulationLoop {
       if (special <= at) return special === Infinity ? undefined : this.plan(special + 1);
       const delivery =
         this.lan.deliveries.nextAt() === at ? this.lan.deliveries.takeOne() : undefined;
-      const node = delivery
-        ? this.lan.node(delivery.to)
-        : this.nodes.find((entry) => entry.nextAt === at);
+      const node = this.lan.node(delivery?.to ?? this.wakeups.dueBefore(at + 1)[0] ?? -1);
       // A message to a removed node does not count as an event.
       if (!node) continue;
-      const entries = delivery ? [entryOf(delivery)] : [];
+      const entries = delivery ? [delivery] : [];
       const until = at + 1;
       const work = [{ node: node.index, immediate: [], entries, until, maxSteps: 1 }];
       return { until, work: this.withAnswers(work, at), single: true };
@@ -214,7 +238,7 @@ export class SimulationLoop {
     for (const result of results) {
       const node = this.lan.node(result.node);
       assert(node, 'a result belongs to a node');
-      node.nextAt = result.nextAt;
+      this.wakeups.set(node.index, result.nextAt);
       node.power = result.power;
       node.frozen = result.frozen;
       node.steps = result.steps;
@@ -311,39 +335,43 @@ export class SimulationLoop {
   }
 
   node(name: string): NodeEntry | undefined {
-    return this.nodes.find((entry) => entry.config.name === name);
+    return this.byName.get(name);
   }
 
   // --- private helpers
 
   /**
-   * Returns the virtual time at which the next typed `chaos` command, failure demo step or `chaos traffic`
-   * event takes effect.
+   * Returns the virtual time at which the next typed `chaos` command, failure demo step, `chaos traffic`
+   * event or step in forming the swarm takes effect.
    */
   private typedAt(): number {
-    return Math.min(this.typed.nextAt(), this.chaos.player.dueAt, this.clients.nextAt());
+    return Math.min(
+      this.typed.nextAt(),
+      this.chaos.player.dueAt,
+      this.clients.nextAt(),
+      this.formation?.dueAt ?? Infinity,
+    );
   }
 
   private earliestEvent(): number {
-    let at = this.lan.deliveries.nextAt();
-    for (const node of this.nodes) if (node.nextAt < at) at = node.nextAt;
-    return at;
+    return Math.min(this.lan.deliveries.nextAt(), this.wakeups.earliest());
   }
 
   /** Builds a work item, including the messages to deliver, for each node that has events before `until`. */
   private share(until: number): readonly NodeWork[] {
-    const byNode = new Map<number, Entry[]>();
-    for (const delivery of this.lan.deliveries.takeBefore(until)) {
-      const list = byNode.get(delivery.to);
-      if (list) list.push(entryOf(delivery));
-      else byNode.set(delivery.to, [entryOf(delivery)]);
-    }
+    const deliveries = this.lan.deliveries.takeBefore(until);
+    if (deliveries.length > 1) deliveries.sort((a, b) => a.to - b.to);
+    const due = this.wakeups.dueBefore(until);
     const work: NodeWork[] = [];
-    for (const { index, nextAt } of this.nodes) {
-      const entries = byNode.get(index);
-      if (!entries && nextAt >= until) continue;
-      const maxSteps = Infinity;
-      work.push({ node: index, immediate: [], entries: entries ?? [], until, maxSteps });
+    // Merge the two lists, which are both ordered by node.
+    for (let d = 0, w = 0; d < deliveries.length || w < due.length;) {
+      const node = Math.min(deliveries[d]?.to ?? MAX_INDEX, due[w] ?? MAX_INDEX);
+      if (due[w] === node) w++;
+      const first = d;
+      while (deliveries[d]?.to === node) d++;
+      if (!this.lan.node(node)) continue;
+      const entries = d > first ? deliveries.slice(first, d) : NO_ENTRIES;
+      work.push({ node, immediate: NO_ENTRIES, entries, until, maxSteps: Infinity });
     }
     return this.withAnswers(work, this.now);
   }
@@ -362,10 +390,10 @@ export class SimulationLoop {
   }
 
   private planAdd(number: number, cause: number, engineVersion?: string): Plan {
-    const hosts = this.nodes.map(({ config }) => ({ name: config.name, address: config.address }));
-    for (const other of [number, ...this.toAdd]) {
-      hosts.push({ name: nodeName(other), address: nodeAddress(other) });
-    }
+    const isFirst = number <= this.scenario.nodes;
+    const hosts = isFirst
+      ? this.firstHosts
+      : [...this.nodes.map(({ index }) => hostOf(index + 1)), hostOf(number)];
     const version = engineVersion === undefined ? {} : { engineVersion };
     const config = machineConfig({ ...this.scenario, ...version }, number, hosts);
     const index = number - 1;
@@ -373,17 +401,16 @@ export class SimulationLoop {
     const node: NodeEntry = {
       index,
       config,
-      nextAt: Infinity,
       power: 'on',
       frozen: false,
       steps: 0,
     };
     this.nodes.push(node);
+    this.byName.set(config.name, node);
     this.lan.attach(node);
     const targets: NowTarget[] = [{ node: index, entry: { input: { kind: 'boot' } } }];
-    for (const record of this.published)
-      targets.push({ node: index, entry: { input: { kind: 'published', record } } });
-    for (const { node: _, ...entry } of this.chaos.welcome(config.name)) {
+    for (const input of this.published) targets.push({ node: index, entry: { input } });
+    for (const { node: _, ...entry } of isFirst ? [] : this.chaos.welcome(config.name)) {
       targets.push({ node: index, entry });
     }
     return { ...this.runNow(targets, cause), add: { index, config } };
@@ -415,12 +442,15 @@ export class SimulationLoop {
   private forget(index: number): void {
     const node = this.lan.node(index)!;
     this.nodes.splice(this.nodes.indexOf(node), 1);
+    this.byName.delete(node.config.name);
+    this.wakeups.set(index, Infinity);
     this.lan.detach(node);
     this.chaos.forget(node.config.name);
   }
 
   private applyTyped(): Plan {
     this.typedDoneAt = this.now;
+    if (this.formation && this.formation.dueAt <= this.now) return this.formOn(this.formation);
     if (this.chaos.player.dueAt <= this.now) return this.playOn();
     if (this.typed.nextAt() > this.now) {
       this.clients.run();
@@ -435,6 +465,17 @@ export class SimulationLoop {
       targets.push({ node, entry: { input } });
     }
     return this.runNow(targets, cause);
+  }
+
+  /** Plans the next step in forming the scenario's swarm. */
+  private formOn(formation: Formation): Plan {
+    const orders = formation.next(this.now);
+    if (formation.isOver) {
+      this.published.push(orders[0]!.input);
+      this.formation = undefined;
+    }
+    const targets = orders.map(({ node, input }) => ({ node, entry: { input } }));
+    return this.runNow(targets, 0);
   }
 
   /** Plans the next step of the scripted failure demo that is running. */
@@ -488,12 +529,15 @@ export class SimulationLoop {
 
   private takeOutput(node: NodeEntry, { at, seq, output }: TimedOutput): void {
     if (this.clients.take(node, at, output)) return;
+    if (this.formation?.take(output, at + this.lan.network.minDelayUs())) return;
     switch (output.kind) {
+      case 'gossip-report':
+        return this.formation?.addReport(output.report);
       case 'send': {
-        const { to, channel, label, kind, bytes, payload } = output.envelope;
+        const { to, channel, payload } = output.envelope;
         const input: Input = { kind: 'message', from: node.config.address, channel, payload };
         const origin = { node, at, seq, cause: output.cause };
-        this.lan.send(origin, to, input, { channel, label, kind, bytes });
+        this.lan.send(origin, to, input, output.envelope);
         return;
       }
       case 'reset-peer':
@@ -510,7 +554,7 @@ export class SimulationLoop {
         else this.lan.removeAddress(output.address, node);
         return;
       case 'publish':
-        this.published.push(output.record);
+        this.published.push({ kind: 'published', record: output.record });
         this.lan.publish({ node, at, seq, cause: output.cause }, output.record);
         return;
       default:
@@ -519,10 +563,6 @@ export class SimulationLoop {
         else this.exported.push({ at, node: node.config.name, output });
     }
   }
-}
-
-function entryOf({ at, cause, input }: Delivery): Entry {
-  return { at, cause, input };
 }
 
 /** Orders the nodes' outputs for delivery to the network: by time, then by node, then by sequence number. */

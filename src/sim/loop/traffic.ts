@@ -35,16 +35,16 @@ export class Traffic {
   private flights: Flight[] = [];
   private counts: ChannelCounts = { ...NO_TRAFFIC };
   private totals: ChannelCounts = { ...NO_TRAFFIC };
-  private nextId = 1;
+  /** The ID for the next message that is recorded. */
+  nextId = 1;
 
   /** Records a message and returns its ID in the visualization. */
-  record(flight: Omit<Flight, 'id'>): number {
+  record(flight: Flight): number {
     this.counts[flight.channel]++;
     this.totals[flight.channel]++;
-    const id = this.nextId++;
     if (this.flights.length >= 2 * MAX_FLIGHTS) this.flights.splice(0, MAX_FLIGHTS);
-    this.flights.push({ id, ...flight });
-    return id;
+    this.flights.push(flight);
+    return this.nextId++;
   }
 
   /** Returns the messages sent on the LAN since the last call, and their counts. */

@@ -97,7 +97,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.engine = new Engine(runtime, kernel, options, disk.engine);
     const networks = made[0]!;
     this.networks = networks;
-    this.gossip = new GossipAgent(runtime, lan, networks, address);
+    this.gossip = new GossipAgent(runtime, lan, networks, address, disk.gossipBaseline);
     const executor = new TaskExecutor(runtime, this.engine, name);
     executor.listener = this;
     const host = new MachineForSwarm(system, networks, this.gossip, this.engine.core.events);

@@ -5,6 +5,7 @@
 import type { MachineConfig } from '../../api';
 import { EngineDisk } from '../../docker/engine';
 import type { FileSystem } from '../../linux/kernel';
+import type { Baseline } from '../../cluster/gossip';
 import { SwarmDisk } from '../../cluster/swarm';
 import { RaftDisk } from './consensus';
 
@@ -24,8 +25,11 @@ export class Disk {
 
   /** Version of the installed package; the running daemon may be older. */
   engineVersion: string;
+  /** The gossip state that the nodes of a large swarm share; 'pending' while that swarm is being formed. */
+  gossipBaseline: Baseline | 'pending' | undefined;
 
   constructor(readonly config: MachineConfig) {
     this.engineVersion = config.engineVersion;
+    if (config.awaitsBaseline) this.gossipBaseline = 'pending';
   }
 }

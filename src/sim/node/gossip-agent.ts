@@ -4,10 +4,11 @@
  * separately, and sends a leave message when it leaves the swarm or its daemon stops.
  */
 import type { Channel, GossipScreen, NoteRecord } from '../../api';
-import type { Runtime } from '../../lib/base';
+import type { Mask, Runtime } from '../../lib/base';
 import type { EndpointTables, NetworkController, TableName } from '../../docker/engine';
 import {
   NetworkDb,
+  type Baseline,
   type EntryEvent,
   type GossipListener,
   type GossipMessage,
@@ -23,6 +24,7 @@ const TABLES: readonly string[] = ['endpoint_table', 'overlay_peer_table'];
 
 export class GossipAgent implements GossipTransport, GossipListener, EndpointTables {
   private db: NetworkDb | undefined;
+  private remotes: readonly string[] = [];
 
   constructor(
     private readonly runtime: Runtime,
@@ -30,6 +32,8 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     private readonly networks: NetworkController,
     /** LAN address of this node. */
     private readonly address: string,
+    /** The gossip state that a large swarm starts with. The node contacts no peers while it is pending. */
+    private baseline?: Baseline | 'pending',
   ) {}
 
   /**
@@ -43,6 +47,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
       name += byte.toString(16).padStart(2, '0');
     const { runtime, address } = this;
     this.db = new NetworkDb({ runtime, transport: this, listener: this, name, address });
+    if (this.baseline !== 'pending') this.db.baseline = this.baseline;
     this.db.start();
     this.networks.connectTables(this);
     this.join(remotes);
@@ -50,7 +55,15 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
 
   /** Sets the managers to contact; they are retried every second until one responds. */
   join(remotes: readonly string[]): void {
-    if (remotes.length > 0) this.db?.join(remotes);
+    this.remotes = remotes;
+    if (remotes.length > 0 && this.baseline !== 'pending') this.db?.join(remotes);
+  }
+
+  /** Ends the wait for the baseline of a large swarm. */
+  converge(baseline: Baseline): void {
+    this.baseline = baseline;
+    this.db?.converge(baseline);
+    this.join(this.remotes);
   }
 
   /** Leaves the gossip cluster; the other nodes find out within a second. */
@@ -72,7 +85,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
 
   screen(): GossipScreen | undefined {
     if (!this.db) return undefined;
-    const members = [...this.db.memberlist.members.values()];
+    const members = this.db.memberlist.members.values();
     return {
       members: members.map(({ name, address, state, incarnation }) => ({
         name,
@@ -85,10 +98,8 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
 
   /** Values that change whenever `screen` does. */
   revision(): unknown[] {
-    const values: unknown[] = [this.db];
-    for (const member of this.db?.memberlist.members.values() ?? [])
-      values.push(member.name, member.address, member.state, member.incarnation);
-    return values;
+    const list = this.db?.memberlist;
+    return [this.db, list?.members.size, list?.roster.records()];
   }
 
   // --- calls from gossip
@@ -101,6 +112,10 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     if (!this.db || !TABLES.includes(event.table)) return;
     const { op, networkId, key, value } = event;
     this.networks.onRecord({ op, table: event.table as TableName, networkId, key, value });
+  }
+
+  onBaseline({ networkId, values }: Baseline, except: Mask): void {
+    if (this.db) this.networks.overlays.onPeers(networkId, values, except);
   }
 
   onNode(event: 'join' | 'leave' | 'failed', name: string, address: string): void {

@@ -16,7 +16,7 @@ export function gossipXray({ daemon, disk, runtime }: System): GossipXray | unde
     address: disk.config.address,
     awareness: prober.awareness,
     beliefs: [
-      ...[...members.values()].map((member) => beliefOf(db, member)),
+      ...members.values().map((member) => beliefOf(db, member)),
       ...db.lostMembers.filter(({ name }) => !members.has(name)).map((m) => beliefOf(db, m)),
     ],
     probe: latest && {

@@ -3,8 +3,15 @@
  * executable is a single line that names a simulated program.
  */
 import type { MachineConfig } from '../../api';
-import { encodeUtf8, NO_BYTES } from '../../lib/base';
-import { attempt, removeTree, SysError, type Inode, type Kernel } from '../../linux/kernel';
+import { encodeUtf8, NO_BYTES, oncePer } from '../../lib/base';
+import {
+  attempt,
+  MemoryFileSystem,
+  removeTree,
+  SysError,
+  type Inode,
+  type Kernel,
+} from '../../linux/kernel';
 
 /** An executable's path and the simulated program it runs. */
 export interface ToolFile {
@@ -123,11 +130,18 @@ const PROFILE = `if [ "$BASH" ]; then
 fi
 `;
 
-function hostsFile(config: MachineConfig): string {
-  const lan = (config.hosts ?? []).map(({ name, address }) => `${address}\t${name}`);
-  return ['127.0.0.1\tlocalhost', '::1\tlocalhost ip6-localhost ip6-loopback', ...lan, ''].join(
-    '\n',
-  );
+const hostsFile = oncePer((hosts: NonNullable<MachineConfig['hosts']>) => {
+  const lan = hosts.map(({ name, address }) => `${address}\t${name}\n`).join('');
+  return encodeUtf8(`127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${lan}`);
+});
+
+const encoded = new Map<string, Uint8Array>();
+
+/** Encodes the text of a preinstalled file once, so that all nodes share its bytes. */
+function sharedBytes(text: string): Uint8Array {
+  let bytes = encoded.get(text);
+  if (!bytes) encoded.set(text, (bytes = encodeUtf8(text)));
+  return bytes;
 }
 
 /** Populates the disk of a new node. */
@@ -139,9 +153,9 @@ export function installHostFiles(
   for (const [path, mode] of DIRECTORIES) kernel.makeDirectories(path, mode);
   for (const name of MERGED) link(kernel, name, `usr/${name}`);
   const put = (path: string, text: string, mode = 0o644) =>
-    writeHostFile(kernel, path, encodeUtf8(text), mode);
+    writeHostFile(kernel, path, sharedBytes(text), mode);
   put('/etc/hostname', `${config.name}\n`);
-  put('/etc/hosts', hostsFile(config));
+  writeHostFile(kernel, '/etc/hosts', hostsFile(config.hosts ?? []), 0o644);
   put('/etc/resolv.conf', 'nameserver 192.168.0.100\n');
   put('/etc/os-release', OS_RELEASE);
   put('/etc/debian_version', '12.11\n');
@@ -167,7 +181,7 @@ const SET_UID = new Set(['su', 'sudo']);
 /** Installs an executable, replacing any file at its path. */
 export function installTool(kernel: Kernel, { path, program }: ToolFile): void {
   const mode = SET_UID.has(program) ? 0o4755 : 0o755;
-  writeHostFile(kernel, path, encodeUtf8(`#!drydock ${program}\n`), mode);
+  writeHostFile(kernel, path, sharedBytes(`#!drydock ${program}\n`), mode);
 }
 
 function link(kernel: Kernel, name: string, target: string): void {
@@ -181,8 +195,10 @@ export function writeHostFile(kernel: Kernel, path: string, data: Uint8Array, mo
   const slash = path.lastIndexOf('/');
   const folder = path.slice(0, slash) || '/';
   const name = path.slice(slash + 1);
-  kernel.makeDirectories(folder);
-  const { inode: dir } = kernel.find(folder);
+  const found = attempt(() => kernel.find(folder).inode);
+  const exists = !(found instanceof SysError) && found.type === 'dir';
+  if (!exists) kernel.makeDirectories(folder);
+  const dir = exists ? found : kernel.find(folder).inode;
   const { fs } = dir;
   let file = fs.lookup(dir, name);
   file ??= fs.create(dir, name, { type: 'file', mode, uid: 0, gid: 0 });
@@ -192,7 +208,8 @@ export function writeHostFile(kernel: Kernel, path: string, data: Uint8Array, mo
 function fill(file: Inode, data: Uint8Array, mode: number): void {
   const open = file.fs.openInode(file, true);
   open.fs.truncate(open, 0);
-  open.fs.write(open, 0, data);
+  if (open.fs instanceof MemoryFileSystem) open.fs.share(open, data);
+  else open.fs.write(open, 0, data);
   file.fs.setAttributes(file, { mode });
 }
 

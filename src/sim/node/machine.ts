@@ -13,6 +13,7 @@ import type {
   Output,
   ScreenPart,
 } from '../../api';
+import { baselineOf, type NodeReport } from '../../cluster/gossip';
 import { Runtime, deepClone, noteFault } from '../../lib/base';
 import { Disk } from './disk';
 import { lookAt } from './look';
@@ -59,6 +60,15 @@ export class NodeMachine implements Machine {
         return;
       case 'published':
         this.disk.engine.hub.take(input.record);
+        return;
+      case 'gossip-report': {
+        const report = system?.daemon?.gossip.tables?.report();
+        if (report) this.outbox.put({ kind: 'gossip-report', report });
+        return;
+      }
+      case 'gossip-baseline':
+        this.disk.gossipBaseline = baselineOf(input.reports as readonly NodeReport[]);
+        system?.daemon?.gossip.converge(this.disk.gossipBaseline);
         return;
       case 'add-interface':
         this.disk.interfaces.push({ name: input.name, address: input.address });

@@ -13,7 +13,11 @@ export class Outbox {
   constructor(private readonly runtime: Runtime) {}
 
   put(output: WithoutCause<Output>): void {
-    this.outputs.push({ ...output, cause: this.runtime.cause } as Output);
+    const { cause } = this.runtime;
+    // Most outputs are messages, and an object literal is several times faster than a spread.
+    if (output.kind === 'send')
+      this.outputs.push({ kind: 'send', envelope: output.envelope, cause });
+    else this.outputs.push({ ...output, cause } as Output);
   }
 
   /**
@@ -22,7 +26,7 @@ export class Outbox {
    */
   take(): Output[] {
     for (const record of this.runtime.takeReports()) {
-      this.put({ kind: 'xray', record: record as never });
+      this.outputs.push({ kind: 'xray', record: record as never, cause: this.runtime.cause });
     }
     const taken = this.outputs;
     this.outputs = [];

@@ -52,7 +52,7 @@ export class System implements KernelOutside, CallTaker {
       lan: this.lan,
       hostNamespaceId: 4026531992,
       name: config.name,
-      address: `${config.address}/24`,
+      address: `${config.address}/${config.prefixLength ?? 24}`,
       gateway: GATEWAY,
       nameServer: NAME_SERVER,
       ...(config.hub === 'real' ? { internet: INTERNET } : {}),

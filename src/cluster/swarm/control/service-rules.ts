@@ -29,8 +29,6 @@ const DNS_NAME = /^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/;
 const MIN_MEMORY_BYTES = 4 * 1024 * 1024;
 const MIN_NANO_CPUS = 1e6;
 const MILLISECOND_NS = 1_000_000;
-/** The maximum number of tasks that all of a swarm's services may request together. */
-const TASKS_MAX = 10_000;
 
 function invalid(desc: string): RpcError {
   return rpcError('InvalidArgument', desc);
@@ -296,27 +294,4 @@ export function missingReferences(view: ReadView, spec: ServiceSpec): RpcError |
 
 function missing(kind: string, names: readonly string[]): RpcError {
   return invalid(`${kind}${names.length > 1 ? 's' : ''} not found: ${names.join(', ')}`);
-}
-
-/**
- * Enforces the simulator's limit on a swarm's total number of tasks. swarmkit has no such limit: it creates
- * tasks until its managers run out of memory.
- */
-export function tooManyTasks(
-  view: ReadView,
-  { ID, Spec }: Pick<StoredService, 'ID' | 'Spec'>,
-): RpcError | undefined {
-  const own = tasksWanted(Spec);
-  const before = view.get('service', ID);
-  // An update that doesn't increase the task count is always accepted.
-  if (own === 0 || (before && own <= tasksWanted(before.Spec))) return undefined;
-  const all = view
-    .all('service')
-    .reduce((sum, other) => (other.ID === ID ? sum : sum + tasksWanted(other.Spec)), own);
-  if (all <= TASKS_MAX) return undefined;
-  return rpcError('Unimplemented', `not simulated: a swarm with more than ${TASKS_MAX} tasks`);
-}
-
-function tasksWanted({ Mode }: ServiceSpec): number {
-  return Mode.Replicated?.Replicas ?? Mode.ReplicatedJob?.TotalCompletions ?? 0;
 }

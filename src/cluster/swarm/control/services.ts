@@ -22,8 +22,8 @@ import {
   networksError,
   portConflict,
   serviceSpecError,
-  tooManyTasks,
 } from './service-rules';
+import { tooManyTasks } from './task-limits';
 
 export interface ServiceFilters {
   readonly names: readonly string[];

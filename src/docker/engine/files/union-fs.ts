@@ -100,20 +100,20 @@ export class UnionFs implements FileSystem {
 
   lookup(dir: Inode, name: string): UnionInode | undefined {
     const at = dir as UnionInode;
-    const known = at.known.get(name);
+    const known = at.known?.get(name);
     if (known) return known;
     const upper = at.upper?.children!.get(name);
-    if (upper?.whiteout || (!upper && at.absentBelow.has(name))) return undefined;
+    if (upper?.whiteout || (!upper && at.absentBelow?.has(name))) return undefined;
     const hides = upper !== undefined && (upper.type !== 'dir' || upper.opaque);
     const lowers = hides ? [] : lowersUnder(at.lowers, name, upper !== undefined);
     if (!upper && lowers.length === 0) {
-      if (at.absentBelow.size >= MAX_ABSENT) at.absentBelow.clear();
+      if (!at.absentBelow || at.absentBelow.size >= MAX_ABSENT) at.absentBelow = new Set();
       at.absentBelow.add(name);
       return undefined;
     }
     const type = upper?.type ?? lowers[0]!.type;
     const inode = new UnionInode(this, type, this.inoOf(lowers[0]), at, name, upper, lowers);
-    at.known.set(name, inode);
+    (at.known ??= new Map()).set(name, inode);
     return inode;
   }
 
@@ -186,7 +186,7 @@ export class UnionFs implements FileSystem {
     parent.children!.set(name, node);
     this.touch(parent);
     const inode = new UnionInode(this, made.type, this.nextIno++, at, name, node, []);
-    at.known.set(name, inode);
+    (at.known ??= new Map()).set(name, inode);
     return inode;
   }
 
@@ -208,7 +208,7 @@ export class UnionFs implements FileSystem {
     node.nlink++;
     node.ctimeUs = this.clock.now();
     this.touch(parent);
-    at.known.set(name, from);
+    (at.known ??= new Map()).set(name, from);
   }
 
   unlink(dir: Inode, name: string): void {
@@ -242,7 +242,7 @@ export class UnionFs implements FileSystem {
     }
     // A deleted file from a lower layer stays unchanged for processes that still have it open.
     if (inode.type === 'dir' || !upper) inode.parent = undefined;
-    dir.known.delete(name);
+    dir.known?.delete(name);
     this.whiteOut(dir, name);
     this.touch(parent);
   }
@@ -279,10 +279,10 @@ export class UnionFs implements FileSystem {
     if (target?.type === 'dir') this.rmdir(to, toName);
     else if (target) this.unlink(to, toName);
     source.children!.delete(fromName);
-    from.known.delete(fromName);
+    from.known?.delete(fromName);
     this.whiteOut(from, fromName);
     parent.children!.set(toName, node);
-    to.known.set(toName, inode);
+    (to.known ??= new Map()).set(toName, inode);
     inode.parent = to;
     inode.name = toName;
     node.ctimeUs = this.clock.now();

@@ -69,12 +69,12 @@ export class UnionInode implements Inode {
   /** The inode number, which is preserved across copy-up unless the lower file was hard-linked. */
   ino: number;
   /** Cache of looked-up names, so that the same file is always the same object. */
-  readonly known = new Map<string, UnionInode>();
+  known: Map<string, UnionInode> | undefined;
   /**
    * Cache of names that no lower layer has, like the kernel's negative dentries. Programs look up the same
    * names repeatedly along their search paths. Lower layers never change, so entries stay valid.
    */
-  readonly absentBelow = new Set<string>();
+  absentBelow: Set<string> | undefined;
 
   constructor(
     readonly fs: FileSystem,

@@ -5,7 +5,7 @@
  * container uses them.
  */
 import { type Network, isApiError } from '../../../api';
-import { SECOND_US } from '../../../lib/base';
+import { SECOND_US, SharedBase, SharedMap, oncePer, type Mask } from '../../../lib/base';
 import type { NetworkStack } from '../../../linux/kernel';
 import { parseCidr } from '../../../linux/kernel';
 import type { EndpointTables, NodeAttachment, PeerRecord, TableEvent } from './contract';
@@ -39,6 +39,11 @@ export const VXLAN_IDS = 'com.docker.network.driver.overlay.vxlanid_list';
 /** Time to create the bridge, VXLAN device and load balancer sandbox, as measured on real engines. */
 const MAKING_US = SECOND_US;
 const INGRESS_SANDBOX = 'ingress-sbox';
+
+const byAddress = oncePer(({ values }: SharedBase<PeerRecord>) => {
+  const addresses = values.map(({ address }) => address);
+  return new SharedBase(addresses, values);
+});
 
 export class Overlays {
   /** The node's own addresses by network id, without prefix length. */
@@ -191,7 +196,17 @@ export class Overlays {
     }
     const record = event.value as PeerRecord;
     overlay.peers.set(event.key, record);
-    ns.overlayNeighbours.set(record.address, { mac: record.mac, vtep: record.vtep });
+    ns.overlayNeighbours.set(record.address, record);
+  }
+
+  /** Adds the peer records that all nodes of a large swarm start with, other than those in `except`. */
+  onPeers(networkId: string, records: SharedBase<unknown>, except: Mask): void {
+    const overlay = this.on.networks.get(networkId)?.overlay;
+    if (!overlay) return;
+    const peers = records as SharedBase<PeerRecord>;
+    overlay.peers.adopt(peers, except);
+    const ns = this.on.stack.namespaceOf(overlay.namespaceId);
+    ns?.overlayNeighbours.adopt(byAddress(peers), except);
   }
 
   // --- teardown
@@ -278,7 +293,7 @@ function recordOf(stack: NetworkStack, network: Network): NetworkRecord {
       balancerNamespaceId: 0,
       balancerEndpoint: '',
       readyAt: network.Spec.Ingress === true ? 0 : undefined,
-      peers: new Map(),
+      peers: new SharedMap(),
     },
   };
 }

@@ -2,6 +2,7 @@
  * State of the network subsystem: networks, endpoints, and containers' network state. Plain data, owned by
  * `NetworkController` and mutated by its components.
  */
+import type { SharedMap } from '../../../lib/base';
 import type { Labels } from '../../../api';
 import type { ListenSocket } from '../../../linux/kernel';
 import type { ContainerNetworking, PeerRecord } from './contract';
@@ -60,7 +61,7 @@ export interface OverlayState {
    */
   readyAt: number | undefined;
   /** Peer records from other nodes, by key. */
-  readonly peers: Map<string, PeerRecord>;
+  readonly peers: SharedMap<PeerRecord>;
 }
 
 export interface EndpointState {

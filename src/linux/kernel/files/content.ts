@@ -3,7 +3,7 @@
  * log) are cheap, because they fill the spare capacity after the last chunk. A range that was never written
  * is a hole, which reads as zeros and takes no space.
  */
-import { CLONE, NO_BYTES, concatBytes, type CopyValue } from '../../../lib/base';
+import { CLONE, NO_BYTES, concatBytes, oncePer, type CopyValue } from '../../../lib/base';
 import { SysError } from '../syscalls';
 
 /** Chunks smaller than this are merged with the next append. */
@@ -39,6 +39,18 @@ export class FileContent {
 
   constructor(bytes: Uint8Array = NO_BYTES) {
     if (bytes.length > 0) this.append(bytes);
+  }
+
+  /** Returns read-only contents, which all files with these same bytes and all snapshots share. */
+  static readonly shared = oncePer((bytes: Uint8Array) => {
+    const content = new FileContent(bytes);
+    Object.freeze(content);
+    return content;
+  });
+
+  /** Returns these contents, or a private copy if they are shared. */
+  writable(): FileContent {
+    return Object.isFrozen(this) ? new FileContent(this.read(0, this.length)) : this;
   }
 
   get size(): number {

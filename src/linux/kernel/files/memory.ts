@@ -46,7 +46,7 @@ export class MemoryInode implements Inode {
     this.atimeUs = nowUs;
     this.mtimeUs = nowUs;
     this.ctimeUs = nowUs;
-    if (type === 'file') this.content = new FileContent();
+    if (type === 'file') this.content = FileContent.shared(NO_BYTES);
     if (type === 'dir') {
       this.entries = new Map();
       this.nlink = 2;
@@ -278,15 +278,23 @@ export class MemoryFileSystem implements FileSystem {
 
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = inode as MemoryInode;
-    const content = node.content!;
+    const content = (node.content = node.content!.writable());
     this.grow(node, content.spaceToWrite(offset, data.length));
     content.write(offset, data);
     this.touch(node);
   }
 
+  /** Replaces a file's contents with bytes that many files hold. The files share them until one is written. */
+  share(inode: Inode, data: Uint8Array): void {
+    const node = inode as MemoryInode;
+    this.grow(node, data.length - node.content!.stored());
+    node.content = FileContent.shared(data);
+    this.touch(node);
+  }
+
   truncate(inode: Inode, size: number): void {
     const node = inode as MemoryInode;
-    const content = node.content!;
+    const content = (node.content = node.content!.writable());
     this.grow(node, content.spaceToTruncate(size));
     content.truncate(size);
     this.touch(node);

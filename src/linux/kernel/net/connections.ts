@@ -47,9 +47,12 @@ interface SegmentDue {
 
 export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   readonly tracks = new TrackTable();
-  private nextFlow = 1;
+  private nextFlow: number;
 
-  constructor(private readonly on: ConnectionHost) {}
+  constructor(private readonly on: ConnectionHost) {
+    // Peers may still track connections from before a reboot, so the numbers must not start over.
+    this.nextFlow = on.runtime.now + 1;
+  }
 
   get runtime(): Runtime {
     return this.on.runtime;

@@ -4,6 +4,7 @@
  * always 1), IPv6 exists only where an address was assigned, and a bridge finds a destination by checking the
  * addresses of the interfaces attached to it, instead of by MAC learning.
  */
+import { SharedMap } from '../../../lib/base';
 import type { NetworkNamespace } from '../network-calls';
 import { cidrHas, isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
 import type { IpvsService, MarkRule, NatRule } from './nat';
@@ -60,7 +61,7 @@ export class NetNamespace implements NetworkNamespace {
   readonly interfaces = new Map<number, NetInterface>();
   routes: Route[] = [];
   /** Overlay neighbors by address, for a namespace with a VXLAN device. */
-  readonly overlayNeighbours = new Map<string, OverlayNeighbour>();
+  readonly overlayNeighbours = new SharedMap<OverlayNeighbour>();
   /** The neighbor table: addresses contacted on the link, with the device used. */
   readonly neighbours = new Map<string, string>();
   natRules: NatRule[] = [];

@@ -94,7 +94,7 @@ function neighboursOf(source: NeighbourSource, ns: NetNamespace): NetInfo['neigh
     ([a], [b]) => (parseAddress(a) ?? 0) - (parseAddress(b) ?? 0),
   );
   for (const [address, device] of met) list.push({ address, mac: macOf(address), device });
-  for (const [address, { mac }] of ns.overlayNeighbours)
+  for (const [address, { mac }] of ns.overlayNeighbours.entries())
     list.push({ address, mac, device: 'vxlan0' });
   return list;
 }

@@ -80,6 +80,9 @@ function numericAddress(name: string): string | undefined {
   return value === undefined ? undefined : formatAddress6(value);
 }
 
+/** The size at which the neighbor table is emptied. Linux starts to drop entries at this size (`gc_thresh1`). */
+const NEIGHBORS_MAX = 128;
+
 export class NetworkStack implements NetworkCalls, ConnectionHost {
   readonly runtime: Runtime;
   readonly lan: LanPort;
@@ -247,6 +250,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
 
   /** Marks a LAN address's neighbor entry as valid after any traffic from it. */
   heard(from: string): void {
+    if (this.heardFrom.size >= NEIGHBORS_MAX) this.heardFrom.clear();
     this.heardFrom.add(from);
   }
 

@@ -83,17 +83,7 @@ export class ProcSource implements TreeSource<Owner> {
       for (const name of Object.keys(MACHINE_LINKS)) list.push(entry(name, 'symlink'));
       list.push(entry('self', 'symlink'));
     }
-    const prefix = dir.parent ? `${dir.path}/` : '';
-    const folders = new Set<string>();
-    for (const path of MACHINE_FILES) {
-      if (!path.startsWith(prefix)) continue;
-      const rest = path.slice(prefix.length);
-      const slash = rest.indexOf('/');
-      if (slash < 0) list.push(entry(rest, 'file'));
-      else folders.add(rest.slice(0, slash));
-    }
-    for (const name of folders) list.push(entry(name, 'dir'));
-    return list;
+    return list.concat(filesUnder(dir.parent ? `${dir.path}/` : ''));
   }
 
   text(node: Node): string {
@@ -150,6 +140,26 @@ export class ProcSource implements TreeSource<Owner> {
     if (!(Math.abs(oomScoreAdjust) <= OOM_SCORE_MAX)) throw new SysError('EINVAL');
     process.confinement = { ...process.confinement, oomScoreAdjust };
   }
+}
+
+const listings = new Map<string, readonly DirEntry[]>();
+
+/** The system-wide files and directories directly under a path prefix. They are the same on every node. */
+function filesUnder(prefix: string): readonly DirEntry[] {
+  const known = listings.get(prefix);
+  if (known) return known;
+  const list: DirEntry[] = [];
+  const folders = new Set<string>();
+  for (const path of MACHINE_FILES) {
+    if (!path.startsWith(prefix)) continue;
+    const rest = path.slice(prefix.length);
+    const slash = rest.indexOf('/');
+    if (slash < 0) list.push(entry(rest, 'file'));
+    else folders.add(rest.slice(0, slash));
+  }
+  for (const name of folders) list.push(entry(name, 'dir'));
+  listings.set(prefix, list);
+  return list;
 }
 
 /** The permissions of a link to an open file reflect the mode it was opened in. */

@@ -56,15 +56,15 @@ describe('a swarm', () => {
     const refusal = {
       status: 501,
       message:
-        'rpc error: code = Unimplemented desc = not simulated: a swarm with more than 10000 tasks',
+        'rpc error: code = Unimplemented desc = not simulated: a swarm with more than 20000 tasks',
     };
-    for (const most of [10_001, 2 ** 53 - 1, 2 ** 53]) {
+    for (const most of [20_001, 2 ** 53 - 1, 2 ** 53]) {
       expect(create('web', { Replicated: { Replicas: most } })).toMatchObject(refusal);
       const job = { MaxConcurrent: most, TotalCompletions: most };
       expect(create('job', { ReplicatedJob: job })).toMatchObject(refusal);
     }
     expect(create('web', { Replicated: { Replicas: 250 } }).status).toBe(201);
-    expect(create('more', { Replicated: { Replicas: 9_751 } })).toMatchObject(refusal);
+    expect(create('more', { Replicated: { Replicas: 19_751 } })).toMatchObject(refusal);
     lan.seconds(1);
     expect(lan.call(1, 'GET', '/tasks').value).toHaveLength(250);
     const [web] = lan.call(1, 'GET', '/services').value as Service[];

@@ -14,7 +14,8 @@ on overlay networks; Networks without IPv4; Per-interface sysctls
 plugins; Registry authentication other than HTTP Basic; Sparse files larger than 256 MiB in tar
 archives; Upgrading plugins
 
-swarm: More than 10,000 tasks in a swarm; Services that run plugins
+swarm: More than 100,000 overlay records in a swarm of over 100 nodes; More than 20,000 tasks in a
+swarm; Services that run plugins
 
 builds: Additional build contexts other than directories and images; Build graphs (LLB
 definitions) sent by the client; Variable expansions nested more than 500 levels deep

@@ -1,0 +1,18 @@
+/** The size limits of a cluster, and the division of its nodes into zones and racks. */
+
+export const MAX_NODES = 5000;
+export const RACK_SIZE = 25;
+export const ZONES = ['a', 'b', 'c', 'd'] as const;
+
+export interface NodeLocation {
+  readonly zone: (typeof ZONES)[number];
+  /** Racks are numbered from 1 across all zones. */
+  readonly rack: number;
+}
+
+/** The location of a node (1 for node1) in a cluster that started with `nodes` nodes. */
+export function locationOf(number: number, nodes: number): NodeLocation {
+  const rack = Math.ceil(number / RACK_SIZE);
+  const racks = Math.max(ZONES.length, Math.ceil(nodes / RACK_SIZE));
+  return { zone: ZONES[Math.floor(((rack - 1) * ZONES.length) / racks)] ?? 'd', rack };
+}

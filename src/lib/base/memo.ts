@@ -1,0 +1,11 @@
+/** Caching of values that are derived from immutable objects, so that all nodes on a thread share them. */
+
+/** Wraps a pure function so that it runs once for each object. Callers must not change the result. */
+export function oncePer<K extends object, V>(derive: (key: K) => V): (key: K) => V {
+  const known = new WeakMap<K, V>();
+  return (key) => {
+    let value = known.get(key);
+    if (value === undefined) known.set(key, (value = derive(key)));
+    return value;
+  };
+}
