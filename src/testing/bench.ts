@@ -20,20 +20,22 @@ import { measureQueue } from './bench/queue';
 import { measureRaft } from './bench/raft';
 import { measureReload } from './bench/reload';
 import type { Measurement, Row } from './bench/row';
-import { measureScale } from './bench/scale';
+import { SCALE_PARTS } from './bench/scale';
 import { measureServe } from './bench/serve';
 import { measureUpdates } from './bench/updates';
 import { exitOnHelp } from './usage';
 
 /** Measurements by name, in the order of the table. */
-const MEASUREMENTS: Readonly<Record<(typeof BENCHMARKS)[number], Measurement>> = {
+const MEASUREMENTS: Readonly<
+  Record<(typeof BENCHMARKS)[number], Measurement | typeof SCALE_PARTS>
+> = {
   raft: measureRaft,
   elections: measureElections,
   gossip: measureGossip,
   queue: measureQueue,
   cluster: measureCluster,
   busy: measureBusy,
-  scale: measureScale,
+  scale: SCALE_PARTS,
   updates: measureUpdates,
   images: measureImages,
   'build-context': measureBuildContext,
@@ -48,10 +50,18 @@ const MEASUREMENTS: Readonly<Record<(typeof BENCHMARKS)[number], Measurement>> =
   class: measureClass,
 };
 
+/** All measurements. A part of a benchmark is named like `scale:growth`. */
+const ALL = Object.entries(MEASUREMENTS).flatMap(([group, each]) =>
+  typeof each === 'function'
+    ? [{ group, name: group, measure: each }]
+    : Object.entries(each).map(([part, measure]) => ({ group, name: `${group}:${part}`, measure })),
+);
+const NAMES = new Set(ALL.flatMap(({ group, name }) => [group, name]));
+
 const USAGE = `Usage:  npm run bench -- [--quick] [NAME...]
 
 Run benchmarks (all by default) and print a table.
-NAME is one of: ${Object.keys(MEASUREMENTS).join(', ')}
+NAME is one of: ${[...NAMES].join(', ')}
 
 Options:
   --quick   Use smaller workloads`;
@@ -75,15 +85,15 @@ function print(rows: readonly Row[]): void {
 async function main(): Promise<number> {
   exitOnHelp(USAGE);
   const asked = process.argv.slice(2).filter((word) => word !== '--quick');
-  const unknown = asked.filter((name) => !Object.hasOwn(MEASUREMENTS, name));
+  const unknown = asked.filter((name) => !NAMES.has(name));
   if (unknown.length > 0) {
     console.error(USAGE);
     return 2;
   }
   const rows: Row[] = [];
   let failed = false;
-  for (const [name, measure] of Object.entries(MEASUREMENTS)) {
-    if (asked.length > 0 && !asked.includes(name)) continue;
+  for (const { group, name, measure } of ALL) {
+    if (asked.length > 0 && !asked.includes(name) && !asked.includes(group)) continue;
     console.error(`measuring: ${name}`);
     try {
       rows.push(...(await measure()));

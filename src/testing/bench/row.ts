@@ -25,6 +25,13 @@ export function median(values: readonly number[]): number {
   return sorted[Math.floor(sorted.length / 2)]!;
 }
 
+/** Formats samples as their median and range, such as "4.21 s (4.05 to 4.6)". */
+export function spread(values: readonly number[], unit = ''): string {
+  const format = (value: number) => value.toLocaleString('en', { maximumSignificantDigits: 3 });
+  const range = `${format(Math.min(...values))} to ${format(Math.max(...values))}`;
+  return `${format(median(values))}${unit} (${values.length > 1 ? range : 'one run'})`;
+}
+
 /** `--quick` only checks that every benchmark still runs; its results are meaningless. */
 export const IS_QUICK = process.argv.includes('--quick');
 
