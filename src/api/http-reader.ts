@@ -36,6 +36,12 @@ export function parseHead(text: string): {
   return { first, headers };
 }
 
+const headerPattern = (name: string) => new RegExp(`^${name}:[ \\t]*(.*?)\\r?$`, 'im');
+const CONTENT_LENGTH = headerPattern('content-length');
+const CONTENT_TYPE = headerPattern('content-type');
+const LOCATION = headerPattern('location');
+const TRANSFER_ENCODING = headerPattern('transfer-encoding');
+
 export class HttpReader {
   head: HttpHead | undefined;
   done = false;
@@ -86,19 +92,17 @@ export class HttpReader {
       this.pending = this.pending.subarray(end);
       const status = Number(/^HTTP\/[0-9.]+ (\d{3})/.exec(text)?.[1] ?? 0);
       if (status >= 100 && status < 200 && status !== 101) continue;
-      const header = (name: string) =>
-        new RegExp(`^${name}:[ \\t]*(.*?)\\r?$`, 'im').exec(text)?.[1];
-      const length = header('content-length');
+      const length = CONTENT_LENGTH.exec(text)?.[1];
       this.head = {
         status,
         text,
         length: length === undefined ? undefined : Number(length),
-        location: header('location'),
-        type: header('content-type'),
+        location: LOCATION.exec(text)?.[1],
+        type: CONTENT_TYPE.exec(text)?.[1],
       };
       if (status === 101) return true;
       if (this.kind === 'no body' || status === 204 || status === 304) this.done = true;
-      else if (/chunked/i.test(header('transfer-encoding') ?? '')) this.mode = 'chunks';
+      else if (/chunked/i.test(TRANSFER_ENCODING.exec(text)?.[1] ?? '')) this.mode = 'chunks';
       else if (length !== undefined || this.kind === 'request') {
         this.mode = 'length';
         this.left = Number(length ?? 0) || 0;

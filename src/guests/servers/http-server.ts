@@ -3,14 +3,7 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint each turn so that
  * a clone of the machine starts here again.
  */
-import {
-  decodeUtf8,
-  encodeUtf8,
-  concatBytes,
-  DAY_NAMES,
-  MONTH_NAMES,
-  wordTable,
-} from '../../lib/base';
+import { decodeUtf8, encodeUtf8, concatBytes, wordTable } from '../../lib/base';
 import { SysError, sys, type Signal, type SocketAddress, type Sys } from '../../linux/kernel';
 import { TlsServer, type ServerTls } from '../../lib/pki';
 
@@ -138,9 +131,9 @@ function* readConnection<State extends ServerState, Config>(
   const others = state.connections.filter((entry) => entry !== connection);
   const memory: Memory = { value: state.memory };
   const tls = state.tls?.[connection.local.port];
-  const next = yield* advance(connection, tls, config, handler, memory);
-  const after = memory.value === undefined ? state : { ...state, memory: memory.value };
-  if (next) return { ...after, connections: [...others, next] };
+  const next = yield* sys.attemptExcept(advance(connection, tls, config, handler, memory), 'EINTR');
+  const after = memory.value === state.memory ? state : { ...state, memory: memory.value };
+  if (next && !(next instanceof SysError)) return { ...after, connections: [...others, next] };
   yield* sys.close(fd);
   return { ...after, connections: others };
 }
@@ -173,15 +166,12 @@ function* advance<Config>(
   handler: HttpHandler<Config>,
   memory: Memory,
 ): Sys<Connection | undefined> {
-  const next = yield* sys.attemptExcept(function* (): Sys<Connection | undefined> {
-    const read = yield* sys.read(connection.fd);
-    if (read.length === 0) return undefined;
-    if (!connection.opening) return yield* digest(connection, read, config, handler, memory);
-    const opened = yield* shakeHands(connection, tls!, read);
-    if (!opened || opened.rest.length === 0) return opened?.connection;
-    return yield* digest(opened.connection, opened.rest, config, handler, memory);
-  }, 'EINTR');
-  return next instanceof SysError ? undefined : next;
+  const read = yield* sys.read(connection.fd);
+  if (read.length === 0) return undefined;
+  if (!connection.opening) return yield* digest(connection, read, config, handler, memory);
+  const opened = yield* shakeHands(connection, tls!, read);
+  if (!opened || opened.rest.length === 0) return opened?.connection;
+  return yield* digest(opened.connection, opened.rest, config, handler, memory);
 }
 
 function* digest<Config>(
@@ -253,18 +243,13 @@ export function keepsAlive(request: HttpRequest): boolean {
 
 /** "Wed, 25 Nov 2026 01:02:03 GMT" */
 export function httpDate(unixUs: number): string {
-  const at = new Date(Math.floor(unixUs / 1000));
-  const iso = at.toISOString();
-  const day = `${DAY_NAMES[at.getUTCDay()]!}, ${iso.slice(8, 10)} ${MONTH_NAMES[at.getUTCMonth()]!}`;
-  return `${day} ${iso.slice(0, 4)} ${iso.slice(11, 19)} GMT`;
+  return new Date(Math.floor(unixUs / 1000)).toUTCString();
 }
 
 /** "25/Nov/2026:01:02:03 +0000" */
 export function logTime(unixUs: number): string {
-  const at = new Date(Math.floor(unixUs / 1000));
-  const iso = at.toISOString();
-  const day = `${iso.slice(8, 10)}/${MONTH_NAMES[at.getUTCMonth()]!}/${iso.slice(0, 4)}`;
-  return `${day}:${iso.slice(11, 19)} +0000`;
+  const [, day, month, year, time] = httpDate(unixUs).split(' ');
+  return `${day}/${month}/${year}:${time} +0000`;
 }
 
 /** Path of a target without its query; undefined where it climbs out or is not decodable. */
@@ -310,14 +295,15 @@ export type FoundFile =
 
 /** Reads a file of the document root. */
 export function* findFile(path: string): Sys<FoundFile> {
-  const found = yield* sys.attempt(function* (): Sys<FoundFile> {
-    const stat = yield* sys.stat(path);
-    if (stat.type === 'dir') return { kind: 'dir' };
-    const data = yield* sys.readFile(path);
-    return { kind: 'file', data, mtimeUs: stat.mtimeUs };
-  });
+  const found = yield* sys.attempt(readFound(path));
   if (!(found instanceof SysError)) return found;
   return { kind: found.errno === 'EACCES' ? 'denied' : 'missing' };
+}
+
+function* readFound(path: string): Sys<FoundFile> {
+  const { type, mtimeUs } = yield* sys.stat(path);
+  if (type === 'dir') return { kind: 'dir' };
+  return { kind: 'file', data: yield* sys.readFile(path), mtimeUs };
 }
 
 /** Catches the signals that end a server. */

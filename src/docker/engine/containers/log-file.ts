@@ -77,6 +77,7 @@ export function logFlaw(container: Container): ApiError | undefined {
 export function logAttributes(container: Container): Labels {
   const { labels = '', env = '', tag } = container.hostConfig.LogConfig.Config;
   const found: Record<string, string> = {};
+  if (labels === '' && env === '' && tag === undefined) return found;
   for (const name of labels.split(',')) {
     const { Labels: labels } = container.config;
     if (labels && Object.hasOwn(labels, name)) found[name] = labels[name]!;

@@ -1,6 +1,6 @@
 /** Log lines in the json-file driver's format: one object per line (moby `jsonfilelog/jsonlog`). */
 import type { Labels } from '../../../api';
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { formatFixedTime } from '../../../lib/go-compat';
 import type { LineVisitor, LogEntry } from './log-lines';
 
@@ -21,14 +21,14 @@ function jsonText(value: unknown): string {
 }
 
 export class JsonLines implements LineVisitor {
-  private buffer = new Uint8Array(256);
+  private buffer = NO_BYTES;
   size = 0;
   count = 0;
   /**
    * The cached end of a JSON line (everything after the log text), which is the same for lines that were
    * written together.
    */
-  private end: Uint8Array = new Uint8Array(0);
+  private end = NO_BYTES;
   private endOf: { readonly stream: string; readonly at: number } | undefined;
 
   constructor(private readonly attributes: Labels) {}
@@ -64,11 +64,11 @@ export class JsonLines implements LineVisitor {
   }
 
   /**
-   * Fast path for lines in which only the newline needs escaping. For other lines, it writes nothing and
+   * Fast path for lines in which only quotes and the newline need escaping. For other lines, it writes nothing and
    * returns false.
    */
   private plain(data: Uint8Array, from: number, to: number): boolean {
-    this.reserve(BEGIN.length + to - from + 2 + this.end.length);
+    this.reserve(BEGIN.length + 2 * (to - from) + 1 + this.end.length);
     const { buffer } = this;
     const hasEnd = to > from && data[to - 1] === LINE_FEED;
     const last = hasEnd ? to - 1 : to;
@@ -76,7 +76,8 @@ export class JsonLines implements LineVisitor {
     for (let i = 0; i < BEGIN.length; i++) buffer[at++] = BEGIN[i]!;
     for (let i = from; i < last; i++) {
       const byte = data[i]!;
-      if (PLAIN[byte] === 0) return false;
+      if (byte === QUOTE) buffer[at++] = BACKSLASH;
+      else if (PLAIN[byte] === 0) return false;
       buffer[at++] = byte;
     }
     if (hasEnd) {

@@ -52,7 +52,7 @@ const PAGE_TITLES: Readonly<Record<number, string>> = {
   ...{ 302: 'Found', 401: 'Authorization Required' },
 };
 
-export const statusOf = ({ head: text }: HttpResponse): number => Number(text.split(' ')[1]);
+export const statusOf = ({ head: text }: HttpResponse): number => Number(text.split(' ', 2)[1]);
 
 /** `return 444`: nginx hangs up without a word. */
 export const NO_ANSWER: HttpResponse = { head: '', body: NO_BYTES, close: true };
@@ -77,9 +77,9 @@ export function head(
 
 /** nginx writes Connection after Last-Modified and its own Location, before ETag. */
 function splitHeaders(headers: readonly string[]): readonly string[][] {
-  const late = (line: string) => /^(ETag|Accept-Ranges):/.test(line);
-  return [headers.filter((line) => !late(line)), headers.filter(late)];
+  return [headers.filter((line) => !isLate(line)), headers.filter(isLate)];
 }
+const isLate = (line: string) => line.startsWith('ETag:') || line.startsWith('Accept-Ranges:');
 
 export function filePage(
   visit: Visit,

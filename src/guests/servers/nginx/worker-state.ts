@@ -1,4 +1,5 @@
 /** What a worker was started with, and what it keeps from one request to the next. */
+import { deepFreeze } from '../../../lib/base';
 import type { HttpResponse } from '../http-server';
 import type { Buckets } from './access';
 import type { Balance } from './balance';
@@ -19,7 +20,7 @@ export interface Kept {
   readonly cache: Cache;
   readonly buckets: Buckets;
 }
-export const EMPTY: Kept = { balance: {}, cache: {}, buckets: {} };
+export const EMPTY: Kept = deepFreeze({ balance: {}, cache: {}, buckets: {} });
 
 export interface Made {
   readonly response: HttpResponse;

@@ -2,7 +2,7 @@
  * The worker of nginx: a request goes through its phases (`ngx_http_core_module.c`): rewrites, the search for
  * a location, who may come in, `try_files`, and then a file, an upstream or a text answers.
  */
-import { NO_BYTES } from '../../../lib/base';
+import { NO_BYTES, deepFreeze } from '../../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import {
   catchSignals,
@@ -21,7 +21,7 @@ import { NO_ANSWER, errorPage, filePage, redirect, statusOf, textPage, withHeade
 import { passOn } from './pass-on';
 import { runSteps, type Returned } from './rewrite';
 import { chooseLocation, chooseServer, lacksSlash, tryFiles } from './routing';
-import type { Location, Settings } from './settings';
+import type { Location, Settings, VirtualServer } from './settings';
 import { fileOf, fillIn, type Visit } from './visit';
 import { EMPTY, type Kept, type Made, type Worker } from './worker-state';
 
@@ -38,9 +38,17 @@ export function* nginxWorker(start: ProcessStart): Sys<number> {
     hostname: (yield* sys.uname()).nodename,
   };
   const [listener = 3, ...listeners] = settings.ports.map((_port, i) => 3 + i);
-  // The checkpoint keeps the server's state; the configuration rides along in it.
-  const { tls } = settings;
-  const state = resumed ?? { listener, listeners, connections: [], accepted: 0, tls, config };
+  // Every checkpoint includes the configuration. Freezing it lets them share it instead of copying it.
+  const { tls } = deepFreeze(config).settings;
+  const state = resumed ?? {
+    listener,
+    listeners,
+    connections: [],
+    accepted: 0,
+    memory: EMPTY,
+    tls,
+    config,
+  };
   yield* serve(state, config, answer, resumed !== undefined);
   return 0;
 }
@@ -60,26 +68,8 @@ function* answer(request: HttpRequest, config: Worker, memory: Memory): Sys<Http
   const { unixUs } = yield* sys.clock();
   const server = chooseServer(config.settings, request)!;
   const path = targetPath(request.target);
-  const first: Visit = {
-    ...{
-      request,
-      server,
-      settings: config.settings,
-      hostname: config.hostname,
-      version: config.version,
-    },
-    ...{ startUs: unixUs, unixUs, isSecure: config.settings.tls[request.local.port] !== undefined },
-    ...{
-      location: server.rest,
-      uri: path ?? '/',
-      args: /\?(.*)$/s.exec(request.target)?.[1] ?? '',
-    },
-    ...{ isAsSent: true, isInternal: false, set: new Map(), captures: [], user: '' },
-    ...{ status: 0, sent: 0, upstreamAddress: '', upstreamUs: 0, upstreamStatus: '' },
-    ...{ proxyHost: '', cacheStatus: '', upstreamLines: [], sentLines: [] },
-  };
-  const kept: Kept = { ...EMPTY, ...(memory.value as Kept | undefined) };
-  const hands: Hands = { config, kept, turns: 0 };
+  const first = beginVisit(request, config, server, path ?? '/', unixUs);
+  const hands: Hands = { config, kept: memory.value as Kept, turns: 0 };
   const begun = request.lacksTls
     ? { response: errorPage(first, config, 497), isOwn: true }
     : path === undefined
@@ -88,8 +78,8 @@ function* answer(request: HttpRequest, config: Worker, memory: Memory): Sys<Http
   const [visit, made] = yield* withErrorPage(first, hands, begun);
   memory.value = hands.kept;
   const response = withHeaders(made.response, visit);
-  if (statusOf(response) === 444) return NO_ANSWER;
   visit.status = statusOf(response);
+  if (visit.status === 444) return NO_ANSWER;
   visit.sent = request.method === 'HEAD' ? 0 : response.body.length;
   visit.sentLines = response.head.split('\r\n').slice(1);
   const { accessLog } = visit.location;
@@ -99,6 +89,42 @@ function* answer(request: HttpRequest, config: Worker, memory: Memory): Sys<Http
     yield* sys.write(config.accessLogs[accessLog.file] ?? 1, `${line}\n`);
   }
   return request.method === 'HEAD' ? { ...response, body: NO_BYTES } : response;
+}
+
+function beginVisit(
+  request: HttpRequest,
+  { settings, hostname, version }: Worker,
+  server: VirtualServer,
+  uri: string,
+  unixUs: number,
+): Visit {
+  return {
+    request,
+    server,
+    settings,
+    hostname,
+    version,
+    startUs: unixUs,
+    unixUs,
+    isSecure: settings.tls[request.local.port] !== undefined,
+    location: server.rest,
+    uri,
+    args: /\?(.*)$/s.exec(request.target)?.[1] ?? '',
+    isAsSent: true,
+    isInternal: false,
+    set: new Map(),
+    captures: [],
+    user: '',
+    status: 0,
+    sent: 0,
+    upstreamAddress: '',
+    upstreamUs: 0,
+    upstreamStatus: '',
+    proxyHost: '',
+    cacheStatus: '',
+    upstreamLines: [],
+    sentLines: [],
+  };
 }
 
 /** What is needed on the way. */

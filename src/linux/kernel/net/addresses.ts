@@ -2,18 +2,25 @@
 
 import { formatPrefix6, parseAddress6, parseCidr6, prefixHas6 } from './ipv6';
 
+const ZERO = '0'.charCodeAt(0);
+
 /** Parses an address such as 192.168.0.11 into a number; undefined if it is not a dotted quad. */
 export function parseAddress(text: string): number | undefined {
-  const parts = text.split('.');
-  if (parts.length !== 4) return undefined;
   let value = 0;
-  for (const part of parts) {
-    if (!/^[0-9]{1,3}$/.test(part)) return undefined;
-    const octet = Number(part);
-    if (octet > 255) return undefined;
+  let at = 0;
+  for (let part = 0; part < 4; part++) {
+    if (part > 0 && text[at++] !== '.') return undefined;
+    const start = at;
+    let octet = 0;
+    for (; at < text.length && text[at] !== '.'; at++) {
+      const digit = text.charCodeAt(at) - ZERO;
+      if (digit < 0 || digit > 9) return undefined;
+      octet = octet * 10 + digit;
+    }
+    if (at === start || at - start > 3 || octet > 255) return undefined;
     value = value * 256 + octet;
   }
-  return value;
+  return at === text.length ? value : undefined;
 }
 
 export function formatAddress(value: number): string {

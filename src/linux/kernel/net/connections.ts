@@ -167,8 +167,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   private sendConnect(track: Track, to: TrackEnd & { kind: 'lan' }): void {
-    const packet: Packet = { ...track.packet, costUs: 0, accepted: false };
-    delete packet.balanced;
+    const packet = copyPacket(track.packet, 0);
     const payload: NetPayload = { net: 'connect', leg: to.leg, vni: to.vni, packet };
     this.sendLan(to, `connect :${packet.dstPort}`, 0, payload);
   }
@@ -372,7 +371,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const { flow } = payload.packet;
     const known = this.tracks.get(TrackTable.key(flow, leg));
     if (known && !this.hasLostDestination(known)) return this.repeatConnect(known);
-    const packet: Packet = { ...payload.packet, costUs: HOP_US };
+    const packet = copyPacket(payload.packet, HOP_US);
     const verdict = this.walkArrived(packet, vni);
     const client: TrackEnd = { kind: 'lan', address: from, vni, leg: leg - 1 };
     if (verdict.kind === 'deliver' || verdict.kind === 'lan') {
@@ -445,6 +444,28 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       else if (leadsTo(track.client, address)) this.deliver(track, true, reset);
     }
   }
+}
+
+/**
+ * Copies a packet for another node, without the state that belongs to this one. The fields are listed because
+ * V8 is slow to add a field to the result of a spread.
+ */
+function copyPacket(packet: Packet, costUs: number): Packet {
+  const { kind, protocol, flow, src, srcPort, dst, dstPort, ttl, reportsImage } = packet;
+  const image = reportsImage && { reportsImage };
+  return {
+    kind,
+    protocol,
+    flow,
+    src,
+    srcPort,
+    dst,
+    dstPort,
+    ttl,
+    costUs,
+    accepted: false,
+    ...image,
+  };
 }
 
 function leadsTo(end: TrackEnd, address: string): boolean {

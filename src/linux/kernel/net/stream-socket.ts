@@ -4,7 +4,7 @@
  * be lost, duplicated or reordered, segments are acknowledged and retransmitted with exponential backoff.
  * Within one node nothing is lost, so both are skipped.
  */
-import { MILLISECOND_US, SECOND_US, concatBytes } from '../../../lib/base';
+import { MILLISECOND_US, NO_BYTES, SECOND_US, concatBytes } from '../../../lib/base';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { OpenFile, Readiness } from '../open-file';
 import { SysError, type Errno, type FileStat, type SocketAddress } from '../syscalls';
@@ -88,7 +88,7 @@ export class StreamSocket implements OpenFile, Wakeable {
   read(max: number): Uint8Array | undefined {
     if (this.receivedBytes > 0) return this.take(max);
     if (this.error !== undefined) throw new SysError(this.takeError());
-    if (this.finReceived) return new Uint8Array(0);
+    if (this.finReceived) return NO_BYTES;
     return undefined;
   }
 
@@ -263,7 +263,7 @@ export class StreamSocket implements OpenFile, Wakeable {
       this.send({ seq: this.next, data, fin });
     }
     if (this.finWanted && !this.finSent && this.queuedBytes === 0)
-      this.send({ seq: this.next, data: new Uint8Array(0), fin: true });
+      this.send({ seq: this.next, data: NO_BYTES, fin: true });
     if (this.flying.length > 0 || (this.overLan && this.queuedBytes > 0)) this.armTimer();
   }
 
@@ -303,7 +303,7 @@ export class StreamSocket implements OpenFile, Wakeable {
       this.carrier.carry(this, {
         kind: 'data',
         seq: this.next,
-        data: new Uint8Array(0),
+        data: NO_BYTES,
         fin: false,
       });
     }

@@ -233,7 +233,17 @@ export class Clients implements Wire, TrafficSource {
   private deliver(to: number, payload: NetPayload): void {
     const { now, cause } = this;
     const input = { kind: 'message', from: ROUTER, channel: 'request', payload } as const;
-    const origin = { sentAt: now, from: SENDER, seq: ++this.lastSeq, copy: 0 };
-    this.deliveries.add({ ...origin, at: now + DELAY_US, to, input, cause, flight: 0 });
+    const [at, seq] = [now + DELAY_US, ++this.lastSeq];
+    this.deliveries.add({
+      sentAt: now,
+      from: SENDER,
+      seq,
+      copy: 0,
+      at,
+      to,
+      input,
+      cause,
+      flight: 0,
+    });
   }
 }
