@@ -1,5 +1,7 @@
 /** Enables TypeScript loading in a worker thread, then continues in TypeScript. */
-import { register } from 'tsx/esm/api';
+import { register } from 'node:module';
+import { register as registerTsx } from 'tsx/esm/api';
 
-register();
+registerTsx();
+register('./source-hooks.mjs', import.meta.url);
 await import('./thread-entry.ts');

@@ -4,6 +4,6 @@ import { isMainThread } from 'node:worker_threads';
 
 // Do nothing in worker threads: they preload this file too, but can't load TypeScript at this point.
 if (isMainThread) {
-  register('./resolve-hook.mjs', import.meta.url);
+  register('../../host/node/source-hooks.mjs', import.meta.url);
   (await import('./sources.ts')).generateSources();
 }
