@@ -1,5 +1,5 @@
 /** Tests of the `chaos traffic` load generator against simulated clusters. */
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { InlineCluster } from './inline-cluster';
@@ -38,6 +38,19 @@ beforeAll(() => {
     run(swarm, `docker swarm join --token ${token} 192.168.0.11:2377`, node);
   run(swarm, 'docker service create --name web --replicas 3 -p 80:80 nginx:1.24');
 }, 60_000);
+
+test('a request stays within its budget of steps, outputs and messages between nodes', () => {
+  const cluster = withTraffic('80 100', 1);
+  const spies = cluster.nodes.map((node) => vi.spyOn(cluster.machine(node), 'step'));
+  const [answered, messages] = [sumOfCounts(cluster.requests()!.answered), cluster.messagesSent()];
+  cluster.runFor(3 * SECOND_US);
+  const requests = sumOfCounts(cluster.requests()!.answered) - answered;
+  const steps = spies.flatMap(({ mock }) => mock.results);
+  expect(requests).toBe(300);
+  expect(steps.length / requests).toBeLessThan(39);
+  expect(steps.flatMap(({ value }) => value as unknown[]).length / requests).toBeLessThan(20);
+  expect((cluster.messagesSent() - messages) / requests).toBeLessThan(7.5);
+});
 
 test('requests reach the tasks through the routing mesh, and close their connections', () => {
   const cluster = withTraffic('80 10', 3);

@@ -9,7 +9,8 @@ const TASKS = effort(50, 5);
 const SETTLE_US = 120_000_000;
 const MEASURED_US = effort(600_000_000, 10_000_000);
 
-function run(cluster: InlineCluster, node: string, command: string): string {
+/** Runs a command that must succeed, and returns its output. */
+export function run(cluster: InlineCluster, node: string, command: string): string {
   const { stdout, stderr, exitCode } = cluster.exec(node, command);
   if (exitCode !== 0) throw new Error(`${node}: ${command}: ${stderr}`);
   return stdout.trim();
