@@ -124,7 +124,7 @@ function readOn(body: HTMLElement | null): void {
 
 const OPEN_FIELD = '.question input:enabled';
 
-/** Whether the unanswered question is on the screen. It is looked for again whenever `progress` changes. */
+/** Whether the end of the unanswered question is on the screen. Each change of `progress` finds it again. */
 function useQuestionInView(body: StepActionsProps['body'], progress: object | undefined): boolean {
   const [isInView, setInView] = useState(false);
   useEffect(() => {
@@ -133,7 +133,7 @@ function useQuestionInView(body: StepActionsProps['body'], progress: object | un
     const observer = new IntersectionObserver((entries) =>
       setInView(entries.at(-1)!.isIntersecting),
     );
-    observer.observe(field.closest('.question')!.querySelector('legend')!);
+    observer.observe(field.closest('.question')!.querySelector('[type=submit]')!);
     return () => observer.disconnect();
   }, [body, progress]);
   return isInView;
