@@ -13,13 +13,15 @@ import { SEQUELS } from './sequels';
 
 type Play = readonly [id: string, engine: string, lab: Lab];
 
+const LABS = allLabs();
+
 /** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
 function withSequel(lab: Lab): Lab {
-  const sequel = allLabs().find(({ id }) => id === SEQUELS.get(lab.id)?.id);
+  const sequel = LABS.find(({ id }) => id === SEQUELS.get(lab.id)?.id);
   return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
 }
 
-const PLAYS = allLabs().flatMap((lab) =>
+const PLAYS = LABS.flatMap((lab) =>
   (lab.engine === undefined ? RELEASES : [lab.engine]).map((engine): Play => [lab.id, engine, lab]),
 );
 const PLAYED = sample('lab and challenge solutions, by Docker version', PLAYS, {

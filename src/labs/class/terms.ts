@@ -17,9 +17,20 @@ export interface Terms {
   readonly allowsSolutions: boolean;
 }
 
-export function termsIn(files: Iterable<readonly [string, string]> = []): Terms | undefined {
+type Files = readonly (readonly [path: string, text: string])[];
+
+/** The guide asks for the terms whenever its state changes, so each list of files is read only once. */
+const known = new WeakMap<Files, Terms | undefined>();
+
+export function termsIn(files: Files | undefined): Terms | undefined {
+  if (!files) return undefined;
+  if (!known.has(files)) known.set(files, readTerms(files));
+  return known.get(files);
+}
+
+function readTerms(files: Files): Terms | undefined {
   try {
-    const [, text = ''] = [...files].find(([path]) => path === TERMS_FILE) ?? [];
+    const [, text = ''] = files.find(([path]) => path === TERMS_FILE) ?? [];
     const { id, part, variant, allowsHints, allowsSolutions } = JSON.parse(text) as Terms;
     const isValid = typeof id === 'string' && typeof variant === 'string' && Number.isInteger(part);
     return isValid ? { id, part, variant, allowsHints, allowsSolutions } : undefined;

@@ -54,7 +54,7 @@ export async function openForeignLab(id: string, saved?: LabFiles): Promise<Fore
   if (!lab || !(saved || hasItsMachines(lab))) return {};
   // Terms count only in the student's own runs, not in a link that someone sent.
   if (!saved) return { lab, files: [...files].filter(([path]) => path !== TERMS_FILE) };
-  const terms = termsIn(files);
+  const terms = termsIn([...files]);
   if (terms) setDesk(usePage.getState().desk ?? 'closed');
   return { lab: withTerms(lab, terms), files: [...files] };
 }
