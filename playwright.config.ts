@@ -13,6 +13,7 @@ const LONG = [
   ['examples', 'memory', 'packs', 'saved-by-tests'],
   ['beyond', 'image-lab', 'offline'],
   ['class', 'scorm'],
+  ['large'],
   ['compose', 'lab', 'own-labs', 'real-guide'],
   ['rescue', 'school', 'sequels', 'step-screen'],
 ];

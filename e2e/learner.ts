@@ -12,6 +12,7 @@ import {
   type LabStep,
   type SolutionLine,
 } from '../src/labs/lab';
+import { labAddress } from '../src/testing/own-labs';
 import { HighlightWatch } from './highlights';
 import { enter, fillEditor, openPage, prompt, rows } from './terminal';
 
@@ -53,8 +54,8 @@ export class Learner {
     this.guide = page.locator('.guide-body');
   }
 
-  async open({ id }: Lab): Promise<void> {
-    await openPage(this.page, `./?lab=${id}`);
+  async open(lab: Lab): Promise<void> {
+    await openPage(this.page, labAddress(lab));
     await prompt(this.page);
   }
 

@@ -1,6 +1,6 @@
 /** Browser tests that skip every step of the built-in labs. The labs rotate, one per run. */
 import { expect, test } from '@playwright/test';
-import { ownLab, ownLabIds } from '../src/testing/own-labs';
+import { labAddress, ownLab, ownLabIds } from '../src/testing/own-labs';
 import { sample } from '../src/testing/sample';
 
 const ALL = ownLabIds().map(ownLab);
@@ -13,7 +13,7 @@ for (const lab of sample('labs skipped in the browser', ALL, ONE)) {
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.message));
     await page.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
-    await page.goto(`/?lab=${lab.id}`);
+    await page.goto(labAddress(lab));
     // CSS selectors are much cheaper to poll than roles.
     const failure = page.locator('.guide [role="alert"]');
     const marks = page.locator('.guide-progress button');
@@ -36,7 +36,7 @@ for (const lab of sample('labs skipped in the browser', ALL, ONE)) {
 
   // Unlike Skip, a link plays the solutions with no pause between them.
   test(`${lab.id} opens at its last step`, async ({ page }) => {
-    await page.goto(`/?lab=${lab.id}&step=${lab.steps.length}`);
+    await page.goto(`${labAddress(lab)}&step=${lab.steps.length}`);
     const failure = page.locator('.guide [role="alert"]');
     const last = page.locator('.guide-progress li:last-child [aria-current]');
     await last.or(failure).first().waitFor({ timeout: 200_000 });

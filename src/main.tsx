@@ -2,7 +2,9 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '@xterm/xterm/css/xterm.css';
+import { isLarge } from './api';
 import {
+  admitLarge,
   drawEmbedded,
   drawGallery,
   drawOpening,
@@ -17,7 +19,9 @@ import {
 const place = document.getElementById('root')!;
 const begin = () => {
   const options = optionsFromAddress(location.search);
-  const start = (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
+  const start = async (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
+    const { nodes } = run ?? options;
+    if (isLarge(nodes) && !(await admitLarge(place, nodes))) return;
     void startSession(options, run?.nodes);
     void drawPage(place, run);
   };
@@ -25,7 +29,7 @@ const begin = () => {
   // start immediately.
   const run = options.kind === 'real' ? undefined : runToGoOn();
   if (run instanceof Promise) void run.then(start);
-  else start(run);
+  else void start(run);
 };
 const query = new URLSearchParams(location.search);
 if (location.search.includes('embed=1')) void drawEmbedded(place);

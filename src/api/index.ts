@@ -10,6 +10,7 @@ export * from './look';
 export * from './build-limits';
 export * from './machine';
 export * from './net-wire';
+export * from './outline';
 export * from './placeholder-notes';
 export * from './project-xray';
 export * from './published-ports';

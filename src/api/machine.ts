@@ -4,6 +4,7 @@
  */
 import type { ApiHead, ApiRequest } from './http';
 import type { LookAnswer } from './look';
+import type { Glance, MemberQuery } from './outline';
 import type { NodeScreen, ScreenPart } from './screen';
 import type { XrayRecord } from './xray';
 
@@ -148,6 +149,8 @@ export type MachineFault =
   | { readonly kind: 'election-timeout' }
   /** Changes the manager's shortest election timeout, in seconds. */
   | { readonly kind: 'election-ticks'; readonly ticks: number }
+  /** Changes the number of peers that the node gossips to in each round. */
+  | { readonly kind: 'gossip-fanout'; readonly peers: number }
   | { readonly kind: 'registry-down'; readonly on: boolean }
   /** The Hub rejects pulls from clients that aren't logged in. */
   | { readonly kind: 'registry-limit'; readonly on: boolean };
@@ -334,6 +337,8 @@ export interface Machine {
    * nothing. If `parts` is given, only those parts of the state are filled in.
    */
   observe(parts?: readonly ScreenPart[]): NodeScreen;
+  /** Like `observe`, but cheap enough to call on thousands of nodes. Undefined if the daemon isn't running. */
+  glance?(member?: MemberQuery): Glance | undefined;
   /**
    * Returns cheap-to-read values that change whenever the given part of the node's displayed state does, so
    * that callers can skip reading an unchanged part. Undefined means that the part may have changed. For the

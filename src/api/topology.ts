@@ -1,6 +1,8 @@
 /** The size limits of a cluster, and the division of its nodes into zones and racks. */
 
 export const MAX_NODES = 5000;
+/** Copying a larger cluster takes too much time and memory. */
+export const MAX_COPIED_NODES = 200;
 export const RACK_SIZE = 25;
 export const ZONES = ['a', 'b', 'c', 'd'] as const;
 

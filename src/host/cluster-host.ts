@@ -7,6 +7,7 @@ import type {
   ApiRequest,
   Channel,
   LookAnswer,
+  MemberEntry,
   MessageKind,
   NodeScreen,
   RequestReport,
@@ -85,6 +86,32 @@ export interface NodeState {
   readonly frozen: boolean;
   /** The node's other faults (disk, clock, registry, engine), each with the chaos command that fixes it. */
   readonly faults: readonly Fault[];
+  /** Whether the node's link to the leader is cut. Set only in an `Outline`. */
+  readonly isCutOff?: boolean;
+}
+
+/** The latest gossip about a node. The lists have one item for each node of the cluster. */
+export interface Rumor {
+  readonly about: string;
+  readonly state: MemberEntry['state'];
+  readonly startedAt: number;
+  /** Milliseconds from the start until the node heard the rumor, or -1 if it hasn't. */
+  readonly heardMs: readonly number[];
+  /** The position of the node that passed the rumor on, or -1. */
+  readonly heardFrom: readonly number[];
+}
+
+/** The summary of a large cluster. Screens, links and messages cover only the `detailed` nodes. */
+export interface Outline {
+  readonly nodes: readonly NodeState[];
+  readonly detailed: readonly string[];
+  /** The initial number of nodes, which determines the zones. */
+  readonly size: number;
+  /** The number of peers that a node gossips to in each round. */
+  readonly fanout: number;
+  /** The packet loss of links without a setting of their own, in thousandths. */
+  readonly lossPermille: number;
+  readonly rumor: Rumor | undefined;
 }
 
 export interface XrayEvent {
@@ -129,6 +156,9 @@ export interface ClusterUpdate {
   readonly traffic: Readonly<Record<Channel, number>>;
   /** The results of `chaos traffic` so far. Undefined if there are none, as in runs of older releases. */
   readonly requests?: RequestReport | undefined;
+  readonly outline?: Outline | undefined;
+  /** The progress of a swarm that forms at the start of the run. */
+  readonly forming?: { readonly done: number; readonly total: number } | undefined;
   /** After seeking back: how far the recorded run extends, in virtual microseconds. */
   readonly knownUntil: number | undefined;
 }
@@ -137,8 +167,11 @@ export interface ClusterUpdate {
  * Data that a subscriber can ask for: one part of the nodes' displayed state, or `events` (LAN messages and
  * internal events for the views). The clock, the list of nodes, links, inputs and request counts are always
  * sent.
+ *
+ * `outline` switches a large cluster to the compact feed (outline-feed.ts), for all subscribers. In that feed,
+ * `node:NAME` asks for a node's details, and `rumor:NAME` for the gossip about it.
  */
-export type Topic = ScreenPart | 'events';
+export type Topic = ScreenPart | 'events' | 'outline' | `${'node' | 'rumor'}:${string}`;
 
 /** An incremental update for a saved run, starting at the first input that the receiver doesn't have. */
 export interface RunPart {

@@ -4,7 +4,7 @@
  * knowing where they run.
  */
 import { NO_BYTES, assert, encodeUtf8, noteFault } from '../lib/base';
-import type { ApiRequest, LookAnswer, Machine, MachineConfig } from '../api';
+import type { ApiRequest, Glance, LookAnswer, Machine, MachineConfig, MemberQuery } from '../api';
 import {
   NodeRunner,
   type MachineFactory,
@@ -23,6 +23,8 @@ export interface Fleet {
   remove(index: number): Eventually<string>;
   /** Returns the changes to these nodes' screens (the state that the page displays). */
   observe(indices: readonly number[], how: Observation): Eventually<readonly ScreenPatch[]>;
+  /** Returns `Machine.glance` of these nodes, in the same order. */
+  survey(indices: readonly number[], member?: MemberQuery): Eventually<(Glance | undefined)[]>;
   /** Queries a node's state without side effects. */
   look(index: number, request: ApiRequest, now: number): Eventually<LookAnswer>;
   /** Digests of each node's inputs and outputs, by node index. */
@@ -108,6 +110,10 @@ export class LocalFleet implements Fleet {
       noteFault(undefined, 'view', `the screen of ${name}`, thrown);
       return undefined;
     }
+  }
+
+  survey(indices: readonly number[], member?: MemberQuery): (Glance | undefined)[] {
+    return indices.map((index) => this.runner(index).machine.glance?.(member));
   }
 
   look(index: number, request: ApiRequest, now: number): LookAnswer {

@@ -11,6 +11,7 @@ export type { SimulatedHost } from './sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
 export type { FromCluster, RawUpdate, ToCluster } from './messages';
 export { machinesOf, onTodaysMachines } from './machines';
+export { countServices, dotsOf, type Dot, type ServiceCounts } from './dots';
 export * from './fork-data';
 export { FlowControl } from './flow-control';
 export { sceneOf, type Scene, type SceneNode } from './scene';
@@ -18,6 +19,7 @@ export type { SceneService, SceneTask } from './scene-tasks';
 export { ScreenSource } from './screens';
 export type { FromBackend } from './socket-connection';
 export {
+  clusterFor,
   DEMOS,
   demoGroups,
   demoNamed,

@@ -2,10 +2,11 @@
  * Types of all messages that cross a worker boundary. Streams (terminals, API exchanges, updates) are sent as
  * batches of raw messages over their own port; `ClusterControl` is called over another port.
  */
-import type { ApiHead, ApiRequest, LookAnswer, MachineConfig } from '../api';
+import type { ApiHead, ApiRequest, Glance, LookAnswer, MachineConfig, MemberQuery } from '../api';
 import type { NodeResult, NodeWork, Scenario } from '../sim/loop';
 import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host';
 import type { Fork, ForkRequest } from './fork-data';
+import type { Patch } from './patch';
 import type { Question, Reply } from './questions';
 import type { Observation, ScreenPatch } from './screens';
 import type { TerminalText } from './terminal-log';
@@ -76,13 +77,18 @@ export type ToCluster =
   | { readonly kind: 'api-hang-up'; readonly node: string; readonly call: string };
 
 /** An update that carries patches to the nodes' displayed state, before the page has applied them. */
-export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links' | 'requests'> {
+export interface RawUpdate extends Omit<
+  ClusterUpdate,
+  'screens' | 'links' | 'requests' | 'outline'
+> {
   readonly patches: readonly ScreenPatch[];
   /** The topics that were read for this update; by default, all. */
   readonly topics?: readonly Topic[] | undefined;
   /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
   readonly requests?: ClusterUpdate['requests'] | 'unchanged';
+  /** The changes to a large cluster's outline. If this is set, the outline has the nodes and `nodes` is empty. */
+  readonly outline?: Patch | 'unchanged' | undefined;
 }
 
 /** From the cluster to the page. */
@@ -223,6 +229,11 @@ export type ToNodes =
       /** The current virtual time, in microseconds. */
       readonly now: number;
     }
+  | {
+      readonly kind: 'survey';
+      readonly indices: readonly number[];
+      readonly member: MemberQuery | undefined;
+    }
   | { readonly kind: 'digests' }
   | {
       readonly kind: 'fetched';
@@ -240,6 +251,7 @@ export type FromNodes =
   /** A node needs external data. The worker responds to its pending request only after that data arrives. */
   | { readonly kind: 'fetch'; readonly fetch: number; readonly job: Question }
   | { readonly kind: 'screens'; readonly patches: readonly ScreenPatch[] }
+  | { readonly kind: 'glances'; readonly glances: readonly (Glance | undefined)[] }
   | { readonly kind: 'look'; readonly answer: LookAnswer }
   | { readonly kind: 'digests'; readonly digests: readonly (readonly [number, string])[] }
   | { readonly kind: 'failure'; readonly message: string };

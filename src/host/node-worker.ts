@@ -74,6 +74,10 @@ function serve(
       return once(fleet.observe(message.indices, message.how), (patches) =>
         reply({ kind: 'screens', patches }),
       );
+    case 'survey':
+      return once(fleet.survey(message.indices, message.member), (glances) =>
+        reply({ kind: 'glances', glances }),
+      );
     case 'look':
       return once(fleet.look(message.index, message.request, message.now), (answer) =>
         reply({ kind: 'look', answer }),

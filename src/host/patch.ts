@@ -9,6 +9,9 @@ interface Replacement {
   readonly is?: unknown;
 }
 
+/** Consecutive records of the previous list, as the arguments of `slice`. */
+type Span = [start: number, end: number];
+
 export type Patch =
   | Replacement
   /**
@@ -20,7 +23,7 @@ export type Patch =
   | {
       readonly kind: 'records';
       readonly key: string;
-      readonly order?: { readonly is: readonly string[] };
+      readonly order?: { readonly is: readonly (string | Span)[] };
       readonly records: Readonly<Record<string, Patch>>;
     };
 
@@ -123,8 +126,21 @@ function diffRecords(
     if (change) records[name] = change;
   });
   const sameOrder = was.length === is.length && was.every((name, at) => name === is[at]);
-  if (!sameOrder) return { kind: 'records', key, order: { is }, records };
+  if (!sameOrder) return { kind: 'records', key, order: { is: withSpans(was, is) }, records };
   return Object.keys(records).length === 0 ? undefined : { kind: 'records', key, records };
+}
+
+/** Shortens the new order, so that adding one record to thousands doesn't resend every key. */
+function withSpans(was: readonly string[], is: readonly string[]): (string | Span)[] {
+  const positions = new Map(was.map((name, at) => [name, at]));
+  const order: (string | Span)[] = [];
+  for (const name of is) {
+    const [at, last] = [positions.get(name), order.at(-1)];
+    if (at === undefined) order.push(name);
+    else if (Array.isArray(last) && last[1] === at) last[1]++;
+    else order.push([at, at + 1]);
+  }
+  return order;
 }
 
 function applyRecords(
@@ -132,7 +148,9 @@ function applyRecords(
   patch: Extract<Patch, { kind: 'records' }>,
 ): unknown[] {
   const old = new Map(before.map((record) => [String(record[patch.key]), record]));
-  const order = patch.order?.is ?? [...old.keys()];
+  const was = [...old.keys()];
+  const order =
+    patch.order?.is.flatMap((item) => (Array.isArray(item) ? was.slice(...item) : item)) ?? was;
   return order.map((name) => {
     const change = patch.records[name];
     return change ? applyPatch(old.get(name), change) : old.get(name);

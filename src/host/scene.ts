@@ -2,9 +2,10 @@
  * Scenes: simplified cluster state for failure demos to draw. A scene is plain data, and omits details such as
  * addresses so that it is readable on a projector.
  */
-import { sumOfCounts, type NodeScreen, type RaftScreen, type RequestReport } from '../api';
+import { isLarge, sumOfCounts, type NodeScreen, type RaftScreen, type RequestReport } from '../api';
 import { clusterOf, leaderOf } from '../sim/conditions/view';
 import type { LinkState, NodeState } from './cluster-host';
+import { countServices, dotsOf, type Dot } from './dots';
 import { serviceOf, type SceneService, type SceneTask } from './scene-tasks';
 
 export interface SceneSource {
@@ -40,11 +41,13 @@ export interface SceneNode {
   readonly tasks: readonly SceneTask[];
   /** The outcome of the latest `chaos traffic` requests sent to this node: `failed` if any of them failed. */
   readonly entry?: 'answered' | 'failed' | undefined;
-  /** The node's Docker version. Set only if the nodes run different versions. */
+  /** The node's Docker version. Set only if the nodes run different versions, or one has been upgraded. */
   readonly version?: string | undefined;
 }
 
 export interface Scene {
+  /** A large cluster's nodes, and how many are listed as Down. It has no `partitions` or `cuts`. */
+  readonly racks?: { readonly dots: readonly Dot[]; readonly down: number };
   /** The groups of nodes that a network partition separates. Without a partition, all nodes are in one group. */
   readonly partitions: readonly (readonly SceneNode[])[];
   /** The cut links between nodes on the same side of a partition. Each entry is one direction of a link. */
@@ -68,6 +71,7 @@ const [SLOW_US, FAR_BEHIND] = [5000, 100];
 export function sceneOf(source: SceneSource): Scene {
   const { nodes, links, screens, requests } = source;
   const cluster = clusterOf({ screens, printed: {} });
+  if (isLarge(nodes.length)) return largeScene(nodes, cluster);
   const { service, tasksOn } = serviceOf(cluster, screens);
   const all = nodes.map((node) => ({ ...nodeOf(node, source), tasks: tasksOn(node.name) }));
   const partitions = partitionsOf(all, links);
@@ -90,6 +94,21 @@ export function sceneOf(source: SceneSource): Scene {
     // Omit the request counts if the report is empty, as it is after `chaos traffic` has been stopped and reset.
     ...(requests &&
       requests.rate + requests.seconds.length > 0 && { requests: requestsOf(requests) }),
+  };
+}
+
+function largeScene(nodes: readonly NodeState[], cluster: NodeScreen['cluster']): Scene {
+  const services = countServices(cluster);
+  const [newest] = services;
+  const down = cluster?.nodes.filter(({ Status }) => Status.State === 'down').length ?? 0;
+  return {
+    ...{ partitions: [], cuts: [], network: '', isRegistryDown: false },
+    racks: { dots: dotsOf(nodes, cluster, services), down },
+    service: newest && {
+      name: newest.service.Spec.Name ?? '',
+      running: newest.current.length + newest.old.length,
+      ...{ desired: newest.desired, update: '', pending: [] },
+    },
   };
 }
 
@@ -128,6 +147,7 @@ function nodeOf(node: NodeState, source: SceneSource): Omit<SceneNode, 'tasks'> 
   const record = records.findLast(({ Description }) => Description.Hostname === name);
   const raft = power === 'on' ? screens[name]?.raft : undefined;
   const versions = new Set(records.map(({ Description }) => Description.Engine.EngineVersion));
+  const isUpgraded = source.commands.some(({ text }) => /\binstall\b.* docker-ce\b/.test(text));
   const entered = requests?.recent?.filter(({ entry }) => entry === name).slice(-3) ?? [];
   const hasFailed = entered.some(({ failure }) => failure !== undefined);
   const { Status, Spec } = record ?? {};
@@ -140,7 +160,7 @@ function nodeOf(node: NodeState, source: SceneSource): Omit<SceneNode, 'tasks'> 
     note: faultOf(node) || lagOf(name, screens) || state,
     writes: [],
     entry: entered.length === 0 ? undefined : hasFailed ? 'failed' : 'answered',
-    version: versions.size > 1 ? record?.Description.Engine.EngineVersion : undefined,
+    version: versions.size > 1 || isUpgraded ? record?.Description.Engine.EngineVersion : undefined,
     ...(raft && managerOf(raft, screens[name]!, source)),
   };
 }

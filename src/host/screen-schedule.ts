@@ -22,6 +22,7 @@ export class ScreenSchedule {
   private readonly lastRead: Steps = new Map();
   private readonly lastExact: Steps = new Map();
   private exactMs = -Infinity;
+  private recordsFrom: string | undefined;
 
   constructor(
     private readonly fleet: Fleet,
@@ -46,8 +47,12 @@ export class ScreenSchedule {
   async read(
     all: readonly NodeEntry[],
     depth: Observation['depth'],
+    recordsFrom?: string,
   ): Promise<readonly ScreenPatch[]> {
     const { parts, lastRead, lastExact } = this;
+    // The new source of the swarm's records must be read even if it hasn't run.
+    if (recordsFrom !== this.recordsFrom) for (const steps of [lastRead, lastExact]) steps.clear();
+    this.recordsFrom = recordsFrom;
     const nodes =
       depth === 'whole' ? all : all.filter(ranSince(depth === 'quick' ? lastRead : lastExact));
     if (parts.length === 0 || nodes.length === 0) return [];
@@ -57,7 +62,7 @@ export class ScreenSchedule {
     }
     return this.fleet.observe(
       nodes.map(({ index }) => index),
-      { parts, depth },
+      { parts, depth, recordsFrom },
     );
   }
 }

@@ -4,6 +4,7 @@
  * number. A page that misses a number requests everything again.
  */
 import { SCREEN_FIELDS, type Machine, type NodeScreen, type ScreenPart } from '../api';
+import { briefRecords } from './brief-records';
 import { applyPatch, diff, type Patch } from './patch';
 
 export interface ScreenPatch {
@@ -20,6 +21,8 @@ export interface Observation {
    * whose counter misses some changes (see `Machine.revision`). `whole` reads and resends every part.
    */
   readonly depth: 'quick' | 'exact' | 'whole';
+  /** If set, only this node reports the swarm's records, in brief form, and no node reports its member list. */
+  readonly recordsFrom?: string | undefined;
 }
 
 type Revision = readonly unknown[] | undefined;
@@ -35,8 +38,15 @@ export class ScreenSource {
   private readonly revisions = new Map<string, Partial<Record<ScreenPart, Revision>>>();
 
   /** Like `patch`, but reads only those parts of the node's screen that may have changed. */
-  read(machine: Machine, { parts, depth }: Observation): ScreenPatch | undefined {
+  read(
+    machine: Machine,
+    { parts: asked, depth, recordsFrom }: Observation,
+  ): ScreenPatch | undefined {
     const { name } = machine.config;
+    const isBrief = recordsFrom !== undefined;
+    const isLeftOut = (part: ScreenPart) =>
+      part === 'gossip' || (part === 'swarm' && name !== recordsFrom);
+    const parts = isBrief ? asked.filter((part) => !isLeftOut(part)) : asked;
     const before = this.sent.get(name)?.screen;
     const known = before && this.revisions.get(name);
     const revisions = Object.fromEntries(parts.map((part) => [part, machine.revision?.(part)]));
@@ -49,7 +59,8 @@ export class ScreenSource {
       SCREEN_FIELDS[part].map((field) => [field, before![field]] as const),
     );
     this.revisions.set(name, revisions);
-    return this.patch(name, { ...fresh, ...Object.fromEntries(old) });
+    const cluster = isBrief && fresh.cluster ? briefRecords(fresh.cluster) : fresh.cluster;
+    return this.patch(name, { ...fresh, cluster, ...Object.fromEntries(old) });
   }
 
   /** Returns the changes to a node's displayed state since the last call, or undefined if there are none. */

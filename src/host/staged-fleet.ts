@@ -3,7 +3,7 @@
  * call until then. If a node needs the code early, the fleet discards its nodes, waits for the code, and repeats
  * the calls on new nodes. Nodes are deterministic, so the run doesn't depend on when the code arrives.
  */
-import type { ApiRequest, MachineConfig } from '../api';
+import type { ApiRequest, MachineConfig, MemberQuery } from '../api';
 import { deepClone, deferred, type DeferredCode } from '../lib/base';
 import type { NodeWork } from '../sim/loop';
 import type { AsyncComputer, Eventually, Fleet } from './fleet';
@@ -54,6 +54,10 @@ export class StagedFleet implements Fleet {
 
   observe(indices: readonly number[], how: Observation) {
     return this.ask((fleet) => fleet.observe(indices, how));
+  }
+
+  survey(indices: readonly number[], member?: MemberQuery) {
+    return this.ask((fleet) => fleet.survey(indices, member));
   }
 
   look(index: number, request: ApiRequest, now: number) {

@@ -1,7 +1,8 @@
 /** The subscribers of a cluster. Rebuilds the cluster's state from raw updates and passes it on to them. */
 import { SCREEN_PARTS } from '../api';
-import type { ClusterUpdate, LoggedInput, Topic } from './cluster-host';
+import type { ClusterUpdate, LoggedInput, Outline, Topic } from './cluster-host';
 import type { RawUpdate } from './messages';
+import { applyPatch } from './patch';
 import { ScreenStore } from './screens';
 
 const TOPICS: readonly Topic[] = [...SCREEN_PARTS, 'events'];
@@ -24,7 +25,7 @@ export class Subscribers {
 
   /** The topics that at least one subscriber wants. */
   get topics(): Topic[] {
-    return TOPICS.filter((topic) => [...this.all].some(({ topics }) => topics.includes(topic)));
+    return [...new Set([...this.all].flatMap(({ topics }) => topics))].sort();
   }
 
   /** Adds a subscriber, and returns the function that removes it. */
@@ -37,13 +38,22 @@ export class Subscribers {
 
   /** Passes an update on. Returns false if an earlier one was missed, so that a complete one is needed. */
   take({ patches, links, topics = TOPICS, ...rest }: RawUpdate): boolean {
-    const names = rest.nodes.map((node) => node.name);
+    const outline = this.outlineAfter(rest.outline);
+    const { nodes } = outline ?? rest;
+    const names = outline?.detailed ?? nodes.map((node) => node.name);
     const isComplete = this.screens.apply(patches);
     this.screens.keepOnly(new Set(names));
     const changed = new Set(patches.map((patch) => patch.node));
     const screens = this.screens.screens(names.filter((name) => changed.has(name)));
     const requests = rest.requests === 'unchanged' ? this.last?.requests : rest.requests;
-    const update = { ...rest, screens, requests, links: links ?? this.last?.links ?? [] };
+    const update = {
+      ...rest,
+      nodes,
+      outline,
+      screens,
+      requests,
+      links: links ?? this.last?.links ?? [],
+    };
     this.last = update;
     this.carried = topics;
     this.inputs = [...this.inputs, ...rest.inputs].slice(-MAX_INPUTS);
@@ -59,11 +69,16 @@ export class Subscribers {
     this.screens = new ScreenStore();
   }
 
+  private outlineAfter(change: RawUpdate['outline']): Outline | undefined {
+    const before = this.last?.outline;
+    return change === 'unchanged' ? before : change && (applyPatch(before, change) as Outline);
+  }
+
   /** A new subscriber waits for an update that carries its topics, and then gets the whole state. */
   private deliver(subscriber: Subscriber, update: ClusterUpdate): void {
     const { listener, topics, isNew } = subscriber;
     if (!isNew) return listener(update);
-    if (!topics.every((topic) => this.carried.includes(topic))) return;
+    if (TOPICS.some((topic) => topics.includes(topic) && !this.carried.includes(topic))) return;
     subscriber.isNew = false;
     const screens = this.screens.screens(update.nodes.map((node) => node.name));
     listener({ ...update, screens, inputs: this.inputs });

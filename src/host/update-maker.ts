@@ -2,11 +2,18 @@
  * Producer of page updates: the changes since the last update, about every 100 ms of wall time while there is
  * activity. Reading a node's displayed state has no side effects.
  */
-import { describeAction, type SimulationLoop, type OutsideAction } from '../sim/loop';
-import { SCREEN_PARTS, type RequestReport } from '../api';
+import {
+  describeAction,
+  type NodeEntry,
+  type SimulationLoop,
+  type OutsideAction,
+} from '../sim/loop';
+import { isLarge, SCREEN_PARTS, type RequestReport } from '../api';
 import type { ClockState, LinkState, LoggedInput, Topic, XrayEvent } from './cluster-host';
 import type { Fleet } from './fleet';
 import type { RawUpdate } from './messages';
+import { nodeStates } from './node-states';
+import { OutlineFeed } from './outline-feed';
 import { ScreenSchedule } from './screen-schedule';
 
 /** Wall time between two updates. */
@@ -28,17 +35,22 @@ export class UpdateMaker {
   private lastMs = -Infinity;
   private stateSent = '';
   private whole = true;
+  private readonly outline: OutlineFeed;
+  private lastFeed: OutlineFeed | undefined;
+  /** The nodes that the last update showed in detail. */
+  private entries: readonly NodeEntry[] = [];
 
   constructor(
     private readonly loop: SimulationLoop,
     private readonly fleet: Fleet,
     topics: readonly Topic[] | undefined,
   ) {
+    this.outline = new OutlineFeed(loop, fleet);
     this.watch(topics);
   }
 
   addXray(event: XrayEvent): void {
-    if (!this.wants('events')) return;
+    if (!this.wants('events') || this.outlineFeed()?.carries(event) === false) return;
     if (this.xray.length >= MAX_XRAY) this.xray.splice(0, MAX_XRAY / 2);
     this.xray.push(event);
   }
@@ -50,6 +62,13 @@ export class UpdateMaker {
       this.fleet,
       SCREEN_PARTS.filter((part) => this.wants(part)),
     );
+  }
+
+  private outlineFeed(): OutlineFeed | undefined {
+    const { loop } = this;
+    const size = loop.forming() ? loop.scenario.nodes : loop.nodes.length;
+    const isUsed = isLarge(size) && this.topics?.includes('outline');
+    return isUsed ? this.outline : undefined;
   }
 
   private wants(topic: Topic): boolean {
@@ -68,26 +87,32 @@ export class UpdateMaker {
   }
 
   async make(nowMs: number, clock: ClockState): Promise<Omit<RawUpdate, 'knownUntil'>> {
-    const { loop, whole, topics } = this;
+    const { loop, topics } = this;
+    const feed = this.outlineFeed();
+    // Adding or removing a node can switch between the two feeds.
+    const whole = this.whole || feed !== this.lastFeed;
+    const inputs = this.takeInputs(this.whole);
+    this.lastFeed = feed;
     this.lastMs = nowMs;
-    this.whole = false;
+    // The page shows only the progress of a forming swarm, so it needs everything afterward.
+    this.whole = loop.forming() !== undefined;
     this.stateSent = stateOf(clock, loop);
-    const links = this.takeLinks(whole);
-    const inputs = this.takeInputs(whole);
+    const { patch: outline, entries = loop.nodes } = (await feed?.read(topics!, whole)) ?? {};
+    const links = this.takeLinks(whole || entries.length !== this.entries.length, feed && entries);
+    this.entries = entries;
     const requests = this.takeRequests(whole);
     const { flights: sent, counts } = loop.lan.traffic.take();
+    loop.lan.traffic.only = feed?.detailed;
     const flights = this.wants('events') ? sent : [];
     const { xray } = this;
     this.xray = [];
-    const nodes = loop.nodes.map(({ config, power, frozen }) => {
-      const { name, address } = config;
-      return { name, address, power, frozen, faults: loop.faults(name) };
-    });
-    const depth = whole ? 'whole' : this.screens.depthAt(nowMs, nodes.length, clock.paused);
-    const patches = await this.screens.read(loop.nodes, depth);
+    const depth = whole ? 'whole' : this.screens.depthAt(nowMs, entries.length, clock.paused);
+    const patches = await this.screens.read(entries, depth, feed?.recordsFrom);
     return {
       clock,
-      nodes,
+      nodes: feed ? [] : nodeStates(loop),
+      outline,
+      forming: loop.forming(),
       links,
       patches,
       flights,
@@ -108,18 +133,24 @@ export class UpdateMaker {
       this.linksSent !== loop.lan.network.version ||
       this.requestsSent !== loop.clients.report() ||
       this.stateSent !== stateOf(clock, loop) ||
-      this.screens.hasNews(loop.nodes)
+      this.screens.hasNews(this.entries)
     );
   }
 
-  private takeLinks(whole: boolean): LinkState[] | undefined {
+  private takeLinks(
+    whole: boolean,
+    among: readonly NodeEntry[] | undefined,
+  ): LinkState[] | undefined {
     const { network } = this.loop.lan;
     if (!whole && this.linksSent === network.version) return undefined;
     this.linksSent = network.version;
-    const few = this.loop.nodes.length <= MAX_FULL_MESH;
-    const pairs = few
-      ? network.pairs()
-      : network.changed().map(({ from, to }): [string, string] => [from, to]);
+    const names = (among ?? this.loop.nodes).map(({ config }) => config.name);
+    const pairs =
+      among || names.length <= MAX_FULL_MESH
+        ? names.flatMap((from) =>
+            names.filter((to) => to !== from).map((to) => [from, to] as const),
+          )
+        : network.changed().map(({ from, to }) => [from, to] as const);
     return pairs.map(([from, to]) => {
       const { cut, delayUs, lossPermille } = network.settings(from, to);
       return { from, to, cut, delayUs, lossPermille };
@@ -153,6 +184,8 @@ function kindOf(action: OutsideAction): LoggedInput['kind'] {
 }
 
 function stateOf(clock: ClockState, loop: SimulationLoop): string {
+  // This runs many times between two updates. In a large cluster, assume that any passing of time is news.
+  if (isLarge(loop.nodes.length)) return `${clock.speed} ${clock.paused} ${clock.now}`;
   const words = loop.nodes.map(({ index, power, frozen, config }) => {
     const faults = loop.faults(config.name).map(({ text }) => text);
     return `${index}${power}${frozen}${faults.join()}`;

@@ -2,7 +2,7 @@
  * Nodes in workers: either one worker per node or a shared pool. Each worker responds in order, so a queue of
  * pending requests is the only bookkeeping needed.
  */
-import type { ApiRequest, LookAnswer, MachineConfig } from '../api';
+import type { ApiRequest, Glance, LookAnswer, MachineConfig, MemberQuery } from '../api';
 import type { NodeResult, NodeWork } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
@@ -117,6 +117,15 @@ export class WorkerFleet implements Fleet {
       shares.map(([lane, own]) => lane.ask({ kind: 'observe', indices: own, how }, 'screens')),
     );
     return answers.flatMap((answer) => answer.patches);
+  }
+
+  async survey(indices: readonly number[], member?: MemberQuery): Promise<(Glance | undefined)[]> {
+    const found = new Map<number, Glance | undefined>();
+    for (const [lane, own] of this.byLane(indices, (index) => index)) {
+      const { glances } = await lane.ask({ kind: 'survey', indices: own, member }, 'glances');
+      own.forEach((index, i) => found.set(index, glances[i]));
+    }
+    return indices.map((index) => found.get(index));
   }
 
   async look(index: number, request: ApiRequest, now: number): Promise<LookAnswer> {

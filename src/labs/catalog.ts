@@ -6,6 +6,7 @@
 export interface LabEntry {
   readonly id: string;
   readonly nodes: number;
+  readonly managers?: number;
   readonly seed: number;
   readonly engine?: string;
   readonly path?: string;

@@ -178,6 +178,8 @@ export interface LabSettings {
   readonly title: string;
   readonly minutes: number;
   readonly nodes: number;
+  /** If set, the nodes start as one swarm with this many managers. */
+  readonly managers?: number;
   readonly seed: number;
   /** The Docker version that the lab requires, if any: "20.10". */
   readonly engine?: string;

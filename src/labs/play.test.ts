@@ -4,6 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { verifyAll } from '../bin/labs/inline-machines';
+import { MAX_NODES_PLAYED } from '../testing/own-labs';
 import { sample } from '../testing/sample';
 import { InlineCluster } from '../host/inline';
 import { RELEASES, versionNamed } from '../api/versions';
@@ -31,9 +32,16 @@ const PLAYED = sample('lab and challenge solutions, by Docker version', PLAYS, {
 
 it.each(PLAYED)('%s can be played with Docker %s', async (_id, engine, first) => {
   const lab = withSequel(first);
-  const { seed, nodes } = lab;
+  const { seed, managers } = lab;
+  const nodes = Math.min(lab.nodes, MAX_NODES_PLAYED);
   const engineVersion = versionNamed(engine)!;
-  const machines = new InlineCluster({ seed, nodes, hub: 'real', engineVersion });
+  const machines = new InlineCluster({
+    seed,
+    nodes,
+    ...(managers && { managers }),
+    hub: 'real',
+    engineVersion,
+  });
   const proofs = await verifyAll(lab, machines);
   expect(proofs.flatMap(({ failures }) => failures)).toEqual([]);
   expect(proofs.length).toBe(lab.steps.length);

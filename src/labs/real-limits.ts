@@ -47,6 +47,7 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
       step: 'Watch the probes',
       why: 'the lab creates its swarm over SSH, and the nodes do not run an SSH server',
     },
+    '12-scale': { step: 'Find a node', why: 'it needs a simulated swarm of at least 100 nodes' },
     '13-remote': { step: 'Listen on a TCP port', why: NO_SYSTEMCTL },
     '14-after-the-restart': { step: 'Survive the nightly reboot', why: NO_SYSTEMCTL },
     '14-by-hand': {

@@ -38,5 +38,5 @@ export const OBJECT_KINDS: readonly string[] = [
     'config',
   ],
   ...['project', 'stack', 'service', 'task', 'link', 'layer', 'file', 'step'],
-  ...['process', 'namespace', 'cgroup', 'partition', 'wall', 'entry'],
+  ...['process', 'namespace', 'cgroup', 'partition', 'wall', 'entry', 'rack'],
 ];

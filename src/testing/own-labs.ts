@@ -28,3 +28,10 @@ export function ownLab(id: string): Lab {
   if (!lab) throw new Error(`${id}: ${problems.map(({ text }) => text).join(', ')}`);
   return lab;
 }
+
+/** A larger lab must also work at this size, which the page offers to devices with little memory. */
+export const MAX_NODES_PLAYED = 100;
+
+/** The URL at which browser tests play a lab. */
+export const labAddress = ({ id, nodes }: Lab): string =>
+  `./?lab=${id}${nodes > MAX_NODES_PLAYED ? `&nodes=${MAX_NODES_PLAYED}` : ''}`;

@@ -1,5 +1,6 @@
 /** The page's frame: the top bar, notices, the desktop or phone layout, and dialogs. */
 import { useEffect, type ComponentType } from 'react';
+import { isLarge } from '../api';
 import './App.css';
 import { DropTarget } from './archive/DropTarget';
 import { TopBar } from './bar/TopBar';
@@ -31,6 +32,8 @@ const Desk = lazyPart(() => import('./class/student/Desk').then((m) => m.Desk));
 const Catalog = lazyPart(() => import('./catalog/Catalog').then((m) => m.Catalog));
 const MyRuns = lazyPart(() => import('./runs/MyRuns').then((m) => m.MyRuns));
 const Share = lazyPart(() => import('./share/Share').then((m) => m.Share));
+const Sizes = lazyPart(() => import('./large/Sizes').then((m) => m.SizesDialog));
+const Starting = lazyPart(() => import('./large/Starting').then((m) => m.Starting));
 const Stage = lazyPart(() => import('./stage/Stage').then((m) => m.Stage));
 
 function Notice({ text }: { readonly text: string }) {
@@ -64,6 +67,10 @@ export function App() {
   const failure = useCluster((s) => s.failure);
   const notice = useCluster((s) => s.notice);
   const ready = useCluster((s) => s.ready);
+  const sizesOpen = usePage((s) => s.sizesOpen);
+  const isStarting = useCluster(
+    (s) => !s.failure && (s.ready ? !!s.forming : isLarge(s.nodes.length)),
+  );
   const phone = useIsPhone();
   usePageKeys();
   useEffect(holdInputDuringSetup, []);
@@ -91,7 +98,7 @@ export function App() {
       <FaultLine />
       <RunMachines />
       <div className="app-corner">
-        {failure === undefined && <WaitingNote />}
+        {failure === undefined && !isStarting && <WaitingNote />}
         <RunLine />
         <UpdateLine />
         <DropTarget />
@@ -102,6 +109,8 @@ export function App() {
       <Overlay name="The Share dialog" open={shareOpen} Part={Share} />
       <Overlay name="The list of runs" open={runsOpen} Part={MyRuns} />
       <Overlay name="The lab catalog" open={catalogOpen} Part={Catalog} />
+      <Overlay name="The list of sizes" open={sizesOpen} Part={Sizes} />
+      <Overlay name="The progress" open={isStarting && !stageOpen} Part={Starting} />
       <Overlay name="The class list" open={classOpen} Part={Classroom} />
     </div>
   );

@@ -35,3 +35,9 @@ export async function drawTeach(place: HTMLElement): Promise<void> {
   const { draw } = await import('./class/teacher/draw');
   draw(place);
 }
+
+/** Resolves to whether this device can hold a large cluster. If it can't, renders the reason. */
+export async function admitLarge(place: HTMLElement, nodes: number): Promise<boolean> {
+  const { admit } = await import('./large/admit');
+  return admit(place, nodes);
+}

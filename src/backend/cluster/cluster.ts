@@ -67,6 +67,7 @@ const IMPOSSIBLE: Refusals = {
   oom: 'the kernel decides what to kill; run a container with a low --memory limit instead',
   campaign: 'the engines start their own elections; "crash" the leader instead',
   'election-timeout': "a running engine's election timeout can't be changed",
+  fanout: "an engine's gossip fan-out can't be changed",
   demo: 'failure demos need virtual time',
 };
 const NO_NETEM = `this host's kernel doesn't support netem; use "loss" or "cut"`;

@@ -161,14 +161,20 @@ const problemLine = ({ file, line, text, isError }: LabProblem, main: string) =>
 
 async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<boolean> {
   print(`  Docker ${engine}`);
-  const { seed, nodes } = lab;
+  const { seed, nodes, managers } = lab;
   const shared = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof shared === 'string') {
     print(`    FAILED ${lab.start}: ${shared}`);
     return false;
   }
   const run = shared && parseRun(shared.run);
-  const options = { seed, nodes, hub: 'real', engineVersion: versionNamed(engine)! } as const;
+  const options = {
+    seed,
+    nodes,
+    ...(managers && { managers }),
+    hub: 'real',
+    engineVersion: versionNamed(engine)!,
+  } as const;
   const cluster = run ? InlineCluster.replay(run, options) : new InlineCluster(options);
   const lacks = cluster
     .clone()

@@ -8,7 +8,7 @@ import { createHost } from '../../host/create';
 import { damageOf, playSide, prepareDemo } from '../../labs/demos/play-what-if';
 import { readWhatIf } from '../../labs/demos/what-if';
 import { InlineCluster, type InlineOptions } from '../../host/inline';
-import { linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
+import { clusterFor, linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
 
 export interface PlayedDemo {
   readonly beats: readonly DemoBeat[];
@@ -29,8 +29,7 @@ interface Observer {
 const TICK_US = SECOND_US / 10;
 
 export function playDemo(demo: Demo, options: InlineOptions, observer: Observer = {}): PlayedDemo {
-  const nodes = demo.managers + demo.workers;
-  const cluster = new InlineCluster({ seed: demo.seed, nodes, hub: 'real', ...options });
+  const cluster = new InlineCluster({ ...clusterFor(demo), hub: 'real', ...options });
   cluster.runFor(SECOND_US);
   const { text, exitCode } = cluster.chaos(playCommand(demo));
   if (exitCode !== 0) throw new Error(text.trim());

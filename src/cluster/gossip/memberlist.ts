@@ -57,6 +57,8 @@ export class Memberlist implements Wakeable, ProbingNode {
   readonly prober: Prober;
   readonly suspicions: Suspicions;
   readonly name: string;
+  /** The number of peers to gossip to in each round. */
+  fanout: number;
   private readonly config: GossipConfig;
   private readonly runtime: Runtime;
   private readonly transport: GossipTransport;
@@ -75,6 +77,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     const { runtime, transport, name, config = LAN_CONFIG } = options;
     this.name = name;
     this.config = config;
+    this.fanout = config.gossipNodes;
     this.runtime = runtime;
     this.transport = transport;
     this.roster = new Roster(runtime.random('gossip'), name);
@@ -323,7 +326,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.gossipTimer = undefined;
     const deadSince = this.runtime.now - this.config.gossipToDeadUs;
     const listeners = this.roster.pick(
-      this.config.gossipNodes,
+      this.fanout,
       ({ state, changedAt }) => state !== 'left' && (state !== 'dead' || changedAt >= deadSince),
     );
     for (const { address } of listeners) {

@@ -337,7 +337,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
       // All recipients in one gossip tick get the same message, which counts as one transmission.
       const label = `${messages[0]!.table === 'endpoint_table' ? 'endpoint' : 'peer'} news`;
       const message: GossipMessage = { kind: 'news', news: messages };
-      for (const { address } of this.attachments.pick(networkId, LAN_CONFIG.gossipNodes))
+      for (const { address } of this.attachments.pick(networkId, this.memberlist.fanout))
         this.options.transport.send(address, label, 40 + bytes, message);
       if (queue.size > 0) more = true;
     }

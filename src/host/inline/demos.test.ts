@@ -43,7 +43,10 @@ describe('a built-in demo', () => {
     const broken = new Set<string>();
     const stills: string[] = [];
     const onTick = (cluster: InlineCluster) => {
-      const screens = Object.fromEntries(cluster.nodes.map((name) => [name, cluster.screen(name)]));
+      // Only a large demo has more nodes, and those are workers.
+      const screens = Object.fromEntries(
+        cluster.nodes.slice(0, 7).map((name) => [name, cluster.screen(name)]),
+      );
       for (const property of Object.keys(checkSafety(screens, cluster.now))) broken.add(property);
     };
     const played = playDemo(
@@ -135,6 +138,11 @@ describe('chaos demo', () => {
     play('beat\nuntil node1 is the leader\n# Never.');
     cluster.runFor(130_000_000);
     expect(cluster.chaos('demo more').text).toContain('not as scripted');
+  });
+
+  it('refuses a large demo in a small cluster', () => {
+    const { stdout, stderr } = freshCluster().exec('node1', 'chaos demo rack-failure');
+    expect(stdout + stderr).toContain('?nodes=100&managers=3');
   });
 
   it('shows progress in the terminal that started it, and can be stopped', () => {

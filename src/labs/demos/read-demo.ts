@@ -2,8 +2,9 @@
  * The parser for failure demos. A demo is a lab file with `type: demo`, whose steps are its beats. It is compiled to
  * the script language that the simulator plays.
  */
+import { isLarge } from '../../api';
 import type { Beat, Demo, ScriptLine } from '../../sim/loop/demos/demo';
-import { MAX_DEMO_NODES, parseLine } from '../../sim/loop/demos/script';
+import { DEMO_SIZES, isDemoSize, parseLine } from '../../sim/loop/demos/script';
 import { plainSentence, similarSentence } from '../check';
 import { readSettings } from '../format/front-matter';
 import { markdownNodes } from '../format/markdown-nodes';
@@ -37,6 +38,7 @@ const CAPTION_WORDS = 14;
 
 /** Patterns for the objects that a demo can highlight in each view. */
 const DRAWN = {
+  racks: /^(rack:rack\d+|service:.+)$/,
   raft: /^((node|entry|partition):(node\d+|leader)|(wall|link):.+)$/,
   overview:
     /^((node|link):(node\d+|leader)|(wall|service|registry|port):.+|task:(running|starting|pending|failed|lost|stale))$/,
@@ -82,9 +84,13 @@ export function readDemo(name: string, source: string): DemoReading | undefined 
     .flatMap(({ actions }) => actions)
     .filter(({ text }) => text.startsWith('add '));
   const nodes = swarm.managers + swarm.workers + added.length;
-  if (nodes > MAX_DEMO_NODES) problems.error(1, `a demo can have at most ${MAX_DEMO_NODES} nodes`);
+  if (!isDemoSize(nodes - added.length, added.length)) problems.error(1, DEMO_SIZES);
+  if (isLarge(nodes) && start.whatIf !== '')
+    problems.error(1, 'a large demo cannot have a what-if');
   steps[0]?.notes.unshift(...start.notes);
-  const view = sceneNamed(settings.view, 1, problems) ?? (swarm.managers > 1 ? 'raft' : 'overview');
+  const view =
+    sceneNamed(settings.view, 1, problems) ??
+    (swarm.managers > 1 && !isLarge(nodes) ? 'raft' : 'overview');
   const demo: Demo = {
     ...{ name, title: title ?? heading ?? name, summary: settings.summary ?? '' },
     ...{ group: settings.path ?? '', seed: settings.seed, ...swarm, setup: start.actions },
@@ -99,8 +105,13 @@ export function readDemo(name: string, source: string): DemoReading | undefined 
 function beatOf(draft: Draft, usual: Beat['view'], nodes: number, problems: Problems): Beat {
   const { caption, notes, highlight, showLine, actions, facts, view = usual } = draft;
   const node = Number(/^\w+:node(\d+)$/.exec(highlight)?.[1] ?? 1);
-  if (highlight !== '' && (!DRAWN[view].test(highlight) || node < 1 || node > nodes))
+  if (
+    highlight !== '' &&
+    (!DRAWN[isLarge(nodes) ? 'racks' : view].test(highlight) || node < 1 || node > nodes)
+  )
     problems.error(showLine, `this beat's picture has no ${highlight}`);
+  if (isLarge(nodes) && view === 'raft')
+    problems.error(showLine || 1, 'a large demo can show only the Overview');
   const last = actions.at(-1);
   if (last?.text.startsWith('wait '))
     problems.error(

@@ -1,6 +1,7 @@
 /**
  * Parsers for a lab's fenced blocks, such as commands, files and checks, and for the node that each targets.
  */
+import { isLarge } from '../../api';
 import { parseCheck, plainSentence, similarSentence } from '../check';
 import type { Check, LabAct, LabCommand, LabFile } from '../lab';
 import { commandCheck } from '../script';
@@ -9,6 +10,9 @@ import type { Block } from './pieces';
 import { adviseOnCharacters } from './plain-text';
 import type { Problems } from './problems';
 import { shellOf } from './shell';
+
+/** Checks that need state which the page doesn't get from a large cluster. */
+const NEEDS_ALL_NODES = /^project |^\d+ managers? \w+ committed /;
 
 export interface Reading {
   readonly problems: Problems;
@@ -155,6 +159,8 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     if (sentence === '' && goal === undefined) return [];
     const line = block.line + 1 + i;
     const check = parseCheck(sentence);
+    if (isLarge(reading.nodes) && NEEDS_ALL_NODES.test(sentence))
+      problems.error(line, 'this check is not available in a large cluster');
     if (check) return [{ ...check, ...(goal === undefined ? {} : { goal: goal.trim() }), line }];
     const similar = problems.all.length < SUGGESTIONS_MAX ? similarSentence(sentence) : undefined;
     const like = similar === undefined ? '' : `. A similar valid check: ${similar}`;

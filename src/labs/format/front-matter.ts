@@ -1,4 +1,5 @@
 /** A lab's front matter: the settings between two `---` lines at the top. All are optional. */
+import { MAX_NODES } from '../../api';
 import { versionNamed } from '../../api/versions';
 import type { LabSettings } from '../lab';
 import { CONTROL_NAMES, VIEW_NAMES } from '../screen-names';
@@ -38,9 +39,8 @@ const KINDS: Partial<Record<Field, ValueKind>> = {
   path: 'name',
   start: 'name',
 };
-const DEMO_FIELDS: readonly Field[] = ['type', 'managers', 'workers'];
-const SHARED_FIELDS: readonly Field[] = ['title', 'summary', 'path', 'seed', 'view'];
-const MACHINES_MAX = 1000;
+const DEMO_FIELDS: readonly Field[] = ['type', 'workers'];
+const SHARED_FIELDS: readonly Field[] = ['title', 'summary', 'path', 'seed', 'view', 'managers'];
 const DEFAULT_MINUTES = 10;
 const DEFAULT_NODES = 3;
 
@@ -77,7 +77,7 @@ export function readSettings(lines: readonly string[], problems: Problems) {
   const settings: Omit<LabSettings, 'title'> = {
     ending: word('ending') ?? '',
     minutes: whole('minutes', 1, 10_000) ?? DEFAULT_MINUTES,
-    nodes: whole('machines', 1, MACHINES_MAX) ?? whole('nodes', 1, MACHINES_MAX) ?? DEFAULT_NODES,
+    nodes: whole('machines', 1, MAX_NODES) ?? whole('nodes', 1, MAX_NODES) ?? DEFAULT_NODES,
     seed: whole('seed', 0, 2 ** 31) ?? 1,
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),
   };
@@ -89,10 +89,17 @@ export function readSettings(lines: readonly string[], problems: Problems) {
     if (!isDemo && DEMO_FIELDS.includes(name))
       problems.advise(line, `${name} has an effect only in a failure demo ("type: demo")`);
   }
+  const managers = whole('managers', 1, isDemo ? 7 : Math.min(7, settings.nodes));
   const swarm = isDemo
-    ? { managers: whole('managers', 1, 7) ?? 3, workers: whole('workers', 0, 6) ?? 0 }
+    ? { managers: managers ?? 3, workers: whole('workers', 0, MAX_NODES) ?? 0 }
     : undefined;
-  return { settings, title: word('title'), length, startLine, swarm };
+  return {
+    settings: { ...settings, ...(managers && { managers }) },
+    title: word('title'),
+    length,
+    startLine,
+    swarm,
+  };
 }
 
 /** The settings whose values are comma-separated lists. */

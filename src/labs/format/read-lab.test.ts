@@ -98,7 +98,15 @@ test.each([
   ['## One\n```run node1\nls', '2: this block is not closed: add a ``` line below it'],
   ['## One\n```chekc\nls\n```', '2: unknown block type "chekc"; did you mean "check"?'],
   ['---\nmachnes: 2\n---\n## One', '2: unknown setting "machnes"; did you mean "machines"?'],
-  ['---\nnodes: many\n---\n## One', '2: nodes must be a whole number from 1 to 1000'],
+  ['---\nnodes: many\n---\n## One', '2: nodes must be a whole number from 1 to 5000'],
+  [
+    '---\nnodes: 300\n---\n## One\n```check\nvolume data exists on node1\n```',
+    '4: a lab with more than 200 nodes',
+  ],
+  [
+    '---\nnodes: 60\n---\n## One\n```check\nproject shop has no containers\n```',
+    '6: this check is not available',
+  ],
   ['---\nengine: new\n---\n## One', '2: engine must be a Docker version, such as 20.10 or 28'],
   ['---\ntitle: x\n## One', '1: the front matter is not closed: add a --- line after the settings'],
   ['---\nstart: a.run\n---\n## One', "2: the saved run a.run is missing from the lab's folder"],

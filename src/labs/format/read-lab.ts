@@ -3,6 +3,7 @@
  * at once, with line numbers. A lab is returned as long as there is at least one step, so that a preview can
  * show what exists.
  */
+import { MAX_COPIED_NODES } from '../../api';
 import { readWhatIf } from '../demos/what-if';
 import type { Check, Lab, LabAct, LabPart, LabShow, LabStep, SolutionLine } from '../lab';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
@@ -75,6 +76,11 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
   const run = settings.start === undefined ? undefined : fileNamed(beside, settings.start);
   if (settings.start !== undefined && run === undefined)
     problems.error(startLine, `the saved run ${settings.start} is missing from the lab's folder`);
+  for (const { line } of settings.nodes > MAX_COPIED_NODES ? steps.filter(runsScripts) : [])
+    problems.error(
+      line,
+      `a lab with more than ${MAX_COPIED_NODES} nodes cannot use checks or questions that run commands`,
+    );
   const recap = steps.flatMap((step) => step.recap).join('\n\n');
   const lab: Lab = {
     ...{
@@ -219,4 +225,11 @@ function shownSolution({ title, parts }: Pick<LabStep, 'title' | 'parts'>): Solu
 
 function introOf(parts: readonly LabPart[]): string {
   return parts.flatMap((part) => (part.kind === 'prose' ? part.markdown : [])).join('\n\n');
+}
+
+/** Such scripts run in a copy of the cluster. */
+function runsScripts({ checks, parts }: Pick<LabStep, 'checks' | 'parts'>): boolean {
+  return (
+    checks.some(({ script }) => script) || parts.some((p) => 'question' in p && p.question.asks)
+  );
 }

@@ -40,12 +40,15 @@ export function labConstants(root: string) {
       const files = filesIn(join(content, id));
       return readLab(id, files.get('lab.md') ?? '', files).lab ?? [];
     });
-  const entries = labs.map(({ id, nodes, seed, engine, path, renumbered, steps }): LabEntry => ({
-    ...{ id, nodes, seed },
-    ...(engine && { engine }),
-    ...(path && { path }),
-    ...(renumbered && { renumbered, stepCount: steps.length }),
-  }));
+  const entries = labs.map(
+    ({ id, nodes, managers, seed, engine, path, renumbered, steps }): LabEntry => ({
+      ...{ id, nodes, seed },
+      ...(managers && { managers }),
+      ...(engine && { engine }),
+      ...(path && { path }),
+      ...(renumbered && { renumbered, stepCount: steps.length }),
+    }),
+  );
   return {
     DRYDOCK_LABS: JSON.stringify(entries),
     DRYDOCK_LAB_CARDS: JSON.stringify(labs.map(cardOf)),

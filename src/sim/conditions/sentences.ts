@@ -60,11 +60,22 @@ function imageOf(task: Task): string {
 
 function namesPrinted(view: LabView, node: string): number {
   const lines = new Set((view.printed[node] ?? '').split(/\r?\n/).map((line) => line.trim()));
-  return Object.keys(view.screens).filter((name) => lines.has(name)).length;
+  const members = clusterOf(view)?.nodes.map(({ Description }) => Description.Hostname) ?? [];
+  return [...new Set([...Object.keys(view.screens), ...members])].filter((name) => lines.has(name))
+    .length;
 }
 
 function nodeIdsOf(view: LabView, names: readonly string[]): ReadonlySet<string> {
   return new Set(names.flatMap((name) => nodeNamed(view, name)?.ID ?? []));
+}
+
+/** The nodes whose labels put them in `rack3` or `zone-b`; undefined if there are none. */
+function nodesIn(view: LabView, place: string): Node[] | undefined {
+  const nodes = clusterOf(view)?.nodes.filter(
+    ({ Spec: { Labels } }) =>
+      place === `rack${Labels['rack']}` || place === `zone-${Labels['zone']}`,
+  );
+  return nodes?.length ? nodes : undefined;
 }
 
 function imageNamed(view: LabView, node: string, name: string): ImageSummary | undefined {
@@ -94,6 +105,7 @@ const containerIn = (words: readonly string[], { screens }: LabView) =>
 
 const aboutContainer = about(containerIn, 'no container is named NAME');
 const aboutNode = about(([name], view) => nodeNamed(view, name!), "NAME isn't in the swarm");
+const aboutPlace = about(([place], view) => nodesIn(view, place!), 'no node is in NAME');
 const aboutService = about(([name], view) => serviceNamed(view, name!), 'no service is named NAME');
 
 function publishes(ports: readonly (number | undefined)[], wanted: string): CheckResult {
@@ -157,6 +169,33 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     'node2 is a worker',
     /^(\w+) is a (manager|worker)$/,
     aboutNode(({ Spec }, [, role]) => unless(Spec.Role === role, `it's a ${Spec.Role}`)),
+  ],
+  [
+    'rack3 is down',
+    /^(rack\d+|zone-\w) is (down|ready)$/,
+    aboutPlace((nodes, [, state]) =>
+      count(nodes.filter(({ Status }) => Status.State === state).length, nodes.length),
+    ),
+  ],
+  [
+    'service web has no tasks in rack3',
+    /^service (\S+) has (no )?tasks in (rack\d+|zone-\w)$/,
+    aboutService((_, [name, no, place], view) => {
+      const ids = new Set(nodesIn(view, place!)?.map(({ ID }) => ID));
+      if (ids.size === 0) return unless(false, `no node is in ${place}`);
+      const { length } = running(view, name!).filter(({ NodeID = '' }) => ids.has(NodeID));
+      return no ? count(length, 0) : yes(length > 0);
+    }),
+  ],
+  [
+    'service web has all its replicas running outside rack3',
+    /^service (\S+) has all its replicas running(?: outside (rack\d+|zone-\w))?$/,
+    aboutService(({ Spec: { Mode } }, [name, place = ''], view) => {
+      if (!Mode.Replicated) return unless(false, "it isn't a replicated service");
+      const ids = new Set(nodesIn(view, place)?.map(({ ID }) => ID));
+      const { length } = running(view, name!).filter(({ NodeID = '' }) => !ids.has(NodeID));
+      return count(length, Mode.Replicated.Replicas ?? 1);
+    }),
   ],
   [
     'node3 is down',
@@ -268,7 +307,8 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     'node1 runs 2 containers of redis',
     /^(\w+) (?:runs|has) (no|\d+) (running |stopped )?containers?(?: of (\S+))?$/,
     ([node, n, state, image], view) => {
-      const all = view.screens[node!]?.containers ?? [];
+      const all = view.screens[node!]?.containers;
+      if (!all) return yes(false);
       const wanted = all.filter(
         (c) =>
           (image === undefined || c.Image === image) &&

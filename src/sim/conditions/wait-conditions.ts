@@ -34,7 +34,8 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
     /^service (\S+) (\d+)(?:\/\d+)?$/,
     ([name, wanted], view) => {
       const down = clusterOf(view)?.nodes.filter(({ Status }) => Status.State === 'down') ?? [];
-      const tasks = tasksOf(view, name!).filter((t) => !down.some(({ ID }) => ID === t.NodeID));
+      const lost = new Set(down.map(({ ID }) => ID));
+      const tasks = tasksOf(view, name!).filter(({ NodeID = '' }) => !lost.has(NodeID));
       const result = count(tasks.filter(isRunning).length, Number(wanted));
       const isUpdating = ['updating', 'rollback_started'].includes(updateOf(view, name!) ?? '');
       const isSettled = serviceNamed(view, name!) && !isUpdating && !tasks.some(isChanging);
@@ -86,7 +87,8 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
     'containers 2',
     /^(?:(node\d+) )?containers (\d+)$/,
     ([node = FIRST_NODE, wanted], view) => {
-      const all = view.screens[node]?.containers ?? [];
+      const all = view.screens[node]?.containers;
+      if (!all) return yes(false);
       const listed = all.filter(({ State }) => ['running', 'paused', 'restarting'].includes(State));
       return count(listed.length, Number(wanted));
     },

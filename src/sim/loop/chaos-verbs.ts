@@ -3,10 +3,12 @@
  * with a known inverse, so every verb is undone the same way.
  */
 import type { Input } from '../../api';
+import { listNodes, type Links } from './chaos-targets';
 import { ChaosError, formatDelay, formatRate, formatShare } from './chaos-words';
 import { parseDelay, parseRate, parseShare, type Words } from './chaos-words';
 import { DEFAULT_DISK_DELAY_US } from './disk';
 import { DEFAULT_LINK, type LinkSettings } from './link';
+import type { NetworkSettings } from './network';
 
 /** Faults on one node that last until they are undone. */
 export interface Condition {
@@ -18,6 +20,8 @@ export interface Condition {
   readonly registryLimited: boolean;
   /** Overrides the node's minimum Raft election timeout, in one-second ticks; 0 keeps Swarm's default. */
   readonly electionTicks: number;
+  /** Overrides the number of peers that the node gossips to in each round; 0 keeps Docker's default. */
+  readonly fanout: number;
 }
 
 export const HEALTHY: Condition = Object.freeze({
@@ -27,12 +31,16 @@ export const HEALTHY: Condition = Object.freeze({
   registryDown: false,
   registryLimited: false,
   electionTicks: 0,
+  fanout: 0,
 });
 
 export type PowerAction = 'crash' | 'boot' | 'shutdown' | 'freeze' | 'thaw';
 
 /** One change that a `chaos` command makes to the cluster. */
 export type Change =
+  | { readonly kind: 'links'; readonly links: Links; readonly settings: Partial<LinkSettings> }
+  /** Restores the settings of all links. */
+  | { readonly kind: 'network'; readonly settings: NetworkSettings }
   | {
       readonly kind: 'link';
       readonly from: string;
@@ -90,7 +98,7 @@ function powerVerb(
     usage: `${usage} NODE...`,
     summary,
     run(words, cluster): Outcome {
-      const nodes = words.nodes();
+      const nodes = words.nodes((node) => !wanted(cluster, node));
       words.end();
       for (const node of nodes) {
         const objection = wanted(cluster, node);
@@ -99,7 +107,7 @@ function powerVerb(
       const changes = nodes.flatMap((node) =>
         actions(cluster, node).map((action): Change => ({ kind: 'power', node, action })),
       );
-      return { changes, text: `${usage} ${nodes.join(' ')}` };
+      return { changes, text: `${usage} ${listNodes(nodes, ' ')}` };
     },
   };
 }
@@ -113,15 +121,14 @@ const mustRun = (cluster: ClusterView, node: string) =>
       ? 'is already frozen'
       : undefined;
 
-function arrow(pairs: readonly [string, string][]): string {
-  // `pairs` is empty in a single-node cluster, which has no network links.
-  if (pairs.length === 0 || pairs.length > 2) return 'all links';
-  const [from, to] = pairs[0]!;
-  return pairs.length === 1 ? `${from} -> ${to}` : `${from} <-> ${to}`;
+function arrow(links: Links): string {
+  if (links === 'all') return 'all links';
+  const [from, to] = links[0]!;
+  return `${listNodes(from)} ${links.length === 1 ? '->' : '<->'} ${listNodes(to)}`;
 }
 
-function linkChanges(pairs: [string, string][], settings: Partial<LinkSettings>): Change[] {
-  return pairs.map(([from, to]): Change => ({ kind: 'link', from, to, settings }));
+function linkChanges(links: Links, settings: Partial<LinkSettings>): Change[] {
+  return [{ kind: 'links', links, settings }];
 }
 
 function shareVerb(
@@ -134,11 +141,11 @@ function shareVerb(
     usage: `${verb} A B PERCENT`,
     summary,
     run(words): Outcome {
-      const pairs = words.direction();
+      const links = words.direction();
       const permille = words.value('percentage', '10%', parseShare);
       words.end();
-      const text = `${effect} of ${formatShare(permille)} on ${arrow(pairs)}`;
-      return { changes: linkChanges(pairs, { [field]: permille }), text };
+      const text = `${effect} of ${formatShare(permille)} on ${arrow(links)}`;
+      return { changes: linkChanges(links, { [field]: permille }), text };
     },
   };
 }
@@ -147,25 +154,19 @@ const cut: Verb = {
   usage: 'cut A B',
   summary: 'cut a link in both directions ("cut A to B" cuts only one)',
   run(words): Outcome {
-    const pairs = words.direction();
+    const links = words.direction();
     words.end();
-    return { changes: linkChanges(pairs, { cut: true }), text: `cut ${arrow(pairs)}` };
+    return { changes: linkChanges(links, { cut: true }), text: `cut ${arrow(links)}` };
   },
 };
 
 const heal: Verb = {
   usage: 'heal [A B]',
   summary: 'restore a link, or all links, to the default settings',
-  run(words, { names }): Outcome {
-    if (words.peek() !== undefined) {
-      const pairs = words.direction();
-      words.end();
-      return { changes: linkChanges(pairs, DEFAULT_LINK), text: `healed ${arrow(pairs)}` };
-    }
-    const all = names.flatMap((from) =>
-      names.filter((to) => to !== from).map((to): [string, string] => [from, to]),
-    );
-    return { changes: linkChanges(all, DEFAULT_LINK), text: 'healed all links' };
+  run(words): Outcome {
+    const links = words.peek() === undefined ? 'all' : words.direction();
+    words.end();
+    return { changes: linkChanges(links, DEFAULT_LINK), text: `healed ${arrow(links)}` };
   },
 };
 
@@ -184,15 +185,11 @@ const partition: Verb = {
     }
     const twice = grouped.find((name, index) => grouped.indexOf(name) !== index);
     if (twice) throw new ChaosError(`${twice} is in more than one group`);
-    const pairs = groups.flatMap((group, index) =>
-      groups.flatMap((other, at) =>
-        at === index
-          ? []
-          : group.flatMap((from) => other.map((to): [string, string] => [from, to])),
-      ),
+    const links = groups.flatMap((group) =>
+      groups.filter((other) => other !== group).map((other) => [group, other] as const),
     );
-    const text = `partition ${groups.map((group) => group.join(',')).join(' | ')}`;
-    return { changes: linkChanges(pairs, { cut: true }), text };
+    const text = `partition ${groups.map((group) => listNodes(group)).join(' | ')}`;
+    return { changes: linkChanges(links, { cut: true }), text };
   },
 };
 
@@ -200,15 +197,15 @@ const delay: Verb = {
   usage: 'delay A B TIME [JITTER]',
   summary: 'add latency to a link ("200ms"), plus a random delay of up to JITTER',
   run(words): Outcome {
-    const pairs = words.direction();
+    const links = words.direction();
     const delayUs = words.value('duration', '200ms', positiveDelay);
     const jitterUs =
       words.peek() === undefined
         ? DEFAULT_LINK.jitterUs
         : words.value('duration', '50ms', parseDelay);
     words.end();
-    const text = `delay of ${formatDelay(delayUs)} on ${arrow(pairs)}`;
-    return { changes: linkChanges(pairs, { delayUs, jitterUs: Math.max(0, jitterUs) }), text };
+    const text = `delay of ${formatDelay(delayUs)} on ${arrow(links)}`;
+    return { changes: linkChanges(links, { delayUs, jitterUs: Math.max(0, jitterUs) }), text };
   },
 };
 
@@ -216,11 +213,11 @@ const bandwidth: Verb = {
   usage: 'bandwidth A B RATE',
   summary: 'limit the bandwidth of a link ("10mbit")',
   run(words): Outcome {
-    const pairs = words.direction();
+    const links = words.direction();
     const bytesPerSecond = words.value('rate', '10mbit', parseRate);
     words.end();
-    const text = `bandwidth of ${formatRate(bytesPerSecond)} on ${arrow(pairs)}`;
-    return { changes: linkChanges(pairs, { bytesPerSecond }), text };
+    const text = `bandwidth of ${formatRate(bytesPerSecond)} on ${arrow(links)}`;
+    return { changes: linkChanges(links, { bytesPerSecond }), text };
   },
 };
 
@@ -235,7 +232,10 @@ const drop: Verb = {
         throw new ChaosError(`message ${flight} is not in flight`, 1);
       return { changes: [{ kind: 'message', flight, lost: true }], text: `drop message ${flight}` };
     }
-    const [from, to] = words.direction()[0]!;
+    const links = words.direction();
+    const [from, to, ...more] = links === 'all' ? [] : links[0]!.flat();
+    if (!from || !to || more.length > 0)
+      throw new ChaosError('"drop" takes two nodes; use "loss" for more links');
     const count =
       words.peek() === undefined ? 1 : words.value('count', '3', (word) => countOf(word));
     words.end();
@@ -346,6 +346,22 @@ const electionTimeout: Verb = {
   },
 };
 
+export const DOCKER_FANOUT = 3;
+
+const fanout: Verb = {
+  usage: 'fanout COUNT',
+  summary: 'change how many peers each node gossips to per round ("3" to reset)',
+  run(words, { names }): Outcome {
+    const peers = words.value('count from 1 to 8', '2', (word) =>
+      /^[1-8]$/.test(word) ? Number(word) : undefined,
+    );
+    words.end();
+    const condition = { fanout: peers === DOCKER_FANOUT ? 0 : peers };
+    const changes = names.map((node): Change => ({ kind: 'condition', node, condition }));
+    return { changes, text: `the gossip fan-out is ${peers}` };
+  },
+};
+
 const registry: Verb = {
   usage: 'registry down|limit|up',
   summary: 'make Docker Hub unreachable, rate-limit anonymous pulls, or restore it',
@@ -448,6 +464,7 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['oom', killVerb('oom', 'kill a container as if it had run out of memory', true)],
   ['campaign', campaign],
   ['election-timeout', electionTimeout],
+  ['fanout', fanout],
   ['registry', registry],
   ['power-cut', powerCut],
 ]);

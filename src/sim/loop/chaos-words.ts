@@ -2,6 +2,7 @@
  * Argument parsing for chaos commands: nodes, directions, durations, percentages. Each invalid argument gets
  * an error message that names it and says what is expected.
  */
+import { listNodes, nodesNamed, type Links } from './chaos-targets';
 
 /** A chaos command that cannot be run; the message is shown to the user. */
 export class ChaosError extends Error {
@@ -79,6 +80,8 @@ export class Words {
     private readonly words: readonly string[],
     private readonly names: readonly string[],
     private readonly usage: string,
+    /** The cluster's initial size, which determines its zones. */
+    private readonly size = names.length,
   ) {}
 
   /** The next argument, without consuming it. */
@@ -106,24 +109,32 @@ export class Words {
   }
 
   node(): string {
-    return this.known(this.take('node name'));
+    const word = this.take('node name');
+    if (this.known(word)[0] === word) return word;
+    throw new ChaosError(`this command takes one node, not a rack or zone\n${this.usage}`);
   }
 
-  /** Parses "node1,node2" or "node1 node2", up to an operator or the end. */
-  nodes(): string[] {
+  /**
+   * Parses "node1,node2" or "node1 rack2", up to an operator or the end. A rack or zone stands for those of its
+   * nodes that `fits` accepts or, if there are none, for all of them.
+   */
+  nodes(fits: (node: string) => boolean = () => true): string[] {
     const found: string[] = [];
     for (let word = this.peek(); word !== undefined && !isSign(word); word = this.peek()) {
       this.next++;
-      for (const name of word.split(',')) if (name !== '') found.push(this.known(name));
+      for (const name of word.split(',').filter(Boolean)) {
+        const group = this.known(name);
+        found.push(...(group.some(fits) ? group.filter(fits) : group));
+      }
     }
     if (found.length === 0) throw new ChaosError(`missing node name\n${this.usage}`);
     return [...new Set(found)];
   }
 
   /** Parses network links: "A B" is both directions, "A -> B" or "A to B" is one, "all" is every link. */
-  direction(): [string, string][] {
-    if (this.skip('all')) return this.everyPair();
-    const from = this.node();
+  direction(): Links {
+    if (this.skip('all')) return 'all';
+    const from = this.known(this.take('node name'));
     const oneWay = this.skip('->', '=>', 'to');
     if (!oneWay) this.skip('<->', 'and');
     if (!oneWay && this.peek() === '-') {
@@ -132,9 +143,9 @@ export class Words {
         'the shell treats ">" as a redirection; write "A to B" for one direction',
       );
     }
-    const to = this.node();
-    if (from === to)
-      throw new ChaosError(`${from} has no link to itself; name two different nodes`);
+    const to = this.known(this.take('node name'));
+    const shared = from.find((name) => to.includes(name));
+    if (shared) throw new ChaosError(`${shared} has no link to itself; name two different nodes`);
     return oneWay
       ? [[from, to]]
       : [
@@ -150,16 +161,13 @@ export class Words {
     throw new ChaosError(`invalid ${what} "${word}"; use a value such as ${example}`);
   }
 
-  private everyPair(): [string, string][] {
-    const { names } = this;
-    return names.flatMap((from) =>
-      names.filter((to) => to !== from).map((to): [string, string] => [from, to]),
+  private known(name: string): string[] {
+    const nodes = nodesNamed(name, this.names, this.size);
+    if (nodes.length > 0) return nodes;
+    throw new ChaosError(
+      `no such node: ${name} (available nodes: ${listNodes(this.names, ', ')})`,
+      1,
     );
-  }
-
-  private known(name: string): string {
-    if (this.names.includes(name)) return name;
-    throw new ChaosError(`no such node: ${name} (available nodes: ${this.names.join(', ')})`, 1);
   }
 }
 

@@ -3,11 +3,13 @@
  * Tracks the active faults (for `list`) and the inverse of each command (for `undo`).
  */
 import { assert } from '../../lib/base';
-import type { Input } from '../../api';
+import { isLarge, type Input } from '../../api';
 import type { Control } from './entry';
+import { listNodes, MAX_LISTED, pairsOf } from './chaos-targets';
 import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
 import {
   CHAOS_VERBS,
+  DOCKER_FANOUT,
   HEALTHY,
   SWARM_ELECTION_TICKS,
   type Change,
@@ -18,7 +20,7 @@ import { TRAFFIC_ROW, trafficCommand, trafficHelp, type TrafficSource } from './
 import { demoCommand } from './demos/command';
 import { DemoPlayer } from './demos/player';
 import { DEFAULT_LINK, type LinkSettings } from './link';
-import type { Network } from './network';
+import { sameSettings, type Network } from './network';
 
 /** The result of a chaos command: output for the user, and inputs that nodes must process immediately. */
 export interface ChaosEffect {
@@ -43,7 +45,7 @@ export interface ChaosNode {
 /** A persistent fault, and the command that clears it. */
 export interface Fault {
   /** The broken component. */
-  readonly of: 'disk' | 'clock' | 'registry' | 'engine';
+  readonly of: 'disk' | 'clock' | 'registry' | 'engine' | 'gossip';
   readonly text: string;
   readonly mend: string;
 }
@@ -77,6 +79,8 @@ export class Chaos {
     private readonly nodes: readonly ChaosNode[],
     /** The clients that send `chaos traffic` requests. */
     private readonly clients?: TrafficSource,
+    /** The cluster's initial size, which determines its zones. */
+    private readonly size?: number,
   ) {}
 
   /**
@@ -112,13 +116,18 @@ export class Chaos {
     this.undoStack.push(...steps);
   }
 
-  /** Applies to a newly added node any registry outage or rate limit that all the other nodes have. */
+  /** Applies to a newly added node any fan-out, registry outage or rate limit that all the other nodes have. */
   welcome(name: string): ChaosEffect['entries'] {
+    if (this.conditions.size === 0) return [];
     const others = this.names().filter((other) => other !== name);
     const all = (field: 'registryDown' | 'registryLimited') =>
       others.length > 0 && others.every((other) => this.condition(other)[field]);
-    if (all('registryDown')) return this.setCondition(name, { registryDown: true });
-    return all('registryLimited') ? this.setCondition(name, { registryLimited: true }) : [];
+    const { fanout } = this.condition(others[0] ?? '');
+    return this.setCondition(name, {
+      ...(all('registryDown') && { registryDown: true }),
+      ...(all('registryLimited') && { registryLimited: true }),
+      ...(fanout > 0 && { fanout }),
+    });
   }
 
   /** Forgets a removed node. */
@@ -129,13 +138,14 @@ export class Chaos {
   private run(name: string, rest: readonly string[]): ChaosEffect {
     const verb = CHAOS_VERBS.get(name);
     if (!verb) throw new ChaosError(`"${name}" is not a chaos command; see "chaos help"`);
-    const words = new Words(rest, this.names(), `usage: chaos ${verb.usage}`);
-    const { changes, text } = verb.run(words, {
+    const words = new Words(rest, this.names(), `usage: chaos ${verb.usage}`, this.size);
+    const { changes: asked, text } = verb.run(words, {
       names: this.names(),
       power: (node) => this.node(node).power,
       frozen: (node) => this.node(node).frozen,
       isUnderWay: (flight) => this.deliveries.isUnderWay(flight),
     });
+    const changes = asked.flatMap((change) => this.perLink(change));
     // A command can be undone only if every change that it made can be undone.
     const undo: Change[] = [];
     for (const change of changes) {
@@ -147,6 +157,17 @@ export class Chaos {
     return { ...say(`${text}\n`), entries: this.make(changes) };
   }
 
+  /** A small cluster keeps settings for each link. A large one has millions of links, so it keeps rules. */
+  private perLink(change: Change): Change[] {
+    if (change.kind !== 'links' || isLarge(this.nodes.length) || this.hasRules()) return [change];
+    const { links, settings } = change;
+    return pairsOf(links, this.names()).map(([from, to]) => ({ kind: 'link', from, to, settings }));
+  }
+
+  private hasRules(): boolean {
+    return this.network.rules.length > 0 || !sameSettings(this.network.defaults, DEFAULT_LINK);
+  }
+
   private undo(): ChaosEffect {
     const record = this.undoStack.pop();
     if (!record) throw new ChaosError('nothing to undo', 1);
@@ -156,7 +177,7 @@ export class Chaos {
     const names = this.names();
     const possible = record.changes.filter((change) => {
       if ('node' in change) return names.includes(change.node);
-      return change.kind === 'message' || [change.from, change.to].every((n) => names.includes(n));
+      return !('from' in change) || [change.from, change.to].every((n) => names.includes(n));
     });
     return { ...say(`undone: ${record.text}\n`), entries: this.make(possible) };
   }
@@ -167,6 +188,15 @@ export class Chaos {
 
   private makeOne(change: Change): ChaosEffect['entries'] {
     switch (change.kind) {
+      case 'links':
+        if (change.links === 'all') this.network.changeAll(change.settings);
+        else
+          for (const [from, to] of change.links)
+            this.network.changeGroups(from, to, change.settings);
+        return [];
+      case 'network':
+        this.network.restore(change.settings);
+        return [];
       case 'link':
         this.network.change(change.from, change.to, change.settings);
         return [];
@@ -217,12 +247,20 @@ export class Chaos {
       const ticks = change.electionTicks || SWARM_ELECTION_TICKS;
       fault({ kind: 'fault', fault: { kind: 'election-ticks', ticks } });
     }
+    if (change.fanout !== undefined)
+      fault({
+        kind: 'fault',
+        fault: { kind: 'gossip-fanout', peers: change.fanout || DOCKER_FANOUT },
+      });
     return entries;
   }
 
   /** The inverse of a change, given the current state; undefined if it cannot be undone. */
   private opposite(change: Change): Change | undefined {
     switch (change.kind) {
+      case 'links':
+      case 'network':
+        return { kind: 'network', settings: this.network.save() };
       case 'link': {
         const { from, to } = change;
         return { kind: 'link', from, to, settings: this.network.settings(from, to) };
@@ -252,6 +290,11 @@ export class Chaos {
     return faultsOf(node, this.condition(node));
   }
 
+  /** The number of peers that each node gossips to per round. */
+  fanout(): number {
+    return this.condition(this.nodes[0]?.config.name ?? '').fanout || DOCKER_FANOUT;
+  }
+
   private mend(cause: number): ChaosEffect {
     const lines = this.mends();
     if (lines.length === 0) return say('nothing is broken\n');
@@ -265,34 +308,52 @@ export class Chaos {
 
   /** Chaos commands that fix all current faults. */
   mends(): string[] {
-    const lines = this.network.changed().length > 0 ? ['heal'] : [];
+    const lines = this.hasRules() || this.network.changed().length > 0 ? ['heal'] : [];
+    const off = this.nodes.filter(({ power }) => power === 'off').map(({ config }) => config.name);
+    const isMany = off.length > MAX_LISTED;
+    if (isMany) lines.push(`start ${off.join(' ')}`);
     for (const { config, power, frozen } of this.nodes) {
       const { name } = config;
       if (frozen) lines.push(`thaw ${name}`);
-      if (power === 'off') lines.push(`start ${name}`);
+      if (power === 'off' && !isMany) lines.push(`start ${name}`);
       lines.push(...this.faults(name).map(({ mend }) => mend));
     }
     return [...new Set(lines)];
   }
 
   private list(): string {
-    const lines: string[] = [];
-    for (const { config, power, frozen } of this.nodes) {
-      if (power === 'off') lines.push(`${config.name} is down`);
-      else if (frozen) lines.push(`${config.name} is frozen`);
-      lines.push(...this.faults(config.name).map(({ text }) => `${config.name}: ${text}`));
+    const lines = this.nodeLines();
+    const { defaults, rules } = this.network;
+    if (describeLink(defaults) !== '') lines.push(`all links: ${describeLink(defaults)}`);
+    for (const { from, to, change } of rules) {
+      const text = describeLink({ ...DEFAULT_LINK, ...change }) || 'restored';
+      lines.push(`${listNodes([...from])} -> ${listNodes([...to])}: ${text}`);
     }
     for (const { from, to, settings } of this.network.changed()) {
       lines.push(`${from} -> ${to}: ${describeLink(settings)}`);
     }
-    for (const [from, to] of this.network.pairs()) {
-      const count = this.network.dropping(from, to);
-      if (count > 0)
-        lines.push(
-          `${from} -> ${to}: drops the next ${count === 1 ? 'message' : `${count} messages`}`,
-        );
+    for (const { from, to, dropNext: count } of this.network.dropping()) {
+      lines.push(
+        `${from} -> ${to}: drops the next ${count === 1 ? 'message' : `${count} messages`}`,
+      );
     }
     return lines.length === 0 ? 'nothing is broken\n' : `${lines.join('\n')}\n`;
+  }
+
+  /** One line for each fault of a node, except that a fault of many nodes gets a single line. */
+  private nodeLines(): string[] {
+    const all = this.nodes.flatMap(({ config: { name }, power, frozen }) => {
+      const state = power === 'off' ? [' is down'] : frozen ? [' is frozen'] : [];
+      const faults = this.faults(name).map(({ text }) => `: ${text}`);
+      return [...state, ...faults].map((text) => ({ name, text }));
+    });
+    const groups = new Map(all.map(({ text }) => [text, [] as string[]]));
+    for (const { name, text } of all) groups.get(text)!.push(name);
+    return all.flatMap(({ name, text }) => {
+      const group = groups.get(text)!;
+      if (group.length <= MAX_LISTED) return name + text;
+      return name === group[0] ? listNodes(group) + text.replace(/^ is/, ' are') : [];
+    });
   }
 
   /** The fields of a node's condition that differ from a healthy node's. */
@@ -343,6 +404,10 @@ function faultsOf(node: string, condition: Condition): Fault[] {
     const text = `the election timeout is ${condition.electionTicks}s`;
     faults.push({ of: 'clock', text, mend: `election-timeout ${SWARM_ELECTION_TICKS}s` });
   }
+  if (condition.fanout) {
+    const text = `the gossip fan-out is ${condition.fanout}`;
+    faults.push({ of: 'gossip', text, mend: `fanout ${DOCKER_FANOUT}` });
+  }
   const registry = { of: 'registry', mend: 'registry up' } as const;
   if (registryDown) faults.push({ ...registry, text: 'the registry is unreachable' });
   if (condition.registryLimited)
@@ -386,5 +451,5 @@ function helpText(verb: string | undefined, clients: TrafficSource | undefined):
   rows.push(['help [COMMAND]', 'show this help, or the usage of one command']);
   const width = Math.max(...rows.map(([usage]) => usage.length));
   const lines = rows.map(([usage, summary]) => `  ${usage.padEnd(width)}  ${summary}`);
-  return `usage: chaos COMMAND\n\nInjects faults into the cluster and restores it. A and B are node names.\n\n${lines.join('\n')}\n`;
+  return `usage: chaos COMMAND\n\nInjects faults into the cluster and restores it. A and B are node names.\nIn a large cluster, A, B and NODE... can also be a rack (rack3) or a zone (zone-b).\n\n${lines.join('\n')}\n`;
 }

@@ -7,7 +7,7 @@ export { Tally } from './clients/tally';
 export { Trail } from './clients/trail';
 export { SimulationLoop, type ChaosAnswer, type NodeEntry, type Plan } from './simulation-loop';
 export { DEMOS, demoGroups, demoNamed } from './demos/catalog';
-export { playCommand, setupCommand, type Beat, type Demo } from './demos/demo';
+export { clusterFor, playCommand, setupCommand, type Beat, type Demo } from './demos/demo';
 export type { Exported, NodeResult, NodeWork } from './entry';
 export { DEMO_PATIENCE_S } from './demos/player';
 export { DEFAULT_DISK_DELAY_US } from './disk';

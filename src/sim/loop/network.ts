@@ -125,8 +125,9 @@ export class Network {
     link.dropNext = Math.max(0, link.dropNext + count);
   }
 
-  dropping(from: string, to: string): number {
-    return this.find(from, to)?.dropNext ?? 0;
+  /** The links that will drop their next messages. */
+  dropping(): readonly Link[] {
+    return this.links.filter(({ dropNext }) => dropNext > 0);
   }
 
   /** The links whose settings differ from what `defaults` and `rules` give them, in order of first use. */

@@ -113,7 +113,13 @@ export class SimulationLoop {
   constructor(readonly scenario: Scenario) {
     this.lan = new Lan(scenario.seed, scenario.managers !== undefined);
     this.clients = new Clients(this, this.lan.deliveries);
-    this.chaos = new Chaos(this.lan.network, this.lan.deliveries, this.nodes, this.clients);
+    this.chaos = new Chaos(
+      this.lan.network,
+      this.lan.deliveries,
+      this.nodes,
+      this.clients,
+      scenario.nodes,
+    );
     for (let number = 1; number <= scenario.nodes; number++) this.toAdd.push(number);
     this.nextNumber = scenario.nodes + 1;
     this.firstHosts = deepFreeze(this.toAdd.map(hostOf));
@@ -324,9 +330,14 @@ export class SimulationLoop {
   }
 
   /** Returns work items that only ask each node to report its state, without running it. */
-  observation(): NodeWork[] {
+  observation(only?: readonly string[]): NodeWork[] {
     const idle = { immediate: [], entries: [], until: this.now, maxSteps: 0, observe: true };
-    return this.nodes.map(({ index }) => ({ ...idle, node: index }));
+    const nodes = this.nodes.filter(({ config }) => only?.includes(config.name) ?? true);
+    return nodes.map(({ index }) => ({ ...idle, node: index }));
+  }
+
+  fanout(): number {
+    return this.chaos.fanout();
   }
 
   /** A node's faults that last until they are fixed. */
@@ -482,11 +493,12 @@ export class SimulationLoop {
   private playOn(): Plan {
     const { player } = this.chaos;
     const machines = this.nodes.map(({ config: { name, address } }) => ({ name, address }));
-    const act = player.next(this.now, { machines, mends: this.chaos.mends() });
+    const { managers } = this.scenario;
+    const act = player.next(this.now, { machines, managers, mends: this.chaos.mends() });
     const note = (action: OutsideAction) => this.log.derive(this.now, player.by, action);
     if (!act) return this.runNow([], player.by);
     if (act.kind === 'observe')
-      return { until: this.now, work: this.observation(), single: false, observes: true };
+      return { until: this.now, work: this.observation(act.only), single: false, observes: true };
     if (act.kind === 'add') {
       const number = this.nextNumber;
       const { engineVersion } = act;

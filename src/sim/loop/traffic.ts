@@ -37,11 +37,15 @@ export class Traffic {
   private totals: ChannelCounts = { ...NO_TRAFFIC };
   /** The ID for the next message that is recorded. */
   nextId = 1;
+  /** If set, only messages between these nodes are kept, so that a large cluster's gossip can't crowd them out. */
+  only: ReadonlySet<string> | undefined;
 
   /** Records a message and returns its ID in the visualization. */
   record(flight: Flight): number {
     this.counts[flight.channel]++;
     this.totals[flight.channel]++;
+    if (this.only && !(this.only.has(flight.from) && this.only.has(flight.to)))
+      return this.nextId++;
     if (this.flights.length >= 2 * MAX_FLIGHTS) this.flights.splice(0, MAX_FLIGHTS);
     this.flights.push(flight);
     return this.nextId++;

@@ -207,6 +207,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   fault(fault: MachineFault): void {
     if (fault.kind === 'election-timeout') this.consensus.campaignNow();
     else if (fault.kind === 'election-ticks') this.consensus.setElectionTicks(fault.ticks);
+    else if (fault.kind === 'gossip-fanout') this.gossip.setFanout(fault.peers);
     else this.engine.fault(fault);
   }
 

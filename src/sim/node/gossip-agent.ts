@@ -24,6 +24,7 @@ const TABLES: readonly string[] = ['endpoint_table', 'overlay_peer_table'];
 
 export class GossipAgent implements GossipTransport, GossipListener, EndpointTables {
   private db: NetworkDb | undefined;
+  private fanout: number | undefined;
   private remotes: readonly string[] = [];
 
   constructor(
@@ -48,6 +49,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     const { runtime, address } = this;
     this.db = new NetworkDb({ runtime, transport: this, listener: this, name, address });
     if (this.baseline !== 'pending') this.db.baseline = this.baseline;
+    if (this.fanout) this.setFanout(this.fanout);
     this.db.start();
     this.networks.connectTables(this);
     this.join(remotes);
@@ -64,6 +66,11 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     this.baseline = baseline;
     this.db?.converge(baseline);
     this.join(this.remotes);
+  }
+
+  setFanout(peers: number): void {
+    this.fanout = peers;
+    if (this.db) this.db.memberlist.fanout = peers;
   }
 
   /** Leaves the gossip cluster; the other nodes find out within a second. */

@@ -2,7 +2,7 @@
  * One engine's knowledge of the other nodes, for the Gossip view. A real engine exposes this in its debug log
  * and through its diagnostic server (libnetwork `diagnostic/server.go`).
  */
-import type { GossipXray, XrayBelief } from '../../api';
+import type { GossipXray, MemberQuery, XrayBelief } from '../../api';
 import { confirmationsNeeded, type Member, type NetworkDb } from '../../cluster/gossip';
 import type { System } from './system';
 
@@ -32,6 +32,16 @@ export function gossipXray({ daemon, disk, runtime }: System): GossipXray | unde
     at: runtime.now,
     epochUs: disk.config.epochUs,
   };
+}
+
+export function findMember({ daemon, disk }: System, query: MemberQuery): Member | undefined {
+  const db = daemon?.gossip.tables;
+  if (!db) return undefined;
+  const { members } = db.memberlist;
+  if ('name' in query)
+    return members.get(query.name) ?? db.lostMembers.find(({ name }) => name === query.name);
+  if (query.address === disk.config.address) return members.get(db.name);
+  return [...db.lostMembers, ...members.values()].findLast((m) => m.address === query.address);
 }
 
 function beliefOf(db: NetworkDb, { record: _, ...member }: Member): XrayBelief {

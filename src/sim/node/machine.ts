@@ -5,10 +5,12 @@
 import { SCREEN_PARTS } from '../../api';
 import type {
   ApiRequest,
+  Glance,
   Input,
   LookAnswer,
   Machine,
   MachineConfig,
+  MemberQuery,
   NodeScreen,
   Output,
   ScreenPart,
@@ -17,7 +19,7 @@ import { baselineOf, type NodeReport } from '../../cluster/gossip';
 import { Runtime, deepClone, noteFault } from '../../lib/base';
 import { Disk } from './disk';
 import { lookAt } from './look';
-import { observeMachine, revisionOf } from './observe';
+import { glanceAt, observeMachine, revisionOf } from './observe';
 import { Outbox } from './outbox';
 import { System } from './system';
 
@@ -127,6 +129,10 @@ export class NodeMachine implements Machine {
   observe(parts = SCREEN_PARTS): NodeScreen {
     const screen = observeMachine(this.config, this.system, parts);
     return this.crashed === undefined ? screen : { ...screen, crashed: this.crashed };
+  }
+
+  glance(member?: MemberQuery): Glance | undefined {
+    return glanceAt(this.system, member);
   }
 
   look(request: ApiRequest, now: number): LookAnswer {

@@ -1,5 +1,6 @@
 /** The page's view of a node: a side-effect-free read of its current state. */
-import type { MachineConfig, NodeScreen, ScreenPart } from '../../api';
+import type { Glance, MachineConfig, MemberQuery, NodeScreen, ScreenPart } from '../../api';
+import { findMember } from './gossip-xray';
 import type { System } from './system';
 
 const NOTHING = Object.freeze([]);
@@ -44,4 +45,13 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
     case 'gossip':
       return [daemon, ...daemon.gossip.revision()];
   }
+}
+
+export function glanceAt(system: System | undefined, query?: MemberQuery): Glance | undefined {
+  if (!system?.daemon) return undefined;
+  const raft = system.daemon.swarm.life?.manager?.raftScreen();
+  return {
+    leaderTerm: raft && (raft.role === 'leader' ? raft.term : 0),
+    member: query && findMember(system, query),
+  };
 }

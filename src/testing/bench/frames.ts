@@ -20,7 +20,7 @@ const LOAD = [
   'clear; echo ready-$?',
 ].join(' && ');
 
-function framesPerSecond(page: Page): Promise<number> {
+export function framesPerSecond(page: Page): Promise<number> {
   return page.evaluate(async (ms) => {
     const start = performance.now();
     let frames = 0;
@@ -30,7 +30,7 @@ function framesPerSecond(page: Page): Promise<number> {
 }
 
 /** Milliseconds from a key press until the terminal shows the character. */
-async function echoMs(page: Page): Promise<number> {
+export async function echoMs(page: Page): Promise<number> {
   // The script is a string because tsx would wrap its named functions in a helper that the page doesn't define.
   await page.evaluate(`window.echo = new Promise((resolve) =>
     addEventListener('keydown', ({ timeStamp }) => {

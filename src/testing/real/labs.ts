@@ -39,7 +39,8 @@ checks.end();
 async function play(ground: Prepared, id: string): Promise<void> {
   const lab = ownLab(id);
   const limit = REAL_LIMITS.get(id);
-  const cluster = await makeCluster(ground, `lab-${id}`, lab.nodes);
+  // Real mode can't start a large swarm, so the page would run such a lab on its usual three nodes.
+  const cluster = await makeCluster(ground, `lab-${id}`, lab.managers ? 3 : lab.nodes);
   try {
     for await (const { title, failures } of verifyLab(lab, realMachines(cluster))) {
       const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');

@@ -13,6 +13,7 @@ import {
   setPalette,
   setRuns,
   setShare,
+  setSizes,
   setTheme,
   takeStage,
   toggleGuide,
@@ -92,6 +93,7 @@ function MainMenu({ phone }: { readonly phone: boolean }) {
   const items: (MenuItem | false)[] = [
     phone && { label: 'Search', run: () => setPalette(true) },
     currentMode() === 'simulated' && { label: 'My runs', run: () => setRuns(true) },
+    currentMode() === 'simulated' && { label: 'Start a large cluster', run: () => setSizes(true) },
     !phone && { label: 'Present on the stage', run: takeStage },
     { label: `Switch to ${other} theme`, run: () => setTheme(other), startsGroup: true },
     !phone && { label: guideOpen ? 'Hide the guide' : 'Show the guide', run: toggleGuide },

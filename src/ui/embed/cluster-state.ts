@@ -6,6 +6,8 @@ import type { ClusterNode, ClusterService, ClusterState } from './embed-api';
 
 export function clusterState(): ClusterState {
   const { clock, nodes, screens } = useCluster.getState();
+  // The workers of a large cluster have no screens.
+  const members = new Set(clusterRecords(screens)?.nodes.map((node) => node.Description.Hostname));
   return {
     seconds: clock.now / 1_000_000,
     isPaused: clock.paused,
@@ -13,7 +15,8 @@ export function clusterState(): ClusterState {
     nodes: nodes.map(({ name, power }) => ({
       name,
       isOn: power === 'on',
-      role: roleOf(screens[name]),
+      role:
+        !screens[name] && power === 'on' && members.has(name) ? 'worker' : roleOf(screens[name]),
     })),
     services: servicesOf(screens),
   };

@@ -1,5 +1,6 @@
 /** Renders an embed: a view, a terminal or both, with its own cluster. */
 import { createRoot } from 'react-dom/client';
+import { isLarge } from '../../api';
 import { Boundary } from '../faults/Boundary';
 import { watchPage } from '../faults/watch-page';
 import { startSession } from '../state/cluster';
@@ -25,6 +26,8 @@ export function draw(place: HTMLElement): void {
   watchSight();
   const started = firstWanted().then(async () => {
     const { run, session } = options;
+    if (isLarge(session.nodes) && !(await import('../large/admit')).admit(place, session.nodes))
+      throw new Error('This cluster is too large for this device.');
     void startSession(session, typeof run === 'object' ? session.nodes : undefined);
     followSeeks();
     listenToTerminals();

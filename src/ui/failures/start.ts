@@ -1,9 +1,19 @@
 /** Starts a failure demo and switches to the view that shows it best. */
+import { isLarge } from '../../api';
 import type { Demo } from '../../host';
+import { host } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
 import { setGuide, setView, usePage } from '../state/page-store';
 import { chaos } from '../state/session';
 
-export async function startDemo({ name, beats }: Demo): Promise<void> {
+export async function startDemo(demo: Demo): Promise<void> {
+  const { name, beats, managers, workers } = demo;
+  // The stage gives a demo a new cluster of the right size.
+  if (
+    host().can.rewind &&
+    isLarge(managers + workers) !== isLarge(useCluster.getState().nodes.length)
+  )
+    return (await import('../stage/stage-store')).presentDemo(demo);
   await chaos(`demo ${name}`);
   if (usePage.getState().errorMessage !== '') return;
   setGuide('failures');

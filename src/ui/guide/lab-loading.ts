@@ -189,8 +189,10 @@ export function restartLab(id: string): void {
   if (currentMode() === 'real') return chooseLab(id);
   const address = new URL(location.href);
   address.searchParams.set('lab', id);
-  const { engine } = entryOf(id) ?? {};
-  if (useLab.getState().isForeign) address.searchParams.delete('nodes');
+  const { engine, managers } = entryOf(id) ?? {};
+  const isResized = id !== urlOption('lab') && (managers || address.searchParams.has('managers'));
+  if (useLab.getState().isForeign || isResized)
+    for (const name of ['nodes', 'managers']) address.searchParams.delete(name);
   if (address.searchParams.get('engine') === currentLab().engine)
     address.searchParams.delete('engine');
   if (engine !== undefined && !address.searchParams.has('engine'))

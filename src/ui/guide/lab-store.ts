@@ -124,7 +124,8 @@ export function withoutText(entry: LabEntry): Lab {
 
 /** The lab named in the URL (`?lab=02-images`), or the one from the last visit, or the default. */
 function firstLab(): LabEntry {
-  const asked = urlOption('lab') ?? stored(LAST_LAB);
+  const last = stored(LAST_LAB);
+  const asked = urlOption('lab') ?? (entryOf(last)?.managers ? null : last);
   return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOG[0]!;
 }
 

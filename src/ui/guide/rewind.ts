@@ -51,7 +51,8 @@ function lastResizes(inputs: Run['inputs'], at: number): Run['inputs'] {
 /** Leaves the cluster paused at time 0, with at least `nodes` new nodes. */
 export async function rewindToBoot(nodes: number): Promise<void> {
   const { version, scenario: before } = await currentRun();
-  const scenario = { ...before, nodes: Math.max(nodes, before.nodes) };
+  // A swarm keeps its size, which may be all that the device can hold.
+  const scenario = before.managers ? before : { ...before, nodes: Math.max(nodes, before.nodes) };
   await replaceBranch(
     onTodaysMachines(serialiseRun({ version, scenario, inputs: [], until: 0 })),
     0,

@@ -47,7 +47,7 @@ export function NodeFacts({ name }: { readonly name: string }) {
 }
 
 function Links({ from }: { readonly from: string }) {
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.detailed);
   return (
     <>
       <h3>Links</h3>

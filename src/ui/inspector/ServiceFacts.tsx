@@ -16,8 +16,9 @@ export function ServiceFacts({ id }: { readonly id: string }) {
   if (!service || !records) return <p>This service no longer exists.</p>;
   const tasks = records.tasks.filter((t) => t.ServiceID === id && isWanted(t));
   const running = tasks.filter((t) => t.Status.State === 'running');
+  const busy = new Set(running.map(({ NodeID }) => NodeID));
   const places = records.nodes
-    .filter((node) => running.some((t) => t.NodeID === node.ID))
+    .filter(({ ID }) => busy.has(ID))
     .map((node) => node.Description.Hostname);
   const { Spec, Endpoint } = service;
   const replicas = Spec.Mode.Replicated?.Replicas;

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useCluster } from '../state/cluster-store';
 import { setCatalog, setPalette } from '../state/page-store';
-import { labResults, paletteItems } from './commands';
+import { labResults, nodeResults, paletteItems } from './commands';
 import { findItems } from './find-items';
 
 interface Props {
@@ -17,7 +17,11 @@ interface Props {
 export function PaletteList({ typed, isEntered }: Props) {
   const items = useMemo(() => paletteItems(useCluster.getState()), []);
   const [text, setText] = useState(typed);
-  const found = useMemo(() => findItems([...items, ...labResults(text)], text), [items, text]);
+  const found = useMemo(
+    () =>
+      findItems([...items, ...nodeResults(useCluster.getState(), text), ...labResults(text)], text),
+    [items, text],
+  );
   const choose = (item: (typeof items)[number]) => {
     // The page is inert until the modal dialogs are gone, and the action may want to move the focus.
     flushSync(() => {

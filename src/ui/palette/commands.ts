@@ -13,6 +13,8 @@ import {
   setRuns,
   setScreenReader,
   setShells,
+  setSizes,
+  showError,
   setTheme,
   setView,
   writeLab,
@@ -30,7 +32,7 @@ import { addShell } from '../state/shells';
 import { currentLab, useLab } from '../guide/lab-store';
 import { moveStep } from '../guide/move-step';
 import { runCommand } from '../guide/run-command';
-import { DEMOS } from '../../host';
+import { DEMOS, type NodeState } from '../../host';
 import { openLab } from '../catalog/open-lab';
 import { searchLabs } from '../catalog/search';
 import { openTabRun } from '../runs/tab-run';
@@ -138,8 +140,8 @@ function timeItems({ clock }: ClusterState): PaletteItem[] {
 
 const HEAL = { label: 'Heal all links', line: 'heal' };
 
-function nodeItems(state: ClusterState): PaletteItem[] {
-  const each = state.nodes.flatMap((node): PaletteItem[] => [
+function itemsOn(node: NodeState): PaletteItem[] {
+  return [
     {
       group: 'Nodes',
       label: `Open the ${node.name} terminal`,
@@ -159,8 +161,19 @@ function nodeItems(state: ClusterState): PaletteItem[] {
       hint: `chaos ${line}`,
       run: () => void chaos(line),
     })),
-  ]);
-  const names = state.nodes.map((n) => n.name);
+  ];
+}
+
+/** A large cluster has too many nodes to list, so the others are offered once `text` names them. */
+export function nodeResults({ nodes, detailed }: ClusterState, text: string): PaletteItem[] {
+  const name = /\bnode\d+/.exec(text)?.[0];
+  const isNamed = (node: NodeState) => node.name === name;
+  return detailed.some(isNamed) ? [] : nodes.filter(isNamed).flatMap(itemsOn);
+}
+
+function nodeItems(state: ClusterState): PaletteItem[] {
+  const each = state.detailed.flatMap(itemsOn);
+  const names = state.detailed.map((n) => n.name);
   const cuts = names.flatMap((a, i) =>
     names.slice(i + 1).map((b) => ({
       group: 'Faults',
@@ -183,6 +196,10 @@ function nodeItems(state: ClusterState): PaletteItem[] {
       group: 'Faults',
       label: 'Cut links by drawing a line',
       run: () => {
+        if (state.outline)
+          return showError(
+            'In a large cluster, cut links with a command such as "chaos partition rack3".',
+          );
         setView('topology');
         setCutting(true);
       },
@@ -249,6 +266,7 @@ function pageItems(): PaletteItem[] {
             label: 'Teach: assign, watch and grade',
             run: () => window.open('?teach'),
           },
+          { group: 'Page', label: 'Start a large cluster', run: () => setSizes(true) },
           { group: 'Page', label: 'Start a new run', run: () => openTabRun('fresh') },
         ]
       : []),

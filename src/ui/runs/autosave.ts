@@ -275,7 +275,7 @@ export class Autosave {
 
   private tellTab({ id, picture }: KeptRun): void {
     const key = `${id} ${picture.length}`;
-    if (key !== this.told) setTabRun({ id, nodes: picture.length });
+    if (key !== this.told) setTabRun({ id, nodes: useCluster.getState().nodes.length });
     this.told = key;
   }
 

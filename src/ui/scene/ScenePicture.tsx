@@ -1,6 +1,7 @@
 /** A cluster drawn for the last row of a lecture hall. No label is smaller than 30 of its 1920 units. */
 import type { Beat, Scene } from '../../host';
 import { HEIGHT, layOut, NARROW, WIDE, type IsLit } from './columns';
+import { RackScene } from './RackScene';
 import { RaftScene } from './RaftScene';
 import './scene.css';
 import { SwarmScene } from './SwarmScene';
@@ -25,12 +26,15 @@ export function ScenePicture({ scene, view, highlight = '', isNarrow = false }: 
       role="img"
       aria-label={describe(scene)}
     >
+      {scene.racks && (
+        <RackScene racks={scene.racks} service={scene.service} width={layout.width} isLit={isLit} />
+      )}
       {layout.columns.length > 0 && <Picture {...{ scene, layout, isLit }} />}
     </svg>
   );
 }
 
-function describe({ partitions, service, requests }: Scene): string {
+function describe({ partitions, racks, service, requests }: Scene): string {
   const sides = partitions.map((nodes) =>
     nodes
       .map(({ name, role, power, note }) =>
@@ -40,6 +44,8 @@ function describe({ partitions, service, requests }: Scene): string {
   );
   return [
     sides.join('. Cut off from them: '),
+    racks &&
+      `${racks.dots.length} nodes, ${racks.dots.filter((dot) => dot === 'off').length} powered off, ${racks.down} Down`,
     service && `${service.name} runs ${service.running} of ${service.desired} replicas`,
     requests && `${requests.answered} requests answered, ${requests.failed} failed`,
   ]

@@ -1,6 +1,7 @@
 /** Opens a run from a link, or from a file that contains one. */
 import { parseRun } from '../../host';
 import { whileRunLoads } from '../guide/lab-loading';
+import { refusalOf } from '../large/capacity';
 import { changeRun } from '../runs/go-on';
 import { showView } from '../runs/view';
 import { host } from '../state/cluster';
@@ -31,6 +32,8 @@ export async function openLink(hash: string): Promise<void> {
 /** `shared`: the run, or the reason why it cannot be read. */
 export async function openRun(shared: SharedRun | string): Promise<void> {
   if (typeof shared === 'string') return showError(shared);
+  const refusal = refusalOf(parseRun(shared.run)?.scenario.nodes ?? 0);
+  if (refusal) return showError(refusal);
   const { moment } = shared;
   let isLoaded = false;
   const load = async () => {

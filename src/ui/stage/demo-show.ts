@@ -5,6 +5,7 @@
 import { SECOND_US } from '../../lib/base';
 import type { DemoBeat } from '../../api';
 import {
+  clusterFor,
   demoNamed,
   onTodaysMachines,
   parseRun,
@@ -12,6 +13,7 @@ import {
   serialiseRun,
   type Demo,
 } from '../../host';
+import { refusalOf } from '../large/capacity';
 import { changeRun } from '../runs/go-on';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
@@ -67,9 +69,12 @@ async function rehearse(demo: Demo, isWanted: () => boolean) {
 }
 
 /** The previous run stays saved. */
-async function startNewCluster({ seed, managers, workers }: Demo): Promise<void> {
+async function startNewCluster(demo: Demo): Promise<void> {
   const { marks: _marks, ...run } = parseRun(await host().saveRun())!;
-  const scenario = { ...run.scenario, seed, nodes: managers + workers };
+  const { managers: _managers, ...settings } = run.scenario;
+  const scenario = { ...settings, ...clusterFor(demo) };
+  const refusal = refusalOf(scenario.nodes);
+  if (refusal) throw new Error(refusal);
   const fresh = onTodaysMachines(serialiseRun({ ...run, scenario, inputs: [], until: SECOND_US }));
   await changeRun(async () => {
     knowLines([]);

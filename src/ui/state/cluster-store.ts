@@ -11,7 +11,7 @@ import type {
   NodeState,
   XrayEvent,
 } from '../../host';
-import type { MessageKind, NodeScreen, RaftScreen } from '../../api';
+import { isLarge, type MessageKind, type NodeScreen, type RaftScreen } from '../../api';
 import { contained, noteFaults } from '../faults/fault-store';
 import { noteInputs } from './command-store';
 import { withFaults, type FaultHistory } from './fault-history';
@@ -34,6 +34,10 @@ export interface ClusterState {
   /** Wall time at which `clock` was true, for drawing in between (performance.now). */
   readonly clockAt: number;
   readonly nodes: readonly NodeState[];
+  /** The nodes that have screens. In a large cluster, these are the managers and the nodes that were opened. */
+  readonly detailed: readonly NodeState[];
+  readonly outline: ClusterUpdate['outline'];
+  readonly forming: ClusterUpdate['forming'];
   readonly links: readonly LinkState[];
   readonly faultHistory: FaultHistory;
   readonly screens: Readonly<Record<string, NodeScreen>>;
@@ -78,6 +82,9 @@ export const useCluster = create<ClusterState>(() => ({
   clock: { now: 0, speed: 1, paused: false },
   clockAt: 0,
   nodes: [],
+  detailed: [],
+  outline: undefined,
+  forming: undefined,
   links: [],
   faultHistory: [],
   screens: {},
@@ -101,14 +108,24 @@ export const useCluster = create<ClusterState>(() => ({
   offline: false,
 }));
 
+/** Whether the page draws the nodes as dots. */
+export const useIsLarge = (): boolean => useCluster((s) => isLarge(s.nodes.length));
+
 /** Applies one update of the host. */
 export function applyUpdate(update: ClusterUpdate): void {
   noteInputs(update.inputs, useCluster.getState().screens);
   noteFaults(update.xray);
+  const { outline, forming } = update;
+  // The nodes are still being created, and the terminals of the missing ones must stay open.
+  if (forming) return useCluster.setState({ forming, outline, clockAt: performance.now() });
+  const detailed = update.nodes.filter(({ name }) => outline?.detailed.includes(name) ?? true);
   useCluster.setState((state) => ({
     clock: update.clock,
     clockAt: performance.now(),
     nodes: sameNodes(state.nodes, update.nodes) ? state.nodes : update.nodes,
+    detailed: sameNodes(state.detailed, detailed) ? state.detailed : detailed,
+    outline,
+    forming,
     links: update.links.length === 0 && state.links.length === 0 ? state.links : update.links,
     faultHistory: withFaults(state.faultHistory, update.clock.now, update),
     ...mergeScreens(state, update),
@@ -158,16 +175,17 @@ function sameNodes(a: readonly NodeState[], b: readonly NodeState[]): boolean {
     a.length === b.length &&
     a.every((x, i) => {
       const y = b[i]!;
+      if (x === y) return true;
       const faults = (node: NodeState) => node.faults.map(({ text }) => text).join();
       const same = x.name === y.name && x.power === y.power && x.frozen === y.frozen;
-      return same && faults(x) === faults(y);
+      return same && x.isCutOff === y.isCutOff && faults(x) === faults(y);
     })
   );
 }
 
 function mergeScreens(state: ClusterState, update: ClusterUpdate) {
   const before = state.screens;
-  const names = new Set(update.nodes.map((node) => node.name));
+  const names = new Set(update.outline?.detailed ?? update.nodes.map((node) => node.name));
   const gone = Object.keys(before).some((name) => !names.has(name));
   if (!gone && Object.keys(update.screens).length === 0) return {};
   const merged = { ...before, ...update.screens };

@@ -3,6 +3,7 @@
  * nothing heavier than the stores here.
  */
 import { LAB_CATALOG, type LabEntry } from '../../labs';
+import { isLarge } from '../../api';
 import { versionNamed } from '../../api/versions';
 import type { ClusterHost, SimulatedHost, Topic } from '../../host';
 import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
@@ -11,7 +12,7 @@ import { applyFailure, applyNotice, applyUpdate, useCluster } from './cluster-st
 import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
 
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
-const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'events'];
+const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'events', 'outline'];
 
 let current: ClusterHost | undefined;
 let starting: Promise<void> | undefined;
@@ -25,9 +26,11 @@ export function host(): ClusterHost {
   return current;
 }
 
-/** URL options: `?nodes=5&seed=7&engine=28&host=inline`. Real engines need a backend. */
+/** URL options: `?nodes=5&managers=3&seed=7&engine=28&host=inline`. Real engines need a backend. */
 export interface SessionOptions {
   readonly nodes: number;
+  /** If set, the nodes start as one swarm. */
+  readonly managers?: number;
   readonly seed: number;
   /** The Docker version, if not the default. */
   readonly engineVersion?: string;
@@ -46,10 +49,12 @@ export function optionsFromAddress(search: string): SessionOptions {
     return { nodes: whole('nodes', 3, 1, 7), seed: 0, kind: 'real' };
   }
   const lab = labOf(query.get('lab'));
-  const nodes = whole('nodes', lab?.nodes ?? 3, 1, 1000);
+  const nodes = whole('nodes', lab?.nodes ?? 3, 1, Infinity);
+  const managers = Math.min(nodes, whole('managers', lab?.managers ?? 0, 1, 7));
   const engineVersion = versionNamed(query.get('engine') ?? lab?.engine);
   return {
     nodes,
+    ...(managers > 0 && { managers }),
     ...(engineVersion === undefined ? {} : { engineVersion }),
     seed: whole('seed', lab?.seed ?? 1, 0, 2 ** 31),
     kind: kind ?? (nodes > 12 || processors() <= FEW_PROCESSORS ? 'pool' : 'worker'),
@@ -60,7 +65,9 @@ export function optionsFromAddress(search: string): SessionOptions {
 function labOf(asked: string | null): LabEntry | undefined {
   const entry = (id: string | null) => LAB_CATALOG.find((each) => each.id === id);
   try {
-    return entry(asked ?? localStorage.getItem('drydock.lab'));
+    const lab = entry(asked ?? localStorage.getItem('drydock.lab'));
+    // A large cluster starts only on request.
+    return asked === null && lab?.managers ? undefined : lab;
   } catch {
     // Without storage there was no last visit.
     return entry(asked);
@@ -100,8 +107,12 @@ export async function startSession(options: SessionOptions, nodes?: number): Pro
   const made = makeHost(options, nodes !== undefined);
   current = made;
   // Show the nodes' terminals immediately. Their state arrives with the first update.
-  if (made.can.own) useCluster.setState({ nodes: firstNodes(nodes ?? options.nodes) });
+  const first = firstNodes(nodes ?? options.nodes);
+  const detailed = isLarge(first.length) ? first.slice(0, 1) : first;
+  if (made.can.own) useCluster.setState({ nodes: first, detailed });
+  let following: Promise<void> | undefined;
   made.subscribe((update) => {
+    if (update.outline) following ??= import('../large/follow').then((m) => m.followUser(made));
     contained('The cluster view', undefined, () => applyUpdate(update));
   }, PAGE_TOPICS);
   made.onFailure(applyFailure);

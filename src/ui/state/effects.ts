@@ -3,7 +3,7 @@
  * carry the action's ID as their cause. Elections and lost heartbeats carry no cause, so they are reported only
  * after a fault, as later events or as the current state.
  */
-import type { BuildStepState, Task } from '../../api';
+import { isLarge, type BuildStepState, type Task } from '../../api';
 import { clusterOf } from '../../labs';
 import type { ClusterState } from './cluster-store';
 import type { CommandRecord } from './command-store';
@@ -30,6 +30,8 @@ const START_COMMAND = /\bdocker(-compose| container| compose)? (run|start|restar
 
 /** The most important sentence comes first. */
 export function effectsOf(run: RunRecord, action: CommandRecord): string[] {
+  // The page sees too few of a large swarm's events and log entries to count them.
+  if (isLarge(run.nodes.length) && SWARM_COMMAND.test(action.text)) return [];
   const swarm = [tasksText(run, action.id), entriesText(run, action.id)].filter(Boolean);
   const isStillMember = run.screens[action.node]?.info?.Swarm.LocalNodeState === 'active';
   const isRefused = isStillMember && LEAVE_COMMAND.test(action.text);
@@ -38,7 +40,7 @@ export function effectsOf(run: RunRecord, action: CommandRecord): string[] {
     JOIN_COMMAND.test(action.text) ? roleText(run, action.node) : '',
     ...(isFault ? afterFault(run, action.at) : []),
     // A write that can't commit matters more than its tasks.
-    ...(hasNoMajority(run) ? swarm.toReversed() : swarm),
+    ...(isLarge(run.nodes.length) ? [] : hasNoMajority(run) ? swarm.toReversed() : swarm),
     buildText(run, action.id),
     requestsText(run, action.id),
     swarm.length === 0 ? copyUpsText(run, action) : '',

@@ -3,7 +3,7 @@ import { jsonRequest } from '../../api';
 import { host } from './cluster';
 import { useCluster } from './cluster-store';
 import { showError } from './page-store';
-import { leaderName } from './session';
+import { clusterRecords, leaderName } from './session';
 
 /** Three managers tolerate one failure. More would only slow down writes. */
 const MANAGERS = 3;
@@ -11,16 +11,20 @@ const LISTEN = '0.0.0.0:2377';
 /** Workers join in batches, because joining all at once would cause timeouts. */
 const AT_ONCE = 20;
 
-const isOut = (name: string) => {
-  const screen = useCluster.getState().screens[name];
-  return screen?.power === 'on' && screen.info?.Swarm.LocalNodeState === 'inactive';
-};
+function outsiders(): string[] {
+  const { nodes, screens, outline } = useCluster.getState();
+  // Most nodes of a large cluster have no screen.
+  const members = new Set(clusterRecords(screens)?.nodes.map((node) => node.Description.Hostname));
+  const isOut = (name: string) =>
+    screens[name]
+      ? screens[name].info?.Swarm.LocalNodeState === 'inactive'
+      : outline && !members.has(name);
+  return nodes.flatMap(({ name, power }) => (power === 'on' && isOut(name) ? name : []));
+}
 
 /** Whether any node can still join. */
-export function canJoinAll(): boolean {
-  const { nodes } = useCluster.getState();
-  return nodes.length > 1 && nodes.some(({ name }) => isOut(name));
-}
+export const canJoinAll = (): boolean =>
+  useCluster.getState().nodes.length > 1 && outsiders().length > 0;
 
 async function post(node: string, path: string, body: unknown): Promise<void> {
   const answer = await host().requestApi(node, jsonRequest('POST', `/v1.41/swarm/${path}`, body));
@@ -40,7 +44,7 @@ export async function joinAll(): Promise<void> {
 
 async function join(): Promise<void> {
   const { nodes, screens } = useCluster.getState();
-  const out = nodes.map(({ name }) => name).filter(isOut);
+  const out = outsiders();
   let leader = leaderName();
   if (leader === undefined) {
     leader = out.shift()!;

@@ -34,13 +34,15 @@ export function outlookOf({ screens, nodes, links }: ClusterView): string {
   if (!leader) {
     return `${joinNames(side.names)} will elect a leader when an election timeout expires`;
   }
+  const lost = new Set(
+    nodes.flatMap((n) => (n.power === 'off' || n.frozen || n.isCutOff ? n.name : [])),
+  );
   const isSilent = (name: string) =>
-    nodes.some((n) => n.name === name && (n.power === 'off' || n.frozen)) ||
-    links.some((l) => l.from === name && l.to === leader.name && l.cut);
+    lost.has(name) || links.some((l) => l.from === name && l.to === leader.name && l.cut);
   const missed = (leader.cluster?.nodes ?? [])
     .filter((node) => node.Status.State === 'ready')
     .map((node) => node.Description.Hostname)
     .filter(isSilent);
   if (missed.length === 0) return '';
-  return `${leader.name} gets no heartbeats from ${joinNames(missed)} and may mark ${missed.length === 1 ? 'it' : 'them'} Down`;
+  return `${leader.name} gets no heartbeats from ${missed.length > 6 ? plural(missed.length, 'node') : joinNames(missed)} and may mark ${missed.length === 1 ? 'it' : 'them'} Down`;
 }

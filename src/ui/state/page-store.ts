@@ -67,6 +67,8 @@ interface PageState {
   readonly desk: 'closed' | 'open' | 'join' | undefined;
   readonly runsOpen: boolean;
   readonly catalogOpen: boolean;
+  /** Whether the dialog that starts a large cluster is open. */
+  readonly sizesOpen: boolean;
   /** Whether the page is in presentation mode. */
   readonly stageOpen: boolean;
   /** Whether the lab editor is open. */
@@ -109,6 +111,7 @@ export const usePage = create<PageState>(() => ({
   classOpen: false,
   desk: deskInUrl() ?? (readItem(CLASS_SEAT) ? 'closed' : undefined),
   runsOpen: false,
+  sizesOpen: false,
   catalogOpen: location.hash === CATALOG_HASH,
   stageOpen: new URLSearchParams(location.search).has('stage'),
   workshopOpen: false,
@@ -164,6 +167,7 @@ export function writeLab(): void {
   usePage.setState({ workshopOpen: true, guideOpen: true, card: 'canvas' });
 }
 export const setRuns = (runsOpen: boolean): void => usePage.setState({ runsOpen });
+export const setSizes = (sizesOpen: boolean): void => usePage.setState({ sizesOpen });
 export function setCatalog(catalogOpen: boolean): void {
   // Otherwise a reload would open the catalog again.
   if (!catalogOpen && location.hash === CATALOG_HASH)

@@ -35,8 +35,9 @@ function statusChanges(before: Screens, after: Screens, at: number): StoryEvent[
   const old = leader && before[leader.name]?.cluster?.nodes;
   const nodes = leader?.cluster?.nodes;
   if (!old || !nodes || old === nodes) return [];
+  const states = new Map(old.map(({ ID, Status }) => [ID, Status.State]));
   return nodes.flatMap((node): StoryEvent[] => {
-    const was = old.find((n) => n.ID === node.ID)?.Status.State;
+    const was = states.get(node.ID);
     const is = node.Status.State;
     if (was === undefined || was === is || (was !== 'down' && is !== 'down')) return [];
     const name = node.Description.Hostname;

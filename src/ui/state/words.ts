@@ -3,7 +3,7 @@ import type { ImageSummary } from '../../api';
 
 /** "1 manager", "3 managers" */
 export function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** "a", "a and b", "a, b and c" */

@@ -10,7 +10,7 @@ import { closeShell, frontShell, isSame, nameOf, showShell, type Shell } from '.
 import { terminalOf } from './terminal-session';
 
 export function TerminalTabs({ front }: { readonly front: Shell }) {
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.detailed);
   const more = usePage((s) => s.shells.more);
   const shells = nodes.flatMap(({ name: node }) => [
     { node, slot: 0 },

@@ -65,14 +65,15 @@ const mainFile = (files: LabFiles): string =>
     : ([...files.keys()].find((name) => /\.(md|markdown)$/i.test(name)) ?? '');
 
 /** Puts the lab's cluster settings into the URL, and reloads if they differ from the defaults. */
-function hasItsMachines({ nodes, engine, seed }: Lab): boolean {
+function hasItsMachines({ nodes, managers, engine, seed }: Lab): boolean {
   const address = new URL(location.href);
   const { searchParams: query } = address;
   if (query.has('nodes') || currentMode() === 'real') return true;
   query.set('nodes', String(nodes));
+  if (managers) query.set('managers', String(managers));
   if (engine !== undefined && !query.has('engine')) query.set('engine', engine);
   if (seed !== 1 && !query.has('seed')) query.set('seed', String(seed));
-  if (nodes === DEFAULT_NODES && engine === undefined && seed === 1) {
+  if (nodes === DEFAULT_NODES && !managers && engine === undefined && seed === 1) {
     history.replaceState(history.state, '', address);
     return true;
   }

@@ -30,10 +30,10 @@ export class PageMachines implements LabCluster {
   private readonly host: SimulatedHost;
   private told: (() => void) | undefined;
 
-  constructor({ seed, nodes, engine }: Lab, create = createCluster) {
+  constructor({ seed, nodes, managers, engine }: Lab, create = createCluster) {
     const engineVersion = versionNamed(engine);
     const version = engineVersion === undefined ? {} : { engineVersion };
-    this.host = create({ seed, nodes, hub: 'real', ...version });
+    this.host = create({ seed, nodes, ...(managers && { managers }), hub: 'real', ...version });
     this.host.subscribe((update) => {
       this.now = Math.max(this.now, update.clock.now);
       this.screens = { ...this.screens, ...update.screens };

@@ -6,6 +6,7 @@ import {
   dispatch,
   type ApiCall,
   type ApiError,
+  type Node,
   type NodeScreen,
   type Task,
   type SwarmStatus,
@@ -27,7 +28,7 @@ import {
 import type { LogRequest, LogSink } from '../leader';
 import { PORT_CLOSED, type RpcReply } from '../rpc';
 import type { ConsensusFactory, Executor, ExecutorEvent, SwarmTransport } from '../seams';
-import { SwarmClock, type StoredTask } from '../store';
+import { SwarmClock, type StoredNode, type StoredTask } from '../store';
 import type { SwarmDisk } from './identity';
 import type { LocalNode } from './local-node';
 import { LOCAL_ROUTES } from './local-routes';
@@ -197,7 +198,13 @@ export class SwarmNode implements LocalNode {
     const { store, consensus } = manager;
     const members = consensus.members();
     return {
-      nodes: store.all('node').map((node) => nodeAnswer(node, members)),
+      nodes: store
+        .all('node')
+        .map((node) =>
+          members.some(({ nodeId }) => nodeId === node.ID)
+            ? nodeAnswer(node, members)
+            : shownWorker(node),
+        ),
       services: store.all('service').map(serviceAnswer),
       tasks: store.all('task').map(shownTask),
       networks: store.all('network').filter(isShownNetwork),
@@ -216,6 +223,13 @@ const shownTasks = new WeakMap<StoredTask, Task>();
 function shownTask(task: StoredTask): Task {
   if (!shownTasks.has(task)) shownTasks.set(task, taskAnswer(task));
   return shownTasks.get(task)!;
+}
+
+const shownWorkers = new WeakMap<StoredNode, Node>();
+
+function shownWorker(node: StoredNode): Node {
+  if (!shownWorkers.has(node)) shownWorkers.set(node, nodeAnswer(node, []));
+  return shownWorkers.get(node)!;
 }
 
 function notManager(life: NodeLife): ApiError {

@@ -1,4 +1,5 @@
 /** A failure demo, as compiled from its Markdown file (labs/demos/read-demo.ts). */
+import { isLarge } from '../../../api';
 
 /** A line of the language in script.ts, and the line of the Markdown file that it came from. */
 export interface ScriptLine {
@@ -35,6 +36,12 @@ export interface Demo {
    * it is after `setup`; '' if the demo has none.
    */
   readonly whatIf: string;
+}
+
+/** The scenario settings of a new cluster for a demo. A large one starts as a swarm. */
+export function clusterFor({ seed, managers, workers }: Demo) {
+  const nodes = managers + workers;
+  return { seed, nodes, ...(isLarge(nodes) && { managers }) };
 }
 
 /** Assembles a demo's full script. Generated lines, which aren't in the Markdown file, get the line number 1. */

@@ -3,10 +3,10 @@
  * node, so it continues when the node that requested it crashes. The simulation loop calls `next` at `dueAt`.
  */
 import { SECOND_US } from '../../../lib/base';
-import type { DemoLine, DemoRecord, Output } from '../../../api';
+import { isLarge, type DemoLine, type DemoRecord, type Output } from '../../../api';
 import { versionNamed } from '../../../api/versions';
 import { leaderOf, parseCondition, type LabView } from '../../conditions';
-import { castRoles, formSteps, restoreSteps, type ClusterNow } from './prepare';
+import { castRoles, formSteps, mismatchOf, restoreSteps, type ClusterNow } from './prepare';
 import { fill, parseScript, type Cast, type RunStep, type Step } from './script';
 
 /** What the simulation loop must do for the demo's current step. */
@@ -22,7 +22,7 @@ export type Act =
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'add'; readonly engineVersion: string | undefined }
   /** Asks the loop to read the nodes' state and pass it to the player's `observed` method. */
-  | { readonly kind: 'observe' };
+  | { readonly kind: 'observe'; readonly only: readonly string[] | undefined };
 
 type ProgramOutput = Extract<Output, { kind: 'exec-output' | 'exec-exit' }>;
 type Problem = NonNullable<Extract<DemoLine, { kind: 'beat' }>['problem']>;
@@ -104,7 +104,7 @@ export class DemoPlayer {
     if (view) this.cast.set('leader', leaderOf(view.screens)?.name ?? 'no node');
     for (let step = this.steps[0]; step; step = this.steps[0]) {
       this.dueAt = now;
-      if (!view && needsView(step)) return { kind: 'observe' };
+      if (!view && needsView(step)) return { kind: 'observe', only: this.watched(cluster) };
       this.current = this.steps.shift();
       const act = this.perform(step, now, cluster, view!);
       if (act || this.dueAt > now) return act;
@@ -140,13 +140,25 @@ export class DemoPlayer {
         return { kind: 'add', engineVersion: versionNamed(step.engine) };
       case 'run':
         return this.run(step, now);
-      case 'restore':
+      case 'restore': {
+        const mismatch = mismatchOf(cluster, step);
+        if (mismatch) return void this.fail(mismatch);
         return void this.steps.unshift(...restoreSteps(cluster, needsOf(step)));
+      }
       case 'form':
         return void this.steps.unshift(...formSteps(cluster, needsOf(step), this.cast));
       case 'cast':
         return void this.steps.unshift(...castRoles(this.cast, step));
     }
+  }
+
+  /** In a large cluster, conditions see only the managers and the nodes that the script names. */
+  private watched({ machines, managers }: ClusterNow): string[] | undefined {
+    if (!isLarge(machines.length)) return undefined;
+    const named = this.steps.flatMap(
+      (step) => ('sentence' in step && step.sentence.match(/\bnode\d+/g)) || [],
+    );
+    return [...machines.slice(0, managers).map(({ name }) => name), ...named];
   }
 
   private fill(text: string): string {

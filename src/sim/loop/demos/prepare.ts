@@ -3,6 +3,7 @@
  * the required number of managers. It uses commands that a person would type, and runs only those that are
  * needed.
  */
+import { isLarge, MAX_DETAILED_NODES } from '../../../api';
 import type { Cast, Needs, RunStep, Step } from './script';
 
 /** The current state of the cluster, as the simulation loop reports it to a failure demo. */
@@ -10,6 +11,8 @@ export interface ClusterNow {
   readonly machines: readonly { readonly name: string; readonly address: string }[];
   /** The `chaos` commands that would repair the current faults. */
   readonly mends: readonly string[];
+  /** The number of managers, if the cluster started as a swarm. They are its first nodes. */
+  readonly managers: number | undefined;
 }
 
 const look = (on: string, command: string, save?: string): RunStep => ({
@@ -43,6 +46,15 @@ const SETTLED =
   `for i in $(seq 20); do s=$(${STATE}); ` +
   '[ -n "$s" ] && [ "${s#pending}" = "$s" ] && break; sleep 1; done; echo "$s"';
 
+/** The reason why a demo can't run on this cluster, if any. A large swarm is used as it is, not rebuilt. */
+export function mismatchOf(cluster: ClusterNow, { managers, workers }: Needs): string | undefined {
+  const [has, needs] = [cluster.machines.length, managers + workers];
+  if (!isLarge(needs))
+    return isLarge(has) ? `it needs a cluster of at most ${MAX_DETAILED_NODES} nodes` : undefined;
+  if (has >= needs && cluster.managers === managers) return undefined;
+  return `it needs a large cluster; open the page with ?nodes=${needs}&managers=${managers}`;
+}
+
 /**
  * Returns the steps that prepare the cluster for a demo: repair faults, add missing nodes, and query each
  * node's state.
@@ -57,6 +69,12 @@ export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
       { ...needs, kind: 'restore' },
     ];
   }
+  if (isLarge(cluster.machines.length))
+    return [
+      { kind: 'until', sentence: 'leader' },
+      { kind: 'until', sentence: `the swarm has ${cluster.machines.length} ready nodes` },
+      look('leader', 'docker service ls -q --filter name=demo | xargs -r docker service rm'),
+    ];
   return [
     ...cluster.machines.map(({ name }) => look(name, SETTLED, `state_${name}`)),
     { ...needs, kind: 'form' },

@@ -13,6 +13,7 @@
  *   check no request failed       states a fact that must hold when the beat pauses
  *   # text                        ends the beat with this caption
  */
+import { isLarge, MAX_DETAILED_NODES, MAX_NODES } from '../../../api';
 import { versionNamed } from '../../../api/versions';
 import { parseCondition } from '../../conditions';
 import { ChaosError, parseDelay } from '../chaos-words';
@@ -49,11 +50,17 @@ export type Step = (
   readonly at?: number;
 };
 
-export const MAX_DEMO_NODES = 7;
+const MAX_DEMO_NODES = 7;
+export const DEMO_SIZES = `a demo can have at most ${MAX_DEMO_NODES} nodes, or start with ${MAX_DETAILED_NODES + 1} to ${MAX_NODES} and add none`;
+
+/** The stage draws a few nodes as boxes, or many as dots. */
+export const isDemoSize = (nodes: number, added: number): boolean =>
+  nodes + added <= MAX_DEMO_NODES || (isLarge(nodes) && nodes <= MAX_NODES && added === 0);
+
 const MAX_SCRIPT = 100_000;
 const MAX_WAIT_US = 600_000_000;
 const RUN = /^(leader|node\d+)([$&]) (.+)$/;
-const SWARM = /^swarm (\d) managers (\d) workers$/;
+const SWARM = /^swarm (\d) managers (\d+) workers$/;
 
 /** Throws `ChaosError` for an invalid line. */
 export function parseScript(text: string): Step[] {
@@ -65,10 +72,10 @@ export function parseScript(text: string): Step[] {
     if (!step) throw new ChaosError(`invalid demo step: ${line}`);
     return { ...step, at };
   });
-  const nodesOf = (step: Step) =>
-    step.kind === 'restore' ? step.managers + step.workers : Number(step.kind === 'add');
-  if (steps.reduce((sum, step) => sum + nodesOf(step), 0) > MAX_DEMO_NODES)
-    throw new ChaosError(`a demo can have at most ${MAX_DEMO_NODES} nodes`);
+  const nodesOf = (step: Step) => (step.kind === 'restore' ? step.managers + step.workers : 0);
+  const nodes = steps.reduce((sum, step) => sum + nodesOf(step), 0);
+  if (!isDemoSize(nodes, steps.filter(({ kind }) => kind === 'add').length))
+    throw new ChaosError(DEMO_SIZES);
   return steps;
 }
 
@@ -94,7 +101,7 @@ export function parseLine(line: string): Step | undefined {
     }
     case 'swarm': {
       const [, managers = 0, workers = 0] = SWARM.exec(line)?.map(Number) ?? [];
-      const isValid = managers > 0 && managers + workers <= MAX_DEMO_NODES;
+      const isValid = managers > 0 && isDemoSize(managers + workers, 0);
       return isValid ? { kind: 'restore', managers, workers } : undefined;
     }
   }

@@ -31,6 +31,8 @@ export interface Choices extends Pick<Assignment, 'title' | 'allowsHints' | 'all
 
 function picked(key: string, files: LabFiles): PickedLab {
   const lab = parseLab(key, files.get(LAB_FILE) ?? '', files);
+  if (lab.managers)
+    throw new Error(`“${lab.title}” starts as a ready-made swarm, which can’t be graded`);
   const counted = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
   if (counted.length === 0) throw new Error(`“${lab.title}” has no check or question to grade`);
   return { key, files: [...files], lab, counted };

@@ -38,7 +38,7 @@ function useSceneFor(node: string, project: ProjectView | undefined): void {
 
 export function ComposeView() {
   const active = usePage((s) => s.terminal);
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.detailed);
   const chosen = useChosen();
   const fallback = useCluster((s) => defaultNode(s, active));
   const node = nodes.some(({ name }) => name === chosen.node) ? chosen.node! : fallback;

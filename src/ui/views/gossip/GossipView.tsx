@@ -1,6 +1,7 @@
 /** The Gossip view: probes, suspicion and the latest rumor, with details beside the picture. */
 import { useEffect, useMemo, useReducer, useState } from 'react';
-import { useCluster } from '../../state/cluster-store';
+import { lazyPart } from '../../faults/lazy-part';
+import { useCluster, useIsLarge } from '../../state/cluster-store';
 import { virtualNow } from '../../state/virtual-time';
 import { useIsStill } from '../../theme/use-is-still';
 import { CutOff } from './CutOff';
@@ -12,7 +13,13 @@ import { Scene } from './Scene';
 import { useViewers } from './use-viewers';
 import './gossip.css';
 
+const LargeGossip = lazyPart(() => import('../../large/LargeGossip').then((m) => m.LargeGossip));
+
 export function GossipView() {
+  return useIsLarge() ? <LargeGossip /> : <SmallGossip />;
+}
+
+function SmallGossip() {
   const nodes = useCluster((s) => s.nodes);
   const links = useCluster((s) => s.links);
   const viewers = useViewers();

@@ -28,7 +28,7 @@ const TABS: readonly Tab<LayersTab>[] = [
 
 export function LayersView() {
   const chosen = useLayers((s) => s.node);
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.detailed);
   const { node, container, image } = useSubject(chosen);
   const tab = useLayers((s) => s.tab);
   const { images, containers } = useInventory(node);

@@ -2,9 +2,12 @@
 import type { ComponentType } from 'react';
 import { Boundary } from '../../faults/Boundary';
 import { lazyPart } from '../../faults/lazy-part';
+import { useIsLarge } from '../../state/cluster-store';
 import { usePage, type View } from '../../state/page-store';
 import { Scene } from './Scene';
 import './frame.css';
+
+const Large = lazyPart(() => import('../../large/LargeOverview').then((m) => m.LargeOverview));
 
 const PANELS: Partial<Record<View, readonly [name: string, Panel: ComponentType]>> = {
   services: ['Services', lazyPart(() => import('../services/Services').then((m) => m.Services))],
@@ -14,11 +17,10 @@ const PANELS: Partial<Record<View, readonly [name: string, Panel: ComponentType]
 
 export function Overview() {
   const [name, Panel] = usePage((s) => PANELS[s.view]) ?? [];
+  const isLarge = useIsLarge();
   return (
     <div className="overview">
-      <div className="overview-scene">
-        <Scene />
-      </div>
+      <div className="overview-scene">{isLarge ? <Large inside={<Scene />} /> : <Scene />}</div>
       {Panel && (
         <aside className="overview-focus" aria-label={name}>
           <Boundary name={`The ${name} panel`} key={name}>

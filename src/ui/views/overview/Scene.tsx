@@ -4,7 +4,7 @@ import { ReactFlow, ReactFlowProvider, useReactFlow, useStore } from '@xyflow/re
 import type { NodeTypes, ReactFlowProps } from '@xyflow/react';
 import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { lazyPart } from '../../faults/lazy-part';
-import { useCluster, type ClusterState } from '../../state/cluster-store';
+import { useCluster, useIsLarge, type ClusterState } from '../../state/cluster-store';
 import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
 import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../zoom';
@@ -64,6 +64,7 @@ function Diagram() {
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
   const scene = useCluster(selectScene);
+  const isLarge = useIsLarge();
   const cutting = usePage((s) => s.cutting);
   const menu = useMenu((s) => s.menu);
   const host = useHost(width, height);
@@ -102,7 +103,7 @@ function Diagram() {
         <div className="swarm-services" data-scrolls>
           {!host && <ServiceBar width={width} />}
         </div>
-        <ClusterTools isInside={host !== undefined && nodes.length > 1} />
+        <ClusterTools isInside={isLarge || (host !== undefined && nodes.length > 1)} />
       </div>
       <ReactFlow
         {...FLOW}

@@ -39,7 +39,7 @@ function clusterOf(changes: Record<string, object> = {}, links: readonly object[
     ...changes[name],
   }));
   return {
-    ...{ clock: { now: 0 }, heartbeats: {}, links },
+    ...{ clock: { now: 0 }, heartbeats: {}, links, detailed: screens },
     nodes: screens.map(({ name, power }) => ({ name, power, frozen: false, faults: [] })),
     screens: Object.fromEntries(screens.map((screen) => [screen.name, screen])),
   } as unknown as ClusterState;

@@ -86,7 +86,14 @@ let scene: SceneModel = { nodes: [], services: [], resources: [] };
 
 /** A selector for `useCluster`. Parts that didn't change keep their identity, so they aren't rendered again. */
 export function selectScene(state: ClusterState): SceneModel {
-  const next = [state.screens, state.nodes, state.links, Math.floor(state.clock.now / 1e6)];
+  // A large swarm has thousands of tasks, so its scene isn't rebuilt for every Raft tick.
+  const next = [
+    state.outline ? clusterRecords(state.screens) : state.screens,
+    state.detailed,
+    state.nodes,
+    state.links,
+    Math.floor(state.clock.now / 1e6),
+  ];
   if (next.every((input, i) => input === inputs[i])) return scene;
   const fresh = sceneOf(state);
   // Set only after `sceneOf` succeeds. React ignores a selector's first error and calls it again while
@@ -129,7 +136,7 @@ function sceneOf(state: ClusterState): SceneModel {
     return serviceOf(service, hue, own);
   });
   const byNode = groupBy(placed, ([node]) => node);
-  const nodes = state.nodes.map(({ name }) =>
+  const nodes = (state.outline ? state.detailed : state.nodes).map(({ name }) =>
     nodeOf(state, name, (id) => (byNode.get(id) ?? []).map(([, tile]) => tile)),
   );
   return { nodes, services, resources: resourcesOf(records, all, state) };

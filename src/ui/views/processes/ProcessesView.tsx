@@ -30,7 +30,7 @@ const TABS: readonly Tab<ProcessesTab>[] = [
 const NONE: readonly ContainerSummary[] = [];
 
 export function ProcessesView() {
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.detailed);
   const chosen = useChosen();
   const subject = useSubject(chosen.node);
   const { node } = subject;

@@ -68,7 +68,7 @@ export function RaftView() {
 function usePartitions(): readonly Partition[] {
   const screens = useCluster((s) => s.screens);
   const rafts = useCluster((s) => s.rafts);
-  const nodes = useCluster((s) => s.nodes);
+  const nodes = useCluster((s) => s.detailed);
   const links = useCluster((s) => s.links);
   return useMemo(() => {
     const shown = Object.values(screens).map((screen) => {

@@ -12,6 +12,8 @@ interface Props {
   readonly nodeName: (id: string | undefined) => string | undefined;
 }
 
+const MAX_SLOTS = 100;
+
 export function SlotList({ tasks, nodeName }: Props) {
   const place = ({ Status, NodeID }: Task) =>
     `${Status.State}${NodeID ? ` on ${nodeName(NodeID) ?? 'a removed node'}` : ''}`;
@@ -20,9 +22,10 @@ export function SlotList({ tasks, nodeName }: Props) {
       .filter(Boolean)
       .join(', ');
   const open = (task: Task) => () => select({ kind: 'task', task: task.ID });
+  const slots = slotsOf(tasks);
   return (
     <ol className="slots">
-      {slotsOf(tasks).map(({ slot, now, past }) => (
+      {slots.slice(0, MAX_SLOTS).map(({ slot, now, past }) => (
         <li key={slot}>
           <b>{slot}</b>
           {now.map((task) => (
@@ -54,6 +57,11 @@ export function SlotList({ tasks, nodeName }: Props) {
           </span>
         </li>
       ))}
+      {slots.length > MAX_SLOTS && (
+        <li className="slots-more">
+          To see all {slots.length}, run <code>docker service ps</code>.
+        </li>
+      )}
     </ol>
   );
 }

@@ -1,0 +1,14 @@
+/** The simulation loop's own knowledge of the nodes: their power and their faults. */
+import type { SimulationLoop } from '../sim/loop';
+import type { NodeState } from './cluster-host';
+
+/** If `leader` is given, marks the nodes whose link to it is cut. */
+export function nodeStates(loop: SimulationLoop, leader = ''): NodeState[] {
+  const { network } = loop.lan;
+  return loop.nodes.map(({ config: { name, address }, power, frozen }) => {
+    const state = { name, address, power, frozen, faults: loop.faults(name) };
+    if (leader === '' || name === leader) return state;
+    const isCutOff = network.settings(name, leader).cut || network.settings(leader, name).cut;
+    return isCutOff ? { ...state, isCutOff } : state;
+  });
+}

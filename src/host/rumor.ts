@@ -1,0 +1,42 @@
+/** The spread of the latest gossip about one node, read from every node's member list. */
+import type { MemberEntry } from '../api';
+import type { NodeEntry } from '../sim/loop';
+import type { Rumor } from './cluster-host';
+import type { Fleet } from './fleet';
+
+/** Within one incarnation, a later state overrides an earlier one. */
+const STATES: readonly MemberEntry['state'][] = ['alive', 'suspect', 'dead', 'left'];
+/** The number of other nodes that are asked for the gossip name of a node that is off. */
+const WITNESSES = 3;
+
+const rankOf = ({ incarnation, state }: MemberEntry) =>
+  incarnation * STATES.length + STATES.indexOf(state);
+
+export async function readRumor(
+  nodes: readonly NodeEntry[],
+  fleet: Fleet,
+  subject: NodeEntry,
+): Promise<Rumor | undefined> {
+  const indices = (some: readonly NodeEntry[]) => some.map(({ index }) => index);
+  // A node picks a new gossip name whenever it starts.
+  const asked = [subject, ...nodes.filter(({ power }) => power === 'on').slice(0, WITNESSES)];
+  const answers = await fleet.survey(indices(asked), { address: subject.config.address });
+  const name = answers.find((answer) => answer?.member)?.member?.name;
+  if (name === undefined) return undefined;
+
+  const entries = (await fleet.survey(indices(nodes), { name })).map((glance) => glance?.member);
+  const first = entries
+    .filter((entry) => entry !== undefined)
+    .reduce((a, b) => ((rankOf(b) - rankOf(a) || a.heardAt - b.heardAt) > 0 ? b : a));
+  const heard = entries.map((entry) => (entry && rankOf(entry) === rankOf(first) ? entry : null));
+  const positions = new Map(nodes.map(({ config }, i) => [config.address, i]));
+  return {
+    about: subject.config.name,
+    state: first.state,
+    startedAt: first.heardAt,
+    heardMs: heard.map((entry) =>
+      entry ? Math.round((entry.heardAt - first.heardAt) / 1000) : -1,
+    ),
+    heardFrom: heard.map((entry) => positions.get(entry?.heardFrom ?? '') ?? -1),
+  };
+}

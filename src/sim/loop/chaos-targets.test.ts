@@ -1,0 +1,60 @@
+/** Tests chaos commands on racks and zones, with the network of 1,000 nodes but without running them. */
+import { expect, it } from 'vitest';
+import { Deliveries } from './agenda';
+import { Chaos } from './chaos';
+import { Network } from './network';
+import { nodeName } from './scenario';
+
+function thousand(isOff: (number: number) => boolean = () => false) {
+  const network = new Network(1, true);
+  const nodes = Array.from({ length: 1000 }, (_, i) => {
+    network.add(nodeName(i + 1));
+    return {
+      config: { name: nodeName(i + 1) },
+      power: isOff(i + 1) ? 'off' : 'on',
+      frozen: false,
+    } as const;
+  });
+  const chaos = new Chaos(network, new Deliveries(), nodes);
+  return { network, run: (line: string) => chaos.apply(line, 0) };
+}
+
+it('applies a power command to the nodes of a group that it fits', () => {
+  const { run } = thousand((number) => number <= 26);
+  expect(run('crash zone-b').text).toBe('crash node251..node500\n');
+  expect(run('crash rack2').entries).toHaveLength(24);
+  expect(run('start rack2').text).toBe('start node26\n');
+  expect(run('crash rack1').text).toContain('already down');
+  expect(run('list').text).toBe('node1..node26 are down\n');
+  expect(run('mend').text).toBe('start node1..node26\n');
+});
+
+it('changes, lists, undoes and clears faults without storing any single link', () => {
+  const { network, run } = thousand();
+  for (const line of ['fanout 1', 'loss all 10%', 'partition zone-b']) run(line);
+  expect(network.changed()).toEqual([]);
+  expect(run('list').text.trim().split('\n')).toEqual([
+    'node1..node1000: the gossip fan-out is 1',
+    'all links: loss 10%',
+    'node251..node500 -> node1..node250,node501..node1000: cut',
+    'node1..node250,node501..node1000 -> node251..node500: cut',
+  ]);
+  expect(['node1', 'node301'].map((to) => network.settings('node300', to).cut)).toEqual([
+    true,
+    false,
+  ]);
+  run('undo');
+  expect(network.settings('node300', 'node1')).toMatchObject({ cut: false, lossPermille: 100 });
+  run('mend');
+  expect(run('list').text).toBe('nothing is broken\n');
+});
+
+it.each([
+  ['crash rack41', 'available nodes: node1..node1000'],
+  ['skew rack1 5s', 'takes one node'],
+  ['drop rack1 rack2', 'takes two nodes'],
+  ['cut rack1 zone-a', 'no link to itself'],
+  ['fanout 0', 'from 1 to 8'],
+])('refuses "%s"', (line, message) => {
+  expect(thousand().run(line).text).toContain(message);
+});

@@ -1,0 +1,40 @@
+/** The targets of chaos commands: nodes, racks, zones and the links between them. */
+import { locationOf } from '../../api';
+import { nodeName } from './scenario';
+
+/** Every link, or the links from one group of nodes to another. */
+export type Links = 'all' | readonly (readonly [from: readonly string[], to: readonly string[]])[];
+
+/** A longer list of nodes is printed as ranges. */
+export const MAX_LISTED = 24;
+
+const numberOf = (name: string) => Number(name.slice('node'.length));
+
+/** The nodes that `node7`, `rack3` or `zone-b` stands for, in a cluster that started with `size` nodes. */
+export function nodesNamed(word: string, names: readonly string[], size: number): string[] {
+  if (names.includes(word)) return [word];
+  return names.filter((name) => {
+    const { zone, rack } = locationOf(numberOf(name), size);
+    return word === `rack${rack}` || word === `zone-${zone}`;
+  });
+}
+
+/** "node1,node2", or "node1..node25,node40" for a long list. */
+export function listNodes(names: readonly string[], separator = ','): string {
+  if (names.length <= MAX_LISTED) return names.join(separator);
+  const ranges: [first: number, last: number][] = [];
+  for (const number of names.map(numberOf)) {
+    const last = ranges.at(-1);
+    if (last?.[1] === number - 1) last[1] = number;
+    else ranges.push([number, number]);
+  }
+  return ranges.map((ends) => [...new Set(ends)].map(nodeName).join('..')).join(separator);
+}
+
+export function pairsOf(links: Links, names: readonly string[]): [string, string][] {
+  return (links === 'all' ? [[names, names] as const] : links).flatMap(([senders, receivers]) =>
+    senders.flatMap((from) =>
+      receivers.filter((to) => to !== from).map((to): [string, string] => [from, to]),
+    ),
+  );
+}
