@@ -19,7 +19,7 @@ import { accessible } from './accessible';
 import { Program } from './program';
 import { enter, openPage, prompt, shows } from './terminal';
 
-/** Browsers treat the loopback address as secure, but not a name for it. */
+/** A hostname that resolves to loopback. Unlike 127.0.0.1, browsers don't treat it as a secure context. */
 const HOST = 'teacher.test';
 const ODD_NAME = '=Di <b>';
 
@@ -103,7 +103,9 @@ async function finish(page: Page, port: string): Promise<void> {
   await button(page, 'Next step').click();
 }
 
-/** Each row as the student's name and the look of each cell. */
+/**
+ * Returns each row of the teacher's progress table as the student's name followed by the state of each step.
+ */
 const gridOf = (teacher: Page) =>
   teacher.locator('.class-grid tbody tr').evaluateAll((rows) =>
     rows.map((row) => {

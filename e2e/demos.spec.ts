@@ -13,7 +13,7 @@ import { openPage, prompt, type } from './terminal';
 import { FULL_ONLY, inThird } from './thirds';
 
 const MAX_WORDS = 40;
-/** The smallest type, as a share of the screen's width: 28 px at 1920x1080. */
+/** The minimum font size, as a fraction of the screen's width: 28 px at 1920x1080. */
 const MIN_TYPE = 28 / 1920;
 const PROJECTORS = [
   { width: 1920, height: 1080 },
@@ -31,7 +31,7 @@ async function expectToBeReadable(page: Page, where: string): Promise<void> {
     while (texts.nextNode()) all.push(texts.currentNode.textContent!);
     return all.join(' ');
   });
-  // The skipped time, such as "+14s", is drawn from three text nodes.
+  // Count a time skip label such as "+14s" as one word, although it is rendered as three text nodes.
   const words = text.replace(/\+ (\d+) s/, '+$1s').match(/\S*\w\S*/g)!;
   expect.soft(words.length, `${where}: ${words.join(' ')}`).toBeLessThanOrEqual(MAX_WORDS);
   const minPx = MIN_TYPE * page.viewportSize()!.width;
@@ -45,7 +45,8 @@ for (const { name, beats } of sample('failure demos on the stage', DEMOS, ONE)) 
     const folder = process.env['DRYDOCK_SHOTS'];
     await page.goto(`./?stage=${name}`);
     await started(page);
-    // The gallery's pictures are the same run, so the captions must agree.
+    // The gallery's still images come from the same deterministic run, so their captions must match the live
+    // demo's.
     const file = new URL(`../src/ui/gallery/stills/${name}.json`, import.meta.url);
     const stills = JSON.parse(readFileSync(file, 'utf8')) as { text: string }[];
     expect(stills).toHaveLength(beats.length);

@@ -7,7 +7,7 @@ const ABSENT = 'not drawn';
 /** The time for a view to load and for the cluster's state to reach it. */
 const [START_MS, END_MS] = [1500, 4000];
 
-/** Says of each object that it is visible, or why it isn't. Runs in the page. */
+/** Returns a status for each highlighted object: that it is visible, or why it isn't. Runs in the page. */
 function inspect(objects: readonly string[]): string[] {
   const picture = document.querySelector('.canvas-view')!;
   const problemOf = (element: Element): string | undefined => {
@@ -28,7 +28,7 @@ function inspect(objects: readonly string[]): string[] {
       );
       if (overhang > 1) return `clipped by ${Math.round(overhang)} px in .${box.className}`;
     }
-    // The center, and a point near each edge. Corners may be round.
+    // Test the element's center and a point near each edge. Skip the corners, which may be rounded.
     const [x, y] = [left + width / 2, top + height / 2];
     const points = [
       [x, y],
@@ -41,7 +41,7 @@ function inspect(objects: readonly string[]): string[] {
       const front = document.elementFromPoint(point[0], point[1])!;
       const other = front.closest('[data-object]');
       const inner = other?.getBoundingClientRect();
-      // A smaller object may lie on this one, as a port does on its node's wall.
+      // A smaller object drawn on top, such as a port on a node's border, doesn't count as covering this one.
       const isOnIt = inner !== undefined && inner.width * inner.height < width * height;
       const cover = front.closest('[data-object], button, a, aside, dialog, iframe, .corner-note');
       if (cover && !isOnIt && !element.contains(cover) && !cover.contains(element))
@@ -56,7 +56,10 @@ function inspect(objects: readonly string[]): string[] {
   });
 }
 
-/** Each object must be visible at the start or the end of the step, and at the end if it is drawn then. */
+/**
+ * Checks that each object that a lab step highlights is visible at the step's start or end. An object that is
+ * in the diagram at the end must be visible then.
+ */
 export class HighlightWatch {
   private readonly objects: readonly string[];
   private atStart: readonly string[] = [];
@@ -76,12 +79,15 @@ export class HighlightWatch {
       .locator('.canvas-view :is([data-object], .lens-empty, .container-facts)')
       .first();
     await drawn.waitFor({ timeout: START_MS }).catch(() => undefined);
-    // The page marks new objects ten times a second.
+    // Wait for the page to highlight new objects, which it does every 100 ms.
     await page.waitForTimeout(200);
     this.atStart = await page.evaluate(inspect, this.objects);
   }
 
-  /** A failure doesn't stop the test, so that one run reports every step. */
+  /**
+   * Asserts that the step's highlighted objects were visible. A failure doesn't stop the test, so one run
+   * reports every step.
+   */
   async expectAtEnd(): Promise<void> {
     if (this.objects.length === 0) return;
     const misses = async () => {

@@ -25,7 +25,7 @@ function layoutFaults(): string[] {
   return [
     ...boxes.flatMap(([name, box], i) => [
       ...boxes.slice(i + 1).flatMap(([other, b]) => (overlap(box, b) ? `${name} on ${other}` : [])),
-      // Ports and the registry may sit on the top wall.
+      // Ports and the registry may straddle the top border of the host's box.
       ...(box.left < 0 ||
       box.right > outer.right ||
       box.top < outer.top - (/^(port|registry):/.test(name) ? box.height / 2 + 1 : 0) ||

@@ -95,7 +95,10 @@ const contains = (outer: Box, inner: Box) =>
   inner.top >= outer.top - SLACK &&
   inner.bottom <= outer.bottom + SLACK;
 
-/** Describes every layout problem in the element that `selector` matches. Without `hasObjects`, only of its text. */
+/**
+ * Describes every layout problem in the element that `selector` matches. If `hasObjects` is false, only the
+ * element's text is checked.
+ */
 export async function layoutProblems(
   page: Page,
   selector = '.canvas',
@@ -114,7 +117,7 @@ export async function layoutProblems(
   (hasObjects ? objects : []).forEach(({ name, box, window, inside }, at) => {
     if (!contains(window, box)) problems.push(`${name} is out of view`);
     objects.slice(0, at).forEach((other, before) => {
-      // An object may lie wholly on another one, as a task does on its node.
+      // An object entirely inside another, such as a task inside its node, doesn't count as an overlap.
       const isNested =
         inside.includes(before) || contains(other.box, box) || contains(box, other.box);
       if (!isNested && hasArea(common(box, other.box)))

@@ -7,7 +7,10 @@ import { Site } from './site';
 import { openPage, prompt, type } from './terminal';
 import { openView } from './views';
 
-/** `Site.update` appends an N to a script's hash, which may itself end in one. */
+/**
+ * Matches the main script's name after `Site.update` has appended "N" to its hash. The length is checked
+ * because the original hash may also end in "N".
+ */
 const UPDATED = /index-[\w-]{8}N\.js/;
 
 test.use({ serviceWorkers: 'allow' });

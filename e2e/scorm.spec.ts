@@ -109,7 +109,7 @@ test('a SCORM package reports each student’s own score to an LMS', async ({ pa
     expect(core).toMatchObject({ exit: 'suspend', lesson_location: '1.1' });
     expect(core['session_time']).toMatch(/[1-9]/);
 
-    // Another student in the same browser starts from nothing.
+    // Another student in the same browser starts with no progress.
     sco = await launch(page, lms, { core: { student_id: '18', student_name: 'Kim, Bo' } });
     await expect(sco.getByText('Working as Bo Kim.')).toBeVisible();
     await expect(sco.getByText('Reported to your LMS: 0 of 2 steps.')).toBeVisible();
