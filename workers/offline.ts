@@ -86,7 +86,10 @@ async function keepFirstPage(cache: Cache): Promise<void> {
   await cache.put(place, pageResponse(text, answer));
 }
 
-/** A new response, because browsers reject one that was redirected. It keeps the server's security policy. */
+/**
+ * Wraps the index page in a new response, because browsers reject a redirected response to a navigation. The
+ * server's Content-Security-Policy is kept.
+ */
 function pageResponse(body: BodyInit | null, served: Response): Response {
   const headers = new Headers({ 'Content-Type': 'text/html' });
   const policy = served.headers.get('Content-Security-Policy');
@@ -126,7 +129,10 @@ async function firstPageKept(): Promise<Response | undefined> {
   return newer ?? (await ownCache()).match(place);
 }
 
-/** Pages of the previous version may still be open, and they download a worker script for each new node. */
+/**
+ * Deletes old caches and takes control of open pages. The previous version's cache is kept, because its pages
+ * may still be open and load a worker script for each new node.
+ */
 async function begin(): Promise<void> {
   const names = (await caches.keys()).filter((each) => each.startsWith(family));
   const older = names.filter((each) => each !== name && each !== asked);
