@@ -15,7 +15,7 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   const startedUs = Date.now() * 1000;
   const { epochUs = startedUs } = options;
   const version = engineVersion === undefined ? {} : { engineVersion };
-  // Joining nodes one at a time is too slow for more than a rack of them.
+  // Joining nodes one at a time is too slow for a large swarm, so the simulator forms it in bulk.
   const isLarge = managers > 0 && nodes > RACK_SIZE;
   const scenario = { seed, nodes, hub, epochUs, ...version, ...(isLarge && { managers }) };
   const awaitsRun = run !== undefined;
