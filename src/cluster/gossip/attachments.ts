@@ -40,7 +40,9 @@ export class Attachments {
     this.byNode.delete(node);
   }
 
-  /** Adds the attachments of the baseline, other than those in `except`. */
+  /**
+   * Adds the network attachments that all nodes of a large swarm start with, other than those in `except`.
+   */
   adopt({ attachments, networkId }: Baseline, except?: Mask): void {
     const before = this.byNode.size;
     this.byNode.adopt(attachments, except);

@@ -7,7 +7,7 @@ import { SharedBase, deepFreeze, oncePer } from '../../lib/base';
 import type { MemberRecord, NetworkAttachmentRecord, TableEntry } from './messages';
 import { memberOf, type Member } from './roster';
 
-/** One node's contribution to the baseline. */
+/** One node's part of the initial gossip state that all nodes of a large swarm share. */
 export interface NodeReport {
   readonly member: MemberRecord;
   /** The node's membership in the ingress network. */
@@ -16,14 +16,17 @@ export interface NodeReport {
   readonly entry: TableEntry;
 }
 
-/** The tables of the baseline. A node has the same position in each of them. */
+/**
+ * The initial gossip state that all nodes of a large swarm share. A given node has the same index in every
+ * table.
+ */
 export interface Baseline {
   /** The ID of the ingress network. */
   readonly networkId: string;
   readonly members: SharedBase<Member>;
   readonly attachments: SharedBase<readonly NetworkAttachmentRecord[]>;
   readonly entries: SharedBase<TableEntry>;
-  /** The entries' values by key, for the engine. */
+  /** The values of the NetworkDB table entries by key, for the Docker engine's overlay networking. */
   readonly values: SharedBase<unknown>;
   /** Member names by LAN address. */
   readonly hosts: SharedBase<string>;

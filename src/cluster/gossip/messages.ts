@@ -81,8 +81,8 @@ export interface TableEntry {
 }
 
 /**
- * The state that a push/pull exchanges. A list that comes with a mask also includes every record of the shared
- * baseline (baseline.ts) that isn't in the mask.
+ * The state that two nodes exchange in a push/pull sync. Large swarms don't send the initial records that all
+ * nodes share (baseline.ts). Instead, a bitmask marks the ones that don't apply, and the rest are implied.
  */
 export interface ClusterState {
   readonly memberMask?: Mask | undefined;
@@ -119,7 +119,10 @@ export type GossipMessage =
       readonly unsolicited: boolean;
       readonly networks: readonly string[];
       readonly entries: readonly EntryNews[];
-      /** If set, the message also includes every entry of the shared baseline that isn't in the mask. */
+      /**
+       * If set, the message implicitly includes the initial entries that all nodes share (baseline.ts),
+       * except those marked in this bitmask.
+       */
       readonly mask: Mask | undefined;
       readonly time: number;
     };

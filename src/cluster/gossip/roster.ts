@@ -62,11 +62,12 @@ const NO_NAMES: readonly string[] = [];
 
 export class Roster {
   readonly byName = new SharedMap<Member>();
-  /** The names of the members that aren't in the shared baseline, in probe order. */
+  /** Member names in probe order, excluding the initial members that all nodes of a large swarm share. */
   private list: string[] = [];
   /**
-   * The probe order of a large swarm, where a shuffled list on every node would take too much memory. An odd
-   * stride visits every position once, because the number of positions is a power of two.
+   * The probe order of a large swarm, stored as a start index and a stride because a shuffled list on every
+   * node would take too much memory. The stride is odd and `positions` is a power of two, so each index is
+   * visited once.
    */
   private round = { positions: 0, first: 0, stride: 1 };
   private nextProbe = 0;
@@ -79,13 +80,16 @@ export class Roster {
     readonly own: string,
   ) {}
 
-  /** Adds the members of the shared baseline, other than those in `except`. */
+  /** Adds the members that all nodes of a large swarm start with, other than those in `except`. */
   adopt(members: SharedBase<Member>, except?: Mask): void {
     this.byName.adopt(members, except);
     this.list = this.list.filter((name) => !members.positions.has(name));
   }
 
-  /** The members that differ from the shared baseline, in order of discovery, for a push/pull exchange. */
+  /**
+   * The member records to send in a push/pull sync, in order of discovery. Records that still match a large
+   * swarm's shared initial state are omitted.
+   */
   records(): readonly MemberRecord[] {
     if (!this.told) {
       this.told = Object.freeze(Array.from(this.byName.own.values(), ({ record }) => record));
@@ -154,7 +158,9 @@ export class Roster {
     return undefined;
   }
 
-  /** The number of positions that `at` accepts: those of the baseline, followed by those of `list`. */
+  /**
+   * The number of member indexes. A large swarm's shared initial members come first, followed by all others.
+   */
   private get positions(): number {
     return (this.byName.base?.keys.length ?? 0) + this.list.length;
   }
