@@ -17,8 +17,8 @@ const SNAPSHOT_AFTER_MS = 600;
 const RUN_PER_SNAPSHOT = 10;
 const MAX_SNAPSHOTS = 16;
 /**
- * The most nodes that all snapshots hold together. A cluster with no room for two snapshots gets none, and
- * rewinds by replaying from the start.
+ * The maximum number of node copies across all snapshots. If two snapshots of a cluster would exceed this,
+ * none are taken, and rewinding replays from the start.
  */
 const MAX_COPIED_NODES = 400;
 

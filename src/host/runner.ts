@@ -21,7 +21,10 @@ import { UpdateMaker } from './update-maker';
 
 /** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
 const SLICE_MS = 10;
-/** The same while a swarm is being formed, when the only message to handle is a request to cancel. */
+/**
+ * Wall time between yields to the event loop while a swarm is being formed. It can be long, because the only
+ * message to handle then is a request to cancel.
+ */
 const FORMING_SLICE_MS = 200;
 /** Maximum duration of a host timer; setTimeout can't handle Infinity. */
 const MAX_REST_MS = 60_000;

@@ -39,7 +39,7 @@ function withoutTypes(url) {
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
   const { code } = require('sucrase').transform(source, { ...OPTIONS, filePath: url });
   try {
-    // Other threads read the cache meanwhile, and must not see half a file.
+    // Write to a temporary file first, so that other threads never read a partly written cache file.
     const draft = new URL(randomUUID(), CACHE);
     mkdirSync(CACHE, { recursive: true });
     writeFileSync(draft, code);
