@@ -19,7 +19,7 @@ export interface FirstAnswer {
 /** The learner's latest run of one of the step's commands. */
 interface CommandRun {
   readonly node: string;
-  /** The virtual time at which it was entered. */
+  /** The virtual time at which the learner entered the command. */
   readonly at: number;
   /** The last part of what the command printed before the next prompt. */
   readonly output: string;

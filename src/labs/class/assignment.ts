@@ -28,10 +28,13 @@ export const ASSIGNMENT = z.object({
     .array(
       z.object({
         files: z.array(z.tuple([z.string(), z.string()])),
-        /** The indexes of the steps that count. */
+        /** The indexes of the lab steps that count toward the grade. */
         counted: z.array(z.int().check(z.nonnegative())),
         varies: z.optional(VARIATION),
-        /** For a lab that starts from a saved run: the result of `beginningOf`. */
+        /**
+         * For a lab that starts from a saved run: that run's input count and hash, used to verify that a
+         * student's run begins with it.
+         */
         beginning: z.optional(z.object({ inputs: z.int(), digest: z.string() })),
       }),
     )
@@ -48,7 +51,7 @@ export const NAME = z
 export const plainName = (name: string): string =>
   name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
 
-/** Only a step with a check or a question can count. */
+/** Whether a lab step can be graded, which requires a check or a question. */
 export const isGradable = ({ checks, parts }: LabStep): boolean =>
   checks.length > 0 || parts.some((part) => 'question' in part);
 
@@ -65,7 +68,10 @@ export interface Part {
   readonly counted: readonly number[];
 }
 
-/** With `variant` '', the labs are as their author wrote them. Throws if a lab is invalid. */
+/**
+ * Builds an assignment's labs for one student. If `variant` is '', the labs keep their original names, ports
+ * and nodes. Throws if a lab is invalid.
+ */
 export function partsOf({ id, labs, allowsHints, allowsSolutions }: Assignment, variant: string) {
   return labs.map(({ files: written, counted, varies }, part): Part => {
     const terms = { id, part, variant, allowsHints, allowsSolutions };
@@ -116,7 +122,7 @@ function unpackLink(packed: string): string {
 
 export const writeAssignment = (assignment: Assignment): string => JSON.stringify(assignment);
 
-/** The URL fragment of an assignment's link; undefined if browsers wouldn't open so long a link. */
+/** The URL fragment of an assignment's link; undefined if the link would be too long for browsers. */
 export function assignmentHash(assignment: Assignment): string | undefined {
   const hash = ASSIGNMENT_HASH + packText(writeAssignment(assignment));
   return hash.length > LINK_MAX_LENGTH ? undefined : hash;

@@ -247,6 +247,6 @@ export class Examination {
   }
 }
 
-/** A check's goal, followed by what is missing. */
+/** Describes a failing lab check: its goal, followed by what is still missing. */
 export const failingText = (check: Check, missing: string): string =>
   shortened([goalOf(check), missing].filter(Boolean).join(': '));

@@ -31,7 +31,10 @@ export class Replayer {
     this.started.catch(() => undefined);
   }
 
-  /** Runs a job that uses the cluster. If this rejects, the cluster is gone for good. */
+  /**
+   * Runs a job on the cluster with a wall-clock time limit. If the promise rejects, the cluster can't be used
+   * again.
+   */
   async within<T>(limitMs: number, job: () => Promise<T>): Promise<T> {
     let timer: ReturnType<typeof setTimeout> | undefined;
     try {

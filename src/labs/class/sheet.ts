@@ -57,7 +57,10 @@ export const isComplete = ({ checks, parts }: LabStep, { passedAt, answers }: St
   checks.every((_, i) => typeof passedAt[i] === 'number') &&
   parts.every((part, i) => !('question' in part) || answers[i]?.given !== undefined);
 
-/** `isCurrent`: the student has this step open. */
+/**
+ * Summarizes a student's work on one step for the teacher's progress table. `isCurrent` is true if the
+ * student has this step open.
+ */
 export function cellOf(step: LabStep, work: StepWork | undefined, isCurrent = false): Cell {
   if (!work) return NO_CELL;
   const { seconds, hints, error, failing, answers } = work;

@@ -5,7 +5,10 @@
 import type { FromStudent, Status, ToStudent } from './protocol';
 import { SteadySocket, type OpenSocket } from './steady-socket';
 
-/** How a student enters: with the join code the first time, and with a token after that. */
+/**
+ * The message with which a student enters a live class. It has the join code the first time, and a token
+ * after that.
+ */
 export type Entry = Extract<FromStudent, { type: 'join' | 'resume' }>;
 
 export interface LinkHandlers {

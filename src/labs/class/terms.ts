@@ -19,7 +19,10 @@ export interface Terms {
 
 type Files = readonly (readonly [path: string, text: string])[];
 
-/** The guide asks for the terms whenever its state changes, so each list of files is read only once. */
+/**
+ * Caches the assignment settings parsed from a lab's files, because the lab guide asks for them on every
+ * state change.
+ */
 const known = new WeakMap<Files, Terms | undefined>();
 
 export function termsIn(files: Files | undefined): Terms | undefined {

@@ -28,7 +28,7 @@ export const STEP_WORK = z.object({
   /** Wall-clock seconds until the step was done. */
   seconds: count,
   error: z.optional(STEP_ERROR),
-  /** The goal of the first check that fails, and what it lacks. */
+  /** A description of the step's first failing check: its goal and what is still missing. */
   failing: z.optional(text(TEXT_MAX)),
 });
 export type StepWork = z.infer<typeof STEP_WORK>;

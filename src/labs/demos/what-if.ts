@@ -25,7 +25,10 @@ const PARAMETER = /^parameter (\w+) (\d{1,6}) from (\d{1,6}) to (\d{1,6})$/;
 const MAX_LINES = 50;
 const MAX_SECONDS = 300;
 
-/** `first` is the line number of `lines[0]`. Returns undefined after reporting an error. */
+/**
+ * Parses a what-if, which compares two copies of a cluster. `first` is the line number of `lines[0]`. If the
+ * text is invalid, adds an error to `problems` and returns undefined.
+ */
 export function readWhatIf(
   lines: readonly string[],
   first = 1,
