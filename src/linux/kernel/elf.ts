@@ -30,8 +30,8 @@ export function elfHeader(): Uint8Array {
 }
 
 /**
- * Returns the program names that an executable may stand for, best match first: its file name, then that name
- * with a shorter version suffix or none.
+ * Returns the names of the simulated programs that could run in place of an executable, best match first: its
+ * file name, then that name with a shorter version suffix or none.
  */
 export function programNames(file: string): string[] {
   const name = file.slice(file.lastIndexOf('/') + 1).replace(/\.static$/, '');

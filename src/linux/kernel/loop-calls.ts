@@ -34,7 +34,7 @@ interface Copying {
 }
 
 /**
- * Copies blocks between two descriptors as long as neither would block. This one system call stands for a loop
+ * Copies blocks between two descriptors as long as neither would block. This one system call replaces a loop
  * that makes three calls per block: `turn` (which marks an iteration), `read` and `write`.
  */
 export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unknown {

@@ -41,7 +41,10 @@ export class FileContent {
     if (bytes.length > 0) this.append(bytes);
   }
 
-  /** Returns read-only contents, which all files with these same bytes and all snapshots share. */
+  /**
+   * Returns read-only file contents. All files created from the same byte array, and their snapshots, share
+   * one instance.
+   */
   static readonly shared = oncePer((bytes: Uint8Array) => {
     const content = new FileContent(bytes);
     Object.freeze(content);

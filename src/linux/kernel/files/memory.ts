@@ -284,7 +284,7 @@ export class MemoryFileSystem implements FileSystem {
     this.touch(node);
   }
 
-  /** Replaces a file's contents with bytes that many files hold. The files share them until one is written. */
+  /** Replaces a file's contents with a byte array that is shared with other files (copy-on-write). */
   share(inode: Inode, data: Uint8Array): void {
     const node = inode as MemoryInode;
     this.grow(node, data.length - node.content!.stored());

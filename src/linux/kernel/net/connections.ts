@@ -50,7 +50,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   private nextFlow: number;
 
   constructor(private readonly on: ConnectionHost) {
-    // Peers may still track connections from before a reboot, so the numbers must not start over.
+    // Start connection IDs at the current time so that they don't repeat after a reboot. Peers may still be
+    // tracking the old connections.
     this.nextFlow = on.runtime.now + 1;
   }
 
@@ -447,8 +448,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 }
 
 /**
- * Copies a packet for another node, without the state that belongs to this one. The fields are listed because
- * V8 is slow to add a field to the result of a spread.
+ * Copies a packet to send to another node, omitting state that is local to this node. The fields are copied
+ * one by one because V8 is slow to add a field to the result of a spread.
  */
 function copyPacket(packet: Packet, costUs: number): Packet {
   const { kind, protocol, flow, src, srcPort, dst, dstPort, ttl, reportsImage } = packet;
