@@ -65,7 +65,7 @@ export interface NodeWork {
   readonly maxSteps: number;
   /** During a replay, the `Computation` results (node-runner.ts) that were recorded at the window's start time. */
   readonly told?: readonly RecordedAnswer[];
-  /** Asks for the node's state, which a failure demo's conditions read. */
+  /** If true, the node also reports its state, so that a failure demo can evaluate its wait conditions. */
   readonly observe?: boolean;
 }
 

@@ -3,7 +3,10 @@
  * idle ones.
  */
 export class Wakeups {
-  /** The leaves hold the nodes' times. Position `i` holds the minimum of positions `2i` and `2i + 1`. */
+  /**
+   * A binary tree stored in an array. Each leaf holds the time of one cluster node's next event, and index
+   * `i` holds the minimum of indexes `2i` and `2i + 1`.
+   */
   private tree: number[] = [Infinity, Infinity];
 
   earliest(): number {

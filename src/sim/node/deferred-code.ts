@@ -1,2 +1,5 @@
-/** The root of the deferred chunk. The workers' build fills `code` with every import marked `// deferred`. */
+/**
+ * Entry point of the lazy-loaded simulator code. When the workers are built, `code` is filled with every
+ * import marked `// deferred`.
+ */
 export const code: object = {};

@@ -3,5 +3,5 @@ export { createMachine } from './machine';
 export { loadPart, type PartName } from '../../guests';
 export { hashHere, hashLargeWith } from '../../docker/engine';
 
-/** Downloads the code that the first prompt doesn't need. */
+/** Downloads the simulator code that isn't needed to show the first shell prompt. */
 export const loadDeferred = () => import('./deferred-code');

@@ -1,4 +1,7 @@
-/** The programs that the first prompt doesn't need. programs.ts has the rest. */
+/**
+ * The simulated programs that aren't needed to show the first shell prompt. Those that are needed are in
+ * programs.ts.
+ */
 import { guestPrograms } from '../../guests';
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { shellPrograms } from '../../linux/tools';

@@ -8,7 +8,7 @@ const USAGE = 'chaos demo [NAME | show NAME | stop]';
 /** The name given to any demo that isn't built in. */
 const CUSTOM = 'custom';
 
-/** `more` tells the `chaos` program to poll for more output. */
+/** The result of a `chaos demo` command. `more` tells the `chaos` program to poll for more output. */
 interface Response {
   readonly text: string;
   readonly exitCode: number;
