@@ -20,13 +20,13 @@ export type Hands = 'clicking' | 'typing';
 
 /** Timeout in virtual seconds, the same as in `drydock labs`. */
 const PATIENCE = 90;
-/** Most commands finish within these pauses, which saves changing the speed. */
+/** Polling delays to try before switching the simulation to max speed. Most commands finish within them. */
 const GRACE_MS = [0, 50, 150];
 /** Matches any shell prompt, including one inside a container. */
 const ANY_PROMPT = /[#$] ?$/;
 const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
 
-/** How many of the step's parts a learner has read on getting to this line of the solution. */
+/** Returns how many of a lab step's content blocks the learner has read by this line of the solution. */
 function partsReached({ parts }: LabStep, line: SolutionLine, before: number): number {
   if (line.kind !== 'command' && line.kind !== 'write' && line.kind !== 'chaos') return before;
   const at = parts.findIndex(
@@ -42,7 +42,7 @@ function partsReached({ parts }: LabStep, line: SolutionLine, before: number): n
 export class Learner {
   private readonly guide: Locator;
   private speed = '1×';
-  /** The speed between waits. */
+  /** The simulation speed to use when the test isn't waiting for anything. */
   private cruise = '1×';
 
   constructor(
@@ -66,7 +66,8 @@ export class Learner {
   async doStep(step: LabStep, screenshot?: string): Promise<void> {
     const { guide, page } = this;
     await expect(guide.locator('h1')).toHaveText(step.title.trim());
-    // A lab without time controls shows its clock only at other speeds. Its single node costs little when idle.
+    // A lab without time controls hides its clock at 1x, so run it at 10x. Such a lab has one node, which
+    // uses little CPU when idle.
     if ((await page.locator('.bar-clock').count()) === 0) this.cruise = '10×';
     await this.pace(this.cruise);
     await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
@@ -98,7 +99,9 @@ export class Learner {
       .dispatchEvent('click');
   }
 
-  /** The guide must not blame a learner who follows the lab. */
+  /**
+   * Asserts that the lab guide marks no prediction as off track, since this learner follows the instructions.
+   */
   private async expectOnTrack({ title }: LabStep): Promise<void> {
     const blamed = await this.guide.locator('[data-verdict="off-track"] legend').allTextContents();
     expect.soft(blamed, `predictions that are off track in "${title}"`).toEqual([]);
@@ -116,7 +119,10 @@ export class Learner {
       .toHaveText([], { timeout: 2000 });
   }
 
-  /** At normal speed, the page hides the time controls that the lab doesn't offer. */
+  /**
+   * Takes a screenshot at 1x speed, because at other speeds the page shows time controls that the lab may not
+   * offer.
+   */
   private async photograph(path: string): Promise<void> {
     await this.pace('1×');
     await this.page.screenshot({ path });
@@ -286,7 +292,7 @@ export class Learner {
     await this.pace(this.cruise);
   }
 
-  /** Sets the speed, through Search if the lab doesn't offer the time controls. */
+  /** Sets the simulation speed, using the command palette if the lab hides the time controls. */
   private async pace(speed: string): Promise<void> {
     if (speed === this.speed) return;
     const { page } = this;

@@ -26,7 +26,7 @@ for (const lab of sample('labs skipped in the browser', ALL, ONE)) {
       // Back is enabled once the next step's setup has run, which has to succeed too.
       await enabled('.step-actions nav > :first-child').or(failure).first().waitFor();
       expect(await failure.allTextContents(), title).toEqual([]);
-      // A step gets this note only if all its checks passed.
+      // A step is labeled "solved for you" only if all its checks passed.
       if (solution.length > 0)
         await expect(marks.nth(i)).toHaveAttribute('title', `${title} (solved for you)`);
     }
@@ -34,7 +34,7 @@ for (const lab of sample('labs skipped in the browser', ALL, ONE)) {
     expect(errors).toEqual([]);
   });
 
-  // Unlike Skip, a link plays the solutions with no pause between them.
+  // Unlike the Skip button, a link to a step runs the earlier steps' solutions with no pause between them.
   test(`${lab.id} opens at its last step`, async ({ page }) => {
     await page.goto(`${labAddress(lab)}&step=${lab.steps.length}`);
     const failure = page.locator('.guide [role="alert"]');
