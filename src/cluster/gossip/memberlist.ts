@@ -355,7 +355,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     const members = this.roster.records();
     const memberMask = this.roster.byName.mask();
     const state: ClusterState = { members, memberMask, ...this.delegate.localState() };
-    // Each member of the shared baseline has one attachment, to the ingress network.
+    // Each of a large swarm's initial members has one network attachment, to the ingress network.
     const attachments = state.attachments.length + this.members.size - members.length;
     const bytes = 200 + 70 * this.members.size + 60 * attachments;
     this.sendAlone(to, 'push/pull', bytes, { kind: 'push-pull', answer, state });

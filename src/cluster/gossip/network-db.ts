@@ -40,7 +40,10 @@ export interface EntryEvent {
 
 export interface GossipListener {
   onEntry(event: EntryEvent): void;
-  /** Called when the node learns the entries of the shared baseline, other than those in `except`. */
+  /**
+   * Called when the node learns the initial table entries that all nodes of a large swarm share, other than
+   * those in `except`.
+   */
   onBaseline?(baseline: Baseline, except: Mask): void;
   /**
    * Called when a node joins or leaves. `failed` means that it was declared dead, and `leave` that it left
@@ -74,12 +77,15 @@ const REJOIN_US = 60 * SECOND_US;
 const GOODBYE_US_MAX = SECOND_US;
 /** The number of peers that a node of a large swarm syncs with at one time. */
 const SYNC_PEERS = 3;
-/** The size on the wire of an entry of the shared baseline. */
+/** The size on the wire of each table entry in a large swarm's shared initial state. */
 const BASELINE_ENTRY_BYTES = 256;
 
 export class NetworkDb implements MemberDelegate, Wakeable {
   readonly memberlist: Memberlist;
-  /** The state that the nodes of a large swarm share. Their messages refer to it. */
+  /**
+   * The initial gossip state that all nodes of a large swarm share. Messages carry only the differences from
+   * it.
+   */
   baseline: Baseline | undefined;
   private readonly random: RandomStream;
   private networkTime = 0;
@@ -171,7 +177,10 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   }
 
   // --- the shared baseline
-  /** This node's contribution to the baseline; undefined if it isn't on the ingress network yet. */
+  /**
+   * Returns this node's part of a large swarm's shared initial gossip state; undefined if the node isn't on
+   * the ingress network yet.
+   */
   report(): NodeReport | undefined {
     const [entry] = this.entries.values();
     const attachment = entry && this.attachments.get(this.name, entry.networkId);
@@ -179,7 +188,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return attachment && { member, attachment, entry };
   }
 
-  /** Makes the node know the whole baseline, as it would once gossip had converged. */
+  /** Loads all of a large swarm's shared initial state, as if gossip had already converged. */
   converge(baseline: Baseline): void {
     this.baseline = baseline;
     this.memberlist.queue.clear();
@@ -187,7 +196,9 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.adoptEntries([]);
   }
 
-  /** Takes over the baseline's members from the first peer that a new or restarted node contacts. */
+  /**
+   * Lets a new or restarted node learn a large swarm's initial members from the first peer that it contacts.
+   */
   private learnBaseline({ memberMask, attachmentMask = [] }: ClusterState): void {
     if (!memberMask || !this.baseline || this.hosts.base || !this.memberlist.isRunning) return;
     this.adoptMembers(this.baseline, memberMask, attachmentMask);
