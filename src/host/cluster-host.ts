@@ -86,7 +86,7 @@ export interface NodeState {
   readonly frozen: boolean;
   /** The node's other faults (disk, clock, registry, engine), each with the chaos command that fixes it. */
   readonly faults: readonly Fault[];
-  /** Whether the node's link to the leader is cut. Set only in an `Outline`. */
+  /** Whether the node's link to the leader is cut. Set only in the summary of a large cluster (`Outline`). */
   readonly isCutOff?: boolean;
 }
 
@@ -95,13 +95,16 @@ export interface Rumor {
   readonly about: string;
   readonly state: MemberEntry['state'];
   readonly startedAt: number;
-  /** Milliseconds from the start until the node heard the rumor, or -1 if it hasn't. */
+  /** For each node, the milliseconds that the gossip update took to reach it, or -1 if it hasn't arrived. */
   readonly heardMs: readonly number[];
-  /** The position of the node that passed the rumor on, or -1. */
+  /** For each node, the index of the peer that sent it the gossip update, or -1 if there is none. */
   readonly heardFrom: readonly number[];
 }
 
-/** The summary of a large cluster. Screens, links and messages cover only the `detailed` nodes. */
+/**
+ * The summary of a large cluster. The page gets full state, links and messages only for the nodes in
+ * `detailed`.
+ */
 export interface Outline {
   readonly nodes: readonly NodeState[];
   readonly detailed: readonly string[];

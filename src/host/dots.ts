@@ -50,7 +50,7 @@ export function dotsOf(
   services = countServices(records),
 ): Dot[] {
   const byId = new Map<string | undefined, Dot>();
-  // On a node with several tasks, the later states win.
+  // If a node has tasks in several states, `starting` takes precedence over `old`, and `old` over `running`.
   for (const { current } of services) for (const { NodeID } of current) byId.set(NodeID, 'running');
   for (const { old } of services) for (const { NodeID } of old) byId.set(NodeID, 'old');
   for (const { starting } of services) for (const t of starting) byId.set(t.NodeID, 'starting');

@@ -23,7 +23,10 @@ export interface Fleet {
   remove(index: number): Eventually<string>;
   /** Returns the changes to these nodes' screens (the state that the page displays). */
   observe(indices: readonly number[], how: Observation): Eventually<readonly ScreenPatch[]>;
-  /** Returns `Machine.glance` of these nodes, in the same order. */
+  /**
+   * Returns a brief summary of each node's state, in the order of `indices`. It is cheap enough for thousands
+   * of nodes.
+   */
   survey(indices: readonly number[], member?: MemberQuery): Eventually<(Glance | undefined)[]>;
   /** Queries a node's state without side effects. */
   look(index: number, request: ApiRequest, now: number): Eventually<LookAnswer>;
@@ -44,7 +47,7 @@ export interface Fleet {
 /** Runs a computation on behalf of a node. The computation may take wall time, but no virtual time passes. */
 export type AsyncComputer = (job: unknown) => unknown;
 
-/** The most nodes that are spread over several workers. */
+/** The largest cluster whose nodes may be spread over several workers. */
 const MAX_SPREAD_NODES = 50;
 
 /** Whether all nodes must run on one thread, because there are too many or because they share their gossip tables. */

@@ -87,7 +87,10 @@ export interface RawUpdate extends Omit<
   /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
   readonly requests?: ClusterUpdate['requests'] | 'unchanged';
-  /** The changes to a large cluster's outline. If this is set, the outline has the nodes and `nodes` is empty. */
+  /**
+   * The changes to a large cluster's summary. If this is set, the summary lists the nodes and the `nodes`
+   * field is empty.
+   */
   readonly outline?: Patch | 'unchanged' | undefined;
 }
 
@@ -148,7 +151,10 @@ export interface ClusterPlan {
   readonly machines?: string;
   /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
-  /** If set, the page is notified whenever a node loads simulator code or a pack. Requires `workers: 1`. */
+  /**
+   * If set, the page is notified whenever a node loads simulator code or a package archive. Requires
+   * `workers: 1`.
+   */
   readonly reportsLoads?: boolean;
   /** The topics that updates carry; by default, all. */
   readonly topics?: readonly Topic[] | undefined;

@@ -2,7 +2,10 @@
 import type { SimulationLoop } from '../sim/loop';
 import type { NodeState } from './cluster-host';
 
-/** If `leader` is given, marks the nodes whose link to it is cut. */
+/**
+ * Returns each node's power state and faults. If `leader` is given, also marks the nodes that are cut off
+ * from it.
+ */
 export function nodeStates(loop: SimulationLoop, leader = ''): NodeState[] {
   const { network } = loop.lan;
   return loop.nodes.map(({ config: { name, address }, power, frozen }) => {

@@ -79,10 +79,11 @@ it.each([
   expect(last.outline).toMatchObject({ fanout, rumor: { about: node, state: 'suspect' } });
   const times = last.outline!.rumor!.heardMs.filter((ms) => ms >= 0).sort((a, b) => a - b);
   expect(times).toHaveLength(NODES - count('off'));
-  // The first few hops depend on luck, so compare the time from 10% to 90%.
+  // The first few gossip hops are very random, so measure the time between reaching 10% and 90% of the nodes.
   const rise = (times.at(-8)! - times[7]!) / 1000;
   const { shareAt, seconds } = theoryOf(times.length, last.outline!);
-  // One rumor among so few nodes may be off by a factor of 1.6. The default fan-out would be off by 1.9 or more.
+  // With so few nodes, the measured spread time may differ from theory by a factor of 1.6. That still detects
+  // a wrong fan-out, since the default one would differ by 1.9 or more.
   expect(shareAt((seconds + rise * 1.6) / 2)).toBeGreaterThan(0.9);
   expect(shareAt((seconds + rise / 1.6) / 2)).toBeLessThan(0.9);
 });

@@ -10,7 +10,10 @@ import { diff } from './patch';
 import { readRumor } from './rumor';
 
 export class OutlineFeed {
-  /** A manager stays detailed after it fails, so that the Raft view keeps showing it. */
+  /**
+   * The nodes whose full state is sent to the page. A failed manager stays in the set, so that the Raft view
+   * keeps showing it.
+   */
   readonly detailed = new Set<string>();
   /** The manager whose copy of the swarm's records is sent: the leader, if there is one. */
   recordsFrom = '';
@@ -21,7 +24,7 @@ export class OutlineFeed {
     private readonly fleet: Fleet,
   ) {}
 
-  /** Returns the changes to the outline, and the nodes to read in detail. */
+  /** Returns the changes to a large cluster's summary, and the nodes whose full state must be read. */
   async read(topics: readonly Topic[], isWhole: boolean) {
     const { loop, fleet, detailed } = this;
     const named = (prefix: string) =>
@@ -44,13 +47,16 @@ export class OutlineFeed {
     return { patch, entries };
   }
 
-  /** Task events are left out, because there are thousands and the swarm's records show the outcome. */
+  /**
+   * Whether to send an event to the page. Task events are left out, because a large cluster has thousands and
+   * the swarm's records show their outcome.
+   */
   carries({ node, record: { kind } }: XrayEvent): boolean {
     if (kind === 'demo' || kind === 'fault' || kind === 'hop') return true;
     return kind !== 'task' && this.detailed.has(node);
   }
 
-  /** Reuses the previous list if nothing changed, which spares the diff. */
+  /** Returns the nodes' states. Reuses the previous array if nothing changed, so that diffing can skip it. */
   private nodes(): readonly NodeState[] {
     const [before, now] = [this.sent?.nodes, nodeStates(this.loop, this.recordsFrom)];
     const isSame = before?.length === now.length && now.every((n, i) => isSameNode(n, before[i]!));
@@ -65,7 +71,8 @@ export class OutlineFeed {
       const term = glances[i]?.leaderTerm;
       if (term === undefined) continue;
       this.detailed.add(node.config.name);
-      // During an election, keep the current source, because a switch resends all records.
+      // On a tie, as during an election, prefer the manager that already supplies the swarm's records,
+      // because switching managers resends them all.
       const rank = 2 * term + Number(node.config.name === this.recordsFrom);
       if (!best || rank > best.rank) best = { node, rank };
     }

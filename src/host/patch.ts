@@ -130,7 +130,10 @@ function diffRecords(
   return Object.keys(records).length === 0 ? undefined : { kind: 'records', key, records };
 }
 
-/** Shortens the new order, so that adding one record to thousands doesn't resend every key. */
+/**
+ * Encodes a list's new key order using ranges of the old list, so that adding one record to thousands doesn't
+ * resend every key.
+ */
 function withSpans(was: readonly string[], is: readonly string[]): (string | Span)[] {
   const positions = new Map(was.map((name, at) => [name, at]));
   const order: (string | Span)[] = [];

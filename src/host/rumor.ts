@@ -18,7 +18,7 @@ export async function readRumor(
   subject: NodeEntry,
 ): Promise<Rumor | undefined> {
   const indices = (some: readonly NodeEntry[]) => some.map(({ index }) => index);
-  // A node picks a new gossip name whenever it starts.
+  // Look up the node's current gossip name by its address, because the name changes on every start.
   const asked = [subject, ...nodes.filter(({ power }) => power === 'on').slice(0, WITNESSES)];
   const answers = await fleet.survey(indices(asked), { address: subject.config.address });
   const name = answers.find((answer) => answer?.member)?.member?.name;

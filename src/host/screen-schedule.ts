@@ -50,7 +50,8 @@ export class ScreenSchedule {
     recordsFrom?: string,
   ): Promise<readonly ScreenPatch[]> {
     const { parts, lastRead, lastExact } = this;
-    // The new source of the swarm's records must be read even if it hasn't run.
+    // If a different manager now supplies the swarm's records, reread the nodes even if they haven't run
+    // since the last read.
     if (recordsFrom !== this.recordsFrom) for (const steps of [lastRead, lastExact]) steps.clear();
     this.recordsFrom = recordsFrom;
     const nodes =

@@ -9,9 +9,14 @@ import type { NodeWork } from '../sim/loop';
 import type { AsyncComputer, Eventually, Fleet } from './fleet';
 import type { Observation } from './screens';
 
-/** The delay before the download starts unprompted, which leaves the network to the page at first. */
+/**
+ * The delay before the lazy-loaded simulator code is prefetched, so that the page's own downloads go first.
+ */
 const PREFETCH_AFTER_MS = 1500;
-/** The fleet waits for the code rather than record more calls, which bounds memory and repeated work. */
+/**
+ * The maximum number of calls recorded for replay while the lazy-loaded simulator code is missing. Further
+ * calls wait for that code, which bounds memory use and repeated work.
+ */
 const MAX_RECORDED = 20_000;
 
 export type LoadDeferred = () => Promise<{ readonly code: object }>;
@@ -30,11 +35,12 @@ export class StagedFleet implements Fleet {
   ) {
     this.fleet = makeFleet((job) => {
       if (code.loaded) return compute(job);
-      // A job can contact the outside world, so it must not run twice. Leave it to the new nodes.
+      // A job can contact the outside world, so it must not run twice. Skip it for now: it runs when the
+      // nodes are recreated, once all simulator code has loaded.
       code.wasMissed = true;
       return new Promise(() => undefined);
     });
-    // A failure is reported when a node needs the code.
+    // Ignore a failed prefetch. The error is reported later, when a node needs the lazy-loaded code.
     this.prefetch = setTimeout(() => void this.load().catch(() => undefined), PREFETCH_AFTER_MS);
   }
 
@@ -85,7 +91,7 @@ export class StagedFleet implements Fleet {
     this.fleet.stop();
   }
 
-  /** Makes a call that runs no node, and so needs no deferred code. */
+  /** Makes a call that doesn't run any node, and so doesn't need the lazy-loaded simulator code. */
   private tell(call: Call<void>): void {
     call(this.fleet);
     if (!this.code.loaded) this.recorded.push(call);
