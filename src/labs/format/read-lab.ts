@@ -227,7 +227,7 @@ function introOf(parts: readonly LabPart[]): string {
   return parts.flatMap((part) => (part.kind === 'prose' ? part.markdown : [])).join('\n\n');
 }
 
-/** Such scripts run in a copy of the cluster. */
+/** Whether a lab step has a check or question that runs a script, which requires a copy of the cluster. */
 function runsScripts({ checks, parts }: Pick<LabStep, 'checks' | 'parts'>): boolean {
   return (
     checks.some(({ script }) => script) || parts.some((p) => 'question' in p && p.question.asks)
