@@ -5,12 +5,15 @@ import { nodeName } from './scenario';
 /** Every link, or the links from one group of nodes to another. */
 export type Links = 'all' | readonly (readonly [from: readonly string[], to: readonly string[]])[];
 
-/** A longer list of nodes is printed as ranges. */
+/** The maximum number of nodes to print individually. Longer lists are printed as ranges. */
 export const MAX_LISTED = 24;
 
 const numberOf = (name: string) => Number(name.slice('node'.length));
 
-/** The nodes that `node7`, `rack3` or `zone-b` stands for, in a cluster that started with `size` nodes. */
+/**
+ * Expands a target such as `node7`, `rack3` or `zone-b` into node names. `size` is the cluster's initial node
+ * count.
+ */
 export function nodesNamed(word: string, names: readonly string[], size: number): string[] {
   if (names.includes(word)) return [word];
   return names.filter((name) => {
@@ -19,7 +22,7 @@ export function nodesNamed(word: string, names: readonly string[], size: number)
   });
 }
 
-/** "node1,node2", or "node1..node25,node40" for a long list. */
+/** Formats node names as "node1,node2", or as "node1..node25,node40" if the list is long. */
 export function listNodes(names: readonly string[], separator = ','): string {
   if (names.length <= MAX_LISTED) return names.join(separator);
   const ranges: [first: number, last: number][] = [];

@@ -115,8 +115,8 @@ export class Words {
   }
 
   /**
-   * Parses "node1,node2" or "node1 rack2", up to an operator or the end. A rack or zone stands for those of its
-   * nodes that `fits` accepts or, if there are none, for all of them.
+   * Parses "node1,node2" or "node1 rack2", up to an operator or the end. A rack or zone expands to its nodes
+   * that pass `fits`, or to all its nodes if none do.
    */
   nodes(fits: (node: string) => boolean = () => true): string[] {
     const found: string[] = [];

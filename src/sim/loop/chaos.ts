@@ -157,7 +157,10 @@ export class Chaos {
     return { ...say(`${text}\n`), entries: this.make(changes) };
   }
 
-  /** A small cluster keeps settings for each link. A large one has millions of links, so it keeps rules. */
+  /**
+   * In a small cluster, expands a network change into one change per link. A large cluster has millions of
+   * links, so it keeps the change as a rule.
+   */
   private perLink(change: Change): Change[] {
     if (change.kind !== 'links' || isLarge(this.nodes.length) || this.hasRules()) return [change];
     const { links, settings } = change;

@@ -1,6 +1,6 @@
 /**
- * The forming of a swarm at the start of a run (`Scenario.managers`). The nodes run the commands that an
- * administrator would. Only gossip takes a shortcut: it starts from a shared baseline
+ * Swarm formation at the start of a run (`Scenario.managers`). The nodes run the same commands that an
+ * administrator would. Only gossip takes a shortcut: all nodes start from a shared, already converged state
  * (cluster/gossip/baseline.ts).
  */
 import { RACK_SIZE, locationOf, type Input } from '../../api';
@@ -30,7 +30,7 @@ export class Formation {
   done = 0;
   readonly total: number;
   private stage = -1;
-  /** The inputs of the current stage that haven't been given yet, last first. */
+  /** The node inputs still to be sent in the current stage of forming the swarm, in reverse order. */
   private orders: Order[] = [];
   /** The output of each running command, by its ID. */
   private readonly running = new Map<string, string>();
@@ -49,7 +49,7 @@ export class Formation {
     return STAGES[this.stage] === 'baseline';
   }
 
-  /** The inputs to give at `now`. */
+  /** Returns the node inputs, such as `docker swarm join` commands, that are due at `now`. */
   next(now: number): Order[] {
     while (this.orders.length === 0) this.orders = this.ordersOf(STAGES[++this.stage]!).reverse();
     const stage = STAGES[this.stage];
@@ -62,12 +62,15 @@ export class Formation {
     return orders;
   }
 
-  /** Adds a node's gossip records to the baseline. */
+  /** Adds a node's records to the initial gossip state that all nodes will share. */
   addReport(report: unknown): void {
     this.reports.push(report);
   }
 
-  /** Handles a node's output, which is known at time `at`. Returns false if it isn't part of the formation. */
+  /**
+   * Handles a node's output at virtual time `at`. Returns false if it isn't from one of the commands that
+   * form the swarm.
+   */
   take(output: NodeOutput, at: number): boolean {
     if (!('exec' in output) || !this.running.has(output.exec)) return false;
     const text = this.running.get(output.exec)!;

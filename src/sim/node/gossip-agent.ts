@@ -61,7 +61,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     if (remotes.length > 0 && this.baseline !== 'pending') this.db?.join(remotes);
   }
 
-  /** Ends the wait for the baseline of a large swarm. */
+  /** Loads the initial gossip state that all nodes of a large swarm share, then starts contacting peers. */
   converge(baseline: Baseline): void {
     this.baseline = baseline;
     this.db?.converge(baseline);

@@ -53,7 +53,10 @@ export type Step = (
 const MAX_DEMO_NODES = 7;
 export const DEMO_SIZES = `a demo can have at most ${MAX_DEMO_NODES} nodes, or start with ${MAX_DETAILED_NODES + 1} to ${MAX_NODES} and add none`;
 
-/** The stage draws a few nodes as boxes, or many as dots. */
+/**
+ * Whether a failure demo can draw a cluster of this size: either a few nodes as boxes, or a large cluster as
+ * dots.
+ */
 export const isDemoSize = (nodes: number, added: number): boolean =>
   nodes + added <= MAX_DEMO_NODES || (isLarge(nodes) && nodes <= MAX_NODES && added === 0);
 
