@@ -14,7 +14,7 @@ export interface Suspicion {
   /** The cluster size when the suspicion started. */
   readonly members: number;
   /** All members that have reported this suspicion, including the one that raised it. */
-  readonly accusers: Set<string>;
+  accusers: readonly string[];
   timer: TimerHandle;
 }
 
@@ -38,7 +38,7 @@ export class Suspicions implements Wakeable {
       startedAt,
       endsAt: startedAt + total,
       members,
-      accusers: new Set([accuser]),
+      accusers: [accuser],
       timer: this.runtime.setTimer(total, this, 'suspicion', node),
     });
   }
@@ -49,10 +49,10 @@ export class Suspicions implements Wakeable {
    */
   confirm(suspicion: Suspicion, node: string, accuser: string): boolean {
     const { accusers, members, startedAt } = suspicion;
-    if (accusers.size > confirmationsNeeded(members, this.config)) return false;
-    if (accusers.has(accuser)) return false;
-    accusers.add(accuser);
-    suspicion.endsAt = startedAt + suspicionTimeoutUs(members, accusers.size - 1, this.config);
+    if (accusers.length > confirmationsNeeded(members, this.config)) return false;
+    if (accusers.includes(accuser)) return false;
+    suspicion.accusers = accusers.concat(accuser);
+    suspicion.endsAt = startedAt + suspicionTimeoutUs(members, accusers.length, this.config);
     this.runtime.cancelTimer(suspicion.timer);
     const rest = suspicion.endsAt - this.runtime.now;
     suspicion.timer = this.runtime.setTimer(rest, this, 'suspicion', node);

@@ -46,7 +46,16 @@ import { newTmpfs, parseTmpfsOptions } from './tmpfs';
  * `daemon/initlayer`). Its timestamps are the container's creation time.
  */
 export function initLayer(madeUs: number): LayerNode {
-  return new LayerBuilder(Math.floor(madeUs / SECOND_US) * SECOND_US)
+  const at = Math.floor(madeUs / SECOND_US) * SECOND_US;
+  if (latestInit?.at !== at) latestInit = { at, layer: buildInitLayer(at) };
+  return latestInit.layer;
+}
+
+/** Containers that are created in the same second share their `-init` layer. */
+let latestInit: { readonly at: number; readonly layer: LayerNode } | undefined;
+
+function buildInitLayer(at: number): LayerNode {
+  return new LayerBuilder(at)
     .dir('/dev')
     .dir('/dev/pts')
     .dir('/dev/shm')

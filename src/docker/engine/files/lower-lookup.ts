@@ -24,5 +24,6 @@ export function lowersUnder(
     out.push(node);
     if (node.opaque) break;
   }
-  return out;
+  // The inode keeps the list, and a copy has no spare capacity.
+  return out.slice();
 }

@@ -3,7 +3,7 @@
  * serves files, answers by itself, or passes requests on to others, with nginx's own headers, error
  * pages and logs. What a configuration asks for beyond that stops it with a word about it.
  */
-import { wordTable } from '../../../lib/base';
+import { deepFreeze, wordTable } from '../../../lib/base';
 import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { checkBlock } from './directives';
@@ -67,7 +67,8 @@ function* loadConfig(file: string): Sys<Settings | number> {
     }
     if (!main.some(({ name }) => name === 'events'))
       throw new ConfigFault('no "events" section in configuration');
-    return yield* readSettings(main);
+    // Frozen settings are shared by the master, its workers and their checkpoints.
+    return deepFreeze(yield* readSettings(main));
   } catch (error) {
     if (!(error instanceof ConfigFault)) throw error;
     if (error.message.startsWith('not simulated')) {

@@ -18,6 +18,8 @@ import type { WaitQueue } from '../wait-queue';
  * because mounts and working directories compare by identity.
  */
 export interface Inode {
+  /** One of the inode's names, if its filesystem keeps one. It saves a search of the parent directory. */
+  readonly name?: string;
   readonly fs: FileSystem;
   readonly type: FileType;
 }

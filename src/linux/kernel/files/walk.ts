@@ -198,6 +198,8 @@ function uncover(place: VfsPath): VfsPath {
 
 function nameIn(dir: VfsPath, child: VfsPath): string | undefined {
   const { fs } = dir.inode;
+  const { name } = child.inode;
+  if (name && fs.lookup(dir.inode, name) === child.inode) return name;
   for (const entry of fs.entries(dir.inode))
     if (fs.lookup(dir.inode, entry.name) === child.inode) return entry.name;
   return undefined;
