@@ -2,17 +2,27 @@
  * The ports on which a node is reachable from outside: those of its own containers and those of the swarm's
  * routing mesh.
  */
+import type { ContainerSummary } from './engine-wire';
 import type { NodeScreen } from './screen';
+import type { Service } from './swarm-wire';
 
 /** The TCP ports published on a node, derived from the state that all nodes report to the page. */
 export function publishedPorts(screens: readonly NodeScreen[], node: string): readonly number[] {
   const own = screens.find(({ name }) => name === node);
-  const bound = (own?.containers ?? [])
+  const isMember = own?.info?.Swarm.LocalNodeState === 'active';
+  const services = (isMember ? screens : []).flatMap(({ cluster }) => cluster?.services ?? []);
+  return tcpPortsOf(own?.containers ?? [], services);
+}
+
+/** The TCP ports that these containers publish, and that these services publish through the routing mesh. */
+export function tcpPortsOf(
+  containers: readonly ContainerSummary[],
+  services: readonly Pick<Service, 'Endpoint'>[],
+): number[] {
+  const bound = containers
     .flatMap(({ Ports }) => Ports ?? [])
     .flatMap(({ Type, PublicPort }) => (Type === 'tcp' && PublicPort ? [PublicPort] : []));
-  const isMember = own?.info?.Swarm.LocalNodeState === 'active';
-  const mesh = (isMember ? screens : [])
-    .flatMap(({ cluster }) => cluster?.services ?? [])
+  const mesh = services
     .flatMap(({ Endpoint }) => Endpoint?.Ports ?? [])
     .filter(({ PublishMode, Protocol }) => PublishMode !== 'host' && (Protocol ?? 'tcp') === 'tcp')
     .flatMap(({ PublishedPort }) => PublishedPort ?? []);

@@ -97,6 +97,8 @@ export interface NodeScreen {
     | undefined;
   readonly raft: RaftScreen | undefined;
   readonly gossip: GossipScreen | undefined;
+  /** The TCP ports that the node's containers publish. A manager adds those of the routing mesh. */
+  readonly ports?: readonly number[];
 }
 
 /** The parts of a node's displayed state (`NodeScreen`) that can be read separately, with their fields. */
@@ -105,6 +107,8 @@ export const SCREEN_FIELDS = {
   swarm: ['cluster'],
   raft: ['raft'],
   gossip: ['gossip'],
+  ports: ['ports'],
 } as const satisfies Record<string, readonly (keyof NodeScreen)[]>;
 export type ScreenPart = keyof typeof SCREEN_FIELDS;
-export const SCREEN_PARTS = Object.keys(SCREEN_FIELDS) as readonly ScreenPart[];
+/** The parts that are read by default. `ports` is a cheap summary for those who need nothing else. */
+export const SCREEN_PARTS: readonly ScreenPart[] = ['engine', 'swarm', 'raft', 'gossip'];

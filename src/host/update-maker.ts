@@ -60,7 +60,7 @@ export class UpdateMaker {
     this.topics = topics;
     this.screens = new ScreenSchedule(
       this.fleet,
-      SCREEN_PARTS.filter((part) => this.wants(part)),
+      [...SCREEN_PARTS, 'ports' as const].filter((part) => (topics ?? SCREEN_PARTS).includes(part)),
     );
   }
 

@@ -3,7 +3,7 @@
  * that `serve` listens on. If several nodes publish the same port, the first node wins.
  */
 import { createServer, type Server, type Socket } from 'node:net';
-import { publishedPorts, type ContainerSummary, type NodeScreen } from '../../api';
+import { tcpPortsOf, type ContainerSummary, type NodeScreen } from '../../api';
 import { NO_BYTES } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
 import type { Folders } from './folders';
@@ -36,17 +36,15 @@ export class PublishedPorts {
     this.stopListening = host.subscribe(
       ({ screens, nodes }) => {
         for (const [name, screen] of Object.entries(screens)) this.screens.set(name, screen);
-        const all = nodes.flatMap(({ name }) => this.screens.get(name) ?? []);
-        const managers = all.filter(({ cluster }) => cluster);
         const wanted = new Map<number, string>();
-        for (const screen of all)
-          for (const port of publishedPorts([screen, ...managers], screen.name))
-            if (!wanted.has(port)) wanted.set(port, screen.name);
+        for (const { name } of nodes)
+          for (const port of this.screens.get(name)?.ports ?? [])
+            if (!wanted.has(port)) wanted.set(port, name);
         for (const [port, node] of wanted) void this.open(port, node, true);
         for (const [port, { shown }] of this.servers)
           if (shown && !wanted.has(port)) this.close(port);
       },
-      ['engine', 'swarm'],
+      ['ports'],
     );
   }
 
@@ -59,9 +57,8 @@ export class PublishedPorts {
     const answer = await this.host.look(node, { method: 'GET', path, headers: {}, body: NO_BYTES });
     if (answer.status !== 200) return;
     const text = Buffer.from(answer.body).toString('utf8');
-    const ports = (JSON.parse(text) as ContainerSummary[]).flatMap(({ Ports }) => Ports ?? []);
-    const open = ports.filter(({ Type, PublicPort }) => Type === 'tcp' && PublicPort);
-    await Promise.all(open.map(({ PublicPort }) => this.open(PublicPort!, node, false)));
+    const ports = tcpPortsOf(JSON.parse(text) as ContainerSummary[], []);
+    await Promise.all(ports.map((port) => this.open(port, node, false)));
   }
 
   private open(port: number, node: string, shown: boolean): Promise<void> {

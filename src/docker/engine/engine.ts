@@ -113,10 +113,15 @@ export class Engine implements EngineParts, Wakeable {
     const { core } = this;
     return {
       info: systemInfo(core),
-      containers: [...core.disk.containers.values()].map((c) => summarise(core, c, false)),
+      containers: this.containerSummaries(),
       images: [...core.disk.images.images.values()].map((i) => imageSummary(core.disk.images, i)),
       networks: core.networks.list(),
     };
+  }
+
+  containerSummaries(): EngineScreen['containers'] {
+    const { core } = this;
+    return [...core.disk.containers.values()].map((c) => summarise(core, c, false));
   }
 
   /**

@@ -1,5 +1,6 @@
 /** The page's view of a node: a side-effect-free read of its current state. */
 import type { Glance, MachineConfig, MemberQuery, NodeScreen, ScreenPart } from '../../api';
+import { tcpPortsOf } from '../../api';
 import { findMember } from './gossip-xray';
 import type { System } from './system';
 
@@ -21,7 +22,12 @@ export function observeMachine(
     cluster: source('swarm')?.swarm.observe(),
     raft: source('raft')?.swarm.life?.manager?.raftScreen(),
     gossip: source('gossip')?.gossip.screen(),
+    ...(daemon && parts.includes('ports') && { ports: portsOf(daemon) }),
   };
+}
+
+function portsOf({ engine, swarm }: NonNullable<System['daemon']>): number[] {
+  return tcpPortsOf(engine.containerSummaries(), swarm.life?.manager?.store.all('service') ?? []);
 }
 
 /**
@@ -35,6 +41,8 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
   switch (part) {
     case 'engine':
       return [daemon, ...daemon.engine.revision()];
+    case 'ports':
+      return [daemon, daemon.engine.core.events.latest, manager?.store.revision];
     case 'swarm':
       if (!manager) return [daemon];
       return [manager, manager.store.revision, JSON.stringify(manager.consensus.members())];
