@@ -62,7 +62,8 @@ const POINTS_MAX = 1000;
 function pointOf(secret: Uint8Array): Uint8Array {
   const key = secret.join();
   if (points.size >= POINTS_MAX) points.clear();
-  const point = points.get(key) ?? p256.getPublicKey(secret, false);
+  // Simulated keys protect nothing, so they don't need the slower constant-time multiplication.
+  const point = points.get(key) ?? p256.Point.BASE.multiplyUnsafe(numberOf(secret)).toBytes(false);
   points.set(key, point);
   return point;
 }

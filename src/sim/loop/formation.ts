@@ -3,13 +3,13 @@
  * administrator would. Only gossip takes a shortcut: all nodes start from a shared, already converged state
  * (cluster/gossip/baseline.ts).
  */
-import { RACK_SIZE, locationOf, type Input } from '../../api';
-import { SECOND_US, deepFreeze } from '../../lib/base';
+import { locationOf, type Input, type Node } from '../../api';
+import { SECOND_US, decodeUtf8, deepFreeze, encodeUtf8 } from '../../lib/base';
 import type { NodeOutput } from './entry';
-import { nodeAddress, nodeName } from './scenario';
+import { nodeAddress } from './scenario';
 
-const STAGES = ['init', 'managers', 'workers', 'labels', 'report', 'baseline'] as const;
-const EXEC = 'formation-';
+const STAGES = ['init', 'managers', 'workers', 'list', 'labels', 'report', 'baseline'] as const;
+const ID_PREFIX = 'formation-';
 /** Workers join evenly over this time, so that their probes and heartbeats don't all coincide. */
 const JOINING_US = 2 * SECOND_US;
 /** The time that the last node needs to set up its ingress network, in any Docker version. */
@@ -24,26 +24,24 @@ interface Order {
 }
 
 export class Formation {
-  /** When `next` must be called; Infinity while waiting for commands to exit. */
+  /** When `next` must be called; Infinity while waiting for commands or API requests to end. */
   dueAt = 0;
-  /** The number of commands that have exited. */
-  done = 0;
-  readonly total: number;
+  /** The number of nodes that have joined the swarm. */
+  joined = 0;
   private stage = -1;
   /** The node inputs still to be sent in the current stage of forming the swarm, in reverse order. */
   private orders: Order[] = [];
-  /** The output of each running command, by its ID. */
+  /** The output of each running command or API request, by its ID. */
   private readonly running = new Map<string, string>();
-  private commands = 0;
+  private lastId = 0;
+  private records: readonly Node[] = [];
   private tokens: readonly string[] = [];
   private readonly reports: unknown[] = [];
 
   constructor(
     private readonly nodes: number,
     private readonly managers: number,
-  ) {
-    this.total = nodes + Math.ceil(nodes / RACK_SIZE);
-  }
+  ) {}
 
   get isOver(): boolean {
     return STAGES[this.stage] === 'baseline';
@@ -53,10 +51,10 @@ export class Formation {
   next(now: number): Order[] {
     while (this.orders.length === 0) this.orders = this.ordersOf(STAGES[++this.stage]!).reverse();
     const stage = STAGES[this.stage];
-    const inTurn = stage === 'managers' || stage === 'workers';
+    const inTurn = stage === 'managers' || stage === 'workers' || stage === 'labels';
     const orders = this.orders.splice(inTurn ? -1 : 0).reverse();
-    for (const { input } of orders) if (input.kind === 'exec') this.running.set(input.exec, '');
-    if (stage === 'workers' && this.orders.length > 0)
+    for (const { input } of orders) if (idOf(input) !== '') this.running.set(idOf(input), '');
+    if (stage !== 'managers' && this.orders.length > 0)
       this.dueAt = now + Math.floor(JOINING_US / this.nodes);
     else this.dueAt = this.running.size > 0 ? Infinity : now;
     return orders;
@@ -72,20 +70,31 @@ export class Formation {
    * form the swarm.
    */
   take(output: NodeOutput, at: number): boolean {
-    if (!('exec' in output) || !this.running.has(output.exec)) return false;
-    const text = this.running.get(output.exec)!;
-    if (output.kind === 'exec-output') {
-      this.running.set(output.exec, text + output.data);
-      return true;
+    const id = idOf(output);
+    const text = this.running.get(id);
+    if (text === undefined) return false;
+    if (output.kind === 'exec-output') this.running.set(id, text + output.data);
+    else if (output.kind === 'api-data') this.running.set(id, text + decodeUtf8(output.data));
+    else if (output.kind === 'api-head')
+      check(output.head.status === 200, `status ${output.head.status}`);
+    else {
+      if (output.kind === 'exec-exit') {
+        check(output.exitCode === 0, text.trim());
+        this.joined++;
+      }
+      this.end(id, text, at);
     }
-    if (output.exitCode !== 0) throw new Error(`The swarm could not be formed: ${text.trim()}`);
-    this.running.delete(output.exec);
-    this.done++;
+    return true;
+  }
+
+  private end(id: string, text: string, at: number): void {
+    this.running.delete(id);
     const stage = STAGES[this.stage];
     if (stage === 'init') this.tokens = text.trim().split('\n').slice(-2);
-    if (this.running.size === 0 && this.dueAt === Infinity)
-      this.dueAt = at + (stage === 'labels' ? SETTLING_US : 0);
-    return true;
+    if (stage === 'list') this.records = JSON.parse(text) as Node[];
+    if (this.running.size > 0 || this.dueAt < Infinity) return;
+    const wasLastJoin = this.joined === this.nodes && this.records.length === 0;
+    this.dueAt = at + (wasLastJoin ? SETTLING_US : 0);
   }
 
   private ordersOf(stage: (typeof STAGES)[number]): Order[] {
@@ -102,10 +111,10 @@ export class Formation {
         return all.slice(1, this.managers).map(join(this.tokens[0]));
       case 'workers':
         return all.slice(this.managers).map(join(this.tokens[1]));
+      case 'list':
+        return [this.request('GET', '/nodes')];
       case 'labels':
-        return all
-          .filter((node) => node % RACK_SIZE === 0)
-          .map((first) => this.label(all.slice(first, first + RACK_SIZE)));
+        return this.records.map((record) => this.label(record));
       case 'report':
         return all.map((node) => ({ node, input: { kind: 'gossip-report' } }));
       case 'baseline': {
@@ -115,15 +124,33 @@ export class Formation {
     }
   }
 
-  /** The command that gives the nodes of one rack their `zone` and `rack` labels. */
-  private label(nodes: readonly number[]): Order {
-    const { zone, rack } = locationOf(nodes[0]! + 1, this.nodes);
-    const names = nodes.map((node) => nodeName(node + 1)).join(' ');
-    const update = `docker node update --label-add zone=${zone} --label-add rack=${rack}`;
-    return this.command(0, `for name in ${names}; do ${update} $name >/dev/null || exit; done`);
+  /** Sets a node's `zone` and `rack` labels. A `docker node update` for each node would take minutes of virtual time. */
+  private label({ ID, Version, Spec, Description }: Node): Order {
+    const { zone, rack } = locationOf(
+      Number(Description.Hostname.slice('node'.length)),
+      this.nodes,
+    );
+    const spec = JSON.stringify({ ...Spec, Labels: { rack: String(rack), zone } });
+    return this.request('POST', `/nodes/${ID}/update?version=${Version.Index}`, spec);
   }
 
   private command(node: number, command: string): Order {
-    return { node, input: { kind: 'exec', exec: EXEC + ++this.commands, command, stdin: '' } };
+    return { node, input: { kind: 'exec', exec: ID_PREFIX + ++this.lastId, command, stdin: '' } };
   }
+
+  /** An Engine API request to the first manager. */
+  private request(method: string, path: string, body = ''): Order {
+    const headers = { 'content-type': 'application/json' };
+    const request = { method, path, headers, body: encodeUtf8(body) };
+    return { node: 0, input: { kind: 'api-request', call: ID_PREFIX + ++this.lastId, request } };
+  }
+}
+
+/** The ID of the command or API request that an input or output belongs to; '' if there is none. */
+function idOf(event: Input | NodeOutput): string {
+  return 'exec' in event ? event.exec : 'call' in event ? event.call : '';
+}
+
+function check(succeeded: boolean, error: string): void {
+  if (!succeeded) throw new Error(`The swarm could not be formed: ${error}`);
 }

@@ -132,7 +132,7 @@ export class SimulationLoop {
     const { formation, nodes, scenario } = this;
     if (!formation) return undefined;
     // Joining the swarm takes about three times as long as creating a node.
-    return { done: nodes.length + 3 * formation.done, total: scenario.nodes + 3 * formation.total };
+    return { done: nodes.length + 3 * formation.joined, total: 4 * scenario.nodes };
   }
 
   // --- inputs

@@ -35,9 +35,11 @@ const isBlank = (letter: string | undefined) => letter !== undefined && ' \t\r\n
 function words(file: string, text: string): Word[] {
   const found: Word[] = [];
   let line = 1;
-  const end = faultAt('unexpected end of file, expecting ";" or "}"', {
-    ...{ file, line: text.split('\n').length },
-  });
+  const end = () =>
+    faultAt('unexpected end of file, expecting ";" or "}"', {
+      file,
+      line: text.split('\n').length,
+    });
   for (let at = 0; at < text.length;) {
     const letter = text[at]!;
     if (isBlank(letter)) {
@@ -51,7 +53,7 @@ function words(file: string, text: string): Word[] {
     } else if (letter === '"' || letter === "'") {
       const begin = ++at;
       for (; text[at] !== letter; at++) {
-        if (at >= text.length) throw end;
+        if (at >= text.length) throw end();
         if (text[at] === '\\') at++;
         if (text[at] === '\n') line++;
       }
