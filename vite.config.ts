@@ -6,6 +6,7 @@ import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
 import { deferredImports } from './src/scripts/build/deferred-imports.ts';
 import { embedScript } from './src/scripts/build/embed-script.ts';
+import { SOON, firstChunks } from './src/scripts/build/first-chunks.ts';
 import { labConstants } from './src/scripts/build/lab-catalog.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
@@ -14,9 +15,6 @@ import { makeMissingPacks } from './src/scripts/generate/packs.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { nameOfFiles } from './src/scripts/machines/name.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
-
-/** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
-const SOON = ['src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that mock our modules. */
@@ -55,19 +53,6 @@ const fetchEarly: Plugin = {
       return [...tags.values()];
     },
   },
-};
-
-/**
- * Chunks of the initial load. Later chunks need not list them as dependencies, which keeps their long file
- * names out of the bundle.
- */
-const FIRST =
-  /(?:^|\/)(?:_md|comlink|createLucideIcon|draw|fetch-first|go-on|hash|http|icons|json|jsx-runtime|page-store|quote|rolldown-runtime|saved-run|sha2|terminal-session|tokens|travel|watch-page)-[\w-]{8}\.(?:js|css)$/;
-
-/** The shared icons of the initial load. Each would otherwise be a file with more overhead than content. */
-const FIRST_ICONS = {
-  name: 'icons',
-  test: /lucide-react.*[\\/](activity|check|chevron-down|crown|file-pen|network|plus|search|square|users|wrench|x)\.m?js$/,
 };
 
 /**
@@ -132,6 +117,7 @@ export default defineConfig({
   plugins: [
     react(),
     fetchFirst,
+    firstChunks(),
     fetchEarly,
     adoptedStyles,
     writeNotices(),
@@ -155,16 +141,12 @@ export default defineConfig({
     manifest: true,
     // A strict Content-Security-Policy blocks `data:` URLs.
     assetsInlineLimit: 0,
-    modulePreload: {
-      resolveDependencies: (_file, needed, { hostType }) =>
-        hostType === 'js' ? needed.filter((file) => !FIRST.test(file)) : needed,
-    },
     // Plugin timing warnings only mean that the computer is busy, which is no news to the person starting the
     // page.
     rolldownOptions: {
-      checks: { pluginTimings: false },
+      // A module that is merged into the guide's chunk is still imported lazily by the rest of the page.
+      checks: { pluginTimings: false, ineffectiveDynamicImport: false },
       input: ['index.html', 'stage.html'],
-      output: { codeSplitting: { groups: [FIRST_ICONS], includeDependenciesRecursively: false } },
     },
   },
   test: {

@@ -22,8 +22,12 @@ const sourceOf = (chunk: Chunk) => chunk.facadeModuleId ?? '';
 /** The files that `roots` can load, except for lazily loaded guest programs (guests/parts), labs and `UNUSED`. */
 function filesFrom(roots: readonly string[], chunks: ReadonlyMap<string, Chunk>): Set<string> {
   const files = new Set(roots);
-  const isOptional = (file: string) =>
-    [PART, LAB, UNUSED].some((pattern) => pattern.test(sourceOf(chunks.get(file)!)));
+  const isOptional = (file: string) => {
+    const chunk = chunks.get(file)!;
+    // A chunk that also exports code to other chunks has no facade module.
+    const sources = chunk.facadeModuleId ? [chunk.facadeModuleId] : chunk.moduleIds;
+    return [PART, LAB, UNUSED].some((pattern) => sources.some((id) => pattern.test(id)));
+  };
   for (const file of files) {
     const { imports = [], dynamicImports = [], viteMetadata } = chunks.get(file) ?? {};
     const { importedCss = [], importedAssets = [] } = viteMetadata ?? {};
@@ -73,13 +77,19 @@ export function scormPlan(): { readonly write: () => Plugin; readonly collect: (
       apply: 'build',
       generateBundle(_options, bundle) {
         // Copy the fields now, because a chunk can't be read after its build has ended.
-        for (const { fileName, isEntry, facadeModuleId, imports, dynamicImports } of chunksOf(
-          bundle,
-        ))
+        for (const {
+          fileName,
+          isEntry,
+          facadeModuleId,
+          moduleIds,
+          imports,
+          dynamicImports,
+        } of chunksOf(bundle))
           workerChunks.push({
             fileName,
             isEntry,
             facadeModuleId,
+            moduleIds,
             imports,
             dynamicImports,
           } as Chunk);

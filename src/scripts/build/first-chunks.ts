@@ -1,0 +1,53 @@
+/**
+ * Merges the page's startup code into a few files. Left alone, the bundler makes a file for each set of modules
+ * that lazy views share. That is over a hundred requests, which take time even with a warm cache.
+ */
+import { resolve } from 'node:path';
+import { normalizePath, type Plugin } from 'vite';
+
+/** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
+export const SOON = ['src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
+const GUIDE = ['src/ui/guide/LabGuide.tsx', 'src/labs/texts.ts'];
+
+/** The chunks in the order in which they're needed. A module goes to the first one whose roots import it. */
+const CHUNKS = { 'first-session': ['src/main.tsx'], 'first-page': SOON, 'first-guide': GUIDE };
+
+/** Pages that share a few modules with the main page, and must not get its styles. */
+const OTHER_PAGES = ['src/ui/stage/main.ts', 'src/ui/class/scorm/launch-page.ts'];
+
+export function firstChunks(): Plugin {
+  const chunkOf = new Map<string, string>();
+  return {
+    name: 'drydock-first-chunks',
+    apply: 'build',
+    // Wrap only the modules that need it for `strictExecutionOrder`, so that standalone scripts stay one file.
+    config: () => ({ build: { rolldownOptions: { experimental: { onDemandWrapping: true } } } }),
+    buildStart() {
+      // As entry points, these get the tag `$initial` for the modules that they really use.
+      for (const id of [...SOON, ...GUIDE])
+        this.emitFile({ type: 'chunk', id, preserveSignature: 'allow-extension' });
+    },
+    buildEnd() {
+      const { root } = this.environment.config;
+      const importedBy = (roots: readonly string[]) => {
+        const ids = new Set(roots.map((file) => normalizePath(resolve(root, file))));
+        for (const id of ids)
+          for (const next of this.getModuleInfo(id)?.importedIds ?? []) ids.add(next);
+        return [...ids].slice(roots.length);
+      };
+      const shared = new Set(importedBy(OTHER_PAGES));
+      for (const [name, roots] of Object.entries(CHUNKS))
+        for (const id of importedBy(roots))
+          if (!chunkOf.has(id)) chunkOf.set(id, shared.has(id) ? `${name}-shared` : name);
+    },
+    outputOptions: (options) => ({
+      ...options,
+      // A module still runs only when it's imported, whatever else is in its file.
+      strictExecutionOrder: true,
+      codeSplitting: {
+        includeDependenciesRecursively: false,
+        groups: [{ name: (id) => chunkOf.get(id), tags: ['$initial'] }],
+      },
+    }),
+  };
+}
