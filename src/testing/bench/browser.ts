@@ -24,9 +24,12 @@ async function buildPage(): Promise<string> {
   return outDir;
 }
 
-/** Serves the page on a free port. It is built once for all benchmarks of a run. */
+/** The folder of the page, which is built once for all benchmarks of a run. */
+export const builtPage = () => (built ??= buildPage());
+
+/** Serves the page on a free port. */
 export async function servePage() {
-  const outDir = await (built ??= buildPage());
+  const outDir = await builtPage();
   const server = await preview({
     logLevel: 'error',
     build: { outDir },

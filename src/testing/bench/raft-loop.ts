@@ -7,19 +7,19 @@ import { effort, median } from './row';
 import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../cluster/raft';
 
 const BYTES = 64;
-const IDS = ['a', 'b', 'c'] as const;
 const PAYLOAD = Object.freeze({ text: 'x'.repeat(BYTES) });
 /** The number of entries after which a Raft log is compacted, as it would be in a long-running cluster. */
 const COMPACT_EVERY = 10_000;
 
-class Trio {
+export class RaftGroup {
   private readonly nodes = new Map<string, RaftNode>();
   private readonly committed = new Map<string, number>();
   private queue: RaftMessage[] = [];
 
-  constructor() {
-    for (const id of IDS) {
-      const membership = { voters: IDS, learners: [] };
+  constructor(members: number) {
+    const ids = Array.from({ length: members }, (_, i) => String.fromCharCode(97 + i));
+    for (const id of ids) {
+      const membership = { voters: ids, learners: [] };
       const config = {
         id,
         electionTicks: 10,
@@ -40,7 +40,7 @@ class Trio {
     this.run();
   }
 
-  /** Commits `batch` entries on all three members. */
+  /** Commits `batch` entries on all members. */
   commit(batch: number): void {
     const leader = this.nodes.get('a')!;
     if (batch === 1) leader.propose(PAYLOAD, BYTES);
@@ -145,10 +145,15 @@ class BareLoop {
   }
 }
 
-function entriesPerCpuSecond(subject: Trio | BareLoop, batch: number, total: number): number {
+export function entriesPerCpuSecond(
+  subject: RaftGroup | BareLoop,
+  batch: number,
+  total: number,
+): number {
   const before = process.cpuUsage();
   for (let i = 0; i < total; i += batch) subject.commit(batch);
   const { user, system } = process.cpuUsage(before);
+  if (subject.index < total) throw new Error('a member did not commit every entry');
   return (total / (user + system)) * 1_000_000;
 }
 
@@ -169,7 +174,7 @@ export function benchRaft(): readonly RaftFigure[] {
   return [1, 64].map((batch) => {
     const total = batch === 1 ? 200_000 : 1_600_000;
     const pairs = Array.from({ length: PAIRS + 1 }, () => {
-      const raft = entriesPerCpuSecond(new Trio(), batch, total);
+      const raft = entriesPerCpuSecond(new RaftGroup(3), batch, total);
       return { raft, ratio: raft / entriesPerCpuSecond(new BareLoop(), batch, total) };
     }).slice(1);
     return {

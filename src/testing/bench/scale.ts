@@ -2,11 +2,20 @@
 import type { Measurement } from './row';
 import { measureComponents } from './scale/components';
 import { measureScreen } from './scale/screen';
+import { measureRaftCommits } from './scale/raft';
+import { measureDay, measureRewind } from './scale/rewind';
+import { measureStartup } from './scale/startup';
 import { measureGrowth, measureLargest } from './scale/swarms';
+import { measureWebernetes } from './scale/webernetes';
 
 export const SCALE_PARTS: Readonly<Record<string, Measurement>> = {
   growth: measureGrowth,
   largest: measureLargest,
   screen: measureScreen,
+  webernetes: measureWebernetes,
+  raft: measureRaftCommits,
+  startup: measureStartup,
+  rewind: measureRewind,
+  day: measureDay,
   components: measureComponents,
 };
