@@ -9,7 +9,7 @@ import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
 /** How long the simulation runs between snapshots, in wall time. Rewinding takes roughly this long. */
-const SNAPSHOT_AFTER_MS = 600;
+const SNAPSHOT_AFTER_MS = 400;
 /**
  * The minimum ratio of time spent simulating to time spent taking snapshots. Large clusters are slow to copy,
  * so they get fewer snapshots.
@@ -25,6 +25,8 @@ const MAX_COPIED_NODES = 400;
 interface Snapshot {
   readonly id: number;
   readonly at: number;
+  /** Wall time that it took to simulate the run up to here. */
+  readonly workMs: number;
   readonly loop: SimulationLoop;
   readonly terminals: TerminalLog;
 }
@@ -32,6 +34,7 @@ interface Snapshot {
 export class History {
   private snapshots: Snapshot[] = [];
   private spentMs = 0;
+  private workMs = 0;
   /** Wall time that the last snapshot took. */
   private snapshotMs = 0;
   private lastId = 0;
@@ -41,6 +44,7 @@ export class History {
   /** Records wall time spent running the simulation. */
   spend(ms: number): void {
     this.spentMs += ms;
+    this.workMs += ms;
   }
 
   /**
@@ -58,6 +62,7 @@ export class History {
     const snapshot = {
       id,
       at: loop.now,
+      workMs: this.workMs,
       loop: deepClone(loop),
       terminals: terminals.copy(),
     };
@@ -75,16 +80,17 @@ export class History {
     const snapshot = this.snapshots.findLast((each) => each.at <= at && belongs(each, run));
     this.fleet.restore(snapshot?.id);
     this.spentMs = 0;
+    this.workMs = snapshot?.workMs ?? 0;
     if (!snapshot) return undefined;
     const loop = deepClone(snapshot.loop);
     loop.log.takeAhead(Infinity);
     return { loop, terminals: snapshot.terminals.copy() };
   }
 
-  /** Drops the snapshot that is closest to its neighbors, always keeping the first and last. */
+  /** Drops the snapshot with the least simulation work between its neighbors, always keeping the first and last. */
   private thin(): void {
     let least = 1;
-    const gap = (i: number) => this.snapshots[i + 1]!.at - this.snapshots[i - 1]!.at;
+    const gap = (i: number) => this.snapshots[i + 1]!.workMs - this.snapshots[i - 1]!.workMs;
     for (let i = 2; i < this.snapshots.length - 1; i++) if (gap(i) < gap(least)) least = i;
     const [snapshot] = this.snapshots.splice(least, 1);
     this.fleet.forget(snapshot!.id);

@@ -172,6 +172,8 @@ export class Runner {
       let isHeld = false;
       const ends = () => done() || (isHeld = this.flowControl.isFull);
       const reached = await this.advance(until, performance.now() + SLICE_MS, ends);
+      // Without this, each rewind in a loaded run would replay it from the start.
+      if (this.known) this.history.consider(this.loop, this.terminals);
       this.flush();
       if (this.updateWait() <= 0) await this.sendUpdate();
       if (reached && !isHeld) break;
