@@ -41,12 +41,6 @@ function events(core: EngineCore, call: ApiCall): void {
   core.events.open(call);
 }
 
-function session(_core: EngineCore, call: ApiCall): void {
-  if (call.headers['upgrade'] === undefined)
-    return call.fail({ status: 400, message: 'no upgrade proto in request' });
-  call.fail({ status: 501, message: 'not simulated: BuildKit sessions' });
-}
-
 export const SYSTEM_ROUTES: Router<EngineCore> = [
   route('GET /_ping', ping),
   route('HEAD /_ping', ping),
@@ -54,6 +48,5 @@ export const SYSTEM_ROUTES: Router<EngineCore> = [
   route('GET /version', version),
   route('GET /events', events),
   route('GET /system/df', usage),
-  route('POST /session', session),
   ...DEBUG_ROUTES,
 ];
