@@ -12,6 +12,8 @@ const STAGES = ['init', 'managers', 'workers', 'list', 'labels', 'report', 'base
 const ID_PREFIX = 'formation-';
 /** Workers join evenly over this time, so that their probes and heartbeats don't all coincide. */
 const JOINING_US = 2 * SECOND_US;
+/** The leader commits one write at a time. If requests came faster than this, they would queue and time out. */
+const MIN_GAP_US = 5000;
 /** The time that the last node needs to set up its ingress network, in any Docker version. */
 const SETTLING_US = 1.5 * SECOND_US;
 /** Every node takes an address on the ingress network, so the default /24 would run out. */
@@ -55,7 +57,7 @@ export class Formation {
     const orders = this.orders.splice(inTurn ? -1 : 0).reverse();
     for (const { input } of orders) if (idOf(input) !== '') this.running.set(idOf(input), '');
     if (stage !== 'managers' && this.orders.length > 0)
-      this.dueAt = now + Math.floor(JOINING_US / this.nodes);
+      this.dueAt = now + Math.max(MIN_GAP_US, Math.floor(JOINING_US / this.nodes));
     else this.dueAt = this.running.size > 0 ? Infinity : now;
     return orders;
   }
