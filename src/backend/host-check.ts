@@ -50,7 +50,7 @@ const FOR_LABS: Needs = [
   ['killall', 'psmisc'],
 ];
 
-/** The programs needed to attach to a swarm that runs elsewhere, where each terminal runs in a sandbox. */
+/** The programs needed to attach to a remote swarm. Each terminal then runs in a sandbox on this host. */
 const VISITOR_PROGRAMS: Needs = [
   ['docker', 'docker.io'],
   ['bwrap', 'bubblewrap'],

@@ -87,8 +87,8 @@ export class Roster {
   }
 
   /**
-   * The member records to send in a push/pull sync, in order of discovery. Records that still match a large
-   * swarm's shared initial state are omitted.
+   * The member records to send in a push/pull sync, in order of discovery. All nodes of a large swarm start
+   * with the same member list, so records that haven't changed since then are omitted.
    */
   records(): readonly MemberRecord[] {
     if (!this.told) {

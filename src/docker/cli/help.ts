@@ -1,5 +1,5 @@
 /**
- * The `--help` output, laid out as by docker/cli's usage template and pflag's `FlagUsagesWrapped`. Flag
+ * The `--help` output, with the layout of docker/cli's usage template and pflag's `FlagUsagesWrapped`. Flag
  * descriptions wrap at the width of the terminal on stdin, or at 80 columns if there is no terminal.
  */
 import { compareText } from '../../lib/go-compat';

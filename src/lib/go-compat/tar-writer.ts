@@ -115,7 +115,7 @@ function sealed(block: Uint8Array, magic: string): Uint8Array {
   putText(block, 257, 8, magic);
   block.fill(32, 148, 156);
   let sum = 0;
-  // Use an index loop: iterating over bytes takes ten times as long in V8.
+  // Use an index loop: `for...of` over bytes takes ten times as long in V8.
   for (let i = 0; i < BLOCK; i++) sum += block[i]!;
   putOctal(block, 148, 7, sum);
   return block;

@@ -1,5 +1,5 @@
 /**
- * Runs processes in virtual time. A system call is first charged its CPU time and executes when that has
+ * Runs processes in virtual time. A system call takes effect only after the CPU time that it costs has
  * elapsed. A call that must block registers on wait queues or a timer and is retried when woken. With more
  * runnable processes than CPUs, each gets an equal share, so none waits for another's long call to finish.
  *

@@ -23,7 +23,7 @@ export class Effort {
   private heldBytes = 0;
   /**
    * The number of steps until memory use is measured again. Measuring takes time proportional to the memory
-   * used.
+   * used, so it is done only occasionally.
    */
   private untilMeasured = 0;
 

@@ -107,7 +107,7 @@ function entryOf(subject: string, item: string): Entry[] {
   return [{ markdown: `\`${name}\`${count}`, plain: name + count, isName: true }];
 }
 
-/** Returns a subject's entries, sorted. If several messages share one wording, it is listed once. */
+/** Lists what isn't simulated for one subject, such as nginx, sorted and without duplicates. */
 function entriesOf({ name, items }: Subject): Entry[] {
   const entries = items.flatMap((item) => entryOf(name, item));
   return [...new Map(entries.map((entry) => [entry.plain, entry])).values()].toSorted((a, b) => {

@@ -1,4 +1,4 @@
-/** `--progress` of buildx (buildkit `util/progress/progressui`, docker/buildx `util/progress/printer.go`). */
+/** Build progress output (buildkit `util/progress/progressui`, docker/buildx `util/progress/printer.go`). */
 import { showLocation, type BuildStatus, type VertexWarning } from '../../../api';
 import { encodeUtf8, toBase64 } from '../../../lib/base';
 import { formatTime } from '../../../lib/go-compat';

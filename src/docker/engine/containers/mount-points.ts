@@ -9,7 +9,7 @@ import type { Container } from './container';
 import { MountFailure } from './kernel-mounts';
 
 export interface Mounting {
-  /** The source as shown in the error message. */
+  /** The mount's source, such as a host path. runc's error message quotes it if the mount fails. */
   readonly source: string;
   readonly type: 'dir' | 'file';
   /** Flags for mount(2). */

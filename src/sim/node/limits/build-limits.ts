@@ -183,7 +183,7 @@ class StageReader {
     return text === undefined ? undefined : { text, ofProject: false };
   }
 
-  /** The line of a multiline instruction that contains the word; all of its lines if none does. */
+  /** Narrows a Dockerfile instruction's line range to the line that contains `word`, if there is one. */
   private lineWith(word: string, [first, last]: Lines): Lines {
     for (let line = first; line <= last; line++)
       if (this.source[line - 1]?.split(/[^\w.+-]+/).includes(word)) return [line, line];
