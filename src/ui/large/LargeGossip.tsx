@@ -40,6 +40,8 @@ export function LargeGossip() {
     rumor ? Math.min(lastMs + FRESH_MS, (clock.now - rumor.startedAt) / 1000 / slowdown) : 0,
   );
   const { drawing, times, total } = useMemo(() => spreadAt(nodes, rumor, ms), [nodes, rumor, ms]);
+  const sources =
+    rumor?.heardMs.filter((at, i) => at >= 0 && rumor.heardFrom[i] === -1).length ?? 0;
   const theory = theoryOf(total, { fanout, lossPermille });
   const end = Math.min(MAX_AXIS_S, Math.ceil(Math.max(1, theory.seconds, lastMs / 1000)));
   const headline = headlineOf(subject?.name, rumor, times.length / Math.max(1, total), lastMs);
@@ -52,6 +54,7 @@ export function LargeGossip() {
         color="--violet"
         theory={theory.shareAt}
       />
+      <small>{sources > 1 && `${sources} nodes started it; theory assumes 1.`}</small>
       <Slider label="Fan-out" verb="fanout" unit="" min={1} max={8} value={fanout} />
       <Slider
         label="Packet loss"

@@ -3,6 +3,7 @@ import { isLarge, MAX_NODES } from '../../api';
 import { formatCount } from './words';
 
 const BASE_MB = 200;
+/** About twice what Chrome needs for a node with three tasks, which leaves room for updates and failures. */
 const NODE_MB = 1;
 /** The assumptions for a browser that reports neither its heap limit nor the device's memory. */
 const [TOUCH_MB, DESKTOP_MB] = [1024, 2048];

@@ -44,9 +44,9 @@ export function RackScene({ racks: { dots, down }, service, width, isLit }: Prop
         {`${down} Down`}
       </Label>
       <g transform={`translate(${MARGIN} ${TOP})`}>
-        {plan.zones.map(({ name, x, y, width: across }) => (
+        {plan.zones.map(({ name, x, y, width: across }, i) => (
           <Label key={name} x={x + across / 2} y={y + LABEL / 2} size={38} tone="quiet">
-            {name}
+            {plan.racks.length === plan.zones.length ? plan.racks[i]!.name : name}
           </Label>
         ))}
         {plan.racks.map(({ name, ...area }) => (

@@ -10,6 +10,8 @@ const MANAGERS = 3;
 const LISTEN = '0.0.0.0:2377';
 /** Workers join in batches, because joining all at once would cause timeouts. */
 const AT_ONCE = 20;
+/** Each node takes an address on the ingress network, which is a /24 by default. */
+const MAX_JOINING = 250;
 
 function outsiders(): string[] {
   const { nodes, screens, outline } = useCluster.getState();
@@ -45,6 +47,10 @@ export async function joinAll(): Promise<void> {
 async function join(): Promise<void> {
   const { nodes, screens } = useCluster.getState();
   const out = outsiders();
+  if (out.length > MAX_JOINING)
+    throw new Error(
+      'Too many nodes to join. To start them as a swarm, add &managers=3 to the URL.',
+    );
   let leader = leaderName();
   if (leader === undefined) {
     leader = out.shift()!;
