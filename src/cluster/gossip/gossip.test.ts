@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { Runtime, type Wakeable, deepClone } from '../../lib/base';
 import type { GossipMessage, GossipTransport } from './messages';
 import { type EntryEvent, type GossipListener, NetworkDb } from './network-db';
@@ -169,6 +169,26 @@ describe('tables', () => {
     two.db.leaveNetwork('net');
     net.run(SECOND);
     expect(four.entries.size).toBe(0);
+  });
+
+  test('forget a deleted entry, even if a node learned of the deletion late', () => {
+    const net = new Net(2);
+    const { db } = net.nodes[0]!;
+    for (const node of net.nodes) node.db.joinNetwork('net');
+    db.createEntry('endpoint_table', 'net', 'deleted-key', 'A');
+    db.deleteEntry('endpoint_table', 'net', 'deleted-key');
+    net.run(900 * SECOND);
+    net.add('late', '10.0.0.9').db.joinNetwork('net');
+    const isStillSent = () => {
+      const send = vi.spyOn(net, 'send');
+      net.run(120 * SECOND);
+      const sent = JSON.stringify(send.mock.calls);
+      send.mockRestore();
+      return sent.includes('deleted-key');
+    };
+    expect(isStillSent()).toBe(true);
+    net.run(2000 * SECOND);
+    expect(isStillSent()).toBe(false);
   });
 
   test("drop a dead node's entries and get them back", () => {

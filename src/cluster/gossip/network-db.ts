@@ -401,7 +401,8 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     const known = this.entries.get(path);
     if (known && known.time >= time) return false;
     const gone = news.op === 'delete';
-    if (!known && gone && !bulk) return false;
+    // An expired tombstone must not return from a node that has yet to reap it.
+    if (!known && gone && (!bulk || news.residualUs <= 0)) return false;
     const age = REAP_US - news.residualUs;
     const deletedAt = gone ? this.runtime.now - age : undefined;
     this.entries.set(path, { networkId, table, key, owner, value, time, deletedAt });

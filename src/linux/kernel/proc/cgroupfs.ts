@@ -63,8 +63,9 @@ function filesOf(controller: string): readonly string[] {
 
 export class CgroupSource implements TreeSource<Group> {
   readonly type = 'cgroup';
-  /** Directory and file nodes by path. Nodes of deleted cgroups are dropped on lookup. */
+  /** Directory and file nodes by path. */
   private readonly nodes = new Map<string, Node>();
+  private sizeAfterSweep = 0;
 
   constructor(private readonly kernel: Kernel) {}
 
@@ -80,8 +81,16 @@ export class CgroupSource implements TreeSource<Group> {
     if (!node || (group && node.data !== group)) {
       node = dir.fs.node(dir, group ? 'dir' : 'file', name, group ?? dir.data);
       this.nodes.set(key, node);
+      if (this.nodes.size > 2 * this.sizeAfterSweep) this.sweep();
     }
     return node;
+  }
+
+  /** Drops the nodes of deleted cgroups. */
+  private sweep(): void {
+    for (const [key, { data: group }] of this.nodes)
+      if (group?.parent && group.parent.children.get(group.name) !== group) this.nodes.delete(key);
+    this.sizeAfterSweep = this.nodes.size;
   }
 
   children(dir: Node): readonly DirEntry[] {

@@ -86,7 +86,8 @@ export const measureDay: Measurement = () =>
       megabytes.push((heapUsed + arrayBuffers) / 1e6);
       console.error(`hour ${hour + 1}: ${megabytes[hour]!.toFixed(1)} MB`);
     }
-    // Bounded histories, such as snapshots, fill up during the first hours.
+    // Bounded histories, such as snapshots, fill up during the first hours. The Raft log keeps growing until it
+    // has 10,000 entries, as in a real swarm.
     const settled = megabytes.slice(Math.floor(HOURS / 4));
     return [
       {
