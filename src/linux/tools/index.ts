@@ -21,3 +21,4 @@ export {
 export { APT_OF_IMAGES } from './system/docker-packages';
 export { commandsOfScript } from './script-commands';
 export { ABSENT as ABSENT_TOOLS } from './host-programs';
+export { shellProgram } from '../shell';

@@ -25,7 +25,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'an archive of more than 512 MiB': 'Archives larger than 512 MiB',
     'archives compressed with zstd': 'Archives compressed with zstd',
     'image archives without a manifest.json': 'Image archives without a `manifest.json`',
-    'BuildKit sessions': '',
     'copying files to or from a plugin volume': 'Copying files to or from a plugin volume',
     'GET /debug/pprof/{name:.*}': 'Profiling the engine (`GET /debug/pprof/NAME`)',
     'IPv6 subnets on overlay networks': 'IPv6 subnets on overlay networks',

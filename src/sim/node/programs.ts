@@ -6,7 +6,7 @@ import { composeOf, dockerOf } from '../../docker/cli';
 import { BACKGROUND_PROGRAM, background } from '../../docker/engine';
 import { sized, type Program, type ProgramLookup } from '../../linux/kernel';
 import { OLDEST, RELEASES, releaseOf, type Release } from '../../api/versions';
-import { shellProgram } from '../../linux/shell';
+import { shellProgram } from '../../linux/tools';
 import { APT_OF_IMAGES, debianTools, hostOnlyTools } from '../../linux/tools'; // precomputed
 import type { ToolFile } from './host-files';
 import { otherPrograms } from './other-programs'; // deferred
