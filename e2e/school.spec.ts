@@ -2,8 +2,10 @@
  * Browser tests for conditions at schools: a strict Content-Security-Policy, and students who use a keyboard and a
  * screen reader. All run over plain HTTP, where browsers withhold WebCrypto, the clipboard and more.
  */
+import { readFileSync } from 'node:fs';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import { goalOf, type LabQuestion } from '../src/labs/lab';
+import { SMALL_LAB } from '../src/testing/class/small-lab';
 import { ownLab } from '../src/testing/own-labs';
 import { accessible } from './accessible';
 import { Site } from './site';
@@ -64,12 +66,51 @@ test("the page and an embed work under default-src 'self'", async ({ page }) => 
   await expect(page.locator('drydock-cluster')).toHaveCSS('height', '300px');
   await expect(page.frameLocator('iframe').locator('.xterm-rows')).toContainText('[node1] ~ #');
 
+  await expectNoViolation(page);
+  expect(errors).toEqual([]);
+});
+
+test("an assignment is made, handed in and graded under default-src 'self'", async ({ page }) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  const click = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+  const download = async (button: string | RegExp) => {
+    const [file] = await Promise.all([page.waitForEvent('download'), click(button)]);
+    const buffer = readFileSync(await file.path());
+    return { name: file.suggestedFilename(), mimeType: 'application/octet-stream', buffer };
+  };
+  site.policy = "default-src 'self'";
+  await openPage(page, insecure(`${site.address}?teach`));
+  const lab = { name: 'web.md', mimeType: 'text/markdown', buffer: Buffer.from(SMALL_LAB) };
+  await page.getByLabel('Add your own lab').setInputFiles(lab);
+  await page.getByLabel('Give each student different').check();
+  await click('Make the assignment');
+  expect((await download(/SCORM/)).name).toMatch(/\.zip$/);
+
+  await openPage(page, await page.getByLabel('Link for your students').inputValue());
+  await page.getByLabel('Your name').fill('Ann');
+  await page.keyboard.press('Enter');
+  await click('Start A web server');
+  await page.locator('.command-run:enabled').click();
+  await click('Next step');
+  await click('Assignment');
+  const submission = await download('Hand in');
+
+  await openPage(page, insecure(`${site.address}?teach`));
+  await page.getByRole('tab', { name: 'Grade' }).click();
+  await page.getByLabel('Add files').setInputFiles(submission);
+  await expect(page.locator('.class-grid td[data-look="passed"]')).toHaveCount(1);
+  expect((await download('Export CSV')).buffer.toString()).toMatch(/Ann"?,1,3,/);
+  await expectNoViolation(page);
+  expect(errors).toEqual([]);
+});
+
+async function expectNoViolation(page: Page): Promise<void> {
   // One deliberate violation shows that reports arrive.
   await page.evaluate(() => document.body.setAttribute('style', 'top: 0'));
   const deliberate = { 'document-uri': page.url(), 'effective-directive': 'style-src-attr' };
   await expect.poll(() => site.violations).toMatchObject([{ 'csp-report': deliberate }]);
-  expect(errors).toEqual([]);
-});
+}
 
 test('a sandboxed iframe names the permission that it lacks', async ({ page }) => {
   const frame = '<iframe sandbox="allow-scripts" src="drydock/?embed=1"></iframe>';
