@@ -287,7 +287,7 @@ function extendedHeader(name: string, records: Records): Uint8Array[] {
 }
 
 function asciiOf(text: string): string {
-  return [...text].filter((ch) => ch.codePointAt(0)! < 128).join('');
+  return text.replace(/[\x80-\uffff]/g, '');
 }
 
 /** Encodes a PAX record as `LENGTH KEY=VALUE\n`, where the length includes its own digits. */

@@ -3,7 +3,8 @@
  */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const LONG = /\/(recorded-[\w-]+|typed|play|examples|transcripts-\d|projects|\w+\.fuzz)\.test\.ts$/;
+const LONG =
+  /\/(recorded-[\w-]+|typed|play|examples|transcripts-\d|projects|demos|what-if|saved-runs|real-machines|\w+\.fuzz)\.test\.ts$/;
 const LONGEST = /\/(recorded-times|typed|examples)\.test\.ts$/;
 
 const weightOf = ({ moduleId }: TestSpecification) =>

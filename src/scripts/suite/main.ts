@@ -118,8 +118,9 @@ async function runSuite(): Promise<void> {
     );
   else await staticChecks(STYLED);
   // Bundling the tests pays off only when all of them run (build/built-tests.ts).
-  await vitest('unit tests', [], { DRYDOCK_BUILT: '1' });
-  const browser = await findBrowser();
+  const unitTests = vitest('unit tests', [], { DRYDOCK_BUILT: '1' });
+  // Installing a browser mostly waits for the network, so it overlaps with the unit tests.
+  const browser = await findBrowser().finally(() => unitTests);
   if (browser !== undefined) env['DRYDOCK_BROWSER'] = browser;
   await check('production build', ['src/scripts/package/build.mjs']);
   env['DRYDOCK_DIST'] = join(root, 'dist');

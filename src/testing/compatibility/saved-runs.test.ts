@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { afterAll, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { decodeUtf8, NO_BYTES } from '../../lib/base';
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
@@ -22,11 +22,7 @@ interface Expected {
   readonly state: Readonly<Record<string, Lists>>;
 }
 
-const hosts: SimulatedHost[] = [];
 installWorkers();
-afterAll(async () => {
-  for (const host of hosts) await host.stop();
-});
 
 /** Everything that a terminal printed. A node's terminals are numbered from 1 in the order they were opened. */
 function printedIn(host: SimulatedHost, node: string): Promise<string> {
@@ -114,7 +110,7 @@ function toldBy(host: SimulatedHost): ReadonlySet<string> {
 
 async function open(link: string) {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
-  hosts.push(host);
+  onTestFinished(() => host.stop());
   const told = toldBy(host);
   await host.start();
   expect(await host.loadRun((readRun(link) as SharedRun).run)).toBe(true);

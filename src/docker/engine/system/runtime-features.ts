@@ -1,4 +1,5 @@
 /** The features that runc reports (`runc features`), as the engine passes them on. */
+import { oncePer } from '../../../lib/base';
 import { CAPABILITIES } from '../../../linux/kernel';
 import type { EngineCore } from '../core';
 import { BUILDS } from '../../../api/versions';
@@ -23,7 +24,10 @@ const words = (text: string, prefix = '') => text.split(' ').map((word) => `${pr
 const ENABLED = { enabled: true };
 
 export function runtimeFeatures(core: EngineCore): string {
-  const { runc } = core.inRelease(BUILDS);
+  return featuresOf(core.inRelease(BUILDS).runc);
+}
+
+const featuresOf = oncePer((runc: { readonly commit: string; readonly version: string }) => {
   const flags = words(SECCOMP_FLAGS, 'SECCOMP_FILTER_FLAG_');
   return JSON.stringify({
     ociVersionMin: '1.0.0',
@@ -55,4 +59,4 @@ export function runtimeFeatures(core: EngineCore): string {
     },
     potentiallyUnsafeConfigAnnotations: ['bundle', 'org.systemd.property.', 'org.criu.config'],
   });
-}
+});

@@ -13,6 +13,7 @@ import { formMachines, Machines } from './machines';
 import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds';
 
 const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
+const PRELOAD = new URL('../../../scripts/generate/preload.mjs', import.meta.url).href;
 /** Whether this process was started with tsx; unit tests run without it. */
 const IS_TSX = process.execArgv.some((word) => word.includes('tsx'));
 /**
@@ -91,7 +92,7 @@ function secondsOf(pid: number): number {
 function inChild(order: Order, hangS: number, onFound: (found: Found) => void): Promise<End> {
   const child = fork(CHILD, [], {
     execArgv: [
-      ...(IS_TSX ? process.execArgv : ['--import', 'tsx']),
+      ...(IS_TSX ? process.execArgv : ['--import', 'tsx', '--import', PRELOAD]),
       `--max-old-space-size=${HEAP_MB}`,
       `--stack-size=${STACK_KB}`,
     ],
