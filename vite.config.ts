@@ -15,6 +15,7 @@ import { makeMissingPacks } from './src/scripts/generate/packs.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { nameOfFiles } from './src/scripts/machines/name.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
+import { v8Flags } from './src/scripts/suite/v8-flags.ts';
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that mock our modules. */
@@ -23,6 +24,7 @@ const MOCKING = [
   'src/ui/views/links.test.ts',
   'src/ui/views/overview/model.test.ts',
 ];
+const TEST_WORKERS = 2;
 const TEST_SETUP = 'src/testing/no-faults.ts';
 
 /** Makes the browser download and parse these scripts while the first one runs. */
@@ -154,7 +156,8 @@ export default defineConfig({
     server: { deps: { external: [BUILT_FILES] } },
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    maxWorkers: 2,
+    maxWorkers: TEST_WORKERS,
+    execArgv: process.env['DRYDOCK_BUILT'] ? v8Flags(TEST_WORKERS) : [],
     sequence: { sequencer: LongestFirst },
     projects: [
       {
