@@ -120,7 +120,10 @@ async function runSuite(): Promise<void> {
   // Bundling the tests pays off only when all of them run (build/built-tests.ts).
   const unitTests = vitest('unit tests', [], { DRYDOCK_BUILT: '1' });
   // Installing a browser mostly waits for the network, so it overlaps with the unit tests.
-  const browser = await findBrowser().finally(() => unitTests);
+  const finding = findBrowser();
+  // Let the tests finish even if there is no browser.
+  await Promise.allSettled([unitTests, finding]);
+  const [browser] = await Promise.all([finding, unitTests]);
   if (browser !== undefined) env['DRYDOCK_BROWSER'] = browser;
   await check('production build', ['src/scripts/package/build.mjs']);
   env['DRYDOCK_DIST'] = join(root, 'dist');
