@@ -42,14 +42,27 @@ see: 01-first-container # ${TAUGHT_IN}
 ~~~
 `;
 
-async function openLab(page: Page): Promise<void> {
+async function openLab(page: Page, body = LAB): Promise<void> {
   await page.route(
     ({ pathname }) => pathname === '/lab.md',
-    (route) => route.fulfill({ body: LAB }),
+    (route) => route.fulfill({ body }),
   );
   await openPage(page, '/?nodes=1&lab=./lab.md');
   await prompt(page);
 }
+
+test('the guide offers to scroll to a question until its end is visible', async ({ page }) => {
+  const choices = Array.from({ length: 30 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] Port ${i}\n`);
+  await openLab(
+    page,
+    `---\nnodes: 1\n---\n## Ports\n~~~question\nWhich?\n${choices.join('')}~~~\n`,
+  );
+  const offer = page.getByRole('button', { name: 'Answer the question' });
+  await expect(page.locator('.question legend')).toBeInViewport();
+  await expect(offer).toBeVisible();
+  await page.getByRole('button', { name: 'Check answer' }).scrollIntoViewIfNeeded();
+  await expect(offer).toBeHidden();
+});
 
 const START = 'docker run -d --name web alpine sleep infinity';
 
