@@ -7,7 +7,7 @@ import type { ApiCall } from '../../api';
 import { SECOND_US, takeFaults } from '../../lib/base';
 import { Engine } from '../../docker/engine';
 import { Kernel, sys, type TerminalOptions } from '../../linux/kernel';
-import { programs } from '../../sim/node/programs';
+import { otherPrograms } from '../../sim/node/other-programs';
 import { InlineCluster } from './inline-cluster';
 
 const PLANTED = 'planted';
@@ -19,7 +19,7 @@ afterEach(() => vi.restoreAllMocks());
  * bug.
  */
 function clusterWithFault(nodes = 1): InlineCluster {
-  (programs as Map<string, unknown>).set(PLANTED, function* () {
+  (otherPrograms as Map<string, unknown>).set(PLANTED, function* () {
     yield* sys.write(1, 'at work\n');
     yield* sys.sleep(SECOND_US);
     throw new TypeError('planted here');
