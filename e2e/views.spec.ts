@@ -193,7 +193,8 @@ test(
 );
 
 test('request: traces each hop and shows where a request stopped', async ({ page }) => {
-  const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
+  // The page samples the links ten times a second. At a higher speed, it can miss when the short cut began.
+  const { cluster, view } = await embed(page, { view: 'request', speed: '5' });
   await cluster.type('node1', 'chaos demo mesh-cut\n');
   await cluster.waitFor('Demo finished.', 600);
   await view.locator('.hops').getByRole('button', { name: 'Details' }).click();
