@@ -1,5 +1,5 @@
 /** The benchmarks of scale. `npm run bench -- scale` runs all parts, and `scale:PART` runs one. */
-import type { Measurement } from './row';
+import { spread, type Measurement } from './row';
 import { measureComponents } from './scale/components';
 import { measureScreen } from './scale/screen';
 import { measureRaftCommits } from './scale/raft';
@@ -7,6 +7,7 @@ import { measureDay, measureRewind } from './scale/rewind';
 import { measureStartup } from './scale/startup';
 import { measureGrowth, measureLargest } from './scale/swarms';
 import { measureWebernetes } from './scale/webernetes';
+import { trafficSamples } from './traffic';
 
 export const SCALE_PARTS: Readonly<Record<string, Measurement>> = {
   growth: measureGrowth,
@@ -17,5 +18,12 @@ export const SCALE_PARTS: Readonly<Record<string, Measurement>> = {
   startup: measureStartup,
   rewind: measureRewind,
   day: measureDay,
+  traffic: () => [
+    {
+      what: 'requests through the mesh to nginx per CPU second',
+      value: spread(trafficSamples()),
+      aim: '3,000 or more',
+    },
+  ],
   components: measureComponents,
 };
