@@ -193,8 +193,7 @@ test(
 );
 
 test('request: traces each hop and shows where a request stopped', async ({ page }) => {
-  // The page samples the links ten times a second. At a higher speed, it can miss when the short cut began.
-  const { cluster, view } = await embed(page, { view: 'request', speed: '5' });
+  const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
   await cluster.type('node1', 'chaos demo mesh-cut\n');
   await cluster.waitFor('Demo finished.', 600);
   await view.locator('.hops').getByRole('button', { name: 'Details' }).click();

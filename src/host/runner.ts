@@ -148,7 +148,9 @@ export class Runner {
     const nowMs = performance.now();
     const target = pacer.target(nowMs, loop.now);
     const isHeld = () => this.flowControl.isFull;
-    const reached = isHeld() || (await this.advance(target, nowMs + SLICE_MS, isHeld));
+    const { version } = loop.lan.network;
+    const stops = () => isHeld() || loop.lan.network.version !== version;
+    const reached = isHeld() || (await this.advance(target, nowMs + SLICE_MS, stops));
     if (!isHeld()) return reached && target !== Infinity;
     // Don't try to make up the wall time that passed while the simulation waited for terminals to draw their
     // output.

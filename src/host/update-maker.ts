@@ -82,6 +82,8 @@ export class UpdateMaker {
 
   /** Milliseconds until the next update is due. */
   waitMs(nowMs: number, clock: ClockState): number {
+    // The page dates a link's change by the update that reports it, so that update can't wait.
+    if (this.linksSent !== this.loop.lan.network.version) return 0;
     const pause = this.somethingNew(clock) ? UPDATE_MS : clock.paused ? Infinity : IDLE_UPDATE_MS;
     return Math.max(0, this.lastMs + pause - nowMs);
   }
@@ -130,7 +132,6 @@ export class UpdateMaker {
       this.whole ||
       this.xray.length > 0 ||
       this.inputsSent < loop.inputs().length ||
-      this.linksSent !== loop.lan.network.version ||
       this.requestsSent !== loop.clients.report() ||
       this.stateSent !== stateOf(clock, loop) ||
       this.screens.hasNews(this.entries)
