@@ -3,6 +3,7 @@
  * replaying from the start. Snapshots, which are copies of the whole cluster, shorten the replay. A snapshot
  * is valid for every run that has the same inputs up to the snapshot's time, including abandoned branches.
  */
+import { MAX_COPIED_NODES } from '../api';
 import { deepClone } from '../lib/base';
 import type { SimulationLoop, SavedRun } from '../sim/loop';
 import type { Fleet } from './fleet';
@@ -20,7 +21,7 @@ const MAX_SNAPSHOTS = 16;
  * The maximum number of node copies across all snapshots. If two snapshots of a cluster would exceed this,
  * none are taken, and rewinding replays from the start.
  */
-const MAX_COPIED_NODES = 400;
+const MAX_SNAPSHOT_NODES = 2 * MAX_COPIED_NODES;
 
 interface Snapshot {
   readonly id: number;
@@ -52,7 +53,7 @@ export class History {
    * windows.
    */
   consider(loop: SimulationLoop, terminals: TerminalLog): void {
-    const most = Math.min(MAX_SNAPSHOTS, MAX_COPIED_NODES / loop.nodes.length);
+    const most = Math.min(MAX_SNAPSHOTS, MAX_SNAPSHOT_NODES / loop.nodes.length);
     if (most < 2) return;
     if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * this.snapshotMs)) return;
     this.spentMs = 0;

@@ -7,7 +7,12 @@ const cpuSeconds = () => {
 };
 const loading = cpuSeconds();
 
+// Sample the memory, because on Linux a child's `maxRSS` starts at its parent's size.
+let peak = 0;
+const notePeak = () => (peak = Math.max(peak, process.memoryUsage.rss()));
+setInterval(notePeak, 100).unref();
+
 process.on('message', () =>
-  process.send!({ loading, cpu: cpuSeconds(), megabytes: process.resourceUsage().maxRSS / 1024 }),
+  process.send!({ loading, cpu: cpuSeconds(), megabytes: notePeak() / 2 ** 20 }),
 );
 await serve(process.argv.slice(2), 'serve');
