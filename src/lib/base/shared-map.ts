@@ -91,7 +91,10 @@ export class SharedMap<V> {
     return this.base && Object.freeze([...this.hidden]);
   }
 
-  /** The base values that this map has replaced or deleted, but that a map with the mask `other` still has. */
+  /**
+   * The shared values that this map has replaced or deleted, but a second map hasn't. `other` marks the entries
+   * that the second map has replaced or deleted.
+   */
   keptBy(other: Mask): V[] {
     return positionsIn(this.hidden, other).map((at) => this.base!.values[at]!);
   }
