@@ -18,9 +18,10 @@ import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 import { v8Flags } from './src/scripts/suite/v8-flags.ts';
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
-/** Unit tests that mock our modules. */
+/** Unit tests that mock our modules, or that spy on every simulated node in their process. */
 const MOCKING = [
   'src/docker/engine/requests.test.ts',
+  'src/host/subscriptions.test.ts',
   'src/ui/views/links.test.ts',
   'src/ui/views/overview/model.test.ts',
 ];

@@ -30,7 +30,8 @@ export interface Step {
     | 'again'
     /**
      * Lookahead or lookbehind. The subpattern `inner` must match if `flag` is set, and must not match
-     * otherwise. For a lookbehind, `next` and `other` bound how many characters back the match starts.
+     * otherwise. For a lookbehind, the match starts at least `next` and at most `other`
+     * characters back.
      */
     | 'ahead'
     | 'behind'
