@@ -15,7 +15,7 @@ interface Item<M> {
 }
 
 export class BroadcastQueue<M> {
-  /** Queued items, grouped by transmit count. Each group is sorted largest first, then newest first. */
+  /** Queued items, grouped by transmit count. Each group ends with its largest, newest item. */
   private readonly tiers: Item<M>[][] = [];
   private readonly subjects = new Map<string, Item<M>>();
   private nextId = 1;
@@ -35,41 +35,45 @@ export class BroadcastQueue<M> {
       const old = this.subjects.get(subject);
       if (old) {
         const tier = this.tiers[old.transmits]!;
-        tier.splice(tier.indexOf(old), 1);
+        tier.splice(tier.lastIndexOf(old), 1);
         this.count--;
       }
       this.subjects.set(subject, item);
     }
     this.leastBytes = Math.min(this.leastBytes, bytes);
     this.count++;
-    this.place(item);
+    this.place([item], 0);
   }
 
   /** Takes the items that fit in `bytesMax`: least transmitted first, then largest, then newest. */
   take(members: number, bytesMax: number): { readonly messages: M[]; readonly bytes: number } {
     const messages: M[] = [];
     if (this.count === 0) return { messages, bytes: 0 };
-    const told: Item<M>[] = [];
+    const batches: Item<M>[][] = [];
     let room = bytesMax;
     for (const tier of this.tiers) {
-      let at = 0;
-      while (room >= this.leastBytes && (at = firstThatFits(tier, at, room)) < tier.length) {
-        const from = at;
-        while (at < tier.length && tier[at]!.bytes <= room) room -= tier[at++]!.bytes;
-        told.push(...tier.splice(from, at - from));
-        at = from;
+      if (room < this.leastBytes) break;
+      let end = tier.length;
+      while (room >= this.leastBytes && (end = countFitting(tier, end, room)) > 0) {
+        let at = end;
+        while (at > 0 && tier[at - 1]!.bytes <= room) {
+          room -= tier[--at]!.bytes;
+          messages.push(tier[at]!.message);
+        }
+        batches.push(tier.splice(at, end - at));
+        end = at;
       }
     }
     const limit = retransmitLimit(members, this.retransmitMult);
-    for (const item of told) {
-      messages.push(item.message);
-      item.transmits++;
-      if (item.transmits < limit) this.place(item);
+    for (const batch of batches) {
+      const transmits = batch[0]!.transmits + 1;
+      if (transmits < limit) this.place(batch, transmits);
       else {
-        this.count--;
-        if (item.subject !== '') this.subjects.delete(item.subject);
+        this.count -= batch.length;
+        for (const { subject } of batch) this.subjects.delete(subject);
       }
     }
+    if (this.count === 0) this.tiers.length = 0;
     return { messages, bytes: bytesMax - room };
   }
 
@@ -79,26 +83,32 @@ export class BroadcastQueue<M> {
     this.count = 0;
   }
 
-  private place(item: Item<M>): void {
-    while (this.tiers.length <= item.transmits) this.tiers.push([]);
-    const tier = this.tiers[item.transmits]!;
-    let low = 0;
-    for (let high = tier.length; low < high;) {
-      const middle = (low + high) >> 1;
-      const { bytes, id } = tier[middle]!;
-      if (bytes > item.bytes || (bytes === item.bytes && id > item.id)) low = middle + 1;
-      else high = middle;
+  /** Merges sorted items into the group with this transmit count. */
+  private place(batch: Item<M>[], transmits: number): void {
+    for (const item of batch) item.transmits = transmits;
+    while (this.tiers.length <= transmits) this.tiers.push([]);
+    const tier = this.tiers[transmits]!;
+    let kept = tier.length;
+    for (const item of batch) tier.push(item);
+    for (let left = batch.length; left > 0 && tier.length > batch.length; left--) {
+      const item = batch[left - 1]!;
+      for (; kept > 0 && goesFirst(tier[kept - 1]!, item); kept--)
+        tier[kept + left - 1] = tier[kept - 1]!;
+      tier[kept + left - 1] = item;
     }
-    tier.splice(low, 0, item);
   }
 }
 
-/** Returns the index of the first item, from index `start` on, whose size is at most `room` bytes. */
-function firstThatFits<M>(tier: readonly Item<M>[], start: number, room: number): number {
-  let low = start;
-  for (let high = tier.length; low < high;) {
+const goesFirst = <M>(a: Item<M>, b: Item<M>) =>
+  a.bytes > b.bytes || (a.bytes === b.bytes && a.id > b.id);
+
+/** Counts the items before index `end` whose size is at most `room` bytes. They come first in their group. */
+function countFitting<M>(tier: readonly Item<M>[], end: number, room: number): number {
+  if (end === 0 || tier[end - 1]!.bytes <= room) return end;
+  let low = 0;
+  for (let high = end; low < high;) {
     const middle = (low + high) >> 1;
-    if (tier[middle]!.bytes > room) low = middle + 1;
+    if (tier[middle]!.bytes <= room) low = middle + 1;
     else high = middle;
   }
   return low;

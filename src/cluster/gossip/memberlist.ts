@@ -233,11 +233,12 @@ export class Memberlist implements Wakeable, ProbingNode {
 
   private takeSuspect(news: Accusation): void {
     const { node, incarnation, from } = news;
+    const suspicion = this.suspicions.of(node);
+    if (suspicion?.missing === 0) return;
     const member = this.members.get(node);
     if (!member || incarnation < member.incarnation) return;
-    const suspicion = this.suspicions.of(node);
     if (suspicion) {
-      if (this.suspicions.confirm(suspicion, node, from)) this.broadcast(node, news);
+      if (this.suspicions.confirm(suspicion, from)) this.broadcast(node, news);
       return;
     }
     if (member.state !== 'alive') return;
@@ -262,8 +263,8 @@ export class Memberlist implements Wakeable, ProbingNode {
     const { node, incarnation, from } = news;
     const member = this.members.get(node);
     if (!member || incarnation < member.incarnation) return;
-    this.suspicions.clear(node);
     if (isGone(member)) return;
+    this.suspicions.clear(node);
     if (node === this.name && !this.leaving) return this.refute(incarnation);
     this.broadcast(node, news);
     const lost = this.believe(member, node === from ? 'left' : 'dead', incarnation);

@@ -15,11 +15,15 @@ export interface Suspicion {
   readonly members: number;
   /** All members that have reported this suspicion, including the one that raised it. */
   accusers: readonly string[];
-  timer: TimerHandle;
+  /** The number of further confirmations that would shorten the timeout. */
+  missing: number;
 }
 
 export class Suspicions implements Wakeable {
   private readonly running = new Map<string, Suspicion>();
+  /** One timer serves all suspicions, because a rack failure starts hundreds of them on every node. */
+  private timer: TimerHandle | undefined;
+  private timerAt = Infinity;
 
   constructor(
     private readonly runtime: Runtime,
@@ -33,38 +37,45 @@ export class Suspicions implements Wakeable {
 
   begin(node: string, accuser: string, members: number): void {
     const startedAt = this.runtime.now;
-    const total = suspicionTimeoutUs(members, 0, this.config);
-    this.running.set(node, {
-      startedAt,
-      endsAt: startedAt + total,
-      members,
-      accusers: [accuser],
-      timer: this.runtime.setTimer(total, this, 'suspicion', node),
-    });
+    const endsAt = startedAt + suspicionTimeoutUs(members, 0, this.config);
+    const missing = confirmationsNeeded(members, this.config);
+    this.running.set(node, { startedAt, endsAt, members, accusers: [accuser], missing });
+    this.wakeBy(endsAt);
   }
 
   /**
    * Records that another member also suspects the node, which shortens the suspicion timeout. Returns false
    * if that member was already counted or there are enough confirmations.
    */
-  confirm(suspicion: Suspicion, node: string, accuser: string): boolean {
+  confirm(suspicion: Suspicion, accuser: string): boolean {
     const { accusers, members, startedAt } = suspicion;
-    if (accusers.length > confirmationsNeeded(members, this.config)) return false;
+    if (suspicion.missing <= 0) return false;
     if (accusers.includes(accuser)) return false;
+    suspicion.missing--;
     suspicion.accusers = accusers.concat(accuser);
     suspicion.endsAt = startedAt + suspicionTimeoutUs(members, accusers.length, this.config);
-    this.runtime.cancelTimer(suspicion.timer);
-    const rest = suspicion.endsAt - this.runtime.now;
-    suspicion.timer = this.runtime.setTimer(rest, this, 'suspicion', node);
+    this.wakeBy(suspicion.endsAt);
     return true;
   }
 
   clear(node: string): void {
-    this.runtime.cancelTimer(this.running.get(node)?.timer);
     this.running.delete(node);
   }
 
-  wake(_tag: string, data: unknown): void {
-    if (this.running.has(data as string)) this.owner.onSuspicionEnd(data as string);
+  wake(): void {
+    this.timerAt = Infinity;
+    let next = Infinity;
+    for (const [node, { endsAt }] of this.running) {
+      if (endsAt < this.runtime.now + 1) this.owner.onSuspicionEnd(node);
+      else next = Math.min(next, endsAt);
+    }
+    this.wakeBy(next);
+  }
+
+  private wakeBy(at: number): void {
+    if (at >= this.timerAt) return;
+    this.runtime.cancelTimer(this.timer);
+    this.timerAt = at;
+    this.timer = this.runtime.setTimer(at - this.runtime.now, this, 'suspicion');
   }
 }

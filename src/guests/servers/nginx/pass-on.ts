@@ -31,7 +31,7 @@ export function* passOn(visit: Visit, proxy: Proxy, config: Worker, kept: Kept):
   const page = (answer: Answered): Made => {
     visit.upstreamLines = answer.lines;
     const { status } = answer;
-    if (proxy.interceptsErrors && status >= 300 && visit.location.errorPages[status])
+    if (proxy.interceptsErrors && status >= 300 && visit.location.errorPages.has(status))
       return failed(status);
     return { response: proxyPage(visit, config, proxy, answer), isOwn: false };
   };

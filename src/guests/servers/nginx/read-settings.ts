@@ -269,7 +269,7 @@ function checkListen(options: readonly string[], directive: Directive): void {
 
 /** `error_page 404 =200 /missing.html;` */
 function errorPagesOf(directives: readonly Directive[]): Location['errorPages'] {
-  const pages: Record<string, { readonly path: string; readonly status?: number }> = {};
+  const pages = new Map<number, { readonly path: string; readonly status?: number }>();
   for (const directive of directives) {
     const codes = directive.args.slice(0, -1);
     const change = codes.find((code) => code.startsWith('='));
@@ -278,7 +278,7 @@ function errorPagesOf(directives: readonly Directive[]): Location['errorPages'] 
       if (code === change) continue;
       if (!/^[3-5]\d\d$/.test(code))
         throw faultAt(`value "${code}" must be between 300 and 599`, directive);
-      pages[code] ??= { path: directive.args.at(-1)!, ...status };
+      if (!pages.has(+code)) pages.set(+code, { path: directive.args.at(-1)!, ...status });
     }
   }
   return pages;

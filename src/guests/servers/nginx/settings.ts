@@ -124,9 +124,7 @@ export interface Location {
   readonly tryFiles: readonly string[] | undefined;
   readonly isInternal: boolean;
   /** `error_page`: by status the path that answers, and with what status; 0 for its own. */
-  readonly errorPages: Readonly<
-    Record<string, { readonly path: string; readonly status?: number }>
-  >;
+  readonly errorPages: ReadonlyMap<number, { readonly path: string; readonly status?: number }>;
   /** `expires`: seconds, or one of its words. */
   readonly expires: string | undefined;
   /** Of answers whose file name does not tell. */

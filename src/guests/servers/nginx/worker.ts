@@ -271,7 +271,7 @@ function* folder(visit: Visit, config: Worker, path: string): Sys<Made | 'server
 /** `error_page`: another path answers, with the status of the mistake. */
 function* withErrorPage(visit: Visit, hands: Hands, made: Made): Sys<readonly [Visit, Made]> {
   const failed = statusOf(made.response);
-  const page = made.isOwn ? visit.location.errorPages[failed] : undefined;
+  const page = made.isOwn ? visit.location.errorPages.get(failed) : undefined;
   if (!page) return [visit, made];
   const path = fillIn(page.path, visit);
   if (!/^[/@]/.test(path)) {
