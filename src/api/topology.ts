@@ -1,6 +1,8 @@
 /** The size limits of a cluster, and the division of its nodes into zones and racks. */
 
 export const MAX_NODES = 5000;
+/** Each node takes an address on the ingress network, which is a /24 by default. */
+export const MAX_DEFAULT_SWARM_NODES = 250;
 /** Copying a larger cluster takes too much time and memory. */
 export const MAX_COPIED_NODES = 200;
 export const RACK_SIZE = 25;

@@ -1,7 +1,8 @@
 /** A swarm that the simulation loop forms, whose nodes share their gossip tables. */
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { SECOND_US } from '../../lib/base';
-import { NodeRunner } from '../../sim/loop';
+import { NodeRunner, parseRun } from '../../sim/loop';
 import { InlineCluster } from './inline-cluster';
 
 const NODES = 40;
@@ -129,4 +130,26 @@ test('a clone and a replay reach the same trace hash', () => {
   cluster.chaos('crash node7');
   cluster.runFor(15 * SECOND_US);
   expect(InlineCluster.replay(cluster.save(), {}).traceHash()).toBe(cluster.traceHash());
+});
+
+test("node90 accepts connections, although it has the DNS server's address", () => {
+  const cluster = new InlineCluster({ nodes: 90 });
+  expect(run(cluster, 'node1', 'ssh node90 hostname')).toMatch(/node90$/);
+});
+
+test('a demo for a few nodes also plays in a cluster that is drawn as a map', () => {
+  const cluster = new InlineCluster({ nodes: 51 });
+  cluster.chaos('demo leader-crash');
+  cluster.runFor(240 * SECOND_US);
+  const { text, exitCode } = cluster.chaos('demo more');
+  expect(text).toContain('chaos crash node1');
+  expect(text).not.toContain('not as scripted');
+  expect(exitCode).toBe(0);
+});
+
+test('a saved run with a formed swarm opens', () => {
+  const file = new URL('../../../e2e/golden/formed-swarm.json', import.meta.url);
+  const cluster = InlineCluster.replay(parseRun(readFileSync(file, 'utf8'))!, {});
+  const nodes = run(cluster, 'node1', "docker node ls --format '{{.Hostname}} {{.Status}}'");
+  expect(nodes).toBe('node1 Ready\nnode2 Ready\nnode3 Ready\nnode4 Down');
 });

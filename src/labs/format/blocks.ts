@@ -12,7 +12,7 @@ import type { Problems } from './problems';
 import { shellOf } from './shell';
 
 /** Checks that need state which the page doesn't get from a large cluster. */
-const NEEDS_ALL_NODES = /^project |^\d+ managers? \w+ committed /;
+const NEEDS_ALL_NODES = /^\d+ managers? \w+ committed /;
 
 export interface Reading {
   readonly problems: Problems;

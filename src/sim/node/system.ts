@@ -25,7 +25,7 @@ import { SshServer } from './ssh-server';
 import { Terminals } from './terminals';
 import { Writes } from './writes';
 
-/** The LAN's router and DNS server; not a node in the cluster. */
+/** The LAN's router and DNS server. In a cluster of 90 nodes or more, node90 shares the DNS server's address. */
 const GATEWAY = '192.168.0.1';
 const NAME_SERVER = '192.168.0.100';
 
@@ -54,7 +54,9 @@ export class System implements KernelOutside, CallTaker {
       name: config.name,
       address: `${config.address}/${config.prefixLength ?? 24}`,
       gateway: GATEWAY,
-      nameServer: NAME_SERVER,
+      ...(!config.hosts?.some(({ address }) => address === NAME_SERVER) && {
+        nameServer: NAME_SERVER,
+      }),
       ...(config.hub === 'real' ? { internet: INTERNET } : {}),
     });
     for (const { name, address } of disk.interfaces) this.stack.addLanInterface(name, address);

@@ -25,7 +25,11 @@ function followPage(): void {
 
 function followLab(): void {
   const { lab, progress } = useLab.getState();
-  for (const { sentence } of lab.steps[progress.step]?.checks ?? []) followNodesIn(sentence);
+  for (const { sentence } of lab.steps[progress.step]?.checks ?? []) {
+    // A Compose project can run on any node.
+    const nodes = sentence.startsWith('project ') ? useCluster.getState().nodes : [];
+    followNodesIn([sentence, ...nodes.map(({ name }) => name)].join(' '));
+  }
 }
 
 export function followUser(cluster: ClusterHost): void {

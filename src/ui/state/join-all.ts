@@ -1,5 +1,5 @@
 /** Joins all nodes into one swarm through the Engine API: three managers, and the rest workers. */
-import { jsonRequest } from '../../api';
+import { MAX_DEFAULT_SWARM_NODES, jsonRequest } from '../../api';
 import { host } from './cluster';
 import { useCluster } from './cluster-store';
 import { showError } from './page-store';
@@ -10,8 +10,6 @@ const MANAGERS = 3;
 const LISTEN = '0.0.0.0:2377';
 /** Workers join in batches, because joining all at once would cause timeouts. */
 const AT_ONCE = 20;
-/** Each node takes an address on the ingress network, which is a /24 by default. */
-const MAX_JOINING = 250;
 
 function outsiders(): string[] {
   const { nodes, screens, outline } = useCluster.getState();
@@ -47,7 +45,7 @@ export async function joinAll(): Promise<void> {
 async function join(): Promise<void> {
   const { nodes, screens } = useCluster.getState();
   const out = outsiders();
-  if (out.length > MAX_JOINING)
+  if (out.length > MAX_DEFAULT_SWARM_NODES)
     throw new Error(
       'Too many nodes to join. To start them as a swarm, add &managers=3 to the URL.',
     );

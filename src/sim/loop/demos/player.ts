@@ -158,7 +158,11 @@ export class DemoPlayer {
     const named = this.steps.flatMap(
       (step) => ('sentence' in step && step.sentence.match(/\bnode\d+/g)) || [],
     );
-    return [...machines.slice(0, managers).map(({ name }) => name), ...named];
+    return [
+      ...machines.slice(0, managers ?? 0).map(({ name }) => name),
+      ...named,
+      ...this.cast.values(),
+    ];
   }
 
   private fill(text: string): string {

@@ -3,7 +3,7 @@
  * the required number of managers. It uses commands that a person would type, and runs only those that are
  * needed.
  */
-import { isLarge, MAX_DETAILED_NODES } from '../../../api';
+import { isLarge, MAX_DEFAULT_SWARM_NODES } from '../../../api';
 import type { Cast, Needs, RunStep, Step } from './script';
 
 /** The current state of the cluster, as the simulation loop reports it to a failure demo. */
@@ -50,7 +50,9 @@ const SETTLED =
 export function mismatchOf(cluster: ClusterNow, { managers, workers }: Needs): string | undefined {
   const [has, needs] = [cluster.machines.length, managers + workers];
   if (!isLarge(needs))
-    return isLarge(has) ? `it needs a cluster of at most ${MAX_DETAILED_NODES} nodes` : undefined;
+    return has > MAX_DEFAULT_SWARM_NODES
+      ? `it needs a cluster of at most ${MAX_DEFAULT_SWARM_NODES} nodes`
+      : undefined;
   if (has >= needs && cluster.managers === managers) return undefined;
   return `it needs a large cluster; open the page with ?nodes=${needs}&managers=${managers}`;
 }
@@ -69,7 +71,7 @@ export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
       { ...needs, kind: 'restore' },
     ];
   }
-  if (isLarge(cluster.machines.length))
+  if (isLarge(needs.managers + needs.workers))
     return [
       { kind: 'until', sentence: 'leader' },
       { kind: 'until', sentence: `the swarm has ${cluster.machines.length} ready nodes` },
