@@ -55,6 +55,14 @@ export interface Report {
   readonly kind: string;
 }
 
+export type LogLevel = 'debug' | 'info' | 'warning' | 'error' | 'fatal';
+export type LogFields = Readonly<Record<string, string>>;
+
+/** The destination of the Docker daemon's log. */
+export interface Logger {
+  log(level: LogLevel, message: string, fields?: LogFields): void;
+}
+
 /** A node's runtime. It is discarded and recreated when the node loses power. */
 export class Runtime {
   /** Virtual microseconds since the run began. */
@@ -64,6 +72,7 @@ export class Runtime {
    * Outputs and timers inherit the ID.
    */
   cause = 0;
+  logger: Logger | undefined;
   /**
    * The current error boundary. New timers inherit it while the request that it guards is still unanswered.
    */
@@ -78,6 +87,11 @@ export class Runtime {
   }
   /** The node's name, which is part of every random stream's name. */
   readonly name: string;
+
+  /** Writes to the daemon's log, which `journalctl -u docker` shows. */
+  log(level: LogLevel, message: string, fields?: LogFields): void {
+    this.logger?.log(level, message, fields);
+  }
 
   random(stream: string): RandomStream {
     return this.randomSource.stream(`${this.name}/${stream}`);
