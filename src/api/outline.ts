@@ -12,15 +12,15 @@ export interface MemberEntry {
   readonly state: GossipScreen['members'][number]['state'];
   readonly incarnation: number;
   readonly heardAt: number;
-  /** The sender's address, or '' if the node found out by itself. */
+  /** The address of the peer that reported the member's state, or '' if the node detected that state itself. */
   readonly heardFrom: string;
 }
 
 export interface Glance {
-  /** The term in which this manager leads, or 0 if it doesn't. Undefined on other nodes. */
+  /** The Raft term if this manager is the leader, or 0 if it isn't. Undefined if the node isn't a manager. */
   readonly leaderTerm: number | undefined;
   readonly member: MemberEntry | undefined;
 }
 
-/** A lookup by address scans the member list, and finds the member that joined last. */
+/** Identifies a gossip member. If several members have had an address, it selects the one that joined last. */
 export type MemberQuery = { readonly name: string } | { readonly address: string };

@@ -110,5 +110,8 @@ export const SCREEN_FIELDS = {
   ports: ['ports'],
 } as const satisfies Record<string, readonly (keyof NodeScreen)[]>;
 export type ScreenPart = keyof typeof SCREEN_FIELDS;
-/** The parts that are read by default. `ports` is a cheap summary for those who need nothing else. */
+/**
+ * The parts of a node's state that are read by default. `ports` is left out: it is for callers that need only
+ * the published ports.
+ */
 export const SCREEN_PARTS: readonly ScreenPart[] = ['engine', 'swarm', 'raft', 'gossip'];

@@ -4,7 +4,7 @@ import { oncePer } from '../lib/base';
 
 type Records = NonNullable<NodeScreen['cluster']>;
 
-// An unchanged record keeps its identity, so that a diff can skip it.
+// Returns the same shortened object for an unchanged swarm record, so that diffing can skip it.
 const briefNode = oncePer<Node, Node>(
   ({ Description: { TLSInfo: _, Engine, ...rest }, ...node }) => ({
     ...node,

@@ -19,7 +19,7 @@ export interface ServiceCounts {
 
 type Records = NodeScreen['cluster'];
 
-/** The newest service comes first. */
+/** Counts the tasks of each service, and lists the newest service first. */
 export function countServices(records: Records): ServiceCounts[] {
   const { services = [], tasks = [] } = records ?? {};
   const wanted = tasks.filter((t) => t.DesiredState === 'running' || t.DesiredState === 'ready');

@@ -26,7 +26,7 @@ let last: ClusterUpdate;
 async function bytesIn(seconds: number): Promise<number> {
   for (let i = 0; i < seconds; i++) {
     await host.runTo((await host.clock()).now + SECOND_US);
-    // A change of topics sends an update.
+    // Changing what the page subscribes to triggers an update.
     host.subscribe(() => undefined, [`node:none${(await host.clock()).now}`]);
     await host.clock();
   }

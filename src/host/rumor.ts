@@ -4,7 +4,7 @@ import type { NodeEntry } from '../sim/loop';
 import type { Rumor } from './cluster-host';
 import type { Fleet } from './fleet';
 
-/** Within one incarnation, a later state overrides an earlier one. */
+/** Gossip states by precedence: for the same incarnation (version of a member's record), later ones win. */
 const STATES: readonly MemberEntry['state'][] = ['alive', 'suspect', 'dead', 'left'];
 /** The number of other nodes that are asked for the gossip name of a node that is off. */
 const WITNESSES = 3;

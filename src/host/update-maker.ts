@@ -82,7 +82,8 @@ export class UpdateMaker {
 
   /** Milliseconds until the next update is due. */
   waitMs(nowMs: number, clock: ClockState): number {
-    // The page dates a link's change by the update that reports it, so that update can't wait.
+    // Report a change to a network link at once, because the page uses the update's time as the time of the
+    // change.
     if (this.linksSent !== this.loop.lan.network.version) return 0;
     const pause = this.somethingNew(clock) ? UPDATE_MS : clock.paused ? Infinity : IDLE_UPDATE_MS;
     return Math.max(0, this.lastMs + pause - nowMs);
@@ -91,12 +92,12 @@ export class UpdateMaker {
   async make(nowMs: number, clock: ClockState): Promise<Omit<RawUpdate, 'knownUntil'>> {
     const { loop, topics } = this;
     const feed = this.outlineFeed();
-    // Adding or removing a node can switch between the two feeds.
+    // Adding or removing a node can switch the page between full state and a large cluster's summary.
     const whole = this.whole || feed !== this.lastFeed;
     const inputs = this.takeInputs(this.whole);
     this.lastFeed = feed;
     this.lastMs = nowMs;
-    // The page shows only the progress of a forming swarm, so it needs everything afterward.
+    // While a swarm forms, the page shows only its progress. Send the full state once the swarm is ready.
     this.whole = loop.forming() !== undefined;
     this.stateSent = stateOf(clock, loop);
     const { patch: outline, entries = loop.nodes } = (await feed?.read(topics!, whole)) ?? {};
@@ -185,7 +186,7 @@ function kindOf(action: OutsideAction): LoggedInput['kind'] {
 }
 
 function stateOf(clock: ClockState, loop: SimulationLoop): string {
-  // This runs many times between two updates. In a large cluster, assume that any passing of time is news.
+  // This check runs often, so in a large cluster just assume that the state has changed whenever time has passed.
   if (isLarge(loop.nodes.length)) return `${clock.speed} ${clock.paused} ${clock.now}`;
   const words = loop.nodes.map(({ index, power, frozen, config }) => {
     const faults = loop.faults(config.name).map(({ text }) => text);

@@ -29,7 +29,10 @@ export function ownLab(id: string): Lab {
   return lab;
 }
 
-/** A larger lab must also work at this size, which the page offers to devices with little memory. */
+/**
+ * A lab for a large cluster must also work with this many nodes, which the page offers to devices with little
+ * memory.
+ */
 export const MAX_NODES_PLAYED = 100;
 
 /** The URL at which browser tests play a lab. */

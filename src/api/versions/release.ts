@@ -34,7 +34,7 @@ export type ByRelease<T> = { readonly [OLDEST]: T } & { readonly [R in Release]?
  * nearest older release, and "19.03" to the oldest.
  */
 export function releaseOf(version: string): Release {
-  // The engine asks on every request, nearly always about a default version.
+  // Try an exact match first: this runs on every API request, nearly always with a release's default version.
   for (const release of RELEASES) if (VERSIONS[release] === version) return release;
   return RELEASES.findLast((release) => !isBefore(version, release)) ?? OLDEST;
 }

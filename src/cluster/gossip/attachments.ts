@@ -4,7 +4,10 @@ import type { Baseline } from './baseline';
 import type { NetworkAttachmentRecord } from './messages';
 import { isGone, type Member, type Roster } from './roster';
 
-/** In a large swarm, a network with more nodes than this is sampled instead of listed. */
+/**
+ * In a large swarm, if a network has more nodes than this, a node picks a few random peers instead of listing
+ * all.
+ */
 const LISTED_MAX = 32;
 
 export class Attachments {

@@ -401,7 +401,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     const known = this.entries.get(path);
     if (known && known.time >= time) return false;
     const gone = news.op === 'delete';
-    // An expired tombstone must not return from a node that has yet to reap it.
+    // Don't accept an expired tombstone (deletion marker) from a peer that hasn't removed its copy yet.
     if (!known && gone && (!bulk || news.residualUs <= 0)) return false;
     const age = REAP_US - news.residualUs;
     const deletedAt = gone ? this.runtime.now - age : undefined;

@@ -15,7 +15,7 @@ export interface Suspicion {
   readonly members: number;
   /** All members that have reported this suspicion, including the one that raised it. */
   accusers: readonly string[];
-  /** The number of further confirmations that would shorten the timeout. */
+  /** The number of additional peers that can shorten the timeout by confirming that the member is suspect. */
   missing: number;
 }
 

@@ -11,7 +11,7 @@ import { asRelease, inRelease } from './release';
 
 type Changes = Readonly<Record<string, CommandChange>>;
 
-/** Returns a function that gives the tree of the running client's release, and caches it. */
+/** Returns a function that builds and caches the command tree for the client's Docker version. */
 function treeOf(declared: () => Group): () => Group {
   const trees = new Map<Changes, Group>();
   return () => {
@@ -25,7 +25,10 @@ function treeOf(declared: () => Group): () => Group {
 export const commandTree = treeOf(() => root);
 const startupTree = treeOf(() => startupRoot);
 
-/** A tree in which to look up this top-level command. The full tree needs deferred code. */
+/**
+ * Returns the command tree in which to look up `docker WORD`. Commands such as `ps` get a small tree, so that
+ * they work before the rest of the CLI has been downloaded.
+ */
 export function treeFor(word: string | undefined): Group {
   const isStartup = startupRoot.commands.some(
     ({ kind, name }) => kind === 'command' && name === word,

@@ -87,7 +87,7 @@ export class Engine implements EngineParts, Wakeable {
       dispatch(VOLUME_ROUTES, this.core, call) ||
       dispatch(SYSTEM_ROUTES, this.core, call) ||
       this.core.networks.handle(call) ||
-      // Deferred routes come last, so that other requests don't wait for their code.
+      // Lazy-loaded routes are tried last, so that requests for other routes don't wait for the download.
       dispatch(ARCHIVE_ROUTES, this.core, call) ||
       dispatch(STREAM_ROUTES, this, call) ||
       dispatch(IMAGE_ARCHIVE_ROUTES, this.core, call) ||

@@ -23,7 +23,7 @@ export function firstChunks(): Plugin {
     // Wrap only the modules that need it for `strictExecutionOrder`, so that standalone scripts stay one file.
     config: () => ({ build: { rolldownOptions: { experimental: { onDemandWrapping: true } } } }),
     buildStart() {
-      // As entry points, these get the tag `$initial` for the modules that they really use.
+      // Make these modules entry points, so that the bundler tags the modules that they use as `$initial`.
       for (const id of [...SOON, ...GUIDE])
         this.emitFile({ type: 'chunk', id, preserveSignature: 'allow-extension' });
     },

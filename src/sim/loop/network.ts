@@ -25,7 +25,7 @@ export class Network {
   /** The settings of links that have none of their own, before `rules` are applied. */
   defaults = DEFAULT_LINK;
   rules: readonly GroupRule[] = [];
-  /** The links that have been used or changed, in that order. */
+  /** The links that have been used or changed, in order of first use or change. */
   private links: Link[] = [];
   private readonly bySender = new Map<string, Map<string, Link>>();
   private readonly names: string[] = [];

@@ -1,4 +1,4 @@
-/** The commands that people try first on an empty engine. They run without deferred code. */
+/** The commands that people try first on an empty engine. They work before the rest of the CLI is downloaded. */
 import { shortcut, type Command, type Group } from '../command';
 import { containerLs } from './container/ls';
 import { imageLs } from './image/ls';
@@ -18,7 +18,7 @@ export const startupRoot = group(
   shortcut('ps', containerLs),
   shortcut('images', imageLs),
   shortcut('info', systemInfo),
-  // The groups give the shortcuts their full names, under which releases list their changes.
+  // Differences between Docker versions are keyed by full command name, so `ps` also needs `container ls`.
   group('container', containerLs),
   group('image', imageLs),
   group('system', systemInfo),

@@ -24,6 +24,6 @@ export function lowersUnder(
     out.push(node);
     if (node.opaque) break;
   }
-  // The inode keeps the list, and a copy has no spare capacity.
+  // Copy the array to free its unused capacity, because it stays in memory as long as the inode does.
   return out.slice();
 }

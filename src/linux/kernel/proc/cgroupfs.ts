@@ -86,7 +86,7 @@ export class CgroupSource implements TreeSource<Group> {
     return node;
   }
 
-  /** Drops the nodes of deleted cgroups. */
+  /** Drops the directories and files of deleted cgroups. */
   private sweep(): void {
     for (const [key, { data: group }] of this.nodes)
       if (group?.parent && group.parent.children.get(group.name) !== group) this.nodes.delete(key);

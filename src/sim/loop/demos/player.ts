@@ -152,7 +152,10 @@ export class DemoPlayer {
     }
   }
 
-  /** In a large cluster, conditions see only the managers and the nodes that the script names. */
+  /**
+   * In a large cluster, a demo's wait conditions can read only the managers and the nodes that the script
+   * names.
+   */
   private watched({ machines, managers }: ClusterNow): string[] | undefined {
     if (!isLarge(machines.length)) return undefined;
     const named = this.steps.flatMap(

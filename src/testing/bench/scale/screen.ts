@@ -15,7 +15,7 @@ async function repeat(times: number, measure: () => Promise<number>): Promise<nu
   return values;
 }
 
-/** Types while it counts frames. `provoke` runs at the start of each round. */
+/** Measures the frame rate while typing in a terminal. `provoke` runs at the start of each round. */
 async function rowsFor(
   page: Page,
   state: string,
