@@ -24,6 +24,7 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^docker\/cli\//, 'docker'],
   [/^docker\/engine\/build\//, 'builds'],
   [/^cluster\/swarm\//, 'swarm'],
+  [/^docker\/content\/rootfs\/debian-scripts/, 'system packages'],
   [/^(docker\/(engine|content)|lib\/go-compat)\//, 'engine'],
   [/^guests\/javascript\/(npm|yarn)/, 'npm'],
   [/^guests\/javascript\//, 'node'],

@@ -30,8 +30,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'IPv6 subnets on overlay networks': 'IPv6 subnets on overlay networks',
     'per-interface sysctls': 'Per-interface sysctls (`com.docker.network.endpoint.sysctls`)',
     'networks without IPv4': 'Networks without IPv4',
-    'other verbs of apt-mark':
-      '`apt-mark` commands other than `hold`, `unhold`, `auto`, `manual` and `showmanual`',
     'POST /plugins/create': 'Creating plugins',
     'POST /plugins/{name:.*}/upgrade': 'Upgrading plugins',
     'pushing plugins': 'Pushing plugins',
@@ -41,7 +39,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
   swarm: {
     'a swarm with more than 20000 tasks': 'More than 20,000 tasks in a swarm',
     "more than 100000 overlay records (a network's tasks times its nodes)":
-      'More than 100,000 overlay records in a swarm of over 100 nodes',
+      'Very large overlay networks in a swarm of over 100 nodes (the number of tasks on a network times the number of nodes on it, summed over all overlay networks, is limited to 100,000)',
     'services that run plugins': 'Services that run plugins',
   },
   builds: {
@@ -91,6 +89,8 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'publishing Compose applications': '`docker compose publish`',
   },
   'system packages': {
+    'other verbs of apt-mark':
+      '`apt-mark` commands other than `hold`, `unhold`, `auto`, `manual` and `showmanual`',
     'database servers installed from packages':
       'Running a database server installed from a system package',
     'package versions': 'Package versions in `apk list` and `apk search`',
@@ -110,7 +110,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'installed as a placeholder':
       "Packages that Drydock doesn't include (a placeholder is installed)",
     'the nearest version is installed':
-      "Package versions that Drydock doesn't include (the nearest version is installed)",
+      "Package versions that Drydock doesn't include (another version is installed, usually with the same major version, or else a placeholder)",
     'the interactive prompts of npm init': 'The interactive prompts of `npm init`',
     'the script ... was not run':
       'Install scripts that run a placeholder package (they are skipped with a warning)',
@@ -142,7 +142,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       'The confirmation prompt of `pip uninstall` (use `-y`)',
   },
   'npm and pip': {
-    'logging in to a registry': 'Logging in to a registry',
+    'logging in to a registry': 'Logging in to an npm or Python package registry',
   },
   php: {
     'the interactive shell (use -r to run a line of code)':
@@ -295,7 +295,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'cal: -j': '`cal -j`',
     'chroot: --userspec with names': '`chroot --userspec` with names instead of numeric IDs',
     'chroot: on a running process': '`chrt`, `ionice` and `taskset` on a running process (`-p`)',
-    'cowsay: with other animals': '`cowsay` with other animals',
+    'cowsay: with other animals': '`cowsay` with animals other than the default cow',
     'cowsay: without a terminal': '`sl` without a terminal',
     'cpio: -p': '`cpio -p`',
     'curl: --help': '`curl --help`',
@@ -305,7 +305,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'linuxkit: build with a URL': '`linuxkit build` with a URL',
     'linuxkit: build with the key ...': '`linuxkit build` with some configuration keys',
     'linuxkit: linuxkit pulling ... while Docker has another image of that name':
-      '`linuxkit build` with a registry image whose name is also used by a locally built image',
+      '`linuxkit build` pulling an image when the node already has a locally built image of the same name',
     'linuxkit: linuxkit without a running Docker engine':
       '`linuxkit` without a running Docker engine',
     'linuxkit: only "linuxkit build" is supported, and its output cannot be booted':
@@ -314,7 +314,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'machine-tools: -i': '`file -i`',
     'netcat: -u': '`nc -u` (netcat over UDP)',
     'nslookup: queries other than address lookups': '`drill` queries other than address lookups',
-    'nslookup: without a name': '`dig` and `host` without a name',
+    'nslookup: without a name': '`dig` and `host` without a name to look up',
     'packers: --list': '`xz --list`',
     'perl: full Perl programs':
       '`perl` script files, and one-liners that do more than substitute, transliterate, select or print lines',

@@ -5,17 +5,17 @@ plugins; docker plugin push; docker plugin upgrade; docker system dial-stdio to 
 External certificate authorities for a swarm; Generating shell completion scripts with docker
 completion; Importing a context from a zip file; Kubernetes endpoints in contexts
 
-engine: A request body when starting a container (API versions before 1.24); apt-mark commands
-other than hold, unhold, auto, manual and showmanual; Archives compressed with zstd; Archives
-larger than 512 MiB; Container logs of unlimited length (older lines are dropped); Copying files
-to or from a plugin volume; Creating plugins; Image archives without a manifest.json; IPv6 subnets
-on overlay networks; Networks without IPv4; Per-interface sysctls
+engine: A request body when starting a container (API versions before 1.24); Archives compressed
+with zstd; Archives larger than 512 MiB; Container logs of unlimited length (older lines are
+dropped); Copying files to or from a plugin volume; Creating plugins; Image archives without a
+manifest.json; IPv6 subnets on overlay networks; Networks without IPv4; Per-interface sysctls
 (com.docker.network.endpoint.sysctls); Profiling the engine (GET /debug/pprof/NAME); Pushing
 plugins; Registry authentication other than HTTP Basic; Sparse files larger than 256 MiB in tar
 archives; Upgrading plugins
 
-swarm: More than 100,000 overlay records in a swarm of over 100 nodes; More than 20,000 tasks in a
-swarm; Services that run plugins
+swarm: More than 20,000 tasks in a swarm; Services that run plugins; Very large overlay networks
+in a swarm of over 100 nodes (the number of tasks on a network times the number of nodes on it,
+summed over all overlay networks, is limited to 100,000)
 
 builds: Additional build contexts other than directories and images; Build graphs (LLB
 definitions) sent by the client; Variable expansions nested more than 500 levels deep
@@ -104,8 +104,8 @@ sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs
 terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
 watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
-system packages: Package versions in apk list and apk search; Running a database server installed
-from a system package
+system packages: apt-mark commands other than hold, unhold, auto, manual and showmanual; Package
+versions in apk list and apk search; Running a database server installed from a system package
 
 node: Calling mutating array methods on objects that aren't arrays; cluster; dgram; domain; http2;
 inspector; node --help; node --inspect (no debugger can attach); node --watch; punycode; repl;
@@ -114,10 +114,11 @@ sqlite; tls; trace_events; Type checking in tsc; v8; wasi; Writing declaration f
 npm: access; adduser; bugs; deprecate; diff; dist-tag; docs; doctor; edit; explain; explore;
 find-dupes; get; help; hook; init in package managers other than npm, except for yarn init -y;
 Install scripts that run a placeholder package (they are skipped with a warning); link; login;
-logout; org; outdated; owner; pack; Package versions that Drydock doesn't include (the nearest
-version is installed); Packages that Drydock doesn't include (a placeholder is installed); ping;
-pkg; publish; query; repo; search; shrinkwrap; star; stars; team; The interactive prompts of npm
-init; token; unpublish; unstar; up; update; upgrade; version; view; whoami
+logout; org; outdated; owner; pack; Package versions that Drydock doesn't include (another version
+is installed, usually with the same major version, or else a placeholder); Packages that Drydock
+doesn't include (a placeholder is installed); ping; pkg; publish; query; repo; search; shrinkwrap;
+star; stars; team; The interactive prompts of npm init; token; unpublish; unstar; up; update;
+upgrade; version; view; whoami
 
 python: aifc; antigravity; asynchat; Asynchronous generators; asyncore; audioop; binhex; cgi;
 cgitb; chunk; codeop; compileall; cProfile; crypt; ctypes; curses; Dictionary keys whose __hash__
@@ -137,7 +138,7 @@ pip: Checking the hashes of the packages that Drydock includes; Package indexes 
 URLs; Packages that Drydock doesn't include (a placeholder is installed); The confirmation prompt
 of pip uninstall (use -y)
 
-npm and pip: Logging in to a registry
+npm and pip: Logging in to an npm or Python package registry
 
 php: The interactive shell (use php -r to run a line of code)
 
@@ -284,14 +285,14 @@ Subsystems other than sftp
 tools: ab with HTTPS; apt on a node, for most packages other than Docker's; apt on a node, to
 downgrade Docker Engine; brctl commands other than show (use ip link or docker network); cal -j;
 chroot --userspec with names instead of numeric IDs; chrt, ionice and taskset on a running process
-(-p); cowsay with other animals; cpio -p; curl --help; dig and host without a name; dockerd
---help; dpkg queries about the packages of the base system; drill queries other than address
-lookups; file -i; httping with HTTPS; iptables commands that change rules; journalctl -f;
-journalctl with match arguments; linuxkit build with a registry image whose name is also used by a
-locally built image; linuxkit build with a URL; linuxkit build with some configuration keys;
-linuxkit commands other than build, and booting the result; linuxkit without a running Docker
-engine; Listing units by running systemctl without a command; lsns for a single namespace; mknod
-for block devices; mountpoint -x; nc -u (netcat over UDP); perl script files, and one-liners that
-do more than substitute, transliterate, select or print lines; sed scripts that use the e command;
-sl without a terminal; sysctl -p; xz --list; zsh syntax
+(-p); cowsay with animals other than the default cow; cpio -p; curl --help; dig and host without a
+name to look up; dockerd --help; dpkg queries about the packages of the base system; drill queries
+other than address lookups; file -i; httping with HTTPS; iptables commands that change rules;
+journalctl -f; journalctl with match arguments; linuxkit build pulling an image when the node
+already has a locally built image of the same name; linuxkit build with a URL; linuxkit build with
+some configuration keys; linuxkit commands other than build, and booting the result; linuxkit
+without a running Docker engine; Listing units by running systemctl without a command; lsns for a
+single namespace; mknod for block devices; mountpoint -x; nc -u (netcat over UDP); perl script
+files, and one-liners that do more than substitute, transliterate, select or print lines; sed
+scripts that use the e command; sl without a terminal; sysctl -p; xz --list; zsh syntax
 `;

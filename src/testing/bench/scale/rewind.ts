@@ -37,7 +37,7 @@ async function playHour(host: Host, period: number): Promise<void> {
     if (step === 6) await host.chaos('crash node7');
     if (step === 8) await host.chaos('undo');
     await host.runTo(now + (minute + 1) * MINUTE_US);
-    // Advance time in several calls, because snapshots for rewinding are taken only between them.
+    // Yield to the event loop, because snapshots for rewinding are taken between calls to the host.
     await new Promise(setImmediate);
   }
 }
