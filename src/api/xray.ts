@@ -174,7 +174,18 @@ export interface DemoRecord {
   readonly lines: readonly DemoLine[];
   readonly state: 'running' | 'done' | 'failed' | 'stopped';
 }
+/** A setting that was accepted, but whose effect isn't simulated (`Runtime.notice`). */
+export interface NoticeRecord {
+  readonly kind: 'notice';
+  readonly subject: string;
+  readonly text: string;
+}
+/** A notice, with the node that raised it first. */
+export interface RaisedNotice extends Omit<NoticeRecord, 'kind'> {
+  readonly node: string;
+}
 export type XrayRecord =
+  | NoticeRecord
   | DemoRecord
   | FaultRecord
   | HopRecord

@@ -63,7 +63,14 @@ export interface Logger {
   log(level: LogLevel, message: string, fields?: LogFields): void;
 }
 
-/** A node's runtime. It is discarded and recreated when the node loses power. */
+/** Bounds on a node's notices, whose text can contain user input. */
+const MAX_NOTICES = 200;
+const MAX_SUBJECT_LENGTH = 100;
+const MAX_TEXT_LENGTH = 400;
+
+const oneLine = (text: string, length: number) => text.slice(0, length).replace(/\p{Cc}/gu, ' ');
+
+/** A node's runtime. It outlives a power loss, but its timers don't. */
 export class Runtime {
   /** Virtual microseconds since the run began. */
   now = 0;
@@ -80,6 +87,7 @@ export class Runtime {
   private readonly timers = new TimeQueue<Timer>();
   private readonly randomSource: RandomSource;
   private reports: Report[] = [];
+  private noticed: Set<string> | undefined;
 
   constructor(seed: number, name: string) {
     this.randomSource = new RandomSource(seed);
@@ -150,6 +158,25 @@ export class Runtime {
 
   report(record: Report): void {
     this.reports.push(record);
+  }
+
+  /**
+   * Tells the user that `subject` (such as a flag) was accepted, but that its effect isn't simulated. `text` is
+   * a full sentence. Returns whether the notice is new on this node. Don't call this for a read-only request.
+   */
+  notice(subject: string, text: string): boolean {
+    const record = {
+      kind: 'notice',
+      subject: oneLine(subject, MAX_SUBJECT_LENGTH),
+      text: oneLine(text, MAX_TEXT_LENGTH),
+    };
+    const key = `${record.subject}\n${record.text}`;
+    const noticed = (this.noticed ??= new Set());
+    if (noticed.has(key)) return false;
+    if (noticed.size === MAX_NOTICES) noticed.delete(noticed.values().next().value!);
+    noticed.add(key);
+    this.report(record);
+    return true;
   }
 
   takeReports(): Report[] {

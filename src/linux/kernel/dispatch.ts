@@ -110,6 +110,7 @@ const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
   apihead: outside.apihead,
   apis: outside.apis,
   chaos: outside.chaos,
+  notice: outside.notice,
   compute: outside.compute,
   edit: outside.edit,
   service: outside.service,

@@ -111,6 +111,10 @@ export function chaos(kernel: Kernel, process: Process, call: Call<'chaos'>): un
   return answerTo(kernel, process, (token) => kernel.outside.chaos(call.line, token));
 }
 
+export function notice(kernel: Kernel, _: Process, call: Call<'notice'>): boolean {
+  return kernel.runtime.notice(call.subject, call.text);
+}
+
 export function compute(kernel: Kernel, process: Process, call: Call<'compute'>): unknown {
   return answerTo(kernel, process, (token) => kernel.outside.compute(call.job, token));
 }

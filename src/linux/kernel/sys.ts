@@ -346,6 +346,9 @@ export const apis = (requests: readonly ApiRequest[]) =>
   call<readonly T.ApiOpened[]>({ call: 'apis', requests });
 export const chaos = (line: string) =>
   call<{ text: string; exitCode: number; more?: boolean }>({ call: 'chaos', line });
+/** Reports an effect that isn't simulated (`Runtime.notice`). Returns whether the notice is new on this node. */
+export const notice = (subject: string, text: string) =>
+  call<boolean>({ call: 'notice', subject, text });
 /** Runs a computation outside the simulation (api/machine.ts lists the jobs). No virtual time passes. */
 export const compute = <T>(job: unknown) => call<T>({ call: 'compute', job });
 /**

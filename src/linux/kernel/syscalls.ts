@@ -390,6 +390,7 @@ export type Syscall =
   | { call: 'apihead'; fd: number }
   | { call: 'apis'; requests: readonly ApiRequest[] }
   | { call: 'chaos'; line: string }
+  | { call: 'notice'; subject: string; text: string }
   | { call: 'compute'; job: unknown }
   | { call: 'edit'; path: string }
   | { call: 'service'; request: ServiceRequest }

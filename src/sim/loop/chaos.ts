@@ -21,6 +21,7 @@ import { demoCommand } from './demos/command';
 import { DemoPlayer } from './demos/player';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import { sameSettings, type Network } from './network';
+import { Notices } from './notices';
 
 /** The result of a chaos command: output for the user, and inputs that nodes must process immediately. */
 export interface ChaosEffect {
@@ -72,6 +73,7 @@ export class Chaos {
   private readonly undoStack: UndoRecord[] = [];
 
   readonly player = new DemoPlayer();
+  readonly notices = new Notices();
 
   constructor(
     private readonly network: Network,
@@ -90,6 +92,8 @@ export class Chaos {
     const [verb = 'help', ...rest] = splitWords(line);
     try {
       if (verb === 'demo') return { ...demoCommand(this.player, rest, cause), entries: [] };
+      // A node handles the other forms of `chaos limits` itself.
+      if (line === 'limits --used') return say(this.notices.print());
       if (verb === 'traffic' && this.clients)
         return say(trafficCommand(this.clients, rest, this.names(), cause));
       if (verb === 'help' || verb === '--help' || verb === '-h')

@@ -336,6 +336,10 @@ export class SimulationLoop {
     return nodes.map(({ index }) => ({ ...idle, node: index }));
   }
 
+  get notices() {
+    return this.chaos.notices;
+  }
+
   fanout(): number {
     return this.chaos.fanout();
   }
@@ -572,6 +576,8 @@ export class SimulationLoop {
       default:
         if ('exec' in output && this.chaos.player.owns(output.exec))
           this.chaos.player.take(output, at + this.lan.network.minDelayUs());
+        else if (output.kind === 'xray' && output.record.kind === 'notice')
+          this.notices.add(node.config.name, output.record);
         else this.exported.push({ at, node: node.config.name, output });
     }
   }

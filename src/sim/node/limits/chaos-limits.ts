@@ -1,6 +1,7 @@
 /**
  * `chaos limits`: lists what is not simulated. With no argument it lists the subjects; with a word, all
- * entries that contain it; with a folder or a Dockerfile, what will not work here. Every other `chaos`
+ * entries that contain it; with a folder or a Dockerfile, what will not work here. The first two forms
+ * include the run's notices, and `--used` prints only those. Every other `chaos`
  * command is passed on to its usual handler.
  */
 import { askBuildLimits, limitsText } from '../../../docker/cli';
@@ -9,7 +10,8 @@ import { LIMITS } from './list';
 
 const WIDTH_MAX = 100;
 const NARROWEST = 40;
-const HELP = '  limits [WORD | FOLDER]   list what is not simulated';
+const HELP =
+  '  limits [WORD | FOLDER]   list what is not simulated (--used: only what this run has used)';
 
 export const withLimits = (chaos: Program): Program =>
   function* chaosWithLimits(start): Sys<number> {
@@ -27,13 +29,14 @@ function* tellLimits(words: readonly string[]): Sys<number> {
   const cols = size instanceof SysError || size.cols < NARROWEST ? WIDTH_MAX : size.cols;
   const width = Math.min(cols, WIDTH_MAX);
   const wanted = words.join(' ');
-  if (wanted === '') {
-    yield* sys.write(1, subjects(width));
+  const { text: used } = yield* sys.chaos('limits --used');
+  if (wanted === '' || wanted === '--used') {
+    yield* sys.write(1, wanted ? used : paragraphs(subjects(width), notices(used, '', width)));
     return 0;
   }
   const stat = yield* sys.attempt(sys.stat(wanted));
   if (!(stat instanceof SysError)) return yield* tellFile(wanted, stat.type === 'dir');
-  const text = about(wanted, width);
+  const text = paragraphs(about(wanted, width), notices(used, wanted, width));
   if (text !== '') yield* sys.write(1, text);
   else
     yield* sys.write(2, `no entries match "${wanted}"; run "chaos limits" to list the subjects\n`);
@@ -71,6 +74,16 @@ ${wrapped(rows.join('; '), width)}
 Run "chaos limits WORD" to list a subject, or to search for a word.
 Run "chaos limits FOLDER" to check the Dockerfile in a folder before you build it.
 `;
+}
+
+const paragraphs = (...texts: string[]) => texts.filter((text) => text !== '').join('\n');
+
+function notices(used: string, word: string, width: number): string {
+  const lines = used
+    .split('\n')
+    .filter((line) => line !== '' && line.toLowerCase().includes(word.toLowerCase()))
+    .map((line) => wrapped(line, width));
+  return lines.length === 0 ? '' : `Used in this run, but not simulated:\n${lines.join('')}`;
 }
 
 function about(word: string, width: number): string {
