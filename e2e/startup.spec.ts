@@ -3,18 +3,19 @@ import { expect, test } from '@playwright/test';
 import { serveSlowly } from '../src/testing/slow-site';
 import { enter, front, openPage, prompt, shows } from './terminal';
 
-/** Gzipped bytes of every kind, including styles, fonts and the guide. */
-const BUDGET = 1_050_000;
+/** Gzipped bytes of every kind, including styles and fonts. */
+const BUDGET = 900_000;
 
 test('the first commands need no deferred code, and a failed download is reported', async ({
   page,
 }) => {
   const site = await serveSlowly('dist', Infinity);
   site.withheld = /deferred-code/;
-  // Drop the timers that prefetch other views, so that a slow computer counts the same bytes.
+  // Drop the callbacks that load the guide and other views, so that a slow computer counts the same bytes.
   await page.addInitScript(() => {
     const set = setTimeout;
     Object.assign(window, {
+      requestIdleCallback: () => 0,
       setTimeout: (run: () => void, ms = 0) => (ms < 2000 ? set(run, ms) : 0),
     });
   });

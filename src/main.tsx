@@ -12,6 +12,7 @@ import {
   drawTeach,
   isFirstVisit,
   optionsFromAddress,
+  putPromptFirst,
   runToGoOn,
   startSession,
 } from './ui';
@@ -22,6 +23,9 @@ const begin = () => {
   const start = async (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
     const { nodes } = run ?? options;
     if (isLarge(nodes) && !(await admitLarge(place, nodes))) return;
+    // A visit for a lab or a saved run needs the guide as much as the prompt.
+    const isPlain = !run && !query.has('lab') && location.hash === '';
+    if (isPlain && options.kind !== 'real' && !isLarge(nodes)) putPromptFirst();
     void startSession(options, run?.nodes);
     void drawPage(place, run);
   };

@@ -4,6 +4,7 @@ import './theme/base.css';
 import type { TabRun } from './runs/tab-run';
 export { isFirstVisit } from './opening/first-visit';
 export { runToGoOn } from './runs/tab-run';
+export { putPromptFirst } from './state/first-prompt';
 export { optionsFromAddress, startSession } from './state/cluster';
 
 /** Renders the page. Its code loads separately, so the cluster can start without waiting for it. */

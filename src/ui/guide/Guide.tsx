@@ -5,13 +5,16 @@ import { Tabs } from '../controls/Tabs';
 import { lazyPart } from '../faults/lazy-part';
 import { useIsPhone } from '../phone/use-is-phone';
 import { host } from '../state/cluster';
+import { afterFirstPrompt } from '../state/first-prompt';
 import { setGuide, usePage } from '../state/page-store';
 import { useOffer } from '../state/screen-store';
 import './guide.css';
 import { useLab } from './lab-store';
 
 const Failures = lazyPart(() => import('../failures/Failures').then((m) => m.Failures));
-const LabGuide = lazyPart(() => import('./LabGuide').then((m) => m.LabGuide));
+const LabGuide = lazyPart(() =>
+  afterFirstPrompt(() => import('./LabGuide').then((m) => m.LabGuide)),
+);
 const Visit = lazyPart(() => import('./Visit').then((m) => m.Visit));
 // Preload it: it is needed as soon as the lab's text arrives.
 void LabGuide.fetch();

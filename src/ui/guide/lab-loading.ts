@@ -2,6 +2,7 @@
 import { EDITION, goToStep, inSequel, startLab, type Lab, type LabEntry } from '../../labs';
 import { openTabRun } from '../runs/tab-run';
 import { currentMode } from '../state/cluster';
+import { afterFirstPrompt } from '../state/first-prompt';
 import { usePage } from '../state/page-store';
 import { useScreen } from '../state/screen-store';
 import { forgetOutput, lookSoon } from './lab-checks';
@@ -38,7 +39,9 @@ export async function loadText(): Promise<void> {
     const { lab, files, demo } = isForeign
       ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
       : {
-          lab: await (await import('../../labs/texts')).openLab(asked.id),
+          lab: await afterFirstPrompt(async () =>
+            (await import('../../labs/texts')).openLab(asked.id),
+          ),
           files: undefined,
           demo: undefined,
         };

@@ -12,6 +12,7 @@ import { noteLine } from '../state/command-store';
 import { frontShell, type Shell, type Shells } from '../state/shells';
 import { openFile } from '../editor/editor-store';
 import { copyText, readClipboard } from '../share/clipboard';
+import { afterFirstPrompt } from '../state/first-prompt';
 import { isMac } from '../state/page-keys';
 import { openLink } from '../web/open-link';
 import { loadExtras } from './extras';
@@ -98,7 +99,9 @@ export class TerminalSession {
       if (this.opened && !this.isDrawingAgain) this.line?.resize(cols, rows);
     });
     this.terminal.attachCustomKeyEventHandler((event) => this.handleKey(event));
-    void loadExtras(this.terminal, follow).then((search) => (this.search = search));
+    void afterFirstPrompt(() => loadExtras(this.terminal, follow)).then(
+      (search) => (this.search = search),
+    );
   }
 
   /** Mounts the terminal. The first call starts the shell. */

@@ -78,7 +78,7 @@ const round = (site: Site) =>
 const FIGURES = [
   ['cold', 'load until docker ps, cold', ' ms', '', '0.5× or less'],
   ['warm', 'load until docker ps, warm', ' ms', '', '0.5× or less'],
-  ['kilobytes', 'downloaded by then, with fonts, styles and the guide', ' kB', 'under 900', ''],
+  ['kilobytes', 'downloaded by then, including fonts and styles', ' kB', 'under 900', ''],
 ] as const;
 
 export const measureStartup: Measurement = async () => {
