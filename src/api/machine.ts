@@ -79,7 +79,7 @@ export type Input =
       readonly payload: unknown;
     }
   /** The host at address `from` is up but its Docker daemon is down, so connections to it are reset. */
-  | { readonly kind: 'reset'; readonly from: string }
+  | { readonly kind: 'reset'; readonly from: string; readonly daemonOnly?: boolean }
   | {
       readonly kind: 'terminal-open';
       readonly terminal: string;

@@ -102,6 +102,8 @@ export interface FileReference {
   Runtime?: Record<string, never>;
 }
 export interface ContainerSpec {
+  /** The `X-Registry-Auth` header that the service was deployed with. The API never returns it. */
+  RegistryAuth?: string;
   Image?: string;
   Labels?: Labels;
   Command?: string[];

@@ -242,13 +242,17 @@ export class Memberlist implements Wakeable, ProbingNode {
       return;
     }
     if (member.state !== 'alive') return;
-    if (node === this.name) return this.refute(incarnation);
+    if (node === this.name) {
+      this.runtime.log('warning', `memberlist: Refuting a suspect message (from: ${from})`);
+      return this.refute(incarnation);
+    }
     this.broadcast(node, news);
     this.believe(member, 'suspect', incarnation);
     this.suspicions.begin(node, from, this.members.size);
   }
 
   onProbeFailed(node: string, incarnation: number): void {
+    this.runtime.log('info', `memberlist: Suspect ${node} has failed, no acks received`);
     this.takeSuspect({ news: 'suspect', node, incarnation, from: this.name });
   }
 
@@ -256,6 +260,11 @@ export class Memberlist implements Wakeable, ProbingNode {
     const member = this.members.get(node);
     if (member?.state !== 'suspect') return;
     const { incarnation } = member;
+    const peers = (this.suspicions.of(node)?.accusers.length ?? 1) - 1;
+    this.runtime.log(
+      'info',
+      `memberlist: Marking ${node} as failed, suspect timeout reached (${peers} peer confirmations)`,
+    );
     this.takeDead({ news: 'dead', node, incarnation, from: this.name });
   }
 

@@ -25,3 +25,4 @@ export { BACKGROUND_PROGRAM, background } from './background-program';
 export * from './network';
 export { ENGINE_ROUTES } from './api-routes';
 export { stagesAhead, type StageAhead } from './build/stages-ahead';
+export { basicAuth, decodeCredentials } from './registry/credentials';

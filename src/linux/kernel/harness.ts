@@ -6,8 +6,9 @@ import { Kernel } from './kernel';
 import type { KernelOutside, StartOptions } from './kernel-options';
 import { NetworkStack } from './net';
 import type { ExitStatus, ProcessListener } from './process';
-import type { Program, ServiceRequest, Signal } from './syscalls';
+import type { Program, Signal } from './syscalls';
 import type { Terminal, TerminalListener } from './terminal/terminal';
+import type { HostRequest } from './host-services';
 
 /** Records the output and exit status of processes. */
 export class Recorder implements OutputListener, TerminalListener, ProcessListener {
@@ -45,7 +46,7 @@ export class Outside implements KernelOutside {
     this.asked.push({ what: line, token });
   }
 
-  service(request: ServiceRequest, token: number): void {
+  service(request: HostRequest, token: number): void {
     this.asked.push({ what: request.action, token });
   }
 

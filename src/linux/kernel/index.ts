@@ -45,3 +45,4 @@ export { UnixListener } from './unix-socket';
 export { UNAME } from './uname';
 export { type Waiter, WaitQueue } from './wait-queue';
 export { WallClock } from './wall-clock';
+export type * from './host-services';

@@ -11,7 +11,8 @@ import type { Namespaces } from './namespaces';
 import type { NetworkCalls, NetworkNamespace } from './network-calls';
 import type { OpenFile } from './open-file';
 import type { ProcessListener } from './process';
-import type { ProgramLookup, ServiceRequest } from './syscalls';
+import type { ProgramLookup } from './syscalls';
+import type { HostRequest } from './host-services';
 
 /**
  * The kernel's interface to the rest of the simulator: the Docker daemon, the simulation loop's fault
@@ -28,7 +29,7 @@ export interface KernelOutside {
   /** Opens a file in the page's editor, next to the terminal that `terminal` identifies. */
   edit?(terminal: string, path: string): void;
   /** Sends a request to the service manager. The reply comes through `Kernel.answer(token, ServiceState)`. */
-  service(request: ServiceRequest, token: number): void;
+  service(request: HostRequest, token: number): void;
   /**
    * Asks the program that hosts the simulator to do a job, such as hashing data or loading files. The result
    * comes back through `Kernel.answer(token, result)`.

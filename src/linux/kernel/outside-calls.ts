@@ -10,6 +10,7 @@ import { walkerOf } from './lifecycle';
 import type { Process } from './process';
 import { SysError, type ApiOpened, type Syscall } from './syscalls';
 import { waitOn } from './waiting';
+import { requireCapability } from './capabilities';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
@@ -131,6 +132,8 @@ export function edit(kernel: Kernel, process: Process, call: Call<'edit'>): bool
 }
 
 export function service(kernel: Kernel, process: Process, call: Call<'service'>): unknown {
+  if ('stepUs' in call.request || 'ntp' in call.request)
+    requireCapability(process.credentials, 'SYS_TIME');
   return answerTo(kernel, process, (token) => kernel.outside.service(call.request, token));
 }
 

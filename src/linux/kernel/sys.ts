@@ -8,6 +8,7 @@ import type { ResourceLimit, ResourceName } from './confinement';
 import { SysError } from './syscalls';
 import type * as T from './syscalls';
 import type { TraceEvent } from './tracing';
+import type * as Host from './host-services';
 
 function* call<R>(request: T.Syscall): T.Sys<R> {
   return (yield request) as R;
@@ -356,8 +357,13 @@ export const compute = <T>(job: unknown) => call<T>({ call: 'compute', job });
  * page shows that terminal.
  */
 export const edit = (path: string) => call<boolean>({ call: 'edit', path });
-export const service = (request: T.ServiceRequest) =>
-  call<T.ServiceState>({ call: 'service', request });
+export const service = (request: Host.ServiceRequest) =>
+  call<Host.ServiceState>({ call: 'service', request });
+export const adjustClock = (request: Host.ClockRequest) =>
+  call<Host.ClockState>({ call: 'service', request: { action: 'clock', ...request } });
+/** Reads the systemd journal's entries after a sequence number. */
+export const readJournal = (after: number) =>
+  call<readonly Host.JournalLine[]>({ call: 'service', request: { action: 'journal', after } });
 /**
  * Saves `state`, which must be plain data, and clears the process's journal (the system call results that are
  * replayed to clone it). A clone then restarts the program with `start.resume = state`. If `program` is given, a

@@ -11,6 +11,7 @@
  */
 import type { ApiRequest } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
+import type { HostRequest } from './host-services';
 
 /** A program's startup parameters. */
 export interface ProcessStart {
@@ -393,42 +394,9 @@ export type Syscall =
   | { call: 'notice'; subject: string; text: string }
   | { call: 'compute'; job: unknown }
   | { call: 'edit'; path: string }
-  | { call: 'service'; request: ServiceRequest }
+  | { call: 'service'; request: HostRequest }
   | { call: 'checkpoint'; state: unknown; program: Program | undefined }
   | { call: 'turn'; key: string; state: unknown; us: number };
-
-/**
- * A request to the node's service manager about its only unit, docker.service. The action `run` starts dockerd
- * with `args`, as if from a shell, and `wait` returns when dockerd has exited.
- */
-export type ServiceRequest =
-  | { readonly action: 'start' | 'stop' | 'restart' | 'reload-files' | 'show' | 'wait' }
-  | { readonly action: 'run'; readonly args: readonly string[] }
-  | {
-      readonly action: 'install';
-      readonly program: 'engine' | 'client';
-      readonly version: string;
-    };
-
-/** The state of the docker.service unit after a request. */
-export interface ServiceState {
-  /** True if the requested action succeeded. */
-  readonly done: boolean;
-  readonly active: 'active' | 'inactive' | 'failed';
-  /** Unix time in microseconds. */
-  readonly sinceUs: number;
-  /** Version of the installed engine. */
-  readonly version: string;
-  /** True if unit files have changed and have not been reloaded. */
-  readonly stale: boolean;
-  readonly journal: readonly JournalLine[];
-}
-
-export interface JournalLine {
-  readonly unixUs: number;
-  readonly program: 'systemd' | 'dockerd';
-  readonly text: string;
-}
 
 /** The result of any system call. The helpers in sys.ts supply the specific type. */
 export type SyscallResult = unknown;

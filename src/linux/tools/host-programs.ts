@@ -19,6 +19,7 @@ import { PACKERS } from './files/packers';
 import { zip } from './files/zip';
 import { perl } from './text/perl';
 import { type Context, type Tool } from './tool';
+import { TIME_TOOLS } from './system/time-sync';
 
 const CAPTURING = 'packet capture; the Overview shows the traffic between nodes';
 
@@ -38,6 +39,7 @@ function* runAbsent(tool: Context): Sys<number> {
 
 export const HOST_TOOLS: readonly Tool[] = [
   ...SERVICE_TOOLS,
+  ...TIME_TOOLS,
   ...DOCKER_PACKAGE_TOOLS,
   ...PACKERS,
   openssl,

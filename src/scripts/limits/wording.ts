@@ -324,8 +324,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'sed: e': '`sed` scripts that use the `e` command',
     'sysctl: -p': '`sysctl -p`',
     'systemctl: --help': '`dockerd --help`',
-    'systemctl: -f': '`journalctl -f`',
     'systemctl: without a unit name': 'Listing units by running `systemctl` without a command',
-    'systemctl: matches': '`journalctl` with match arguments',
   },
 };

@@ -23,6 +23,8 @@ export interface Entry {
 /** A TCP reset that a node sends to one peer, or to every peer when the node's daemon dies. */
 export interface ResetOutput {
   readonly kind: 'reset-peer';
+  /** Only dockerd's connections are reset, because the host is still up. */
+  readonly daemonOnly?: boolean;
   /** The peer's LAN address, or '' for all peers. */
   readonly to: string;
   readonly cause: number;

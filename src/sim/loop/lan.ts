@@ -74,8 +74,8 @@ export class Lan {
   }
 
   /** Sends an RST to one address, or to all nodes that may have a connection to the sender. */
-  reset(origin: Origin, to: string): void {
-    const input: Input = { kind: 'reset', from: origin.node.config.address };
+  reset(origin: Origin, to: string, daemonOnly = false): void {
+    const input: Input = { kind: 'reset', from: origin.node.config.address, daemonOnly };
     const wire: Wire = { channel: 'control', bytes: RESET_BYTES, label: undefined };
     if (to !== '') {
       this.send(origin, to, input, wire);

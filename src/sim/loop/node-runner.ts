@@ -46,6 +46,8 @@ export class NodeRunner {
    * frozen.
    */
   private inbox: Entry[] = [];
+  /** Unlike `power`, this stays true after `systemctl stop docker`, so the host still answers ssh and ping. */
+  private isHostUp = false;
   /**
    * Virtual time of the node's last step. When a frozen node is resumed, it processes all overdue events at
    * the time it resumes.
@@ -194,24 +196,31 @@ export class NodeRunner {
     if (entry.control) this.applyControl(entry.control, entry.at);
     const { input } = entry;
     if (!input) return;
+    if (input.kind === 'shutdown') this.isHostUp = false;
     if (input.kind === 'power-off') {
       this.losePower(entry);
     } else if (input.kind === 'boot') {
       this.power = 'on';
+      this.isHostUp = true;
       this.step(entry.at, input, entry.cause);
-    } else if (input.kind === 'message' && this.power === 'off') {
+    } else if (
+      input.kind === 'message' &&
+      this.power === 'off' &&
+      !(this.isHostUp && input.channel === 'request')
+    ) {
       this.emit(this.timeOf(entry.at), {
         kind: 'reset-peer',
         to: input.from,
+        daemonOnly: this.isHostUp,
         cause: entry.cause,
       });
-    } else if (input.kind !== 'reset' || this.power === 'on') {
+    } else if (input.kind !== 'reset' || this.power === 'on' || this.isHostUp) {
       this.step(entry.at, input, entry.cause);
     }
   }
 
   private losePower(entry: Entry): void {
-    const wasOn = this.power === 'on';
+    const wasOn = this.power === 'on' || this.isHostUp;
     this.forgetWork();
     this.step(entry.at, { kind: 'power-off' }, entry.cause);
     if (wasOn) this.emit(this.clock, { kind: 'reset-peer', to: '', cause: entry.cause });
@@ -221,6 +230,7 @@ export class NodeRunner {
     this.frozen = false;
     this.inbox = [];
     this.disk.lose();
+    this.isHostUp = false;
     this.power = 'off';
     this.computations = [];
   }
@@ -288,9 +298,15 @@ export class NodeRunner {
         return;
       case 'power':
         if (this.power === 'on' && !output.on) {
-          this.emit(now, { kind: 'reset-peer', to: '', cause: output.cause });
+          this.emit(now, {
+            kind: 'reset-peer',
+            to: '',
+            daemonOnly: this.isHostUp,
+            cause: output.cause,
+          });
         }
         this.power = output.on ? 'on' : 'off';
+        this.isHostUp ||= output.on;
         return;
       case 'send':
         if (this.freezePayloads) deepFreeze(output.envelope.payload);

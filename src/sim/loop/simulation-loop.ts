@@ -557,7 +557,7 @@ export class SimulationLoop {
         return;
       }
       case 'reset-peer':
-        this.lan.reset({ node, at, seq, cause: output.cause }, output.to);
+        this.lan.reset({ node, at, seq, cause: output.cause }, output.to, output.daemonOnly);
         return;
       case 'chaos': {
         const { chaos, line, cause } = output;

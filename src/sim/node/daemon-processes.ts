@@ -22,6 +22,7 @@ export class DaemonProcesses implements ProcessListener, ProxyProcesses, Wakeabl
     const { kernel } = this.service.system;
     this.containerd ??= startBackground(kernel, ['/usr/bin/containerd'], 1);
     this.dockerd = startBackground(kernel, ['/usr/sbin/dockerd', ...args], 1, this);
+    this.service.system.journal.pid = this.dockerd;
   }
 
   /** Called when the daemon has exited on its own. */

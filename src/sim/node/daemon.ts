@@ -34,7 +34,7 @@ import { answerBuildLimits } from './limits/route';
 import { openPortTunnel } from './port-tunnel';
 import { RequestGuard } from './request-guard';
 import { takeSharedFiles } from './shared-files';
-import { leaveSwarmFolder, takeSwarmFolder } from './swarm-folder';
+import { leaveSwarmFolder, takeSwarmFolder, WAL_FILE } from './swarm-folder';
 import { ClusterNetworks } from './swarm-networks';
 import type { DaemonConfig } from './socket/daemon-config';
 import { listenWarnings } from './socket/listeners';
@@ -44,6 +44,11 @@ import type { Writer } from './writes';
 
 /** Time from the last container's exit until the daemon process exits. */
 const EXIT_US = 1_500 * MILLISECOND_US;
+
+const WAL_FULL = Object.freeze({
+  error: `failed to save entries to storage: failed to save raft log entries: write ${WAL_FILE}: no space left on device`,
+  module: 'node',
+});
 
 const HOST_RESOLV_CONF = 'nameserver 192.168.0.100\n';
 
@@ -106,6 +111,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.swarm = new SwarmNode({
       runtime,
       epochUs: config.epochUs,
+      wallClock: kernel.wallClock,
       address,
       disk: disk.swarm,
       transport: lan,
@@ -222,6 +228,8 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   }
 
   persist(bytes: number, token: number): void {
+    if (this.system.kernel.disk.full)
+      this.system.runtime.log('error', 'raft node stopped', WAL_FULL);
     this.system.writes.persist(this, bytes, token);
   }
 

@@ -4,7 +4,7 @@
  */
 import type { MachineConfig } from '../../api';
 import { EngineDisk } from '../../docker/engine';
-import type { FileSystem } from '../../linux/kernel';
+import type { FileSystem, JournalLine } from '../../linux/kernel';
 import type { Baseline } from '../../cluster/gossip';
 import { SwarmDisk } from '../../cluster/swarm';
 import { RaftDisk } from './consensus';
@@ -22,6 +22,11 @@ export class Disk {
   leftSwarm: Uint8Array | undefined;
   /** Network interfaces added after the node was created, with their addresses in CIDR notation. */
   readonly interfaces: { readonly name: string; readonly address: string }[] = [];
+
+  readonly journal: JournalLine[] = [];
+  /** The error of the hardware clock. */
+  skewUs = 0;
+  isNtpEnabled = false;
 
   /** Version of the installed package; the running daemon may be older. */
   engineVersion: string;

@@ -3,7 +3,7 @@
  * and keeps its systemd journal. Models as much of systemd as an administrator of this one unit sees
  * (`src/core/service.c`). Differs: there are no other units, and the journal is lost on power-off.
  */
-import { formatTime, readHostFile, type Completion } from '../../docker/engine';
+import { readHostFile, type Completion } from '../../docker/engine';
 import {
   attempt,
   SysError,
@@ -29,7 +29,6 @@ export const UNIT_FILE = '/usr/lib/systemd/system/docker.service';
 const DROP_INS = '/etc/systemd/system/docker.service.d';
 const ENVIRONMENT_FILE = '/etc/default/docker';
 const DESCRIPTION = 'docker.service - Docker Application Container Engine';
-const JOURNAL_LINES_MAX = 500;
 
 interface Waiting {
   readonly token: number;
@@ -48,7 +47,6 @@ export class DockerService implements Completion {
   private stopping = false;
   /** A start was requested while the unit was still stopping. */
   private startAgain = false;
-  private readonly journal: JournalLine[] = [];
   /** The dockerd command line, as of the last time that the systemd unit files were read. */
   private command = '';
   private waiting: Waiting[] = [];
@@ -78,7 +76,7 @@ export class DockerService implements Completion {
     this.log('systemd', `Starting ${DESCRIPTION}...`);
     const config = this.configure(args);
     if ('failure' in config) return this.fail(config.failure);
-    this.say('info', 'Starting up');
+    this.system.runtime.log('info', 'Starting up');
     this.processes.start(args);
     const { kernel, stack } = this.system;
     const daemon = new Daemon(this.system, config);
@@ -86,7 +84,7 @@ export class DockerService implements Completion {
     let failure = listeners.loadCertificates(config);
     if (failure !== undefined) return this.fail(failure);
     for (const { host, text } of openWarnings(config))
-      this.say('warning', text, `host=${JSON.stringify(host)}`);
+      this.system.runtime.log('warning', text, { host });
     failure = listeners.open(config);
     if (failure !== undefined) return this.fail(failure);
     if (config.metrics !== '') {
@@ -104,9 +102,9 @@ export class DockerService implements Completion {
     this.daemon = daemon;
     this.listeners = listeners;
     daemon.start();
-    this.say('info', 'Daemon has completed initialization');
+    this.system.runtime.log('info', 'Daemon has completed initialization');
     for (const host of config.hosts)
-      this.say('info', `API listen on ${host.replace(/^\w+:\/\//, '')}`);
+      this.system.runtime.log('info', `API listen on ${host.replace(/^\w+:\/\//, '')}`);
     this.enter('active');
     this.log('systemd', `Started ${DESCRIPTION}.`);
     this.system.outbox.put({ kind: 'power', on: true });
@@ -140,7 +138,7 @@ export class DockerService implements Completion {
     if (!this.daemon || this.stopping) return;
     this.stopping = true;
     this.log('systemd', `Stopping ${DESCRIPTION}...`);
-    this.say('info', "Processing signal 'terminated'");
+    this.system.runtime.log('info', "Processing signal 'terminated'");
     this.daemon.stop(this);
   }
 
@@ -186,15 +184,15 @@ export class DockerService implements Completion {
 
   /** Runs `dockerd` by hand; the response contains only the journal lines from this run. */
   private run(args: readonly string[], token: number): void {
-    const before = new Set(this.journal);
+    const before = this.system.journal.last;
     let done = false;
     if (this.daemon) {
-      this.say('info', 'Starting up');
+      this.system.runtime.log('info', 'Starting up');
       const file = '/var/run/docker.pid';
       const why = `pid file found, ensure docker is not running or delete ${file}`;
       this.log('dockerd', `failed to start daemon: ${why}`);
     } else done = this.start(args);
-    const own = this.journal.filter((l) => !before.has(l) && l.program === 'dockerd');
+    const own = this.system.journal.after(before).filter((l) => l.program === 'dockerd');
     this.answer(token, done, own);
   }
 
@@ -206,7 +204,11 @@ export class DockerService implements Completion {
     this.answer(token, true);
   }
 
-  private answer(token: number, done: boolean, journal = [...this.journal]): void {
+  private answer(
+    token: number,
+    done: boolean,
+    journal = this.system.disk.journal.slice(-10),
+  ): void {
     const state: ServiceState = {
       done,
       active: this.active,
@@ -259,16 +261,8 @@ export class DockerService implements Completion {
     this.sinceUs = this.system.kernel.wallClock.now();
   }
 
-  /** Writes a line to the daemon's own log. */
-  say(level: 'info' | 'warning' | 'error', message: string, more = ''): void {
-    const time = formatTime(this.system.kernel.wallClock.now());
-    const text = `time="${time}" level=${level} msg=${JSON.stringify(message)}`;
-    this.log('dockerd', more === '' ? text : `${text} ${more}`);
-  }
-
   private log(program: JournalLine['program'], text: string): void {
-    this.journal.push({ unixUs: this.system.kernel.wallClock.now(), program, text });
-    if (this.journal.length > JOURNAL_LINES_MAX) this.journal.shift();
+    this.system.journal.write(program, text);
   }
 }
 

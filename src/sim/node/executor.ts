@@ -15,7 +15,9 @@ import {
 } from '../../api';
 import { TemplateError } from '../../lib/go-compat';
 import {
+  basicAuth,
   CONFLICT_HOST,
+  decodeCredentials,
   createContainer,
   type Completion,
   type Container,
@@ -36,7 +38,7 @@ import type {
 import type { ContainerAttachments } from './attachments';
 import { isStandIn } from './swarm-networks';
 import { TaskLogs } from './task-logs';
-import { mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container';
+import { missingFile, mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container';
 
 /** Time to create a new container's records and layer. */
 const CREATE_US = 60 * MILLISECOND_US;
@@ -50,6 +52,8 @@ const UNHEALTHY = 'dockerexec: unhealthy container';
 interface TaskRun {
   task: StoredTask;
   readonly files: ExecutorFiles;
+  /** Set if a secret or config of the task no longer exists. */
+  readonly fileError?: string | undefined;
   containerId: string;
   /** A stop was requested, so the task ends as `stopped`, not `exited`. */
   stopping: boolean;
@@ -84,6 +88,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     const run: TaskRun = {
       task,
       files,
+      fileError: missingFile(task, files),
       containerId: '',
       stopping: false,
       started: false,
@@ -97,9 +102,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     const text = task.Spec.ContainerSpec?.Image ?? '';
     const reference = parseReference(text);
     const known = this.engine.core.disk.images.find(text);
+    const auth = basicAuth(decodeCredentials(task.Spec.ContainerSpec?.RegistryAuth ?? ''));
     if (isReferenceError(reference) || !isApiError(known))
       this.runtime.setTimer(CREATE_US, this, 'create', task.ID);
-    else this.engine.core.puller.pull(withDefaultTag(reference), new TaskPull(this, task.ID));
+    else this.engine.core.puller.pull(withDefaultTag(reference), new TaskPull(this, task.ID), auth);
   }
 
   private addNetworks(task: StoredTask): void {
@@ -110,7 +116,8 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
    * Called when a task's image pull ends, successfully or not. A pull error is ignored, because the image may
    * already be on the node; if it isn't, creating the container fails.
    */
-  pulled(taskId: string): void {
+  pulled(taskId: string, result: Image | ApiError): void {
+    if (isApiError(result)) this.logError('pulling image failed', taskId, result.message);
     this.runtime.setTimer(CREATE_US, this, 'create', taskId);
   }
 
@@ -168,6 +175,8 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (run.task.Spec.NetworkAttachmentSpec) return this.startAttachment(run.task);
     const container = this.containerOf(taskId);
     if (!container) return this.fail(taskId, 'No such container', false);
+    if (run.fileError)
+      return this.fail(taskId, `starting container failed: ${run.fileError}`, false);
     container.exitWaiters.add(this);
     this.engine.lifecycle.start(container, new TaskStart(this, taskId));
   }
@@ -337,6 +346,11 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     return this.runs.get(container.config.Labels?.[TASK_LABEL] ?? '');
   }
 
+  private logError(message: string, taskId: string, error: string): void {
+    const ids = { 'service.id': this.runs.get(taskId)?.task.ServiceID ?? '', 'task.id': taskId };
+    this.runtime.log('error', message, { error, module: 'node/agent/taskmanager', ...ids });
+  }
+
   private fail(taskId: string, error: string, fatal: boolean): void {
     this.emit({ kind: 'failed', taskId, error, fatal });
   }
@@ -373,8 +387,8 @@ class TaskPull implements PullWatcher {
     private readonly taskId: string,
   ) {}
   pullLine(): void {}
-  pullDone(_result: Image | ApiError): void {
-    this.executor.pulled(this.taskId);
+  pullDone(result: Image | ApiError): void {
+    this.executor.pulled(this.taskId, result);
   }
 }
 

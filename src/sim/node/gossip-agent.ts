@@ -128,6 +128,10 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
   onNode(event: 'join' | 'leave' | 'failed', name: string, address: string): void {
     // In a large swarm, every node would report every change.
     if (this.baseline) return;
+    this.runtime.log(
+      'info',
+      `Node ${name}/${address}, ${event === 'join' ? 'joined' : 'left'} gossip cluster`,
+    );
     const what = { join: 'joined', leave: 'left', failed: 'was declared dead' }[event];
     const text = `gossip: node ${name} at ${address} ${what}`;
     const note: NoteRecord = { kind: 'note', topic: 'network', text };

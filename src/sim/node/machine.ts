@@ -78,6 +78,8 @@ export class NodeMachine implements Machine {
         return;
       default:
         if (system) system.take(input);
+        else if (input.kind === 'fault' && input.fault.kind === 'clock-skew')
+          this.disk.skewUs = input.fault.skewUs;
         else this.refuse(input);
     }
   }

@@ -13,7 +13,7 @@ import type { Disk } from './disk';
 import { readHostBytes, removeHostTree, writeHostFile } from './host-files';
 
 const RAFT = '/var/lib/docker/swarm/raft';
-const FILE = `${RAFT}/wal-v3-encrypted/0000000000000000-0000000000000000.wal`;
+export const WAL_FILE = `${RAFT}/wal-v3-encrypted/0000000000000000-0000000000000000.wal`;
 
 interface Kept {
   readonly identity: NodeIdentity;
@@ -30,7 +30,7 @@ export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
   const bytes = deflateSync(encodeUtf8(toJson(kept)));
   // If the disk is full and the write fails, the node falls back on the copy of the state that the simulator
   // keeps outside the file system.
-  const written = attempt(() => writeHostFile(kernel, FILE, bytes, 0o600));
+  const written = attempt(() => writeHostFile(kernel, WAL_FILE, bytes, 0o600));
   disk.leftSwarm = written instanceof SysError ? undefined : bytes;
 }
 
@@ -41,7 +41,7 @@ export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
 export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
   const { leftSwarm } = disk;
   disk.leftSwarm = undefined;
-  const found = readHostBytes(kernel, FILE);
+  const found = readHostBytes(kernel, WAL_FILE);
   attempt(() => removeHostTree(kernel, RAFT));
   if (!leftSwarm || isSame(found, leftSwarm)) return;
   disk.swarm.erase();

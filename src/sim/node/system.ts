@@ -10,7 +10,7 @@ import {
   Kernel,
   NetworkStack,
   type KernelOutside,
-  type ServiceRequest,
+  type HostRequest,
 } from '../../linux/kernel';
 import { ApiCalls, type Daemon as CallTaker } from './api-calls';
 import type { Daemon } from './daemon';
@@ -24,6 +24,8 @@ import { hostTools, programs } from './programs';
 import { SshServer } from './ssh-server';
 import { Terminals } from './terminals';
 import { Writes } from './writes';
+import { HostClock } from './host-clock';
+import { Journal } from './journal';
 
 /** The LAN's router and DNS server. In a cluster of 90 nodes or more, node90 shares the DNS server's address. */
 const GATEWAY = '192.168.0.1';
@@ -34,6 +36,8 @@ export class System implements KernelOutside, CallTaker {
   readonly stack: NetworkStack;
   readonly lan: Lan;
   readonly writes: Writes;
+  readonly journal: Journal;
+  private readonly clock: HostClock;
   readonly docker: DockerService;
   private readonly terminals: Terminals;
   private readonly execs: Execs;
@@ -75,6 +79,8 @@ export class System implements KernelOutside, CallTaker {
       disk.rootFs = this.kernel.rootFs;
       installHostFiles(this.kernel, config, hostTools(disk.engineVersion));
     }
+    this.clock = new HostClock(this.kernel, disk, outbox);
+    runtime.logger = this.journal = new Journal(this.kernel.wallClock, disk);
     this.docker = new DockerService(this);
     // Start no SSH server in conformance tests, because the real hosts in the recordings ran none.
     if (config.hub === 'real') new SshServer(this.kernel, this.stack).open();
@@ -119,7 +125,7 @@ export class System implements KernelOutside, CallTaker {
       case 'message':
         return this.receive(input.from, input.channel, input.payload);
       case 'reset':
-        return this.reset(input.from);
+        return this.reset(input.from, input.daemonOnly);
       case 'persisted':
         return this.writes.persisted(input.write);
       case 'computed':
@@ -170,8 +176,8 @@ export class System implements KernelOutside, CallTaker {
     this.daemon?.receive(from, channel, payload);
   }
 
-  private reset(from: string): void {
-    this.stack.peerReset(from);
+  private reset(from: string, daemonOnly = false): void {
+    if (!daemonOnly) this.stack.peerReset(from);
     this.daemon?.reset(from);
   }
 
@@ -182,7 +188,7 @@ export class System implements KernelOutside, CallTaker {
         this.writes.setFull(fault.on);
         return;
       case 'clock-skew':
-        this.kernel.wallClock.skewUs = fault.skewUs;
+        this.clock.skew(fault.skewUs);
         return;
       default:
         this.daemon?.fault(fault);
@@ -206,8 +212,11 @@ export class System implements KernelOutside, CallTaker {
     this.outbox.put({ kind: 'edit', terminal, path });
   }
 
-  service(request: ServiceRequest, token: number): void {
-    this.docker.request(request, token);
+  service(request: HostRequest, token: number): void {
+    if (request.action === 'clock') this.kernel.answer(token, this.clock.request(request));
+    else if (request.action === 'journal')
+      this.kernel.answer(token, this.journal.after(request.after));
+    else this.docker.request(request, token);
   }
 
   compute(job: unknown, token: number): void {

@@ -157,6 +157,17 @@ function virtualIps(task: StoredTask): Record<string, string> {
   return addresses;
 }
 
+/** The error for a secret or config that was removed, as after a rollback (moby `setupSecretDir`). */
+export function missingFile({ Spec }: StoredTask, files: ExecutorFiles): string | undefined {
+  const { Secrets, Configs } = Spec.ContainerSpec ?? {};
+  for (const { File, SecretID, ConfigID } of [...(Secrets ?? []), ...(Configs ?? [])]) {
+    const [kind, id] = SecretID ? (['secret', SecretID] as const) : (['config', ConfigID] as const);
+    if (File && !files[`${kind}s`].some((file) => file.id === id))
+      return `unable to get ${kind} from ${kind} store: ${kind} ${id} not found`;
+  }
+  return undefined;
+}
+
 /** Secrets under /run/secrets and configs at their target paths; can throw a TemplateError. */
 export function taskFiles(task: StoredTask, files: ExecutorFiles): ContainerFile[] {
   const spec = task.Spec.ContainerSpec ?? {};

@@ -10,7 +10,8 @@ import { Stream, type StreamFrame, type StreamPort } from '../dispatcher/stream'
 import { deepEqual } from '../orchestrator/equality';
 import type { AgentContext, NodeAgent, Remote } from '../leader';
 import type { ExecutorEvent, LogLine } from '../seams';
-import type { StoredNode, StoredTask } from '../store';
+import { ERR_DEADLINE } from '../rpc';
+import { rpcText, type StoredNode, type StoredTask } from '../store';
 import { OBSERVATION_WEIGHT, Remotes } from './remotes';
 import { StatusReporter } from './status-reporter';
 import { Worker } from './worker';
@@ -21,6 +22,7 @@ const INITIAL_BACKOFF_US = 100 * MILLISECOND_US;
 const MAX_BACKOFF_US = 8 * SECOND_US;
 /** The interval for checking whether the node description changed (`nodeUpdatePeriod`). */
 const NODE_UPDATE_PERIOD_US = 20 * SECOND_US;
+const MODULE = Object.freeze({ module: 'node/agent' });
 
 export class Agent implements NodeAgent, Wakeable, StreamPort {
   private readonly worker: Worker;
@@ -101,7 +103,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
         break;
       case 'error':
         if (incoming.error.desc === 'node not found') this.context.owner.onNodeRemoved();
-        this.endSession(incoming.error.desc);
+        this.endSession(rpcText(incoming.error));
     }
   }
 
@@ -134,13 +136,31 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     else if (tag === 'open') this.register();
     else if (tag === 'heartbeat') this.heartbeat();
     else if (tag === 'open-timeout') this.endSession('session initiation timed out');
-    else this.endSession('context deadline exceeded');
+    else this.heartbeatTimedOut();
+  }
+
+  private heartbeatTimedOut(): void {
+    const error = rpcText(ERR_DEADLINE);
+    const fields = { error, method: '(*session).heartbeat', ...MODULE };
+    this.context.runtime.log(
+      'error',
+      `heartbeat to manager ${peerText(this.remote)} failed`,
+      fields,
+    );
+    this.endSession(error);
   }
 
   // --- reports from the worker
   taskStatusChanged(task: StoredTask): void {
     this.reporter.add(task.ID, task.Status);
     this.reportStatuses();
+    if (task.Status.State === 'failed' || task.Status.State === 'rejected')
+      this.context.runtime.log('error', 'fatal task error', {
+        error: task.Status.Err ?? '',
+        module: 'node/agent/taskmanager',
+        'service.id': task.ServiceID ?? '',
+        'task.id': task.ID,
+      });
     const record: TaskRecord = {
       kind: 'task',
       task: task.ID,
@@ -182,6 +202,8 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     this.session = Math.max(this.session + 1, this.context.runtime.now);
     this.state = 'delayed';
     this.remote = this.remotes.select(this.context.remotes());
+    const selected = `manager selected by agent for new session: ${peerText(this.remote)}`;
+    this.context.runtime.log('info', selected, MODULE);
     this.timer = this.context.runtime.setTimer(delayUs, this, 'open', this.session);
   }
 
@@ -281,6 +303,9 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     this.closeSession();
     if (remote) this.context.owner.onSessionEnd(remote, error);
     this.backoffUs = Math.min(INITIAL_BACKOFF_US + 2 * this.backoffUs, MAX_BACKOFF_US);
+    const ms = this.backoffUs / MILLISECOND_US;
+    const backoff = ms < 1000 ? `${ms}ms` : `${ms / 1000}s`;
+    this.context.runtime.log('error', 'agent: session failed', { backoff, error, ...MODULE });
     this.openSession(this.context.runtime.random('agent-backoff').below(this.backoffUs));
   }
 
@@ -315,6 +340,9 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     this.stream?.send(label, message);
   }
 }
+
+const peerText = (remote: Remote | undefined) =>
+  `{${remote?.nodeId ?? ''} ${remote?.address ?? ''}}`;
 
 function hostOf(remote: Remote): string {
   const colon = remote.address.lastIndexOf(':');

@@ -24,6 +24,8 @@ import { hostPortsNeedUpdate, isIngress } from './published-ports';
 import { hasEndpoint, ServiceEndpoints } from './service-endpoints';
 import { taskNetworks } from './task-networks';
 
+const TASK_FAILURE = 'task allocation failure';
+
 /**
  * How long to wait before retrying failed allocations. The retry runs on the next store commit after that
  * (swarmkit's `retryInterval`).
@@ -226,7 +228,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
       this.ingressId = id;
     }
     const made = this.networks.allocate(network);
-    if ('error' in made) return false;
+    if ('error' in made) return this.failed(`Failed allocation for network ${id}`, made.error);
     tx.update('network', made.network);
     if (id === this.ingressId) for (const node of tx.all('node')) this.todo.node.add(node.ID);
     return true;
@@ -245,7 +247,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
       return true;
     }
     const made = this.endpoints.allocate(service, this.ingressId);
-    if ('error' in made) return false;
+    if ('error' in made) return this.failed(`Failed allocation for service ${id}`, made.error);
     tx.update('service', { ...service, Endpoint: made.endpoint });
     return true;
   }
@@ -286,10 +288,19 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     if (!task || stateRank(task.Status.State) >= PENDING) return true;
     const service = task.ServiceID ? tx.get('service', task.ServiceID) : undefined;
     if (task.ServiceID && !service) return true;
-    if (service && !this.endpoints.isAllocated(service)) return false;
+    if (service && !this.endpoints.isAllocated(service))
+      return this.failed(
+        TASK_FAILURE,
+        `service ${service.ID} to which task ${id} belongs has pending allocations`,
+      );
     const networks = taskNetworks(tx, task, service, this.ingressId);
-    if (!networks.every(({ Network }) => this.networks.isAllocated(Network.ID))) return false;
-    const attachments = this.takeTaskAddresses(networks);
+    const pending = networks.find(({ Network }) => !this.networks.isAllocated(Network.ID));
+    if (pending)
+      return this.failed(
+        TASK_FAILURE,
+        `network ${pending.Network.ID} attached to task ${id} not allocated yet`,
+      );
+    const attachments = this.takeTaskAddresses(id, networks);
     if (!attachments) return false;
     this.tasks.add(id);
     tx.update('task', {
@@ -307,7 +318,13 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     return true;
   }
 
+  private failed(message: string, error: string): false {
+    this.context.runtime.log('error', message, { error, module: 'node' });
+    return false;
+  }
+
   private takeTaskAddresses(
+    taskId: string,
     networks: readonly NetworkAttachment[],
   ): NetworkAttachment[] | undefined {
     const taken: NetworkAttachment[] = [];
@@ -321,6 +338,10 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
       if (address === undefined) {
         for (const { Network: other, Addresses: held } of taken)
           for (const release of held ?? []) this.networks.releaseAddress(other.ID, release);
+        this.failed(
+          TASK_FAILURE,
+          `failed to allocate network IP for task ${taskId} network ${Network.ID}: could not find an available IP`,
+        );
         return undefined;
       }
       taken.push({ ...attachment, Addresses: [address] });

@@ -68,7 +68,7 @@ export function issueFor(
   const random = context.runtime.random('ca/serial');
   const expiry = cluster.Spec.CAConfig.NodeCertExpiry || DEFAULT_EXPIRY_NS;
   const names = { nodeId, role, clusterId: cluster.ID };
-  const unixUs = context.clock.unixUs();
+  const unixUs = context.clock.localUs();
   const certificate = signNode(signer, names, publicKey, random, unixUs, expiry);
   return { nodeId, role, certificate, issuer: signer.CACert };
 }

@@ -6,6 +6,7 @@
 import type { AgentMessage } from '../dispatcher/protocol';
 import type { StreamFrame } from '../dispatcher/stream';
 import type { AgentRoute } from '../leader';
+import type { Handshake } from './validity';
 
 /** Messages on the 'dispatcher' channel. `origin` is the LAN address of the agent's node. */
 export type AgentWire =
@@ -15,6 +16,8 @@ export type AgentWire =
       readonly nodeId: string;
       /** The forwarding manager; '' if the message comes directly from the agent. */
       readonly via: string;
+      /** Set on the first message of a connection. Certificates aren't verified again after that. */
+      readonly tls?: Handshake;
       readonly label: string;
       readonly body: unknown;
     }

@@ -94,7 +94,7 @@ export class BecomeLeader implements Transaction {
         TaskDefaults: {},
         EncryptionConfig: { AutoLockManagers: false },
       },
-      RootCA: newRootCa(this.random, this.clock.unixUs()),
+      RootCA: newRootCa(this.random, this.clock.localUs()),
       UnlockKey: '',
       NetworkBootstrapKeys: keys,
       EncryptionKeyLamportClock: 6,

@@ -20,8 +20,16 @@ import {
   type PrivateKey,
 } from '../../../lib/pki';
 import { issuerOf } from '../ca';
-import type { SwarmClock } from '../store';
+import type { RpcError, SwarmClock } from '../store';
 import type { NodeIdentity } from './identity';
+import {
+  chainError,
+  handshakeError,
+  rootError,
+  validityOf,
+  type Handshake,
+  type Validity,
+} from './validity';
 
 const MINUTE_US = 60 * SECOND_US;
 
@@ -40,7 +48,7 @@ export class CertificateRenewer implements Wakeable {
   private key: PrivateKey | undefined;
   private renewal: TimerHandle | undefined;
   private expiry: TimerHandle | undefined;
-  private read: { readonly pem: string; readonly endsAtUs: number } | undefined;
+  private read: { readonly pem: string; readonly validity: Validity } | undefined;
 
   constructor(private readonly owner: RenewerOwner) {}
 
@@ -65,27 +73,35 @@ export class CertificateRenewer implements Wakeable {
     this.watch();
   }
 
-  /** True if the certificate has expired. */
-  get isExpired(): boolean {
+  private get validity(): Validity {
     const pem = this.owner.identity.certificate?.pem ?? '';
-    // Cache the parsed expiry time, because it is checked for every dispatcher message.
-    if (this.read?.pem !== pem) {
-      const [certificate] = readCertificates(pem);
-      this.read = { pem, endsAtUs: certificate ? certificate.notAfter * 1000 : Infinity };
-    }
-    return this.owner.clock.unixUs() > this.read.endsAtUs;
+    if (this.read?.pem !== pem) this.read = { pem, validity: validityOf(pem) };
+    return this.read.validity;
   }
 
-  /** The error that a node reports when it finds its certificate expired at startup. */
-  expiredText(): string {
-    const { identity, clock } = this.owner;
-    const [certificate] = readCertificates(identity.certificate?.pem ?? '');
-    const time = (ms: number) => new Date(ms).toUTCString().replace('GMT', 'UTC');
-    const now = time(Math.floor(clock.unixUs() / 1000));
+  get isExpired(): boolean {
+    return this.owner.clock.localUs() > this.validity.notAfter * 1000;
+  }
+
+  /** Starts a TLS handshake as the client. */
+  handshake(): Handshake {
+    return { unixUs: this.owner.clock.localUs(), validity: this.validity };
+  }
+
+  /** Completes a TLS handshake as the server. */
+  refusal(client: Handshake | undefined): RpcError | undefined {
+    return client && handshakeError(client, this.validity, this.owner.clock.localUs());
+  }
+
+  /** The error that a node reports at startup if its certificates aren't valid according to its clock. */
+  loadError(): string | undefined {
+    const { root, certificate, nodeId } = this.owner.identity;
+    const now = this.owner.clock.localUs();
+    const own = chainError(certificate?.pem ?? '', nodeId, now);
+    const file = '/var/lib/docker/swarm/certificates/swarm-node.crt';
     return (
-      'error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: ' +
-      `certificate (1 - ${identity.nodeId}) not valid after ${time(certificate?.notAfter ?? 0)}, ` +
-      `and it is currently ${now}: x509: certificate has expired or is not yet valid: `
+      rootError(root.CACert, now) ??
+      (own && `error while loading TLS certificate in ${file}: ${own}`)
     );
   }
 
@@ -96,7 +112,7 @@ export class CertificateRenewer implements Wakeable {
     const [certificate] = readCertificates(identity.certificate?.pem ?? '');
     if (!certificate) return;
     const { notBefore, notAfter } = certificate;
-    const now = clock.unixUs();
+    const now = clock.localUs();
     const minutes = Math.floor((notAfter - notBefore) / 60_000);
     const [low, high] = [Math.floor(minutes / 2), Math.floor((minutes * 4) / 5)];
     const after = high - low < 1 ? low : low + runtime.random('ca/renewal').below(high - low);
@@ -112,8 +128,9 @@ export class CertificateRenewer implements Wakeable {
   }
 
   wake(tag: string): void {
-    if (tag === 'renew') this.owner.renewCertificate();
-    else this.owner.certificateExpired();
+    if (tag !== 'renew') return this.owner.certificateExpired();
+    this.owner.runtime.log('info', 'renewing certificate', { module: 'node/tls' });
+    this.owner.renewCertificate();
   }
 }
 

@@ -9,12 +9,15 @@ import { parseJoinToken, type IssuedCertificate } from '../ca';
 import type { Remote } from '../leader';
 import type { Failure, RpcHub, RpcReply } from '../rpc';
 import type { NodeIdentity } from './identity';
+import type { SwarmClock } from '../store';
+import { chainError, rootError } from './validity';
 
 const ATTEMPTS = 5;
 const RETRY_US = 2_000_000;
 const CALL_TIMEOUT_US = 5_000_000;
 
 export interface JoinOwner {
+  readonly clock: SwarmClock;
   joinSucceeded(
     issued: IssuedCertificate,
     root: NodeIdentity['root'],
@@ -49,8 +52,15 @@ export class JoinAttempt implements RpcReply, Wakeable {
     this.attempts++;
     const remote = this.remotes[(this.attempts - 1) % this.remotes.length]!;
     const { token, availability, publicKey } = this;
+    const tls = { unixUs: this.owner.clock.localUs() };
     this.callId = this.root
-      ? this.hub.call(remote, 'ca.issue', { token, availability, publicKey }, CALL_TIMEOUT_US, this)
+      ? this.hub.call(
+          remote,
+          'ca.issue',
+          { token, availability, publicKey, tls },
+          CALL_TIMEOUT_US,
+          this,
+        )
       : this.hub.call(remote, 'ca.root', {}, CALL_TIMEOUT_US, this);
   }
 
@@ -61,8 +71,11 @@ export class JoinAttempt implements RpcReply, Wakeable {
 
   answered(value: unknown): void {
     if (this.cancelled) return;
+    const now = this.owner.clock.localUs();
     if (this.root) {
       const issued = value as IssuedCertificate;
+      const message = chainError(issued.certificate, issued.nodeId, now);
+      if (message) return this.owner.joinFailed({ status: 500, message });
       this.owner.joinSucceeded(issued, this.root.root, this.root.managers);
       return;
     }
@@ -72,6 +85,8 @@ export class JoinAttempt implements RpcReply, Wakeable {
       const message = `remote CA does not match fingerprint. Expected: ${hash}`;
       return this.failed({ status: 500, message });
     }
+    const invalid = rootError(answer.root.CACert, now);
+    if (invalid) return this.failed({ status: 500, message: invalid });
     this.root = answer;
     this.attempts = 0;
     this.begin();

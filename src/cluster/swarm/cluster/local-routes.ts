@@ -61,6 +61,8 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   if (!body) return;
   const force = body.ForceNewCluster ?? false;
   if (owner.life && !force) return call.fail(texts.ERR_SWARM_EXISTS);
+  // This includes a manager that couldn't start because its certificate has expired.
+  if (owner.life && !owner.life.manager) return call.fail(texts.ERR_NOT_MANAGER_WORKER);
   const listenAddr = body.ListenAddr ?? '';
   if (listenAddr === '') return call.fail(emptyListenAddress());
   if (!['', 'default'].includes(body.Spec?.Name ?? ''))

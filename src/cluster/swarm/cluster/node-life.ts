@@ -13,6 +13,7 @@ import {
   splitHostPort,
   RpcHub,
   isPortClosed,
+  refusedConnection,
   type Failure,
   type RpcHandler,
   type RpcReply,
@@ -39,13 +40,10 @@ import type { ClusterEvent } from './cluster-events';
 import { Manager, hostOf, type JoinedRaft, type ManagerHost } from './manager';
 import { RoleChanges, type RoleOwner } from './role-changes';
 import { ERR_JOIN_TIMEOUT, ERR_LOCKED } from './texts';
+import type { Handshake } from './validity';
 
 /** How long to wait for the node to become ready (moby `swarmConnectTimeout`). */
 const READY_TIMEOUT_US = 20_000_000;
-/** gRPC's error for a TLS handshake that the peer rejects. */
-const TLS_REFUSED =
-  'rpc error: code = Unavailable desc = connection error: desc = "transport: authentication ' +
-  'handshake failed: remote error: tls: bad certificate"';
 
 /** The interface that a node's swarm component needs from its host, in addition to time, disk and network. */
 export interface SwarmHost {
@@ -161,9 +159,10 @@ export class NodeLife
   /** Resumes from disk after the daemon starts. The node is locked if its keys are encrypted. */
   resume(identity: NodeIdentity, forceNewCluster: boolean): void {
     this.held = identity;
-    if (this.keeper.isExpired && !forceNewCluster) {
-      this.status = 'error';
-      this.error = this.keeper.expiredText();
+    const error = forceNewCluster ? undefined : this.keeper.loadError();
+    if (error !== undefined) {
+      this.joinFailed({ status: 500, message: error });
+      this.runtime.log('error', 'swarm component could not be started', { error });
       return;
     }
     this.keeper.watch();
@@ -226,6 +225,7 @@ export class NodeLife
     this.attempt = undefined;
     this.status = 'error';
     this.error = 'code' in error ? rpcText(error) : error.message;
+    this.runtime.log('error', `cluster exited with error: ${this.error}`);
     const { waiter } = this;
     this.dropWaiter();
     waiter?.failed(error);
@@ -262,7 +262,6 @@ export class NodeLife
   wake(tag: string, data: unknown): void {
     if (this.stopped) return;
     if (tag === 'wire') return this.receiveWire(this.address, data as AgentWire);
-    if (tag === 'refused') return this.agent?.connectionLost(data as string, TLS_REFUSED);
     const { waiter } = this;
     this.dropWaiter();
     waiter?.failed(ERR_JOIN_TIMEOUT);
@@ -364,12 +363,17 @@ export class NodeLife
   sendToManager(remote: Remote, label: string, message: unknown): void {
     const { nodeId } = this.identity;
     const to = remote.nodeId === nodeId ? this.address : hostOf(remote.address);
-    if (this.keeper.isExpired) {
-      this.runtime.setTimer(0, this, 'refused', to);
-      return;
-    }
-    const origin = this.address;
-    this.sendAgentWire(to, label, { way: 'up', origin, nodeId, via: '', label, body: message });
+    const wire = {
+      way: 'up',
+      origin: this.address,
+      nodeId,
+      via: '',
+      label,
+      body: message,
+    } as const;
+    // An agent reaches its own node's manager through a Unix socket, without TLS.
+    const isDialing = label === 'session' && to !== this.address;
+    this.sendAgentWire(to, label, isDialing ? { ...wire, tls: this.keeper.handshake() } : wire);
   }
 
   onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[]): void {
@@ -468,9 +472,8 @@ export class NodeLife
   }
   /** Called when the node's certificate expires. Every manager rejects the node from now on. */
   certificateExpired(): void {
-    this.agent?.connectionLost(this.address, TLS_REFUSED);
     for (const { address } of this.remotes())
-      this.agent?.connectionLost(hostOf(address), TLS_REFUSED);
+      this.agent?.connectionLost(hostOf(address), 'transport is closing');
   }
 
   managersChanged(remotes: readonly Remote[]): void {
@@ -500,7 +503,9 @@ export class NodeLife
 
   private receiveWire(from: string, wire: AgentWire): void {
     if (wire.way === 'up') {
-      if (this.manager) this.manager.receiveFromAgent(wire);
+      const refusal = this.manager && wire.via === '' && this.keeper.refusal(wire.tls);
+      if (refusal) this.manager?.routes.refuse(from, rpcText(refusal));
+      else if (this.manager) this.manager.receiveFromAgent(wire);
       else if (from === this.address) this.agent?.connectionLost(from, 'no manager here');
       else this.sendRpc(from, 'refused', PORT_CLOSED);
       return;
@@ -522,13 +527,16 @@ export class NodeLife
   }
 
   serve(service: string, from: string, body: unknown, responder: RpcResponder): void {
+    const refusal =
+      service === 'ca.issue' && this.keeper.refusal((body as { tls?: Handshake }).tls);
+    if (refusal) return responder.fail(refusal);
     this.manager?.serve(service, from, body, responder);
   }
 
   reset(from: string): void {
     this.hub.reset(from);
     this.manager?.reset(from);
-    this.agent?.connectionLost(from, 'connection reset');
+    this.agent?.connectionLost(from, rpcText(refusedConnection(`${from}:2377`)));
   }
 
   persisted(token: number): void {

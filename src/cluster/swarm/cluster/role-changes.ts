@@ -8,7 +8,7 @@
 import type { NodeRole } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { IssuedCertificate } from '../ca';
-import type { Failure, RpcHub, RpcReply } from '../rpc';
+import { toApiError, type Failure, type RpcHub, type RpcReply } from '../rpc';
 import type { JoinedRaft } from './manager';
 
 const RENEW_RETRY_US = 2_000_000;
@@ -142,16 +142,19 @@ class Renewal implements RpcReply {
     const { hub, nodeId } = this.changes.owner;
     const { owner } = this.changes;
     // A swarm's only manager is its own certificate authority.
-    const remote = owner.otherManager() ?? (owner.isManager ? owner.advertiseAddress : undefined);
-    // With an expired certificate, no manager accepts our request for a new one.
-    if (remote === undefined || owner.isExpired) return this.changes.renewalFailed(this);
+    const own = owner.isManager ? owner.advertiseAddress : undefined;
+    // Other managers reject an expired certificate, but a manager's local socket needs none.
+    const remote = owner.isExpired ? own : (owner.otherManager() ?? own);
+    if (remote === undefined) return this.changes.renewalFailed(this);
     const publicKey = this.changes.owner.certificateRequest();
     hub.call(remote, 'ca.renew', { nodeId, publicKey }, RENEW_TIMEOUT_US, this);
   }
   answered(value: unknown): void {
     this.changes.renewed(this, value as IssuedCertificate);
   }
-  failed(_error: Failure): void {
+  failed(error: Failure): void {
+    const fields = { error: toApiError(error).message, module: 'node/tls' };
+    this.changes.owner.runtime.log('error', 'failed to renew the certificate', fields);
     this.changes.renewalFailed(this);
   }
 }

@@ -42,6 +42,7 @@ export interface SwarmNodeDeps {
   readonly runtime: Runtime;
   /** The Unix time, in microseconds, that corresponds to virtual time 0. */
   readonly epochUs: number;
+  readonly wallClock?: { now(): number };
   /** The node's LAN address. */
   readonly address: string;
   /** The swarm state on the node's disk, which survives power-off. */
@@ -59,7 +60,7 @@ export class SwarmNode implements LocalNode {
 
   constructor(deps: SwarmNodeDeps) {
     const { runtime, address, disk, transport, consensus, executor, host } = deps;
-    const clock = new SwarmClock(runtime, deps.epochUs);
+    const clock = new SwarmClock(runtime, deps.epochUs, deps.wallClock);
     this.parts = { runtime, clock, address, disk, transport, consensus, executor, host };
     this.logs = new LogStreams(this.parts, this);
   }

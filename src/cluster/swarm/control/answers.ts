@@ -24,6 +24,7 @@ import type {
   StoredService,
   StoredTask,
 } from '../store';
+import { taskWithAuth, withAuth } from './registry-auth';
 
 /** Go prints maps with sorted keys. */
 export function sortedMap(map: Readonly<Labels> | null | undefined): Labels {
@@ -99,8 +100,8 @@ export function serviceAnswer(service: StoredService): Service {
     Version,
     CreatedAt,
     UpdatedAt,
-    Spec,
-    ...(PreviousSpec ? { PreviousSpec } : {}),
+    Spec: withAuth(Spec, ''),
+    ...(PreviousSpec ? { PreviousSpec: withAuth(PreviousSpec, '') } : {}),
     Endpoint,
     ...(UpdateStatus ? { UpdateStatus } : {}),
     ...(JobStatus
@@ -117,7 +118,7 @@ export function taskAnswer(task: StoredTask): Task {
     CreatedAt,
     UpdatedAt,
     Labels: {},
-    Spec: taskSpecAnswer(Spec),
+    Spec: taskSpecAnswer(taskWithAuth(Spec, '')),
     ...compact<Pick<Task, 'ServiceID' | 'Slot' | 'NodeID'>>({ ServiceID, Slot, NodeID }),
     Status: {
       Timestamp: Status.Timestamp,

@@ -121,7 +121,7 @@ function wantedRoot(
     return present.CACert.trim() === CACert.trim() ? undefined : { CACert, CAKey };
   }
   if (ForceRotate <= root.LastForcedRotation) return undefined;
-  return makeRoot(manager.runtime.random('cluster'), manager.clock.unixUs());
+  return makeRoot(manager.runtime.random('cluster'), manager.clock.localUs());
 }
 
 /** After `swarm init`, merges the request's settings over the defaults (moby `initClusterSpec`). */

@@ -28,6 +28,7 @@ import type { LocalNetworks, ServiceFilters } from './services';
 import { SERVICE_SPEC } from './shapes';
 import { isTaskState } from '../orchestrator/task-state';
 import type { TaskFilters } from './tasks';
+import { withAuth } from './registry-auth';
 
 const SERVICE_FILTERS = ['name', 'id', 'label', 'mode', 'runtime'];
 
@@ -92,7 +93,7 @@ function createService(owner: ControlFrontend, call: ApiCall): void {
   if (refusal) return call.fail(refusal);
   const normal = normalSpec(owner, call, sent);
   if (isApiError(normal)) return call.fail(normal);
-  const { spec } = normal;
+  const spec = withAuth(normal.spec, call.headers['x-registry-auth'] ?? '');
   const local = localNetworks(owner, spec);
   ask(owner, call, 'service.create', { spec, local }, answerService);
 }
@@ -112,9 +113,9 @@ function updateService(owner: ControlFrontend, call: ApiCall, { id }: Params): v
   const rollback = call.query.get('rollback') ?? '';
   if (!['', 'none', 'previous'].includes(rollback))
     return call.fail({ status: 500, message: `unrecognized rollback option ${rollback}` });
-  const { spec } = normal;
+  const spec = withAuth(normal.spec, call.headers['x-registry-auth'] ?? '');
   const local = localNetworks(owner, spec);
-  const params = { id, version, spec, local, rollback: rollback === 'previous' };
+  const params = { id, version, spec, local, authFrom: from, rollback: rollback === 'previous' };
   ask(owner, call, 'service.update', params, answerJson);
 }
 

@@ -24,6 +24,7 @@ import {
   serviceSpecError,
 } from './service-rules';
 import { tooManyTasks } from './task-limits';
+import { authOf, withAuth } from './registry-auth';
 
 export interface ServiceFilters {
   readonly names: readonly string[];
@@ -186,6 +187,8 @@ interface UpdateParams {
   readonly version: number;
   readonly spec: ServiceSpec;
   readonly rollback: boolean;
+  /** The `registryAuthFrom` parameter: the spec whose credentials apply if the request has none. */
+  readonly authFrom: string;
   readonly local: LocalNetworks;
 }
 
@@ -213,6 +216,13 @@ function changeService(tx: WriteView, params: UpdateParams, context: ControlCont
   if (!old) return { failure: rpcError('NotFound', `service ${params.id} not found`) };
   const refusal = updateRefusal(tx, old, spec);
   if (refusal) return refusal;
+  const authSpec = authOf(spec)
+    ? spec
+    : params.authFrom === 'previous-spec'
+      ? old.PreviousSpec
+      : old.Spec;
+  if (!authSpec)
+    return { failure: { status: 500, message: 'service does not have a previous spec' } };
   const Version = { Index: version };
   const { UpdateStatus: _reset, PreviousSpecVersion, ...rest } = old;
   let service: StoredService;
@@ -238,7 +248,7 @@ function changeService(tx: WriteView, params: UpdateParams, context: ControlCont
     service = {
       ...rest,
       Version,
-      Spec: spec,
+      Spec: withAuth(spec, authOf(authSpec)),
       SpecVersion: Version,
       PreviousSpec: old.Spec,
       PreviousSpecVersion: old.SpecVersion,

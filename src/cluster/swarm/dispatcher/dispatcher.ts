@@ -149,6 +149,13 @@ export class Dispatcher
   // --- heartbeat timeouts (ExpiryListener interface)
   nodeExpired(nodeId: string, unknown: boolean): void {
     if (!this.context.store.get('node', nodeId)) return this.registry.delete(nodeId);
+    const { runtime } = this.context;
+    if (unknown) runtime.log('info', `heartbeat expiration for node ${nodeId} in state "unknown"`);
+    else
+      runtime.log(
+        'debug',
+        `heartbeat expiration for worker ${nodeId}, setting worker status to NodeStatus_DOWN `,
+      );
     this.startDownPeriod(nodeId);
     this.queueNodeUpdate({
       nodeId,
@@ -218,6 +225,10 @@ export class Dispatcher
     this.closeStreams(nodeId, undefined);
     const id = sessionId === '' ? this.registry.add(nodeId) : sessionId;
     this.sessions.set(nodeId, { route, session, sessionId: id });
+    if (sessionId === '')
+      this.context.runtime.log('info', `worker ${nodeId} was successfully registered`, {
+        method: '(*Dispatcher).register',
+      });
     this.sendSession(nodeId);
   }
 

@@ -8,10 +8,13 @@ import type { ManagerContext } from '../leader';
 import { nodeMatches, storedConstraints } from '../scheduler/constraint';
 import { parseTimestamp, type StoredNode, type StoredService, type StoredTask } from '../store';
 import { deepEqual } from './equality';
+import { taskWithAuth } from '../control/registry-auth';
 
 export const DEFAULT_RESTART_DELAY_US = 5_000_000;
 /** The API gives durations in nanoseconds. */
 export const NANOSECONDS_PER_US = 1_000;
+
+const ACTIVE = ['ready', 'starting', 'running'];
 
 export type ServiceKind = 'replicated' | 'global' | 'replicated-job' | 'global-job';
 
@@ -92,8 +95,11 @@ export function isTaskDirty(
   if (task.SpecVersion && task.SpecVersion.Index === service.SpecVersion.Index) return false;
   const spec = service.Spec.TaskTemplate;
   if (onlyPlacementDiffers(spec, task.Spec) && meetsConstraints(service, node)) return false;
+  // New registry credentials don't matter to a task that already has its image.
+  const hasImage = ACTIVE.includes(task.Status.State) && ACTIVE.includes(task.DesiredState);
+  const wanted = hasImage ? taskWithAuth(spec, task.Spec.ContainerSpec?.RegistryAuth ?? '') : spec;
   return (
-    !deepEqual(spec, task.Spec) ||
+    !deepEqual(wanted, task.Spec) ||
     !deepEqual(service.Spec.EndpointSpec ?? {}, task.Endpoint?.Spec ?? {})
   );
 }

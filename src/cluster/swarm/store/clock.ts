@@ -13,7 +13,13 @@ export class SwarmClock {
     private readonly runtime: Runtime,
     /** The Unix time, in microseconds, that corresponds to virtual time 0. */
     readonly epochUs: number,
+    private readonly wallClock?: { now(): number },
   ) {}
+
+  /** The time on this node's own clock, which may be wrong. Certificates are issued and verified with it. */
+  localUs(): number {
+    return this.wallClock?.now() ?? this.unixUs();
+  }
 
   /** The current time in RFC 3339. */
   timestamp(): string {

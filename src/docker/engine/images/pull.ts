@@ -71,7 +71,7 @@ export class Puller implements Wakeable {
     auth: BasicAuth = '',
     isPart = false,
   ): void {
-    const key = `${familiarString(reference)}${isPart ? ' of all' : ''}`;
+    const key = `${familiarString(reference)}${isPart ? ' of all' : ''} ${auth}`;
     let pull = this.running.get(key);
     if (!pull) {
       pull = new Pull(this, reference, key, isPart);

@@ -19,7 +19,10 @@ export interface Credentials {
 
 /** Returns anonymous credentials if the header has none or can't be decoded. */
 export function credentialsOf(call: ApiCall): Credentials {
-  const header = call.headers['x-registry-auth'] ?? '';
+  return decodeCredentials(call.headers['x-registry-auth'] ?? '');
+}
+
+export function decodeCredentials(header: string): Credentials {
   const value = recordOf(decodeGoJson(textOf(header)));
   const text = (key: string) => (typeof value[key] === 'string' ? value[key] : '');
   if (text('username') !== '') return { username: text('username'), password: text('password') };

@@ -1,5 +1,5 @@
 /** date. Models coreutils and BusyBox. */
-import { type Sys, sys } from '../../kernel';
+import { type Sys, sys, SysError } from '../../kernel';
 import { UTC, formatTime, isTime } from '../../shell';
 import { parseBusyboxDate, parseDate } from './date-text';
 import { statOrNone } from '../files/paths';
@@ -45,7 +45,8 @@ function* runDate(tool: Context): Sys<number> {
   const rule = yield* zoneRule(tool.env['TZ']);
   const zoneAt = (at: number) => (flags.has('u') ? UTC : zoneOf(rule, at, tool.busybox));
   let us = (yield* sys.clock()).unixUs;
-  const text = values.get('d');
+  const nowUs = us;
+  const text = values.get('s') ?? values.get('d');
   if (text !== undefined) {
     const parsed = tool.busybox ? parseBusyboxDate(text, us) : parseDate(text, us);
     if (parsed === undefined) return yield* tool.fail(`invalid date '${text}'`);
@@ -63,18 +64,18 @@ function* runDate(tool: Context): Sys<number> {
       );
     us = stat.mtimeUs;
   }
-  const toSet = values.get('s');
-  if (toSet !== undefined) {
-    // Setting the date is never allowed, because the node's clock belongs to the simulation.
-    yield* tool.warn(`${tool.busybox ? "can't" : 'cannot'} set date: Operation not permitted`);
-    if (tool.busybox) tool.status = 0;
-    us = parseDate(toSet, us) ?? us;
-  }
   if (!isTime(us)) {
     const stamp = /^@(-?\d{1,18})$/.exec(text ?? '');
     return yield* tool.fail(
-      stamp ? `time '${stamp[1]!}' is out of range` : `invalid date '${text ?? toSet ?? ''}'`,
+      stamp ? `time '${stamp[1]!}' is out of range` : `invalid date '${text ?? ''}'`,
     );
+  }
+  if (
+    values.has('s') &&
+    (yield* sys.attempt(sys.adjustClock({ stepUs: us - nowUs }))) instanceof SysError
+  ) {
+    yield* tool.warn(`${tool.busybox ? "can't" : 'cannot'} set date: Operation not permitted`);
+    if (tool.busybox) tool.status = 0;
   }
   let format = formatOf(options);
   const [wanted, extra] = operands;

@@ -2,16 +2,10 @@
  * systemctl, service, journalctl and dockerd, for a node's only unit, docker.service. Models systemd 252's
  * output for that unit; the unit itself is in sim/node/docker-service.ts.
  */
-import {
-  sys,
-  SysError,
-  type JournalLine,
-  type ServiceRequest,
-  type ServiceState,
-  type Sys,
-} from '../../kernel';
+import { sys, SysError, type ServiceRequest, type ServiceState, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import type { Context, Tool } from '../tool';
+import { journalctl, journalText, messageOf } from './journalctl';
 
 const UNIT = 'docker.service';
 const TITLE = `${UNIT} - Docker Application Container Engine`;
@@ -20,16 +14,6 @@ const DROP_INS = `/etc/systemd/system/${UNIT}.d`;
 
 const ask = (action: Exclude<ServiceRequest['action'], 'run' | 'install'>) =>
   sys.service({ action });
-
-function* journalText(lines: readonly JournalLine[]): Sys<string> {
-  const { nodename } = yield* sys.uname();
-  return lines
-    .map(({ unixUs, program, text }) => {
-      const time = formatTime('%b %d %H:%M:%S', unixUs);
-      return `${time} ${nodename} ${program}[1]: ${text}\n`;
-    })
-    .join('');
-}
 
 function age(sinceUs: number, nowUs: number): string {
   const seconds = Math.floor((nowUs - sinceUs) / 1e6);
@@ -151,27 +135,8 @@ function* runService(tool: Context): Sys<number> {
   return yield* act(tool, verb);
 }
 
-function* runJournalctl(tool: Context): Sys<number> {
-  const { flags, values, operands } = yield* tool.options({
-    short: 'xefru:n:',
-    long: { unit: '=u', lines: '=n', 'no-pager': 'no-pager', follow: 'f', reverse: 'r' },
-  });
-  if (flags.has('f')) return yield* tool.notSimulated('-f');
-  if (operands.length > 0) return yield* tool.notSimulated('matches');
-  const unit = values.get('u');
-  if (unit !== undefined && !isDocker(unit)) {
-    yield* tool.print('-- No entries --\n');
-    return 0;
-  }
-  const { journal } = yield* ask('show');
-  const count = values.get('n');
-  const lines = count === undefined ? journal : journal.slice(-Number(count) || journal.length);
-  yield* tool.print(yield* journalText(flags.has('r') ? lines.toReversed() : lines));
-  return 0;
-}
-
 function logOf({ journal }: ServiceState): string {
-  return journal.map(({ text }) => `${text}\n`).join('');
+  return journal.map((line) => `${messageOf(line)}\n`).join('');
 }
 
 /** Runs the daemon manually, in the foreground until a signal stops it. */
@@ -196,6 +161,6 @@ function* runDockerd(tool: Context): Sys<number> {
 export const SERVICE_TOOLS: readonly Tool[] = [
   { name: 'systemctl', run: runSystemctl },
   { name: 'service', folder: 'sbin', run: runService },
-  { name: 'journalctl', run: runJournalctl },
+  journalctl,
   { name: 'dockerd', folder: 'sbin', run: runDockerd },
 ];

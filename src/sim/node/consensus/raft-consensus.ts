@@ -34,6 +34,7 @@ import { Peers, lanAddressOf } from './peers';
 import type { ConsensusPorts, HealthPurpose, RaftWire } from './ports';
 import { raftScreen } from './screen';
 import { Strangers } from './strangers';
+import { ElectionLog } from './election-log';
 
 const TICK_US = 1_000_000;
 /**
@@ -85,6 +86,7 @@ export class RaftConsensus implements Consensus, Wakeable {
   private stopped = false;
   private signalled = false;
   private wasReady = false;
+  private readonly elections = new ElectionLog();
   private knownLeader = '';
   private leaderSince = 0;
   private leaderlessTicks = 0;
@@ -424,6 +426,7 @@ export class RaftConsensus implements Consensus, Wakeable {
 
   private noticeLeader(): void {
     const { core } = this.node;
+    this.elections.update(this.runtime, this.raftId, core);
     if (core.leader !== this.knownLeader) {
       this.knownLeader = core.leader;
       this.leaderSince = this.runtime.now;

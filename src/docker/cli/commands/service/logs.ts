@@ -173,7 +173,7 @@ class LineWriter {
     const long = this.flags.bool('no-trunc');
     if (!this.flags.bool('no-resolve')) {
       const task = yield* get<Task>(`/tasks/${id}`);
-      name = task.Slot ? `${serviceName}.${task.Slot}` : `${serviceName}.${node}`;
+      name = `${serviceName}.${task.Slot ?? 0}`;
       if (!this.flags.bool('no-task-ids')) name += `.${long ? id : id.slice(0, 12)}`;
       const padding = this.width - String(task.Slot ?? 0).length;
       return `${name}@${nodeName}${' '.repeat(Math.max(0, padding))}`;

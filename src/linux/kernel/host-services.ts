@@ -1,0 +1,65 @@
+/** Requests from programs to a node's system services: systemd, its journal and the clock. */
+import type { LogFields, LogLevel } from '../../lib/base';
+
+export type HostRequest =
+  | ServiceRequest
+  | ({ readonly action: 'clock' } & ClockRequest)
+  | { readonly action: 'journal'; readonly after: number };
+
+/** Steps the clock, or turns NTP on or off. An empty request only reads the state. */
+export interface ClockRequest {
+  readonly stepUs?: number;
+  readonly ntp?: boolean;
+}
+
+export interface ClockState {
+  /** The clock's offset from the true time. */
+  readonly skewUs: number;
+  readonly ntp: boolean;
+}
+
+/**
+ * A request to the node's service manager about its only unit, docker.service. The action `run` starts dockerd
+ * with `args`, as if from a shell, and `wait` returns when dockerd has exited.
+ */
+export type ServiceRequest =
+  | { readonly action: 'start' | 'stop' | 'restart' | 'reload-files' | 'show' | 'wait' }
+  | { readonly action: 'run'; readonly args: readonly string[] }
+  | {
+      readonly action: 'install';
+      readonly program: 'engine' | 'client';
+      readonly version: string;
+    };
+
+/** The state of the docker.service unit after a request. */
+export interface ServiceState {
+  /** True if the requested action succeeded. */
+  readonly done: boolean;
+  readonly active: 'active' | 'inactive' | 'failed';
+  /** Unix time in microseconds. */
+  readonly sinceUs: number;
+  /** Version of the installed engine. */
+  readonly version: string;
+  /** True if unit files have changed and have not been reloaded. */
+  readonly stale: boolean;
+  readonly journal: readonly JournalLine[];
+}
+
+export interface JournalLine {
+  readonly unixUs: number;
+  readonly program: 'systemd' | 'dockerd';
+  readonly text: string;
+  readonly seq: number;
+  readonly boot: number;
+  /** dockerd's process ID. */
+  readonly pid: number;
+  /** Set if `text` is the message of a structured log record. */
+  readonly record:
+    | {
+        readonly level: LogLevel;
+        readonly fields: LogFields | undefined;
+        readonly nodeId: string | undefined;
+        readonly isJson: boolean;
+      }
+    | undefined;
+}
