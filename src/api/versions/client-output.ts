@@ -162,11 +162,15 @@ export const SENDS_EMPTY_MAPS: ByRelease<boolean> = { '20.10': true, '28': false
 
 /**
  * The Compose file versions that `docker stack` supports. `newest` is the highest minor version (9 for 3.9),
- * and `unnamed` is the version assumed for a file that declares none.
+ * `unnamed` is the version assumed for a file that declares none, and `three` is the meaning of a bare "3".
  */
-export const COMPOSE_VERSIONS: ByRelease<{ readonly newest: number; readonly unnamed: string }> = {
-  '20.10': { newest: 9, unnamed: '1.0' },
-  '28': { newest: 13, unnamed: '3.13' },
+export const COMPOSE_VERSIONS: ByRelease<{
+  readonly newest: number;
+  readonly unnamed: string;
+  readonly three: string;
+}> = {
+  '20.10': { newest: 9, unnamed: '1.0', three: '3.0' },
+  '28': { newest: 13, unnamed: '3.13', three: '3.13' },
 };
 
 /** Whether `--format json` selects JSON output instead of being a template that prints "json". */

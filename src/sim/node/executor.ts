@@ -13,6 +13,7 @@ import {
   type Network,
   type TaskState,
 } from '../../api';
+import { releaseOf, withWording } from '../../api/versions';
 import { TemplateError } from '../../lib/go-compat';
 import {
   basicAuth,
@@ -46,6 +47,10 @@ const SOON_US = MILLISECOND_US;
 /** The wait between withdrawing the DNS record and sending SIGTERM (moby's `defaultGossipConvergeDelay`). */
 const CONVERGE_US = 2 * SECOND_US;
 const GRACE_NS = 10 * SECOND_US * 1000;
+/** How long a task waits for its node's overlay addresses (moby's `waitNodeAttachmentsTimeout`). */
+const ADDRESS_TIMEOUT_US = 30 * SECOND_US;
+const ADDRESS_POLL_US = 100 * MILLISECOND_US;
+const NO_NODE_ADDRESS = 'node is missing network attachments, ip addresses may be exhausted';
 const UNHEALTHY = 'dockerexec: unhealthy container';
 
 /** One task that has, or will have, a container. */
@@ -63,6 +68,8 @@ interface TaskRun {
    * ''.
    */
   cause: string;
+  /** When to stop waiting for the node's overlay addresses. */
+  addressDeadline?: number;
 }
 
 export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListener {
@@ -95,7 +102,26 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
       cause: '',
     };
     this.runs.set(task.ID, run);
-    this.addNetworks(task);
+    this.awaitNodeAddresses(run);
+  }
+
+  /** The node needs an address of its own on each overlay network. It gets none if the subnet is full. */
+  private awaitNodeAddresses(run: TaskRun): void {
+    if (run.stopping) return;
+    const { task } = run;
+    const { overlays } = this.engine.core.networks;
+    const isMissing = overlaysOf(task).some(
+      ({ ID, DriverState }) => DriverState.Name === 'overlay' && !overlays.hasNodeAddress(ID),
+    );
+    if (!isMissing) return this.prepareContainer(run);
+    run.addressDeadline ??= this.runtime.now + ADDRESS_TIMEOUT_US;
+    if (this.runtime.now >= run.addressDeadline) return this.fail(task.ID, NO_NODE_ADDRESS, true);
+    this.runtime.setTimer(ADDRESS_POLL_US, this, 'addresses', task.ID);
+  }
+
+  private prepareContainer({ task }: TaskRun): void {
+    const overlap = this.addNetworks(task);
+    if (overlap) return this.fail(task.ID, this.messageOf(overlap), true);
     const { ContainerID } = task.Spec.NetworkAttachmentSpec ?? {};
     if (ContainerID !== undefined)
       return this.emit({ kind: 'prepared', taskId: task.ID, containerId: ContainerID });
@@ -108,8 +134,12 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     else this.engine.core.puller.pull(withDefaultTag(reference), new TaskPull(this, task.ID), auth);
   }
 
-  private addNetworks(task: StoredTask): void {
-    this.engine.core.networks.addTaskNetworks(overlaysOf(task));
+  private addNetworks(task: StoredTask): ApiError | undefined {
+    for (const network of overlaysOf(task)) {
+      const error = this.engine.core.networks.overlays.ensure(network);
+      if (error) return error;
+    }
+    return undefined;
   }
 
   /**
@@ -126,6 +156,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     const run = this.runs.get(data as string);
     if (!run) return;
     if (tag === 'create') this.create(run);
+    else if (tag === 'addresses') this.awaitNodeAddresses(run);
     else if (tag === 'stop') this.stop(run);
   }
 
@@ -133,7 +164,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   private containerFor({ task, files }: TaskRun) {
     const networks = task.NetworksAttachments ?? [];
     if (networks.length > 1 && networks.some(({ Network: { Spec } }) => Spec.Name === 'host'))
-      return CONFLICT_HOST.message;
+      return this.messageOf(CONFLICT_HOST);
     const isolation = task.Spec.ContainerSpec?.Isolation ?? 'default';
     if (isolation !== 'default') return `invalid isolation '${isolation}' on linux`;
     try {
@@ -160,7 +191,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
       return this.emit({ kind: 'prepared', taskId: task.ID, containerId: existing.id });
     }
     const created = createContainer(core, request, options);
-    if (isApiError(created)) return this.fail(task.ID, created.message, true);
+    if (isApiError(created)) return this.fail(task.ID, this.messageOf(created), true);
     run.containerId = created.container.id;
     created.container.files = files;
     this.emit({ kind: 'prepared', taskId: task.ID, containerId: created.container.id });
@@ -196,12 +227,13 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (error && isMissingNetwork(error)) {
       // The network was removed with the last local container that used it, so recreate it (controller.go,
       // Start).
-      this.addNetworks(run.task);
+      const overlap = this.addNetworks(run.task);
+      if (overlap) return this.fail(taskId, this.messageOf(overlap), false);
       return this.engine.lifecycle.start(container, new TaskStart(this, taskId));
     }
     if (error && error.status !== 304) {
       container.exitWaiters.delete(this);
-      return this.fail(taskId, `starting container failed: ${error.message}`, false);
+      return this.fail(taskId, `starting container failed: ${this.messageOf(error)}`, false);
     }
     if (container.healthCheck && container.health?.Status !== 'healthy') return;
     this.running(run, container);
@@ -294,7 +326,8 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   removed(taskId: string): void {
     const run = this.runs.get(taskId);
     this.runs.delete(taskId);
-    if (run) this.engine.core.networks.sweepTaskNetworks(overlaysOf(run.task));
+    for (const { ID } of run ? overlaysOf(run.task) : [])
+      this.engine.core.networks.overlays.sweep(ID);
     this.emit({ kind: 'removed', taskId });
   }
 
@@ -349,6 +382,11 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   private logError(message: string, taskId: string, error: string): void {
     const ids = { 'service.id': this.runs.get(taskId)?.task.ServiceID ?? '', 'task.id': taskId };
     this.runtime.log('error', message, { error, module: 'node/agent/taskmanager', ...ids });
+  }
+
+  /** An engine error in the wording of this node's Docker version. */
+  private messageOf(error: ApiError): string {
+    return withWording(releaseOf(this.engine.core.engineVersion), error).message;
   }
 
   private fail(taskId: string, error: string, fatal: boolean): void {

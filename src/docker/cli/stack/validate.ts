@@ -23,7 +23,7 @@ export function versionOf(config: Dict): string {
   const { version } = config;
   if (version === undefined) return inRelease(COMPOSE_VERSIONS).unnamed;
   const text = typeof version === 'string' ? version : JSON.stringify(version);
-  return text === '3' ? '3.0' : text;
+  return text === '3' ? inRelease(COMPOSE_VERSIONS).three : text;
 }
 
 function typeOf(value: unknown): string {

@@ -289,10 +289,14 @@ export interface Networks {
    * dispatcher.
    */
   setNodeAttachments(attachments: readonly NodeAttachment[]): void;
-  /** Registers a task's networks before its container is created. */
-  addTaskNetworks(networks: readonly Network[]): void;
-  /** Removes swarm networks that no container uses (called after a task's container is removed). */
-  sweepTaskNetworks(networks: readonly Network[]): void;
+  readonly overlays: {
+    /** Whether the managers have given this node its load balancer address on the network. */
+    hasNodeAddress(networkId: string): boolean;
+    /** Creates a task's network on this node. Fails if its subnet overlaps another network here. */
+    ensure(network: Network): ApiError | undefined;
+    /** Removes the network from this node if no container uses it. */
+    sweep(networkId: string): void;
+  };
   /** Called when the task is running (and healthy): publishes its DNS and routing mesh records. */
   activateService(containerId: string): void;
   /**

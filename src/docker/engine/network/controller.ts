@@ -361,9 +361,9 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
 
   updateAttachment(containerId: string, network: Network, address: string, taskId: string): void {
     const state = this.states.get(containerId);
-    const { name, id } = this.overlays.ensure(network);
+    this.overlays.ensure(network);
     for (const [key, attachment] of state?.attachments ?? []) {
-      if (key !== name && !id.startsWith(key)) continue;
+      if (key !== network.Spec.Name && !network.ID.startsWith(key)) continue;
       attachment.granted = { address, taskId };
     }
   }
@@ -549,14 +549,6 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
 
   setNodeAttachments(attachments: readonly NodeAttachment[]): void {
     this.overlays.setNodeAttachments(attachments);
-  }
-
-  addTaskNetworks(networks: readonly Network[]): void {
-    for (const network of networks) this.overlays.ensure(network);
-  }
-
-  sweepTaskNetworks(networks: readonly Network[]): void {
-    for (const { ID } of networks) this.overlays.sweep(ID);
   }
 
   /** Returns an overlay network's services, for `docker network inspect --verbose`. */

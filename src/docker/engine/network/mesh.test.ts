@@ -21,7 +21,7 @@ function swarm() {
   const servers = new Map<string, ReturnType<(typeof lab.engines)[0]['stack']['listen']>>();
   for (const slot of [1, 2]) {
     const engine = lab.engines[slot]!;
-    engine.net.addTaskNetworks([ingress, app]);
+    engine.net.overlays.ensure(app);
     const ns = engine.run(
       `c${slot}`,
       taskConfig(
@@ -99,7 +99,7 @@ test('a stopping task gets no new connections and is then removed', () => {
   two!.stop('web.1.abcdefghijklmnopqrstuvwx1');
   expect(one!.stack.netinfo(one!.stack.host).natRules).not.toContain('8080');
   expect(two!.net.networkNamed('app')).toBeDefined();
-  two!.net.sweepTaskNetworks([ingress, app]);
+  for (const { ID } of [ingress, app]) two!.net.overlays.sweep(ID);
   expect(two!.net.networkNamed('app')).toBeUndefined();
   expect(two!.net.networkNamed('ingress')).toBeDefined();
   two!.net.leaveSwarm();

@@ -4,11 +4,13 @@
  * address. Ingress exists as long as the node is in the swarm; other overlays exist only while a local
  * container uses them.
  */
-import { type Network, isApiError } from '../../../api';
+import { type ApiError, type Network, isApiError } from '../../../api';
+import { withWording } from '../../../api/versions';
 import { SECOND_US, SharedBase, SharedMap, oncePer, type Mask } from '../../../lib/base';
 import type { NetworkStack } from '../../../linux/kernel';
 import { parseCidr } from '../../../linux/kernel';
 import type { EndpointTables, NodeAttachment, PeerRecord, TableEvent } from './contract';
+import type { AddressPool, PoolBook } from './ipam';
 import { NameBook } from './name-book';
 import type { ContainerState, EndpointState, NetworkRecord } from './records';
 import { type SandboxHost, plug, unplug } from './sandboxes';
@@ -29,6 +31,7 @@ export interface OverlayServices {
 /** The part of the network controller that overlay networks need. */
 export interface OverlayHost extends SandboxHost {
   readonly networks: Map<string, NetworkRecord>;
+  readonly pools: PoolBook;
   /** LAN address of this node. */
   readonly address: string;
   readonly tables: EndpointTables | undefined;
@@ -48,6 +51,8 @@ const byAddress = oncePer(({ values }: SharedBase<PeerRecord>) => {
 export class Overlays {
   /** The node's own addresses by network id, without prefix length. */
   private readonly balancerAddresses = new Map<string, string>();
+  /** The subnets reserved on this node, by network ID. */
+  private readonly subnets = new Map<string, AddressPool[]>();
   /** Endpoint of ingress-sbox on docker_gwbridge. */
   private ingressGateway: EndpointState | undefined;
 
@@ -60,12 +65,19 @@ export class Overlays {
 
   setNodeAttachments(attachments: readonly NodeAttachment[]): void {
     this.balancerAddresses.clear();
+    for (const id of this.subnets.keys())
+      if (!attachments.some(({ network }) => network.ID === id)) this.releaseSubnets(id);
     let ingressId: string | undefined;
     for (const { network, address } of attachments) {
       this.balancerAddresses.set(network.ID, address.split('/')[0]!);
       if (network.Spec.Ingress === true) {
         ingressId = network.ID;
-        this.ensure(network);
+        const error = this.ensure(network);
+        if (error)
+          this.on.runtime.log(
+            'error',
+            `Failed creating ingress network: ${withWording(this.on.release, error).message}`,
+          );
       }
       const known = this.on.networks.get(network.ID);
       if (known) this.ensureBalancer(known);
@@ -74,15 +86,41 @@ export class Overlays {
       if (network.ingress && network.id !== ingressId) this.remove(network);
   }
 
+  /** Whether the managers have given this node its load balancer address on the network. */
+  hasNodeAddress(networkId: string): boolean {
+    return this.balancerAddresses.has(networkId);
+  }
+
   /** Creates the network on this node if it doesn't exist yet. */
-  ensure(network: Network): NetworkRecord {
-    const known = this.on.networks.get(network.ID);
-    if (known) return known;
+  ensure(network: Network): ApiError | undefined {
+    const overlap = this.reserveSubnets(network);
+    if (overlap || this.on.networks.has(network.ID)) return overlap;
     const made = recordOf(this.on.stack, network);
     this.on.networks.set(made.id, made);
     this.on.tables?.joinNetwork(made.id);
     this.ensureBalancer(made);
-    return made;
+    return undefined;
+  }
+
+  /** The managers don't know a node's local networks, so only the node can detect an overlap with one. */
+  private reserveSubnets({ ID, IPAMOptions }: Network): ApiError | undefined {
+    if (this.subnets.has(ID)) return undefined;
+    const pools: AddressPool[] = [];
+    this.subnets.set(ID, pools);
+    for (const { Subnet } of IPAMOptions?.Configs ?? []) {
+      const pool = this.on.pools.request(Subnet, undefined);
+      if (isApiError(pool)) {
+        this.releaseSubnets(ID);
+        return pool;
+      }
+      pools.push(pool);
+    }
+    return undefined;
+  }
+
+  private releaseSubnets(networkId: string): void {
+    for (const pool of this.subnets.get(networkId) ?? []) this.on.pools.release(pool);
+    this.subnets.delete(networkId);
   }
 
   /**
@@ -230,6 +268,7 @@ export class Overlays {
     this.on.stack.deleteNamespace(overlay.namespaceId);
     this.on.tables?.leaveNetwork(network.id);
     this.on.networks.delete(network.id);
+    this.releaseSubnets(network.id);
   }
 
   private closeIngress(namespaceId: number): void {
