@@ -130,7 +130,6 @@ export class Scheduler implements Wakeable {
     if (process.phase !== 'blocked') return;
     process.leaveQueues();
     this.kernel.runtime.cancelTimer(process.timer);
-    this.kernel.runtime.cancelTimer(process.alarm?.timer);
     process.phase = 'woken';
     if (this.isTyping && !process.isHeld) {
       process.timer = undefined;

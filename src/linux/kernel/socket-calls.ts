@@ -74,6 +74,7 @@ export function accept(_kernel: Kernel, process: Process, call: Call<'accept'>):
   const { file } = process.descriptors.get(call.fd);
   if (!file.accept) throw new SysError('EINVAL');
   const accepted = file.accept();
+  if (!accepted && call.noWait) throw new SysError('EAGAIN');
   if (!accepted) return waitOn(process, file.waitQueue);
   const { peer, local } = accepted;
   const answer: Accepted = { fd: addSocket(process, accepted.file), peer, local };

@@ -302,7 +302,9 @@ export const connect = (address: string, port: number, timeoutUs?: number) =>
   });
 export const listen = (address: string, port: number, protocol: 'tcp' | 'udp' = 'tcp') =>
   call<number>({ call: 'listen', address, port, protocol });
-export const accept = (fd: number) => call<T.Accepted>({ call: 'accept', fd });
+/** With `noWait`, fails with EAGAIN if no connection is pending. */
+export const accept = (fd: number, noWait = false) =>
+  call<T.Accepted>({ call: 'accept', fd, noWait });
 /** Closes the sending side. */
 export const shutdown = (fd: number) => call<void>({ call: 'shutdown', fd });
 /** Resolves a name through /etc/hosts and the namespace's resolver. Throws ENOTFOUND. */

@@ -372,7 +372,7 @@ export type Syscall =
       timeoutUs?: number;
     }
   | { call: 'listen'; address: string; port: number; protocol: 'tcp' | 'udp' }
-  | { call: 'accept'; fd: number }
+  | { call: 'accept'; fd: number; noWait?: boolean }
   | { call: 'shutdown'; fd: number }
   | { call: 'resolve'; name: string; type: 'A' | 'AAAA' | 'PTR' | 'host' }
   | { call: 'ping'; address: string; bytes: number; ttl: number; timeoutUs: number }
