@@ -33,6 +33,8 @@ export const BLOCKS_MAX = 60;
 export const TOO_MANY_BLOCKS = 'too many statically nested blocks';
 
 export class ExpressionReader {
+  /** The syntax is that of Python 3.`minor`. */
+  minor = Infinity;
   protected at = 0;
   /** In a `case`, where `as` names parts. */
   protected inPattern = false;
@@ -137,7 +139,7 @@ export class ExpressionReader {
 
   namedExpression(): Expr {
     const value = this.expression();
-    if (value.t === 'name' && this.is(':=')) {
+    if (value.t === 'name' && this.is(':=') && this.minor >= 8) {
       this.at++;
       return { t: 'walrus', id: value.id, value: this.expression(), line: value.line };
     }

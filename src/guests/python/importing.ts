@@ -21,7 +21,7 @@ import {
   type Value,
 } from './values';
 import type { Vm } from './vm';
-import { UNKNOWN_MODULES } from './library-names';
+import { lacksModule, minorFor, UNKNOWN_MODULES } from './library-names';
 import { BY_NAME } from './packages/index-of';
 
 /** Makers of modules that are written in TypeScript; filled by those. */
@@ -34,9 +34,10 @@ export function* importModule(vm: Vm, name: string): Sys<PyModule> {
   const parts = name.split('.');
   for (let i = 1; i <= parts.length; i++) {
     const full = parts.slice(0, i).join('.');
-    found = yield* loadModule(vm, full);
+    const isAbsent = lacksModule(minorFor(vm.frame.code.file, vm.minor), full);
+    found = isAbsent && SOURCE_MODULES.has(full) ? undefined : yield* loadModule(vm, full);
     if (!found) {
-      if (UNKNOWN_MODULES.has(parts[0]!)) throw notSimulated(full);
+      if (!isAbsent && UNKNOWN_MODULES.has(parts[0]!)) throw notSimulated(full);
       const parent = parts.slice(0, i - 1).join('.');
       const reason = parent === '' ? '' : `; '${parent}' is not a package`;
       const error = makeException(
@@ -128,12 +129,13 @@ function* addMore(vm: Vm, name: string, module: PyModule): Sys<void> {
 /** Code of modules, which is the same in all processes: the library's, and what was imported lately. */
 const COMPILED = new Map<string, { readonly text: string; readonly code: Code }>();
 const COMPILED_MAX = 1500;
-function compileOnce(text: string, file: string): Code {
-  const known = COMPILED.get(file);
+function compileOnce(text: string, file: string, minor: number): Code {
+  const key = `${minorFor(file, minor)} ${file}`;
+  const known = COMPILED.get(key);
   if (known?.text === text) return known.code;
-  const code = compileFile(text, file);
+  const code = compileFile(text, file, false, minor);
   if (COMPILED.size >= COMPILED_MAX) COMPILED.clear();
-  COMPILED.set(file, { text, code });
+  COMPILED.set(key, { text, code });
   return code;
 }
 
@@ -221,7 +223,7 @@ function* runModule(
   try {
     const depth = vm.frames.length;
     const isLibrary = SOURCE_MODULES.get(name) === text;
-    const code = compileOnce(isLibrary ? text : vm.note(text), file);
+    const code = compileOnce(isLibrary ? text : vm.note(text), file, vm.minor);
     names.set('__doc__', code.doc);
     vm.push(new Frame(code, names, names));
     yield* vm.nest(depth);
@@ -234,8 +236,10 @@ function* runModule(
 }
 
 /** Compiles, and makes a Python exception of a syntax error. */
-export const compileFile = (text: string, file: string, show = false): Code =>
-  compiled(text, file, () => compilePython(parsePython(text), file, { show }));
+export const compileFile = (text: string, file: string, show = false, minor = Infinity): Code =>
+  compiled(text, file, () =>
+    compilePython(parsePython(text, minorFor(file, minor)), file, { show }),
+  );
 
 /** For `eval`, whose value goes into `__value__`, and `exec`. `isWhole`: its variables are the global ones. */
 export const compiledFor = (

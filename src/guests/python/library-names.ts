@@ -5,6 +5,22 @@ const IN_LIBRARY = /^\/usr\/local\/lib\/python3\.\d+\/(?!site-packages\/)(.*)$/;
 /** Where in the library a file lies; undefined for all others. */
 export const placeInLibrary = (file: string): string | undefined => IN_LIBRARY.exec(file)?.[1];
 
+/** The version whose features a file may use. Drydock's library and packages serve all versions. */
+export const minorFor = (file: string, minor: number): number =>
+  /\/lib\/python3[\d.]*\//.test(file) ? Infinity : minor;
+
+const ADDED = ['zoneinfo graphlib', '', 'tomllib'];
+const REMOVED = [
+  'asynchat asyncore imp smtpd',
+  'aifc audioop cgi cgitb chunk crypt imghdr nntplib pipes sndhdr telnetlib uu',
+];
+/** Whether Python 3.`minor` lacks a module. The lists start at 3.9 and 3.12. */
+export const lacksModule = (minor: number, name: string): boolean =>
+  minor < Infinity &&
+  [...ADDED.slice(Math.max(0, minor - 8)), ...REMOVED.slice(0, Math.max(0, minor - 11))].some(
+    (names) => names.split(' ').includes(name),
+  );
+
 export const UNKNOWN_MODULES: ReadonlySet<string> = new Set(
   (
     'abc aifc antigravity argparse array ast asynchat asyncio asyncore audioop bdb binascii binhex bisect bz2 ' +

@@ -5,6 +5,7 @@ import type { Sys } from '../../linux/kernel';
 import { arithmetic } from './arithmetic';
 import { special } from './attributes';
 import { latinText } from './bytes-text';
+import { minorFor } from './library-names';
 import { lateName } from './late-names';
 import { percent, bytesPercent } from './format';
 import { collect, iterate, itemsOf, next, rangeLength, truth } from './iteration';
@@ -153,6 +154,7 @@ export function* binary(vm: Vm, op: string, a: Value, b: Value, inPlace = false)
   // `int | None`
   if (
     op === '|' &&
+    minorFor(vm.frame.code.file, vm.minor) >= 10 &&
     [a, b].every((each) => each === null || each instanceof PyClass || isAlias(each))
   )
     return yield* vm.call(yield* lateName(vm, '$union'), [a, b]);

@@ -19,9 +19,10 @@ import type {
 const AUGMENTED = /^(\+|-|\*|\/|\/\/|%|@|&|\||\^|>>|<<|\*\*)=$/;
 
 /** Statements of a whole file, or of one entry at the prompt. */
-export function parsePython(source: string): readonly Stmt[] {
+export function parsePython(source: string, minor = Infinity): readonly Stmt[] {
   const lexer = new Lexer(source);
   const reader = new StatementReader(lexer.tryRun());
+  reader.minor = minor;
   try {
     const statements = reader.file();
     if (lexer.failure) throw lexer.failure;
@@ -100,7 +101,7 @@ class StatementReader extends ExpressionReader {
       case 'async':
         return this.asynchronous([]);
       case 'match':
-        if (this.casesFollow()) return this.matching();
+        if (this.minor >= 10 && this.casesFollow()) return this.matching();
         break;
     }
     const mark = this.at;
@@ -254,7 +255,7 @@ class StatementReader extends ExpressionReader {
     while (this.is('except')) {
       const at = this.token.line;
       this.at++;
-      isGroup = this.take('*');
+      isGroup = this.minor >= 11 && this.take('*');
       const first = this.token;
       const type = this.is(':') ? undefined : this.expression();
       if (this.take(',')) {
@@ -361,7 +362,7 @@ class StatementReader extends ExpressionReader {
 
   /** `[T: int, *Ts, **P]` behind a name. */
   private typeParameters(): readonly TypeParameter[] | undefined {
-    if (!this.take('[')) return undefined;
+    if (this.minor < 12 || !this.take('[')) return undefined;
     const types: TypeParameter[] = [];
     while (!this.take(']')) {
       const kind = this.take('**') ? 'ParamSpec' : this.take('*') ? 'TypeVarTuple' : 'TypeVar';
@@ -415,6 +416,7 @@ class StatementReader extends ExpressionReader {
       }
       case 'type':
         if (
+          this.minor >= 12 &&
           this.tokens[this.at + 1]?.kind === 'name' &&
           !/^(=|\.|\(|,|in|is|and|or|if)$/.test(this.tokens[this.at + 1]!.text)
         ) {

@@ -6,6 +6,7 @@
 import { compareText } from '../../lib/go-compat';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { configure, indexesOf } from './index-settings';
+import { isUnavailable } from './packages/availability';
 import { PACKAGES, canonical, type Package } from './packages/catalogue';
 import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of';
 import { parseWish, readOrder, type Wish } from './requirements';
@@ -269,6 +270,8 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
     const isKnown = newestOf(wish.name) !== undefined || wish.from !== '';
     const remote = offline || self || PACKAGES.has(key) ? undefined : yield* index.find(asked);
     if (offline || !(isKnown || remote)) return yield* notFound(wish, offline);
+    if (!remote && wishes.includes(asked) && isUnavailable(wish.name, range, place.short))
+      return yield* notFound(asked, false);
     const found = self ?? remote ?? packageAt(wish.name, versionFor(wish.name, range));
     if (index.requiresHashes && !remote) unchecked.push(found.name);
     yield* say(`Collecting ${wish.text}\n`);

@@ -184,7 +184,7 @@ function* script(path: string): Sys<string> {
   throw new NoScript(`python: can't open file '${full}': [Errno ${number}] ${text}\n`);
 }
 function* runText(vm: Vm, main: PyModule, text: string, file: string): Sys<unknown> {
-  const code = compileFile(vm.note(text), file);
+  const code = compileFile(vm.note(text), file, false, vm.minor);
   main.names.set('__doc__', code.doc);
   vm.push(new Frame(code, main.names, main.names));
   return yield* vm.run(0);

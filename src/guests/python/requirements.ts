@@ -1,9 +1,11 @@
 /** What pip is asked to install: on its command line, in files of requirements, in a project's own file. */
+import { decodeUtf8 } from '../../lib/base';
 import { joinPath } from '../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import { archivePackage, projectPackage } from './local-packages';
 import { markerHolds } from './markers';
 import type { Package } from './packages/catalogue';
+import { wideText } from './wide-encodings';
 
 export interface Wish {
   readonly name: string;
@@ -62,7 +64,11 @@ function indexOptionsIn(words: readonly string[]): IndexOption[] {
 }
 
 /** An order of the words of `pip install`; a status if they are wrong. `short`: Python's version, such as 3.10. */
-export function* readOrder(args: readonly string[], short: string): Sys<Order | number> {
+export function* readOrder(words: readonly string[], short: string): Sys<Order | number> {
+  // Short flags can be combined, as in `-qr FILE`.
+  const args = words.flatMap((word) =>
+    /^-[qvU]+[re]?$/.test(word) ? word.match(/\w/g)!.map((flag) => `-${flag}`) : word,
+  );
   const order: Order = {
     wishes: [],
     indexOptions: indexOptionsIn(args),
@@ -139,6 +145,12 @@ function* readWord(arg: string, wishes: Wish[], short: string): Sys<number> {
   return isRemote ? 125 : 1;
 }
 
+/** pip goes by the byte order mark. `pip freeze > requirements.txt` in PowerShell writes UTF-16. */
+function decodeRequirements(bytes: Uint8Array): string {
+  const isWide = ['255,254', '254,255'].includes(bytes.subarray(0, 2).join());
+  return isWide ? wideText(bytes, 'utf-16') : decodeUtf8(bytes).replace(/^\ufeff/, '');
+}
+
 function* readRequirements(
   path: string,
   order: Order,
@@ -146,8 +158,8 @@ function* readRequirements(
   /** The files that led here by `-r`, each with the one that named it. */
   above: ReadonlyMap<string, string | undefined> = new Map(),
 ): Sys<number> {
-  const text = yield* sys.attemptExcept(sys.readText(path), 'EINTR');
-  if (text instanceof SysError) {
+  const bytes = yield* sys.attemptExcept(sys.readFile(path), 'EINTR');
+  if (bytes instanceof SysError) {
     yield* sys.write(
       2,
       `ERROR: Could not open requirements file: [Errno 2] No such file or directory: '${path}'\n`,
@@ -156,7 +168,7 @@ function* readRequirements(
   }
   const place = path.startsWith('/') ? path : joinPath(yield* sys.getcwd(), path);
   const trail = above.size > 0 ? above : new Map([[place, undefined]]);
-  const lines = text.replace(/^\ufeff/, '').split(/\r?\n/);
+  const lines = decodeRequirements(bytes).split(/\r\n?|\n/);
   for (let i = 0; i < lines.length; i++) {
     const first = i + 1;
     let raw = lines[i]!;

@@ -63,7 +63,7 @@ export function* schedule<T>(vm: Vm, main: Sys<T>): Sys<T> {
     const request = step.value;
     const until = vm.waitsFor;
     vm.waitsFor = undefined;
-    if (threads.length === 1 && !until) {
+    if ((threads.length === 1 && !until) || (request.call === 'accept' && request.noWait)) {
       step = yield* perform(current.run, request);
       continue;
     }

@@ -117,6 +117,15 @@ late(
   '_fetch',
 );
 late(['Blob', 'File', 'FormData'], '_form_data');
+for (const [since, owner, names] of [
+  [15, globalThis, 'AbortController AbortSignal'],
+  [16, globalThis, 'atob btoa'],
+  [17, globalThis, 'structuredClone'],
+  [18, globalThis, 'fetch Headers Request Response Blob FormData'],
+  [20, Array.prototype, 'toSorted toReversed toSpliced with'],
+])
+  if (parseInt(process.versions.node) < since)
+    for (const name of names.split(' ')) delete owner[name];
 late(['performance'], 'perf_hooks');
 late(['Intl'], '_intl');
 late(['DataView'], '_data_view');

@@ -1,4 +1,7 @@
 # A loop over coroutines, with the interface of CPython's.
+import _poll
+import _posix
+import contextvars
 import heapq
 from _class import is_async
 import sys
@@ -38,6 +41,7 @@ class _Loop:
         self._wake = threading.Event()
         self._tasks = []
         self._signals = []
+        self._readers, self._pipe = {}, None
         self._current = None
         self._closed = False
     def time(self):
@@ -49,7 +53,20 @@ class _Loop:
     def call_soon_threadsafe(self, fn, *args):
         handle = self.call_soon(fn, *args)
         self._wake.set()
+        if self._pipe:
+            _posix.write(self._pipe[1], b'.')
         return handle
+    def add_reader(self, fd, fn, *args):
+        if not self._pipe:
+            # A loop that waits for descriptors is woken through a pipe.
+            self._pipe = _posix.pipe()
+            self.add_reader(self._pipe[0], _posix.read, self._pipe[0], 4096)
+        self._readers[fd if isinstance(fd, int) else fd.fileno()] = Handle(fn, args)
+    def remove_reader(self, fd):
+        handle = self._readers.pop(fd if isinstance(fd, int) else fd.fileno(), None)
+        if handle:
+            handle.cancel()
+        return handle is not None
     def call_later(self, delay, fn, *args):
         return self.call_at(self.time() + delay, fn, *args)
     def call_at(self, when, fn, *args):
@@ -84,10 +101,12 @@ class _Loop:
     def _once(self):
         while self._timers and self._timers[0][2]._cancelled:
             heapq.heappop(self._timers)
-        if not self._ready:
-            wait = self._timers[0][0] - self.time() if self._timers else None
-            if wait is None or wait > 0:
-                self._wake.wait(wait)
+        wait = 0 if self._ready else max(0, self._timers[0][0] - self.time()) if self._timers else None
+        if self._readers:
+            for fd, _ in _poll.wait(list(self._readers), [], wait):
+                self._ready.append(self._readers[fd])
+        elif wait != 0:
+            self._wake.wait(wait)
         self._wake.clear()
         now = self.time()
         while self._timers and self._timers[0][0] <= now:
@@ -192,7 +211,7 @@ class Task(Future):
         Future.__init__(self, loop=loop)
         _names += 1
         self._name = name or 'Task-%d' % _names
-        self._coro = coro
+        self._coro, self._context = coro, contextvars.copy_context()
         self._waits = None
         self._cancel = False
         self._loop._tasks.append(self)
@@ -215,6 +234,7 @@ class Task(Future):
     def _step(self):
         loop = self._loop
         before, loop._current = loop._current, self
+        outer = contextvars._switch(self._context)
         self._waits = None
         try:
             if self._cancel:
@@ -243,6 +263,7 @@ class Task(Future):
                     self._cancel = False
         finally:
             loop._current = before
+            contextvars._switch(outer)
     def _over(self, state, result=None):
         self._result = result
         self._loop._tasks.remove(self)
@@ -394,7 +415,8 @@ def shield(what):
     return outer
 
 async def to_thread(fn, *args, **kwargs):
-    return await get_running_loop().run_in_executor(None, lambda: fn(*args, **kwargs))
+    context = contextvars.copy_context()
+    return await get_running_loop().run_in_executor(None, lambda: context.run(fn, *args, **kwargs))
 
 class _Item:
     def __init__(self, value):

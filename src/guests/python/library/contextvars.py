@@ -10,14 +10,13 @@ class Context:
     def __init__(self):
         self._values = {}
     def run(self, callable, *args, **kwargs):
-        outer = _now()
+        outer = _switch(self)
         if outer is self:
             raise RuntimeError('cannot enter context: %r is already entered' % self)
-        _current[threading.get_ident()] = self
         try:
             return callable(*args, **kwargs)
         finally:
-            _current[threading.get_ident()] = outer
+            _switch(outer)
     def copy(self):
         made = Context()
         made._values = dict(self._values)
@@ -41,6 +40,12 @@ class Context:
 _current = {}
 def _now():
     return _current.setdefault(threading.get_ident(), Context())
+def _switch(context):
+    """Sets this thread's context, and returns the previous one. None stands for a new, empty context."""
+    outer = _current.pop(threading.get_ident(), None)
+    if context is not None:
+        _current[threading.get_ident()] = context
+    return outer
 def copy_context():
     return _now().copy()
 class ContextVar:

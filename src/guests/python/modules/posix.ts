@@ -167,6 +167,7 @@ const POSIX: Record<string, Native> = {
     const { totalBytes, freeBytes } = yield* about(vm, path!, () => sys.statfs(text(path)));
     return tuple(totalBytes, freeBytes);
   },
+  notice: (_vm, [subject, message]) => sys.notice(text(subject), text(message)),
   alarm: (_vm, [us]) => sys.alarm(number(us)),
 };
 
@@ -176,7 +177,7 @@ function* ready(vm: Vm, [reads, writes, seconds]: readonly Value[]): Sys<Value> 
     ...(reads as PyList).items.map((fd) => ({ fd: fd as number, read: true })),
     ...(writes as PyList).items.map((fd) => ({ fd: fd as number, write: true })),
   ];
-  const limit = seconds === null ? undefined : toFloat(seconds!)! * 1e6;
+  const limit = seconds === null ? undefined : Math.ceil(toFloat(seconds!)! * 1e6);
   const found = yield* vm.wait(() => sys.poll(entries, limit));
   return new PyList(
     found.flatMap(({ fd, read, write }) => [

@@ -101,8 +101,9 @@ const METHODS: Record<string, Native> = wordTable({
     return null;
   },
   *accept(vm, [self]) {
-    yield* readable(vm, self!);
-    const { fd, peer, local } = yield* vm.wait(() => sys.accept(fdOf(self)));
+    const noWait = number(self, '$timeout') === 0;
+    if (!noWait) yield* readable(vm, self!);
+    const { fd, peer, local } = yield* vm.wait(() => sys.accept(fdOf(self), noWait));
     const from = tuple(peer.address, peer.port);
     return tuple(made(fd, tuple(local.address, local.port), from), from);
   },

@@ -5,6 +5,14 @@ import { filesOf, folderOf, marker, musl, named, shared, type Package } from './
 import { EVERYDAY } from './everyday';
 import { TESTING_AND_CLIENTS } from './testing-and-clients';
 
+/** Lessons on shared volumes check `collectstatic` with the admin site's style sheets. */
+const ADMIN_STYLES = Object.fromEntries(
+  Object.entries({
+    base: 'body { margin: 2em; font-family: sans-serif; }\n#site-name { padding: 0.5em; background: #417690; }\n#site-name a { color: #f5dd5d; }\n',
+    login: '#login-form { display: grid; gap: 0.5em; max-width: 24em; }\n',
+  }).map(([name, text]) => [`django/contrib/admin/static/admin/css/${name}.css`, text]),
+);
+
 export type { Package };
 
 const ALL: readonly Package[] = [
@@ -78,15 +86,9 @@ const ALL: readonly Package[] = [
     marker('wrapt'),
     { tag: musl },
   ),
-  named(
-    'gunicorn',
-    '20.1.0',
-    79_500,
-    [],
-    'WSGI HTTP Server for UNIX',
-    filesOf('gunicorn', '__init__ __main__ app'),
-    { scripts: { gunicorn: 'gunicorn.app:run' } },
-  ),
+  named('gunicorn', '20.1.0', 79_500, [], 'WSGI HTTP Server for UNIX', folderOf('gunicorn'), {
+    scripts: { gunicorn: 'gunicorn.app:run' },
+  }),
   named('uwsgi', '2.0.23', 810_000, [], 'The uWSGI server', filesOf('uwsgi', '__init__ app'), {
     scripts: { uwsgi: 'uwsgi.app:run' },
   }),
@@ -309,7 +311,7 @@ const ALL: readonly Package[] = [
     8_000_000,
     ['asgiref<4,>=3.6.0', 'sqlparse>=0.3.1'],
     'A high-level Python web framework that encourages rapid development and clean, pragmatic design.',
-    folderOf('django'),
+    { ...folderOf('django'), ...ADMIN_STYLES },
     { scripts: { 'django-admin': 'django.core.management:execute_from_command_line' } },
   ),
   named('celery', '5.3.6', 422_000, [], 'Distributed Task Queue.', folderOf('celery'), {

@@ -2,7 +2,7 @@ import os
 import sys
 def main():
     """fastapi run main.py --port 80"""
-    from uvicorn import serve
+    from uvicorn import run
     args = sys.argv[1:]
     if not args or args[0] not in ('run', 'dev'):
         sys.stderr.write('Usage: fastapi [OPTIONS] COMMAND [ARGS]...\n')
@@ -12,8 +12,8 @@ def main():
         arg = args.pop(0)
         if arg.startswith('--'):
             name, mark, value = arg[2:].partition('=')
-            if name in ('host', 'port', 'app', 'workers', 'root-path'):
-                options[name] = value if mark else args.pop(0)
+            is_valued = name in ('host', 'port', 'app', 'workers', 'root-path', 'forwarded-allow-ips')
+            options[name.replace('-', '_')] = value if mark else args.pop(0) if is_valued else True
         else:
             path = arg
     path = path or next((each for each in ('main.py', 'app.py', 'api.py', 'app/main.py', 'app/app.py', 'app/api.py') if os.path.isfile(each)), None)
@@ -25,5 +25,6 @@ def main():
         folder, name = os.path.split(folder)
         module = name + '.' + module
     sys.path.insert(0, folder)
-    host = options.get('host', '0.0.0.0' if command == 'run' else '127.0.0.1')
-    serve('%s:%s' % (module, options.get('app', 'app')), host, int(options.get('port', 8000)))
+    options.setdefault('host', '0.0.0.0' if command == 'run' else '127.0.0.1')
+    options.setdefault('reload', not options.pop('no_reload', command == 'run'))
+    run('%s:%s' % (module, options.pop('app', 'app')), **options)

@@ -4,7 +4,7 @@ import typing
 from pydantic import BaseModel
 from pydantic._checks import Wrong, check
 from pydantic.fields import Undefined
-from starlette._calls import called
+from starlette._calls import in_pool
 from starlette.background import BackgroundTasks
 from starlette.requests import HTTPConnection, Request
 from starlette.responses import JSONResponse, Response
@@ -91,12 +91,12 @@ async def _entered(f, values, state):
     if inspect.isgeneratorfunction(f):
         made = f(**values)
         state['open'].append(made)
-        return next(made)
+        return await in_pool(next, made)
     if inspect.isasyncgenfunction(f):
         made = f(**values)
         state['open'].append(made)
         return await made.__anext__()
-    return await called(f, **values)
+    return await in_pool(f, **values)
 
 async def _value(each, request, state, errors):
     loc = ('body' if each.kind == 'form' else each.kind, each.key)
@@ -160,7 +160,7 @@ class APIRoute(Route):
             values = await _values(self.call, request, state, errors)
             if errors:
                 raise RequestValidationError(errors, body=request.scope.get('body'))
-            made = await called(self.endpoint, **values)
+            made = await in_pool(self.endpoint, **values)
             return self._response(made, state)
         finally:
             for each in reversed(state['open']):
@@ -170,7 +170,7 @@ class APIRoute(Route):
                     except StopAsyncIteration:
                         pass
                 else:
-                    next(each, None)
+                    await in_pool(next, each, None)
     def _response(self, made, state):
         if isinstance(made, Response):
             response = made

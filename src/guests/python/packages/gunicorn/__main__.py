@@ -1,2 +1,2 @@
 from gunicorn.app import run
-run()
+raise SystemExit(run())

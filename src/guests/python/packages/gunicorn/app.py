@@ -1,5 +1,6 @@
-# The server that Python's web applications are run with: those of Flask, and plain WSGI ones.
-# Knowingly different: one process answers all, a request at a time.
+# gunicorn: a master process, and workers that each handle one request at a time. uvicorn's workers are concurrent.
+import _posix
+import _unsimulated
 import importlib
 import io
 import os
@@ -9,57 +10,33 @@ import sys
 import time
 import traceback
 from _http_request import read
+from _prefork import Supervisor
+from . import config
 
-VALUED = {
-    '-b': 'bind', '-w': 'workers', '-k': 'worker_class', '-t': 'timeout', '-c': 'config', '-n': 'proc_name',
-    '-e': 'env', '-u': 'user', '-g': 'group', '-p': 'pidfile', '-m': 'umask',
-}
-FLAGS = ('--reload', '--preload', '--daemon', '-D', '--capture-output', '--enable-stdio-inheritance', '--check-config')
+LEVELS = ['DEBUG', 'INFO', 'WARNING', 'ERROR', 'CRITICAL']
+settings = {}
 
-def _say(text, level='INFO'):
-    stamp = time.strftime('%Y-%m-%d %H:%M:%S')
-    sys.stderr.write('[%s +0000] [%d] [%s] %s\n' % (stamp, os.getpid(), level, text))
+def _write(path, stream, line):
+    if path == '-':
+        stream.write(line)
+        return stream.flush()
+    with open(path, 'a') as file:
+        file.write(line)
 
-def _options(args):
-    settings = {}
-    names = []
-    at = 0
-    while at < len(args):
-        arg = args[at]
-        at += 1
-        if arg in FLAGS:
-            continue
-        if not arg.startswith('-'):
-            names.append(arg)
-            continue
-        name, sign, value = arg.partition('=')
-        if not sign:
-            value = args[at] if at < len(args) else ''
-            at += 1
-        settings[VALUED.get(name, name.lstrip('-').replace('-', '_'))] = value
-    return settings, names
-
-def _config(path):
-    found = {}
-    if path.startswith('python:'):
-        module = importlib.import_module(path[len('python:'):])
-        return {name: getattr(module, name) for name in ('bind', 'workers', 'accesslog') if hasattr(module, name)}
-    if os.path.exists(path):
-        with open(path) as file:
-            exec(file.read(), found)
-    return found
+def _say(text, level='INFO', pid=None):
+    if settings['loglevel'].upper() not in LEVELS[LEVELS.index(level) + 1:]:
+        stamp = time.strftime('%Y-%m-%d %H:%M:%S')
+        _write(settings['errorlog'], sys.stderr, '[%s +0000] [%d] [%s] %s\n' % (stamp, pid or os.getpid(), level, text))
 
 def _load(name):
     module, _, wanted = name.partition(':')
     wanted = wanted or 'application'
-    sys.path.insert(0, os.getcwd())
     loaded = importlib.import_module(module)
     bare = wanted.partition('(')[0]
     if not hasattr(loaded, bare):
-        _say("Failed to find attribute '%s' in '%s'." % (bare, module), 'ERROR')
+        sys.stderr.write("Failed to find attribute '%s' in '%s'.\n" % (bare, module))
         sys.exit(4)
-    found = getattr(loaded, bare)
-    return found() if '(' in wanted else found
+    return eval(wanted, {bare: getattr(loaded, bare)})
 
 def _by_gateway(app, request):
     # PEP 3333.
@@ -104,50 +81,93 @@ def _serve(conn, app, peer, log):
     if log:
         stamp = time.strftime('%d/%b/%Y:%H:%M:%S +0000')
         agent = request.headers.get('User-Agent', '-')
-        out = sys.stdout if log == '-' else open(log, 'a')
-        out.write('%s - - [%s] "%s" %s %d "-" "%s"\n' % (peer, stamp, request.line, status.split(' ')[0], len(body), agent))
-        out.flush()
+        _write(log, sys.stdout, '%s - - [%s] "%s" %s %d "-" "%s"\n' % (peer, stamp, request.line, status.split(' ')[0], len(body), agent))
 
-def run():
-    words = os.environ.get('GUNICORN_CMD_ARGS', '').split()
-    settings, names = _options(words + sys.argv[1:])
-    settings = {**_config(settings.get('config', 'gunicorn.conf.py')), **settings}
-    if not names and not settings.get('wsgi_app'):
-        sys.stderr.write('usage: gunicorn [OPTIONS] [APP_MODULE]\ngunicorn: error: No application module specified.\n')
-        sys.exit(1)
-    if settings.get('chdir'):
-        os.chdir(settings['chdir'])
-    port = os.environ.get('PORT')
-    bind = settings.get('bind') or ('0.0.0.0:' + port if port else '127.0.0.1:8000')
-    bind = bind[0] if isinstance(bind, list) else bind
+def _time_out(number, frame):
+    _say('WORKER TIMEOUT (pid:%d)' % os.getpid(), 'CRITICAL', os.getppid())
+    sys.exit(1)
+
+def _accept(server, app, timeout):
+    served = 0
+    while not 0 < settings['max_requests'] <= served:
+        try:
+            conn, address = server.accept()
+        except OSError:
+            return
+        served += 1
+        _posix.alarm(timeout * 1000000)
+        try:
+            _serve(conn, app, address[0], settings['accesslog'])
+        except (BrokenPipeError, ConnectionResetError):
+            pass
+        finally:
+            _posix.alarm(0)
+            conn.close()
+    _say('Autorestarting worker after current request.')
+
+def _work(server, app, kind):
+    _say('Booting worker with pid: %d' % os.getpid())
+    # Closing the listener ends the loop, but lets the current request finish.
+    signal.signal(signal.SIGTERM, lambda number, frame: server.close())
+    for number in (signal.SIGINT, signal.SIGQUIT):
+        signal.signal(number, lambda number, frame: sys.exit(0))
+    signal.signal(signal.SIGALRM, _time_out)
+    try:
+        app = app or _load(settings['wsgi_app'])
+        if not kind.startswith('uvicorn'):
+            return _accept(server, app, settings['timeout'] if kind == 'sync' else 0)
+        from uvicorn.server import Server
+        return Server(app, _say, settings['accesslog']).run(lambda: server)
+    except Exception as error:
+        if 'not simulated' in str(error):
+            raise
+        _say('Exception in worker process\n' + traceback.format_exc().rstrip(), 'ERROR')
+        return 3
+    finally:
+        _say('Worker exiting (pid: %d)' % os.getpid())
+
+def _report(event, *details):
+    text = {'signal': 'Handling signal: %s', 'killed': 'Worker with pid %d was terminated due to signal %d', 'changed': 'Worker reloading: %s modified'}
+    _say(text[event] % details, 'WARNING' if event == 'killed' else 'INFO')
+
+def _listen(bind, *others):
+    for other in others:
+        _unsimulated.option('gunicorn', 'bind=' + other)
+    if bind.startswith(('unix:', 'fd:')):
+        raise NotImplementedError('not simulated: gunicorn on a Unix socket')
     host, _, port = (bind if ':' in bind else bind + ':8000').rpartition(':')
-    _say('Starting gunicorn 20.1.0')
     server = socket.socket()
     server.bind((host.strip('[]') or '0.0.0.0', int(port)))
     server.listen(128)
     _say('Listening at: http://%s:%s (%d)' % (host or '0.0.0.0', port, os.getpid()))
-    _say('Using worker: sync')
-    try:
-        app = _load(names[0] if names else settings['wsgi_app'])
-    except ModuleNotFoundError:
-        _say('Exception in worker process', 'ERROR')
-        sys.stderr.write(traceback.format_exc())
-        sys.exit(3)
-    _say('Booting worker with pid: %d' % os.getpid())
-    def stop(number, frame):
-        _say('Handling signal: term')
-        _say('Shutting down: Master')
-        sys.exit(0)
-    signal.signal(signal.SIGTERM, stop)
-    log = settings.get('access_logfile') or settings.get('accesslog')
-    try:
-        while True:
-            conn, address = server.accept()
-            try:
-                _serve(conn, app, address[0], log)
-            except (BrokenPipeError, ConnectionResetError):
-                pass
-            finally:
-                conn.close()
-    except KeyboardInterrupt:
-        _say('Handling signal: int')
+    return server
+
+def run():
+    settings.update(config.load())
+    os.chdir(settings['chdir'])
+    sys.path[:0] = [os.path.abspath(path) for path in settings['pythonpath'].split(',') + ['.'] if path]
+    os.environ.update(dict(each.split('=', 1) for each in settings['raw_env']))
+    app = (settings['preload_app'] or settings['check_config']) and _load(settings['wsgi_app'])
+    if settings['check_config'] or settings['daemon'] and _posix.fork():
+        return 0
+    if settings['daemon']:
+        _posix.setsid()
+        for fd in (0, 1, 2):
+            _posix.dup2(_posix.open('/dev/null', 2), fd)
+    if settings['pidfile']:
+        with open(settings['pidfile'], 'w') as file:
+            print(os.getpid(), file=file)
+    _say('Starting gunicorn 20.1.0')
+    server = _listen(*settings['bind'])
+    kind = 'gthread' if settings['worker_class'] == 'sync' and settings['threads'] > 1 else settings['worker_class']
+    _say('Using worker: ' + kind)
+    if kind != 'sync' and not kind.startswith('uvicorn'):
+        _unsimulated.option('gunicorn', 'threads' if kind == 'gthread' else 'worker_class=' + kind)
+    master = Supervisor(settings['workers'], lambda: _work(server, app, kind), _report)
+    cause = master.run(settings['reload'])
+    server.close()
+    master.stop(signal.SIGTERM if cause == 'term' else signal.SIGQUIT, settings['graceful_timeout'])
+    _say('Shutting down: Master')
+    if master.failure:
+        _say('Reason: App failed to load.' if master.failure == 4 else 'Reason: Worker failed to boot.')
+    return master.failure

@@ -3,6 +3,7 @@ import datetime
 import json
 import socket
 import struct
+import threading
 from collections import namedtuple
 from decimal import Decimal
 from . import _errors
@@ -167,7 +168,7 @@ class Connection:
         self.dsn = ' '.join(['%s=%s' % pair for pair in (('user', self._user), ('password', 'xxx'), ('dbname', self._name), ('host', self._host), ('port', self._port))])
         self.autocommit, self.closed, self.notices, self.notifies = False, 0, [], []
         self.cursor_factory, self.server_version = None, 0
-        self._held, self._state = b'', 'I'
+        self._held, self._state, self._lock = b'', 'I', threading.Lock()
         self._connect(password, facts.get('connect_timeout'))
     def _connect(self, password, timeout):
         try:
@@ -213,6 +214,9 @@ class Connection:
         kind = self._take(1)
         return kind, self._take(struct.unpack('!i', self._take(4))[0] - 4)
     def _query(self, text):
+        with self._lock:
+            return self._exchange(text) #@ -
+    def _exchange(self, text):
         """The columns, rows and last word of the last statement."""
         if self.closed:
             raise InterfaceError('connection already closed')

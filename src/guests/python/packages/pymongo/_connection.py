@@ -5,13 +5,14 @@ import hmac
 import os
 import socket
 import struct
+import threading
 from bson import decode, encode
 from .errors import AutoReconnect, OperationFailure
 class Connection:
     def __init__(self, host, port, timeout, user, password, source):
         self._socket = socket.create_connection((host, port), timeout)
         self._socket.settimeout(None)
-        self._held, self._number = b'', 0
+        self._held, self._number, self._lock = b'', 0, threading.Lock()
         if user is not None:
             self._login(user, password, source)
     def _take(self, count):
@@ -25,9 +26,10 @@ class Connection:
     def command(self, database, command):
         body = bytes(5) + encode(dict(command, **{'$db': database}))
         self._number += 1
-        self._socket.sendall(struct.pack('<iiii', len(body) + 16, self._number, 0, 2013) + body)
-        size = struct.unpack('<i', self._take(16)[:4])[0]
-        answer = decode(self._take(size - 16)[5:])
+        with self._lock:
+            self._socket.sendall(struct.pack('<iiii', len(body) + 16, self._number, 0, 2013) + body)
+            size = struct.unpack('<i', self._take(16)[:4])[0]
+            answer = decode(self._take(size - 16)[5:])
         if not answer.get('ok'):
             raise OperationFailure(answer.get('errmsg'), answer.get('code'), answer)
         return answer

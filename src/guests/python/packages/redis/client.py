@@ -202,7 +202,10 @@ class Redis(_Commands):
         timeout = socket_connect_timeout or socket_timeout
         self._options = (host, int(port), int(db), password, timeout)
         self.decode_responses = decode_responses
-        self._connection = Connection(*self._options)
+        self._pool = []
+    def _borrow(self):
+        # Threads that share a client each get a connection of their own.
+        return self._pool.pop() if self._pool else Connection(*self._options)
     @classmethod
     def from_url(cls, url, **kw):
         scheme, mark, rest = url.partition('://')
@@ -219,10 +222,13 @@ class Redis(_Commands):
     def __exit__(self, *args):
         self.close()
     def close(self):
-        self._connection.close()
+        while self._pool:
+            self._pool.pop().close()
     def execute_command(self, *words):
-        self._connection.connect() #@ redis/client.py:1235 | conn = self.connection or pool.get_connection(command_name, **options) ;; redis/connection.py:1387 get_connection | connection.connect()
-        reply = self._connection.ask(words) #@ redis/client.py:1238 | return conn.retry.call_with_retry( ;; redis/retry.py:46 call_with_retry | return do() ;; redis/client.py:1239 <lambda> | lambda: self._send_command_parse_response(
+        connection = self._borrow()
+        connection.connect() #@ redis/client.py:1235 | conn = self.connection or pool.get_connection(command_name, **options) ;; redis/connection.py:1387 get_connection | connection.connect()
+        reply = connection.ask(words) #@ redis/client.py:1238 | return conn.retry.call_with_retry( ;; redis/retry.py:46 call_with_retry | return do() ;; redis/client.py:1239 <lambda> | lambda: self._send_command_parse_response(
+        self._pool.append(connection)
         if isinstance(reply, ResponseError):
             raise reply #@ redis/client.py:1238 | return conn.retry.call_with_retry( ;; redis/retry.py:46 call_with_retry | return do() ;; redis/client.py:1239 <lambda> | lambda: self._send_command_parse_response( ;; redis/client.py:1215 _send_command_parse_response | return self.parse_response(conn, command_name, **options) ;; redis/client.py:1254 parse_response | response = connection.read_response() ;; redis/connection.py:839 read_response | raise response
         return self._decoded(reply)
@@ -267,13 +273,15 @@ class Pipeline(_Commands):
         return [reply if isinstance(reply, ResponseError) else _MADE[made](decode(reply))
                 for reply, (made, _) in zip(replies, queue)]
     def _replies(self, commands):
-        connection = self._client._connection
+        connection = self._client._borrow()
         connection.connect() #@ redis/client.py:2072 execute | conn = self.connection_pool.get_connection("MULTI", self.shard_hint) ;; redis/connection.py:1387 get_connection | connection.connect()
+        commands = [['MULTI'], *commands, ['EXEC']] if self._transaction else commands
+        connection.send(*commands)
+        replies = [connection.reply() for _ in commands]
+        self._client._pool.append(connection)
         if not self._transaction:
-            connection.send(*commands)
-            return [connection.reply() for _ in commands]
-        connection.send(['MULTI'], *commands, ['EXEC'])
-        _, *queued, done = [connection.reply() for _ in range(len(commands) + 2)]
+            return replies
+        _, *queued, done = replies
         # A command that was refused for its form keeps the others from running.
         return queued if isinstance(done, ResponseError) else done
 

@@ -1,9 +1,9 @@
-from ._calls import called
+from ._calls import in_pool
 class BackgroundTask:
     def __init__(self, func, *args, **kwargs):
         self.func, self.args, self.kwargs = func, args, kwargs
     async def __call__(self):
-        await called(self.func, *self.args, **self.kwargs)
+        await in_pool(self.func, *self.args, **self.kwargs)
 class BackgroundTasks(BackgroundTask):
     def __init__(self, tasks=None):
         self.tasks = list(tasks or [])

@@ -1,6 +1,6 @@
 import os
 import re
-from ._calls import called
+from ._calls import in_pool
 from .requests import Request
 from .responses import FileResponse, PlainTextResponse, RedirectResponse, Response
 from .exceptions import HTTPException
@@ -29,8 +29,8 @@ class Route:
             own = getattr(self.endpoint(), request.method.lower(), None)
             if own is None:
                 raise HTTPException(405)
-            return await called(own, request)
-        return await called(self.endpoint, request)
+            return await in_pool(own, request)
+        return await in_pool(self.endpoint, request)
 class Mount:
     def __init__(self, path, app=None, routes=None, name=None):
         self.path, self.name = path.rstrip('/'), name

@@ -1,19 +1,19 @@
-# The server of asynchronous applications.
-# Knowingly different: one process answers all, a request at a time; no WebSockets.
-import asyncio
+# uvicorn's command line and options, and its parent process for --workers and --reload.
+import _unsimulated
 import importlib
 import os
 import signal
 import socket
 import sys
 import traceback
-from http import HTTPStatus
-from urllib.parse import unquote
-from _http_request import read
+from _prefork import Supervisor
+from .server import Server
 __version__ = '0.24.0'
+_quiet = False
 
 def _say(text, level='INFO'):
-    sys.stderr.write('%s %s\n' % ((level + ':').ljust(9), text))
+    if level != 'INFO' or not _quiet:
+        sys.stderr.write('%s %s\n' % ((level + ':').ljust(9), text))
 
 def load(name, factory=False):
     module, _, wanted = name.partition(':')
@@ -35,127 +35,76 @@ def load(name, factory=False):
         found = getattr(found, part)
     return found() if factory else found
 
-class _Life:
-    """An application's beginning and end."""
-    def __init__(self, app, loop):
-        self._app, self._loop, self._messages = app, loop, asyncio.Queue()
-        self.answer, self._task = None, None
-    async def _run(self):
-        async def send(message):
-            self.answer = message
-            self._said.set()
-        try:
-            await self._app({'type': 'lifespan', 'asgi': {'version': '3.0'}, 'state': {}}, self._messages.get, send)
-        except BaseException as error:
-            self.answer = self.answer or {'type': 'unsupported', 'error': error}
-        self._said.set()
-    async def _ask(self, kind):
-        self._said = asyncio.Event()
-        if self._task is None:
-            self._task = self._loop.create_task(self._run())
-        await self._messages.put({'type': kind})
-        await self._said.wait()
-        return self.answer
-    def ask(self, kind):
-        return self._loop.run_until_complete(self._ask(kind))
-
-async def respond(app, request, peer, server, log):
-    """Status, headers and body that an application answers."""
-    found, body = {}, []
-    headers = [(name.lower().encode('latin-1'), value.encode('latin-1')) for name, value in request.headers.items()]
-    scope = {'type': 'http', 'asgi': {'version': '3.0', 'spec_version': '2.3'}, 'http_version': '1.1', 'method': request.method, 'scheme': 'http', 'path': request.path,
-        'raw_path': request.target.partition('?')[0].encode(), 'query_string': request.target.partition('?')[2].encode(), 'root_path': '', 'headers': headers, 'client': peer, 'server': server}
-    sent = []
-    async def receive():
-        if sent:
-            return {'type': 'http.disconnect'}
-        sent.append(True)
-        return {'type': 'http.request', 'body': request.body, 'more_body': False}
-    async def send(message):
-        if message['type'] == 'http.response.start':
-            found.update(message)
-            if log:
-                _log(request, peer, message['status'])
-        else:
-            body.append(message.get('body', b''))
-    await app(scope, receive, send)
-    return found['status'], found.get('headers', []), b''.join(body)
-
-def _log(request, peer, status):
-    sys.stdout.write('INFO:     %s:%d - "%s %s HTTP/1.1" %d %s\n' % (peer[0], peer[1], request.method, request.target, status, HTTPStatus(status).phrase))
-    sys.stdout.flush()
-
-def _serve(conn, app, peer, server, loop, log):
-    request = read(conn)
-    if request is None:
-        return
-    failure = None
+def _listen(host, port):
+    listener = socket.socket()
     try:
-        status, headers, body = loop.run_until_complete(respond(app, request, peer, server, log))
-    except Exception:
-        failure = traceback.format_exc()
-        status, headers, body = 500, [(b'content-type', b'text/plain; charset=utf-8'), (b'content-length', b'21')], b'Internal Server Error'
-    import time
-    lines = ['HTTP/1.1 %d %s' % (status, HTTPStatus(status).phrase), 'date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime()), 'server: uvicorn']
-    lines += ['%s: %s' % (name.decode('latin-1'), value.decode('latin-1')) for name, value in headers] + ['connection: close']
-    conn.sendall('\r\n'.join(lines).encode('latin-1') + b'\r\n\r\n' + (b'' if request.method == 'HEAD' else body))
-    if failure:
-        _log(request, peer, status)
-        _say('Exception in ASGI application\n' + failure, 'ERROR')
-
-def serve(app, host='127.0.0.1', port=8000, factory=False, reload=False, log=True):
-    if reload:
-        _say("Will watch for changes in these directories: ['%s']" % os.getcwd())
-        _say('Uvicorn running on http://%s:%d (Press CTRL+C to quit)' % (host, port))
-        _say('Started reloader process [%d] using StatReload' % os.getpid())
-    if isinstance(app, str):
-        app = load(app, factory)
-    loop = asyncio.new_event_loop()
-    asyncio.set_event_loop(loop)
-    _say('Started server process [%d]' % os.getpid())
-    _say('Waiting for application startup.')
-    life = _Life(app, loop)
-    answer = life.ask('lifespan.startup')
-    if answer['type'] == 'lifespan.startup.failed':
-        _say(answer.get('message', ''), 'ERROR')
-        _say('Application startup failed. Exiting.', 'ERROR')
-        sys.exit(3)
-    _say('Application startup complete.')
-    server = socket.socket()
-    try:
-        server.bind((host, port))
-        server.listen(2048)
+        listener.bind((host, port))
+        listener.listen(2048)
     except OSError as error:
         _say('[Errno %s] error while attempting to bind on address (%r, %d): %s' % (error.errno, host, port, str(error.strerror).lower()), 'ERROR')
         sys.exit(1)
-    if not reload:
-        _say('Uvicorn running on http://%s:%d (Press CTRL+C to quit)' % (host, port))
-    def stop(number, frame):
-        raise KeyboardInterrupt
-    signal.signal(signal.SIGTERM, stop)
-    try:
-        while True:
-            conn, peer = server.accept()
-            try:
-                _serve(conn, app, peer, (host, port), loop, log)
-            except (BrokenPipeError, ConnectionResetError):
-                pass
-            finally:
-                conn.close()
-    except KeyboardInterrupt:
-        _say('Shutting down')
-        _say('Waiting for application shutdown.')
-        if answer['type'] != 'unsupported':
-            life.ask('lifespan.shutdown')
-        _say('Application shutdown complete.')
-        _say('Finished server process [%d]' % os.getpid())
+    _say('Uvicorn running on http://%s:%d (Press CTRL+C to quit)' % (host, port))
+    return listener
 
-def run(app, *, host='127.0.0.1', port=8000, reload=False, factory=False, access_log=True, log_level=None, **options):
-    serve(app, host, int(port), factory, reload, access_log and log_level not in ('warning', 'error', 'critical'))
+def _report(event, subject, *details):
+    if event == 'changed':
+        _say("StatReload detected changes in '%s'. Reloading..." % os.path.relpath(subject), 'WARNING')
+    elif event == 'killed':
+        _say('Child process [%d] died' % subject)
+
+def _supervise(serve, listener, workers, reload):
+    def work():
+        try:
+            return serve(lambda: listener)
+        except Exception as error:
+            if 'not simulated' in str(error):
+                raise
+            traceback.print_exc()
+        except SystemExit:
+            pass
+        return 3
+    role = '%s process [%d]' % ('reloader' if reload else 'parent', os.getpid())
+    _say('Started ' + role + (' using StatReload' if reload else ''))
+    parent = Supervisor(1 if reload else workers, work, _report)
+    parent.run(reload)
+    parent.stop(signal.SIGTERM, float('inf'))
+    _say('Stopping ' + role)
+    return parent.failure
+
+def run(app, *, host='127.0.0.1', port=8000, workers=None, reload=False, factory=False, access_log=True, log_level=None, app_dir=None,
+        env_file=None, timeout_graceful_shutdown=None, **options):
+    global _quiet
+    if options.get('ssl_keyfile'):
+        raise NotImplementedError('not simulated: TLS in Python')
+    for name in options:
+        _unsimulated.option('uvicorn', name)
+    _quiet = log_level in ('warning', 'error', 'critical')
+    if app_dir:
+        sys.path.insert(0, app_dir)
+    if env_file:
+        from dotenv import load_dotenv
+        load_dotenv(env_file)
+    def serve(listen):
+        loaded = load(app, factory) if isinstance(app, str) else app() if factory else app
+        return Server(loaded, _say, access_log and not _quiet, timeout_graceful_shutdown and int(timeout_graceful_shutdown)).run(listen)
+    workers = int(workers or os.environ.get('WEB_CONCURRENCY', 1))
+    if reload:
+        _say("Will watch for changes in these directories: ['%s']" % os.getcwd())
+    if workers == 1 and not reload:
+        code = serve(lambda: _listen(host, int(port)))
+    elif isinstance(app, str):
+        code = _supervise(serve, _listen(host, int(port)), workers, reload)
+    else:
+        _say("You must pass the application as an import string to enable 'reload' or 'workers'.", 'WARNING')
+        code = 1
+    if code:
+        sys.exit(code)
 
 _VALUED = ('host', 'port', 'uds', 'fd', 'reload-dir', 'reload-include', 'reload-exclude', 'reload-delay', 'workers', 'loop', 'http', 'ws', 'lifespan', 'interface', 'env-file', 'log-config', 'log-level', 'forwarded-allow-ips', 'root-path', 'limit-concurrency', 'backlog', 'limit-max-requests', 'timeout-keep-alive', 'timeout-graceful-shutdown', 'ssl-keyfile', 'ssl-certfile', 'header', 'app-dir')
 def main():
-    args, name, options = sys.argv[1:], None, {}
+    args, name = sys.argv[1:], os.environ.get('UVICORN_APP')
+    variables = {key: 'UVICORN_' + key.upper().replace('-', '_') for key in _VALUED}
+    options = {key: os.environ[variable] for key, variable in variables.items() if os.environ.get(variable)}
     while args:
         arg = args.pop(0)
         if not arg.startswith('--'):
@@ -169,9 +118,5 @@ def main():
     if name is None:
         sys.stderr.write("Usage: uvicorn [OPTIONS] APP\nTry 'uvicorn --help' for help.\n\nError: Missing argument 'APP'.\n")
         sys.exit(2)
-    if 'ssl-keyfile' in options:
-        raise NotImplementedError('not simulated: TLS in Python')
-    if options.get('app-dir'):
-        sys.path.insert(0, options['app-dir'])
-    run(name, host=options.get('host', '127.0.0.1'), port=options.get('port', 8000), reload='reload' in options, factory='factory' in options,
-        access_log='no-access-log' not in options, log_level=options.get('log-level'))
+    options['access-log'] = not options.pop('no-access-log', False)
+    run(name, **{key.replace('-', '_'): value for key, value in options.items()})

@@ -9,7 +9,9 @@ class TabularInline(ModelAdmin):
     pass
 StackedInline = TabularInline
 def _page(title, body):
-    return HttpResponse('<!DOCTYPE html>\n<html lang="en-us" dir="ltr">\n<head>\n<title>%s | Django site admin</title>\n</head>\n<body>\n<h1 id="site-name"><a href="/admin/">%s</a></h1>\n%s\n</body>\n</html>\n' % (escape(title), escape(site.site_header), body))
+    from ...templatetags.static import static
+    styles = ''.join(['<link rel="stylesheet" href="%s">\n' % static('admin/css/%s.css' % name) for name in ('base', 'login')])
+    return HttpResponse('<!DOCTYPE html>\n<html lang="en-us" dir="ltr">\n<head>\n<title>%s | Django site admin</title>\n%s</head>\n<body>\n<h1 id="site-name"><a href="/admin/">%s</a></h1>\n%s\n</body>\n</html>\n' % (escape(title), styles, escape(site.site_header), body))
 class AdminSite:
     site_header, site_title, index_title = 'Django administration', 'Django site admin', 'Site administration'
     def __init__(self):
