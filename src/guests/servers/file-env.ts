@@ -2,7 +2,7 @@
  * `NAME` or, for secrets, `NAME_FILE`: how the entry scripts of the official database images take their
  * settings.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 
 /** The value, or what is wrong with it. */
 export type FromEnv = { readonly value: string } | { readonly wrong: string };
@@ -14,6 +14,6 @@ export function* fileEnv(env: ProcessStart['env'], name: string, otherwise = '')
   if (path === '') return { value: own === '' ? otherwise : own };
   const text = yield* sys.attempt(sys.readText(path));
   return text instanceof SysError
-    ? { wrong: `${path}: No such file or directory` }
+    ? { wrong: `${path}: ${errnoText(text.errno)}` }
     : { value: text.replace(/\n+$/, '') };
 }

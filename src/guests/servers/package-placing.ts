@@ -35,6 +35,17 @@ function* writeFiles(files: Files): Sys<void> {
   }
 }
 
+/** Adds the account that a web server's workers run as. Debian's servers use the existing www-data. */
+function* addSystemUser(name: string): Sys<void> {
+  const users = yield* sys.readText('/etc/passwd');
+  const groups = yield* sys.readText('/etc/group');
+  if (users.includes(`\n${name}:`)) return;
+  let id = 100;
+  while ((users + groups).includes(`:${id}:`)) id++;
+  yield* sys.writeFile('/etc/passwd', `${users}${name}:x:${id}:${id}:${name}:/:/sbin/nologin\n`);
+  yield* sys.writeFile('/etc/group', `${groups}${name}:x:${id}:\n`);
+}
+
 /** Apache has one name in Debian and another elsewhere. */
 const isForeign = (file: string, manager: Manager) =>
   manager === 'apt' ? file === 'httpd' : /^a(pache)?2/.test(file);
@@ -44,6 +55,8 @@ function* placeOne(name: string, manager: Manager): Sys<string[]> {
   const programs = ownProgramsOf(name) ?? [];
   const listed = yield* listedPaths(manager);
   if (programs[0] === 'apache2') yield* placeApache(manager);
+  if (manager !== 'apt' && /^(nginx|apache2)$/.test(programs[0] ?? ''))
+    yield* addSystemUser(programs[0]!.replace('2', ''));
   yield* writeFiles(filesOfPackage(bareName(name), manager));
   const own: string[] = [];
   for (const word of programs) {

@@ -36,13 +36,15 @@ export function getuid(_kernel: Kernel, process: Process): Identity {
 
 /** setgroups, setgid and setuid in one call, as used to drop root privileges. */
 export function setuid(_kernel: Kernel, process: Process, call: Call<'setuid'>): void {
-  const { uid, gid, groups } = call.identity;
+  const { uid, gid, groups, savedUid } = call.identity;
   const { realUid: _left, ...credentials } = process.credentials;
-  if (uid !== credentials.uid || gid !== credentials.gid) {
-    requireCapability(credentials, 'SETGID');
-    requireCapability(credentials, 'SETUID');
+  if (uid !== credentials.savedUid) {
+    if (uid !== credentials.uid || gid !== credentials.gid)
+      requireCapability(credentials, 'SETGID');
+    if (uid !== credentials.uid || (savedUid ?? uid) !== uid)
+      requireCapability(credentials, 'SETUID');
   }
-  process.credentials = Object.freeze({ ...credentials, uid, gid, groups });
+  process.credentials = Object.freeze({ ...credentials, uid, gid, groups, savedUid });
 }
 
 /** The ceiling on any process's open file limit (Linux's `fs.nr_open`). */

@@ -87,6 +87,7 @@ export interface Credentials {
   readonly gid: number;
   /** The real UID, set while running a set-uid program; `uid` is then the effective UID. */
   readonly realUid?: number;
+  readonly savedUid?: number | undefined;
   /** Supplementary groups, in ascending order. */
   readonly groups?: readonly number[];
   /** The capability bounding set. Defaults to all capabilities. */

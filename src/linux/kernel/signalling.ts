@@ -142,6 +142,7 @@ function isOne(process: Process, viewer: Process): boolean {
 }
 
 function mayKill(sender: Process, target: Process): boolean {
+  if (sender.credentials.uid === target.credentials.savedUid) return true;
   if (sender.credentials.uid === target.credentials.uid) return true;
   return capable(sender.credentials, 'KILL');
 }

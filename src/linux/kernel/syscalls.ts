@@ -158,6 +158,8 @@ export interface Identity {
   readonly groups: readonly number[];
   /** The real UID, if the caller is a set-uid program. */
   readonly realUid?: number;
+  /** The saved user ID. The process may switch back to this user, and this user may signal the process. */
+  readonly savedUid?: number | undefined;
 }
 
 export type FileType = 'file' | 'dir' | 'symlink' | 'fifo' | 'socket' | 'char' | 'block';

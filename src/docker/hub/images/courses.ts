@@ -2,7 +2,7 @@
 import type { Family } from './recipe';
 import { FLASK_APPS } from './flask-apps';
 import { STATIC_SITE } from './lesson-pages';
-import { PACKAGED_SITE } from './nginx';
+import { unprivilegedFiles } from './nginx';
 import { plain } from './tutorials';
 
 /** Defines a `dockercoins` image, whose program is run by an interpreter. */
@@ -77,10 +77,7 @@ USER 101`,
 1.25.3 1.25 mainline latest; 2023-10-25; on:1.25 186.9/70.7
 1.25-alpine mainline-alpine alpine; 2023-10-25; on:1.25-alpine 42.7/17.6
 1.24.0 1.24 stable; 2023-04-11; on:1.24 142.1/57.3`,
-    {
-      site: (layer) =>
-        layer.file('/etc/nginx/conf.d/default.conf', PACKAGED_SITE.replace(' 80;', ' 8080;')),
-    },
+    { site: unprivilegedFiles },
   ),
   plain(
     'crccheck/hello-world',

@@ -12,11 +12,13 @@ RUN set -eux; \tcp -v %SHARE%/postgresql.conf.sample %SHARE%/postgresql.conf.sam
   57821 9892 &sample
 RUN mkdir -p /var/run/postgresql && chown -R postgres:postgres /var/run/postgresql && chmod 2777 \
 /var/run/postgresql
-  0 129 /var/run/postgresql/:%UID%:2777
-ENV PGDATA=/var/lib/postgresql/data
-RUN mkdir -p "$PGDATA" && chown -R postgres:postgres "$PGDATA" && chmod 777 "$PGDATA"
+  0 129 /run/postgresql/:%UID%:2777
+since 18: ENV PGDATA=/var/lib/postgresql/%MAJOR%/docker
+since 18: VOLUME [/var/lib/postgresql]
+until 17: ENV PGDATA=/var/lib/postgresql/data
+until 17: RUN mkdir -p "$PGDATA" && chown -R postgres:postgres "$PGDATA" && chmod 777 "$PGDATA"
   0 168 /var/lib/postgresql/data/:%UID%:777
-VOLUME [/var/lib/postgresql/data]
+until 17: VOLUME [/var/lib/postgresql/data]
 COPY docker-entrypoint.sh /usr/local/bin/
   13480 4790 /usr/local/bin/docker-entrypoint.sh=postgres-entrypoint
 ENTRYPOINT ["docker-entrypoint.sh"]
@@ -30,7 +32,7 @@ const inPlace = (text: string, share: string, uid: number) =>
 const POSTGRES_DEBIAN = `
 RUN set -eux; \tgroupadd -r postgres --gid=999; \tuseradd -r -g postgres --uid=999 \
 --home-dir=/var/lib/postgresql --shell=/bin/bash postgres
-  9024 1163 user:postgres:999:/var/lib/postgresql:/bin/bash /var/lib/postgresql/:999
+  9024 1163 user:postgres:999:/var/lib/postgresql:/bin/bash /var/lib/postgresql/:999:1777
 RUN set -ex; \tapt-get update; \tapt-get install -y --no-install-recommends \t\tgnupg \t; \trm \
 -rf /var/lib/apt/lists/*
   10108928 4526080 /usr/bin/gpg
@@ -60,7 +62,7 @@ RUN set -ex; \t\texport PYTHONDONTWRITEBYTECODE=1; \tapt-get install -y --no-ins
 const POSTGRES_ALPINE = `
 RUN set -eux; \taddgroup -g 70 -S postgres; \tadduser -u 70 -S -D -G postgres -H -h \
 /var/lib/postgresql -s /bin/sh postgres
-  4795 1289 user:postgres:70:/var/lib/postgresql /var/lib/postgresql/:70
+  4795 1289 user:postgres:70:/var/lib/postgresql /var/lib/postgresql/:70:1777
 ENV LANG=en_US.utf8
 RUN mkdir /docker-entrypoint-initdb.d
   0 149 /docker-entrypoint-initdb.d/:0
@@ -117,7 +119,7 @@ ENTRYPOINT ["docker-entrypoint.sh"]
 EXPOSE 3306 33060`;
 
 const MYSQL_FOLDERS =
-  '/var/lib/mysql/:999:1777 /var/run/mysqld/:999:1777 /etc/mysql/conf.d/:0 /docker-entrypoint-initdb.d/:0';
+  '/var/lib/mysql/:999:1777 /run/mysqld/:999:1777 /etc/mysql/conf.d/:0 /docker-entrypoint-initdb.d/:0';
 
 const mysqlOn = (base: string, endings: readonly string[]): Flavour => ({
   base,

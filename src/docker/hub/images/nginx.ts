@@ -289,3 +289,23 @@ function laterFiles(layer: LayerBuilder, { MINOR = '' }: Values): void {
   layer.symlink('/var/log/nginx/error.log', '/dev/stderr');
   layer.program('/usr/bin/curl').program('/usr/bin/envsubst').dir('/docker-entrypoint.d');
 }
+
+/** The changes in nginxinc/nginx-unprivileged: port 8080, no `user` directive, and all writes go to /tmp. */
+export function unprivilegedFiles(layer: LayerBuilder): void {
+  const paths = ['proxy', 'client_body', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (kind) => `    ${kind}_temp_path /tmp/${kind.replace('_body', '')}_temp;\n`,
+  );
+  const conf = NGINX_CONF.replace('user  nginx;\n', '')
+    .replace('/var/run/', '/tmp/')
+    .replace('http {\n', `http {\n${paths.join('')}\n`);
+  for (const path of ['/var/cache/nginx', '/etc/nginx', '/etc/nginx/conf.d'])
+    layer.dir(path, 0o775, 101, 0);
+  layer.file('/etc/nginx/nginx.conf', conf, 0o664, 101, 0);
+  layer.file(
+    '/etc/nginx/conf.d/default.conf',
+    PACKAGED_SITE.replace(' 80;', ' 8080;'),
+    0o664,
+    101,
+    0,
+  );
+}

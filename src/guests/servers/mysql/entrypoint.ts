@@ -3,18 +3,16 @@
  * lies in /docker-entrypoint-initdb.d by a server that only the container reaches, then starts the real one.
  */
 import { toRadix } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, signalNumber, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { fileEnv } from '../file-env';
-import { findUser } from '../gosu';
+import { isRoot, scriptStep, switchUser, takeOwnership } from '../privileges';
 import { timeText } from '../time-text';
-import { newCluster } from '../sql/cluster';
 import { loadCluster, saveCluster } from '../sql/data-files';
 import { inBash, lastExec } from '../last-exec';
 import { which } from '../which';
-import { DATA_FOLDER } from './server';
+import { readServerOptions } from './startup';
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
-const INITIALIZE_US = 4_000_000;
 const RETRY_US = 50_000;
 
 const NO_PASSWORD = {
@@ -54,15 +52,6 @@ function* prepare(start: ProcessStart, args: readonly string[], product: Product
   const version = env['MARIADB_VERSION'] ?? env['MYSQL_VERSION'] ?? '';
   const hello = `Entrypoint script for ${product} Server ${version} started.`;
   yield* note(hello);
-  const account = yield* findUser('mysql');
-  if ((yield* sys.getuid()).uid === 0 && typeof account === 'object') {
-    yield* note("Switching to dedicated user 'mysql'");
-    const { uid, gid } = account.identity;
-    yield* sys.chown(DATA_FOLDER, uid, gid);
-    yield* sys.setuid(account.identity);
-    yield* note(hello);
-  }
-  if (yield* loadCluster(DATA_FOLDER)) return 0;
   const settings = new Map<string, string>();
   for (const name of ['ROOT_PASSWORD', 'DATABASE', 'USER', 'PASSWORD']) {
     const own = yield* fileEnv(env, `MYSQL_${name}`);
@@ -75,6 +64,18 @@ function* prepare(start: ProcessStart, args: readonly string[], product: Product
     }
     settings.set(name, chosen.value);
   }
+  const options = yield* readServerOptions(args);
+  const folder = options.get('datadir')!;
+  const directories = [folder, options.get('socket')!.replace(/\/[^/]*$/, '')];
+  for (const path of directories)
+    if (!(yield* scriptStep('mkdir', path, sys.makeDirectories(path)))) return 1;
+  if (yield* isRoot()) {
+    if (!(yield* takeOwnership('mysql', directories))) return 1;
+    yield* note("Switching to dedicated user 'mysql'");
+    if (!(yield* switchUser('mysql'))) return 1;
+    yield* note(hello);
+  }
+  if (yield* loadCluster(folder)) return 0;
   const isOpen = ['MYSQL_ALLOW_EMPTY_PASSWORD', 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD'];
   const isRandom = ['MYSQL_RANDOM_ROOT_PASSWORD', 'MARIADB_RANDOM_ROOT_PASSWORD'];
   const has = (names: readonly string[]) => names.some((name) => (env[name] ?? '') !== '');
@@ -82,7 +83,8 @@ function* prepare(start: ProcessStart, args: readonly string[], product: Product
     yield* note(NO_PASSWORD[product], 'ERROR');
     return 1;
   }
-  return yield* initialize(start, args, product, settings, has(isRandom));
+  if (!(yield* scriptStep('ls', `${SCRIPTS}/`, sys.readdir(SCRIPTS)))) return 2;
+  return yield* initialize(start, args, product, settings, has(isRandom), folder);
 }
 
 function* initialize(
@@ -91,17 +93,23 @@ function* initialize(
   product: Product,
   settings: ReadonlyMap<string, string>,
   isRandom: boolean,
+  folder: string,
 ): Sys<number> {
   yield* note('Initializing database files');
-  yield* sys.sleep(INITIALIZE_US);
-  const system = ['information_schema', 'mysql', 'performance_schema', 'sys'];
-  yield* saveCluster(DATA_FOLDER, newCluster(system, { root: '' }));
+  const status = yield* run(start, [...args, '--initialize-insecure']);
+  if (status !== 0) return status;
   yield* note('Database files initialized');
   yield* note('Starting temporary server');
   const server = yield* spawn(start, [...args, '--skip-networking']);
   const client = product === 'MySQL' ? 'mysql' : 'mariadb';
   const admin = product === 'MySQL' ? 'mysqladmin' : 'mariadb-admin';
-  while ((yield* run(start, [admin, 'ping'], false)) !== 0) yield* sys.sleep(RETRY_US);
+  while ((yield* run(start, [admin, 'ping'], false)) !== 0) {
+    if (yield* sys.waitpidNow(server)) {
+      yield* note('Unable to start server.', 'ERROR');
+      return 1;
+    }
+    yield* sys.sleep(RETRY_US);
+  }
   yield* note('Temporary server started.');
   let password = settings.get('ROOT_PASSWORD')!;
   if (isRandom) {
@@ -125,9 +133,9 @@ function* initialize(
   yield* sys.waitpid(server);
   yield* note('Temporary server stopped');
   if (code !== 0) return code;
-  const kept = yield* loadCluster(DATA_FOLDER);
+  const kept = yield* loadCluster(folder);
   const roles = { root: password, ...(isUser ? { [user]: settings.get('PASSWORD')! } : {}) };
-  if (kept) yield* saveCluster(DATA_FOLDER, { ...kept, roles });
+  if (kept) yield* saveCluster(folder, { ...kept, roles });
   yield* sys.write(1, '\n');
   yield* note(`${product} init process done. Ready for start up.`);
   yield* sys.write(1, '\n');
@@ -172,5 +180,7 @@ function* run(start: ProcessStart, argv: readonly string[], isLoud = true, input
   const status = yield* sys.attempt(function* () {
     return yield* sys.waitpid(yield* spawn(start, argv, isLoud, input));
   });
-  return status instanceof SysError ? 127 : (status.exitCode ?? 1);
+  return status instanceof SysError
+    ? 127
+    : (status.exitCode ?? 128 + signalNumber(status.termSignal!));
 }

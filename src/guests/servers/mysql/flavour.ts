@@ -1,4 +1,6 @@
 /** What MySQL and MariaDB have different: names, settings, and the words of their logs. */
+import { sys, type Sys } from '../../../linux/kernel';
+import { timeText } from '../time-text';
 
 export interface Flavour {
   readonly isMaria: boolean;
@@ -14,9 +16,21 @@ export function flavourOf(env: Readonly<Record<string, string>>): Flavour {
   return { isMaria: true, version: `${number}-MariaDB-${maria}` };
 }
 
-/** Without their time. */
-export function logLines(flavour: Flavour, moment: string, fact: string): string[] {
-  return (flavour.isMaria ? maria : mysql)(flavour.version, fact)[moment] ?? [];
+function* writeLines({ isMaria }: Flavour, lines: readonly string[]): Sys<void> {
+  const time = timeText((yield* sys.clock()).unixUs);
+  const stamp = isMaria ? time.slice(0, 19) : `${time.replace(' ', 'T')}Z`;
+  yield* sys.write(2, lines.map((line) => `${stamp} ${line}\n`).join(''));
+}
+
+export const log = (flavour: Flavour, moment: string, fact = ''): Sys<void> =>
+  writeLines(flavour, (flavour.isMaria ? maria : mysql)(flavour.version, fact)[moment] ?? []);
+
+/** Logs an error. Only MySQL 8 and later print the error's number and subsystem. */
+export function logError(flavour: Flavour, code: number, text: string): Sys<void> {
+  const tagged = `[Server] ${text}`.replace('[Server] InnoDB:', '[InnoDB]');
+  const isPlain = flavour.isMaria || flavour.version.startsWith('5.');
+  const line = isPlain ? text : `[MY-${String(code).padStart(6, '0')}] ${tagged}`;
+  return writeLines(flavour, [`0 [ERROR] ${line}`]);
 }
 
 type Moments = Readonly<Record<string, readonly string[] & string[]>>;
@@ -29,6 +43,8 @@ function mysql(version: string, fact: string): Moments {
     start: [
       system('MY-010116', `/usr/sbin/mysqld (mysqld ${version}) starting as process ${fact}`),
       '1 [System] [MY-013576] [InnoDB] InnoDB initialization has started.',
+    ],
+    opened: [
       '1 [System] [MY-013577] [InnoDB] InnoDB initialization has ended.',
       '0 [Warning] [MY-010068] [Server] CA certificate ca.pem is self signed.',
     ],
@@ -53,10 +69,7 @@ function mysql(version: string, fact: string): Moments {
       failed('MY-010119', 'Aborting'),
     ],
     empty: [
-      failed(
-        'MY-010457',
-        '--initialize specified but the data directory has files in it. Aborting.',
-      ),
+      failed('MY-011011', 'Failed to find valid data directory.'),
       failed('MY-010119', 'Aborting'),
     ],
     port: [

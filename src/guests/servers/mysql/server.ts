@@ -19,7 +19,7 @@ import type { Of, SqlValue, Statement } from '../sql/statements';
 import { currentIn, transact, type Transaction } from '../sql/transaction';
 import { Work, type Surroundings } from '../sql/work';
 import { explained } from './explain';
-import { flavourOf, logLines, type Flavour } from './flavour';
+import { flavourOf, log, logError, type Flavour } from './flavour';
 import { ENOUGH, greeting, readLogin, secretOf, switchTo, type Login, type Method } from './login';
 import { numbered, packet, readInt, takePacket } from './packets';
 import { filled, inBytes, preparedReply, type Prepared } from './prepared';
@@ -46,10 +46,18 @@ import { joined, parted, qualified } from './schemas';
 import { shown } from './show';
 import { settingOf, variablesOf } from './variables';
 import { failureOf } from './words';
-
-export const DATA_FOLDER = '/var/lib/mysql';
+import { isRoot, switchUser } from '../privileges';
+import {
+  environmentError,
+  idleBytes,
+  initializeData,
+  openData,
+  readServerOptions,
+  socketError,
+} from './startup';
 
 interface World {
+  readonly folder: string;
   readonly cluster: Cluster;
   readonly flavour: Flavour;
   readonly isStopping: boolean;
@@ -95,18 +103,34 @@ export function* mysqld(start: ProcessStart): Sys<number> {
 
 function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> | number> {
   const pid = yield* sys.getpid();
-  if ((yield* sys.getuid()).uid === 0) {
-    yield* log(flavour, 'root');
+  const options = yield* readServerOptions(start.argv);
+  const folder = options.get('datadir')!;
+  if (yield* isRoot()) {
+    const user = options.get('user');
+    if (user === undefined) yield* log(flavour, 'root');
+    if (user === undefined || !(yield* switchUser(user))) return 1;
+  }
+  yield* sys.memory(idleBytes(flavour, options), 0);
+  let error = yield* environmentError(flavour, options);
+  if (options.has('initialize-insecure')) {
+    error ??= yield* initializeData(flavour, options);
+    if (!error) return 0;
+  } else yield* log(flavour, 'start', String(pid));
+  error ??= yield* openData(flavour, folder);
+  error ??= yield* socketError(flavour, options.get('socket')!);
+  if (error) {
+    yield* logError(flavour, ...error);
+    yield* logError(flavour, 10119, 'Aborting');
     return 1;
   }
-  const cluster = yield* loadCluster(DATA_FOLDER);
+  const cluster = yield* loadCluster(folder);
   if (!cluster) {
     yield* log(flavour, 'empty');
     return 1;
   }
   const isPrivate = start.argv.includes('--skip-networking');
   yield* catchSignals(['TERM', 'INT']);
-  yield* log(flavour, 'start', String(pid));
+  yield* log(flavour, 'opened');
   const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '0.0.0.0', 3306));
   if (listener instanceof SysError) {
     yield* log(flavour, 'port');
@@ -114,6 +138,7 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   }
   yield* log(flavour, 'ready', isPrivate ? '0' : '3306');
   const world = {
+    folder,
     cluster,
     flavour,
     isStopping: false,
@@ -132,14 +157,6 @@ function methodOf({ argv }: ProcessStart, { isMaria, version }: Flavour): Method
   return isOld || given?.includes('native') === true
     ? 'mysql_native_password'
     : 'caching_sha2_password';
-}
-
-function* log(flavour: Flavour, moment: string, fact = ''): Sys<void> {
-  const { unixUs } = yield* sys.clock();
-  const time = timeText(unixUs);
-  const stamp = flavour.isMaria ? time.slice(0, 19) : `${time.replace(' ', 'T')}Z`;
-  const lines = logLines(flavour, moment, fact).map((line) => `${stamp} ${line}\n`);
-  yield* sys.write(2, lines.join(''));
 }
 
 function* answer(begun: World, client: Client): Sys<Turn<World>> {
@@ -291,7 +308,7 @@ function* query(world: World, session: Session, text: string): Sys<Done> {
     const { cluster } = done.world;
     const isOfUsers = /^\s*(create|drop)\s+user\b/i.test(text);
     const after = isOfUsers ? noteUser(cluster, text) : cluster;
-    yield* saveChange(DATA_FOLDER, world.cluster, after);
+    yield* saveChange(world.folder, world.cluster, after);
     return { ...done, world: { ...done.world, cluster: after } };
   } catch (error) {
     if (!(error instanceof SqlError)) throw error;

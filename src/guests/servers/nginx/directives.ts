@@ -62,7 +62,7 @@ export const SIMULATED = words(`
   uwsgi_hide_header uwsgi_intercept_errors uwsgi_ignore_client_abort uwsgi_temp_path
   uwsgi_temp_file_write_size uwsgi_max_temp_file_size uwsgi_next_upstream uwsgi_ignore_headers
   uwsgi_cache uwsgi_cache_path uwsgi_cache_valid uwsgi_cache_key uwsgi_cache_bypass uwsgi_no_cache
-  uwsgi_cache_use_stale uwsgi_cache_background_update uwsgi_cache_lock`);
+  uwsgi_cache_use_stale uwsgi_cache_background_update uwsgi_cache_lock scgi_temp_path`);
 
 /** May stand more than once in a block. */
 const MANY = words(`

@@ -106,6 +106,8 @@ function* fillTemplates(name: string, env: Env): Sys<void> {
   const suffix = env['NGINX_ENVSUBST_TEMPLATE_SUFFIX'] ?? '.template';
   for (const file of yield* filesIn(from)) {
     if (!file.endsWith(suffix)) continue;
+    if ((yield* sys.attempt(sys.access(to, { write: true }))) instanceof SysError)
+      return yield* say(env, `${name}: ERROR: ${from} exists, but ${to} is not writable`);
     const target = `${to}/${file.slice(0, -suffix.length)}`;
     yield* say(env, `${name}: Running envsubst on ${from}/${file} to ${target}`);
     const text = yield* sys.readText(`${from}/${file}`);

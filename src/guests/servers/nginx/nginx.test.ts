@@ -32,7 +32,8 @@ const REFUSED: readonly (readonly [string, string])[] = [
 
 function testConfig(text: string): string {
   const bench = new Bench({ nginx });
-  for (const path of ['/etc/nginx/conf.d']) bench.kernel.makeDirectories(path);
+  for (const path of ['/etc/nginx/conf.d', '/var/run', '/var/log/nginx'])
+    bench.kernel.makeDirectories(path);
   bench.put('/etc/nginx/nginx.conf', 'events { }\nhttp {\n  include conf.d/*.conf;\n}\n');
   bench.put('/etc/nginx/conf.d/a.conf', text);
   return bench.output('nginx', '-t');

@@ -4,14 +4,22 @@
  * pages and logs. What a configuration asks for beyond that stops it with a word about it.
  */
 import { deepFreeze, wordTable } from '../../../lib/base';
-import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import {
+  signalNumber,
+  SysError,
+  sys,
+  type ProcessStart,
+  type Sys,
+  type WaitStatus,
+} from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { checkBlock } from './directives';
 import { readSettings } from './read-settings';
 import type { Settings } from './settings';
-import { ConfigFault, readFile, type Directive } from './syntax';
-
-import { ERROR_LOG, errorTime, openLog } from './logs';
+import { COMMAND_LINE, ConfigFault, parse, readFile, type Directive } from './syntax';
+import { ERROR_LOG, errorTime, logLine, openLog, report } from './logs';
+import { createPaths, must, touch } from './startup';
+import { numberedError } from '../privileges';
 
 const CONFIG = '/etc/nginx/nginx.conf';
 
@@ -41,7 +49,8 @@ export function* nginx(start: ProcessStart): Sys<number> {
   const at = args.findIndex((arg) => arg === '-c');
   const file = at < 0 ? CONFIG : (args[at + 1] ?? CONFIG);
   if (args.includes('-t') || args.includes('-T')) return yield* testConfig(file, args);
-  if (args.includes('-s')) return yield* signalMaster(args[args.indexOf('-s') + 1] ?? '', file);
+  if (args.includes('-s'))
+    return yield* signalMaster(args[args.indexOf('-s') + 1] ?? '', file, args);
   if (args.includes('-h') || args.includes('-?')) {
     yield* sys.write(2, `nginx version: nginx/${version}\n${USAGE}`);
     return 0;
@@ -56,47 +65,56 @@ export function* nginx(start: ProcessStart): Sys<number> {
   return yield* master(start, version, file);
 }
 
-/** Reads a configuration; answers an exit code where it cannot be used, having said why. */
-function* loadConfig(file: string): Sys<Settings | number> {
+function* readConfig(file: string, args: readonly string[]): Sys<Settings> {
+  const extra = args.find((_, i) => args[i - 1] === '-g') ?? '';
+  const main = [...(yield* parse(COMMAND_LINE, extra)), ...(yield* readFile(file))];
+  const absent = checkBlock(main);
+  if (absent !== undefined)
+    throw new ConfigFault(`not simulated: nginx: the directive "${absent}"`);
+  if (!main.some(({ name }) => name === 'events'))
+    throw new ConfigFault('no "events" section in configuration');
+  // Frozen settings are shared by the master, its workers and their checkpoints.
+  return deepFreeze(yield* readSettings(main));
+}
+
+/** Reads the configuration and creates the files and directories that it names. */
+function* loadConfig(file: string, args: readonly string[]): Sys<Settings> {
+  const settings = yield* readConfig(file, args);
+  yield* createPaths(settings.startup);
+  yield* must(`open() "${settings.pidFile}"`, touch(settings.pidFile));
+  return settings;
+}
+
+/** Runs a startup step. If the step fails, prints the reason and returns an exit code. */
+function* orExitCode<T>(step: Sys<T>): Sys<T | number> {
   try {
-    const main = yield* readFile(file);
-    const absent = checkBlock(main);
-    if (absent !== undefined) {
-      yield* sys.write(2, `not simulated: nginx: the directive "${absent}"\n`);
-      return 125;
-    }
-    if (!main.some(({ name }) => name === 'events'))
-      throw new ConfigFault('no "events" section in configuration');
-    // Frozen settings are shared by the master, its workers and their checkpoints.
-    return deepFreeze(yield* readSettings(main));
+    return yield* step;
   } catch (error) {
     if (!(error instanceof ConfigFault)) throw error;
     if (error.message.startsWith('not simulated')) {
       yield* sys.write(2, `${error.message}\n`);
       return 125;
     }
-    const pid = yield* sys.getpid();
-    const { unixUs } = yield* sys.clock();
-    // Once in the log, which the images lead to the same place, and once for who started it.
-    const log = yield* openLog(ERROR_LOG, 2);
-    yield* sys.write(log, `${errorTime(unixUs)} [emerg] ${pid}#${pid}: ${error.message}\n`);
-    yield* sys.write(2, `nginx: [emerg] ${error.message}\n`);
+    yield* report('emerg', error.message);
     return 1;
   }
 }
 
+function* checkConfig(file: string, args: readonly string[]): Sys<void> {
+  const { pidFile, startup } = yield* readConfig(file, args);
+  const say = (text: string) => sys.write(2, args.includes('-q') ? '' : `nginx: ${text}\n`);
+  yield* say(`the configuration file ${file} syntax is ok`);
+  yield* must(`open() "${pidFile}"`, touch(pidFile));
+  yield* createPaths(startup);
+  yield* say(`configuration file ${file} test is successful`);
+}
+
 function* testConfig(file: string, args: readonly string[]): Sys<number> {
-  const settings = yield* loadConfig(file);
-  if (typeof settings === 'number') {
+  const code = yield* orExitCode(checkConfig(file, args));
+  if (typeof code === 'number') {
     yield* sys.write(2, `nginx: configuration file ${file} test failed\n`);
-    return settings;
+    return code;
   }
-  if (!args.includes('-q'))
-    yield* sys.write(
-      2,
-      `nginx: the configuration file ${file} syntax is ok\n` +
-        `nginx: configuration file ${file} test is successful\n`,
-    );
   if (args.includes('-T'))
     for (const path of filesOf(file, yield* readFile(file)))
       yield* sys.write(1, `# configuration file ${path}:\n${yield* sys.readText(path)}\n`);
@@ -117,30 +135,25 @@ function filesOf(main: string, directives: readonly Directive[]): Set<string> {
 const SIGNALS = { stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' } as const;
 
 /** `nginx -s reload`. */
-function* signalMaster(name: string, file: string): Sys<number> {
+function* signalMaster(name: string, file: string, args: readonly string[]): Sys<number> {
   if (!Object.hasOwn(SIGNALS, name)) {
     yield* sys.write(2, `nginx: invalid option: "-s ${name}"\n`);
     return 1;
   }
-  const settings = yield* loadConfig(file);
+  const settings = yield* orExitCode(readConfig(file, args));
   if (typeof settings === 'number') return settings;
   const written = yield* sys.attempt(sys.readText(settings.pidFile));
-  // A master that may not write its file runs here all the same, as process 1.
-  const isFirst = written instanceof SysError && (yield* isMaster(1));
-  const pid = isFirst ? 1 : written instanceof SysError ? 0 : Number(written);
+  const pid = written instanceof SysError ? 0 : Number(written);
   const signal = SIGNALS[name as keyof typeof SIGNALS];
   if (pid > 0 && !((yield* sys.attempt(sys.kill(pid, signal))) instanceof SysError)) return 0;
   const why =
     pid > 0
       ? `[alert] kill(${pid}, ${signalNumber(signal)}) failed (3: No such process)`
-      : `[error] open() "${settings.pidFile}" failed (2: No such file or directory)`;
+      : written instanceof SysError
+        ? `[error] open() "${settings.pidFile}" failed (${numberedError(written)})`
+        : `[error] invalid PID number "${written.trim()}" in "${settings.pidFile}"`;
   yield* sys.write(2, `nginx: ${why}\n`);
   return 1;
-}
-
-function* isMaster(pid: number): Sys<boolean> {
-  const line = yield* sys.attempt(sys.readText(`/proc/${pid}/cmdline`));
-  return !(line instanceof SysError) && line.startsWith('nginx: master');
 }
 
 /** What a master in the background is started with: its sockets, from descriptor 3 on. */
@@ -167,7 +180,8 @@ function* detach(start: ProcessStart, listeners: readonly number[], pidFile: str
 }
 
 interface MasterState {
-  readonly worker: number;
+  /** Undefined after the worker failed to start. */
+  readonly worker: number | undefined;
   readonly listeners: readonly number[];
   readonly ports: readonly number[];
   readonly version: string;
@@ -178,7 +192,7 @@ interface MasterState {
 function* master(start: ProcessStart, version: string, file: string): Sys<number> {
   let state = start.resume as MasterState | undefined;
   if (!state) {
-    const settings = yield* loadConfig(file);
+    const settings = yield* orExitCode(loadConfig(file, start.argv));
     if (typeof settings === 'number') return settings;
     const detached = start.image as Detached | undefined;
     const listeners = [...(detached?.listeners ?? [])];
@@ -187,36 +201,39 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
       if (fd === undefined) return 1;
       listeners.push(fd);
     }
-    const staysInFront = start.argv.some((arg) => /\bdaemon\s+off\b/.test(arg));
-    if (settings.isDaemon && !staysInFront && !detached)
-      return yield* detach(start, listeners, settings.pidFile);
+    if (settings.isDaemon && !detached) return yield* detach(start, listeners, settings.pidFile);
     yield* catchSignals(['TERM', 'QUIT', 'INT', 'HUP']);
-    const errorLog = yield* openLog(ERROR_LOG, 2);
+    const errorLog = yield* openLog(settings.startup.errorLog, 2);
     yield* sys.settitle(`nginx: master process ${start.argv.join(' ')}`);
     const worker = yield* startWorker(start, settings, version, listeners);
     if (Number(version.split('.')[1]) >= 21) yield* announce(start, version, errorLog, worker);
     const { ports, pidFile } = settings;
-    // nginx would end where it cannot write it.
     yield* sys.attempt(sys.writeFile(pidFile, `${yield* sys.getpid()}\n`));
     state = { worker, listeners, ports, version, file, pidFile };
   }
   for (let first = start.resume !== undefined; ; first = false) {
     if (!first) yield* sys.checkpoint(state);
-    const error = yield* sys.attempt(sys.waitpid(state.worker), 'EINTR');
-    if (!(error instanceof SysError)) {
-      yield* sys.attempt(sys.unlink(state.pidFile));
-      return 0;
+    const { worker }: MasterState = state;
+    const ended = yield* sys.attempt<unknown>(worker ? sys.waitpid(worker) : sys.poll([]), 'EINTR');
+    if (!(ended instanceof SysError)) {
+      if ((ended as WaitStatus).exitCode !== 2) break;
+      const text = `worker process ${worker} exited with fatal code 2 and cannot be respawned`;
+      yield* logLine(ERROR_LOG, 'alert', text);
+      state = { ...state, worker: undefined };
     }
     for (const signal of yield* sys.sigpending())
       if (signal === 'HUP') state = yield* reload(start, state);
-      else yield* sys.kill(state.worker, signal);
+      else if (state.worker) yield* sys.kill(state.worker, signal);
+      else return 0;
   }
+  yield* sys.attempt(sys.unlink(state.pidFile));
+  return 0;
 }
 
 function* listenOn(port: number): Sys<number | undefined> {
   const result = yield* sys.attempt(sys.listen('0.0.0.0', port));
   if (!(result instanceof SysError)) return result;
-  const reason = result.errno === 'EADDRINUSE' ? '98: Address already in use' : result.errno;
+  const reason = numberedError(result);
   yield* sys.write(2, `nginx: [emerg] bind() to 0.0.0.0:${port} failed (${reason})\n`);
   return undefined;
 }
@@ -238,7 +255,7 @@ function* startWorker(
 
 /** SIGHUP: a new worker with the new configuration; the old one stays where that is bad. */
 function* reload(start: ProcessStart, state: MasterState): Sys<MasterState> {
-  const settings = yield* loadConfig(state.file);
+  const settings = yield* orExitCode(loadConfig(state.file, start.argv));
   if (typeof settings === 'number') return state;
   const listeners: number[] = [];
   for (const port of settings.ports) {
@@ -249,8 +266,10 @@ function* reload(start: ProcessStart, state: MasterState): Sys<MasterState> {
   }
   for (const [i, port] of state.ports.entries())
     if (!settings.ports.includes(port)) yield* sys.close(state.listeners[i]!);
-  yield* sys.kill(state.worker, 'QUIT');
-  yield* sys.waitpid(state.worker);
+  if (state.worker) {
+    yield* sys.kill(state.worker, 'QUIT');
+    yield* sys.waitpid(state.worker);
+  }
   const worker = yield* startWorker(start, settings, state.version, listeners);
   return { ...state, worker, listeners, ports: settings.ports };
 }

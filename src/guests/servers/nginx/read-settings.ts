@@ -22,6 +22,7 @@ import {
 import { faultAt, type Directive } from './syntax';
 import { checkVariables } from './variable-names';
 import { networkOf } from './visit';
+import { readStartup } from './startup';
 
 const COMBINED =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent ' +
@@ -40,6 +41,7 @@ export function* readSettings(main: readonly Directive[]): Sys<Settings> {
     ports: [...new Set(servers.flatMap((server) => server.ports))],
     upstreams: Object.fromEntries(upstreams),
     maps: mapsOf(http),
+    startup: yield* readStartup(main),
     isDaemon: all(main, 'daemon')[0]?.args[0] !== 'off',
     pidFile: all(main, 'pid')[0]?.args[0] ?? '/var/run/nginx.pid',
   };

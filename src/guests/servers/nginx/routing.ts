@@ -68,12 +68,18 @@ export function lacksSlash({ server, uri }: Visit): boolean {
 /** What `try_files` found: a file, another path, a named location, or a status. */
 export type Tried = 'file' | 'again' | Location | number;
 
-export function* tryFiles(visit: Visit, files: readonly string[]): Sys<Tried> {
+export function* tryFiles(
+  visit: Visit,
+  files: readonly string[],
+  log: (text: string) => Sys<void>,
+): Sys<Tried> {
   const { location, server } = visit;
   for (const file of files.slice(0, -1)) {
     const name = fillIn(file, visit);
     const path = fileOf(location, name, visit);
     const stat = yield* sys.attempt(sys.stat(path.replace(/(.)\/$/, '$1')));
+    if (stat instanceof SysError && stat.errno === 'EACCES')
+      yield* log(`stat() "${path}" failed (13: Permission denied)`);
     if (stat instanceof SysError || (stat.type === 'dir') !== name.endsWith('/')) continue;
     visit.isAsSent &&= visit.uri === name;
     visit.uri = name;

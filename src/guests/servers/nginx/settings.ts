@@ -5,6 +5,7 @@
 import { wordTable } from '../../../lib/base';
 import type { Certificate, ServerTls } from '../../../lib/pki';
 import type { Directive } from './syntax';
+import type { Startup } from './startup';
 
 export interface Peer {
   /** As it was written: "web:80". */
@@ -176,6 +177,7 @@ export interface VariableMap {
   readonly otherwise: string;
 }
 export interface Settings {
+  readonly startup: Startup;
   readonly servers: readonly VirtualServer[];
   readonly ports: readonly number[];
   /** Of the ports that speak TLS. */

@@ -1,6 +1,7 @@
 /** The words of an nginx configuration (`src/core/ngx_conf_file.c`): directives, blocks, includes. */
 import { Nesting, wordTable } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { numberedError } from '../privileges';
 
 /** A configuration that nginx refuses; the message ends with the place. */
 export class ConfigFault extends Error {}
@@ -17,7 +18,7 @@ export interface Directive extends Place {
 }
 
 export function faultAt(message: string, { file, line }: Place): ConfigFault {
-  return new ConfigFault(`${message} in ${file}:${line}`);
+  return new ConfigFault(`${message} in ${file === COMMAND_LINE ? file : `${file}:${line}`}`);
 }
 
 interface Word extends Place {
@@ -98,11 +99,17 @@ const BLOCKS_MAX = 100;
 export function* readFile(file: string, from?: Place, depth = 0): Sys<Directive[]> {
   const text = yield* sys.attempt(sys.readText(file));
   if (text instanceof SysError || depth > FILES_MAX) {
-    const why =
-      text instanceof SysError ? '2: No such file or directory' : '24: Too many open files';
+    const why = text instanceof SysError ? numberedError(text) : '24: Too many open files';
     const message = `open() "${file}" failed (${why})`;
     throw from ? faultAt(message, from) : new ConfigFault(message);
   }
+  return yield* parse(file, text, depth);
+}
+
+/** The file name of directives that come from `nginx -g`. */
+export const COMMAND_LINE = 'command line';
+
+export function* parse(file: string, text: string, depth = 0): Sys<Directive[]> {
   const list = words(file, text);
   const parser = new Parser(list, { file, line: text.split('\n').length }, depth);
   return yield* parser.block(false);

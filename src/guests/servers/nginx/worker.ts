@@ -3,7 +3,7 @@
  * a location, who may come in, `try_files`, and then a file, an upstream or a text answers.
  */
 import { NO_BYTES, deepFreeze } from '../../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import {
   catchSignals,
   findFile,
@@ -16,7 +16,7 @@ import {
 } from '../http-server';
 import { isLimited, keepRate, mayEnter, type Refusal } from './access';
 import { folderPage } from './listing';
-import { ERROR_LOG, errorTime, openLog } from './logs';
+import { errorTime, logLine, openLog } from './logs';
 import { NO_ANSWER, errorPage, filePage, redirect, statusOf, textPage, withHeaders } from './pages';
 import { passOn } from './pass-on';
 import { runSteps, type Returned } from './rewrite';
@@ -24,6 +24,7 @@ import { chooseLocation, chooseServer, lacksSlash, tryFiles } from './routing';
 import type { Location, Settings, VirtualServer } from './settings';
 import { fileOf, fillIn, type Visit } from './visit';
 import { EMPTY, type Kept, type Made, type Worker } from './worker-state';
+import { dropRoot } from './startup';
 
 /** The program `nginx-worker`: descriptors from 3 on are the listening sockets. */
 export function* nginxWorker(start: ProcessStart): Sys<number> {
@@ -34,9 +35,15 @@ export function* nginxWorker(start: ProcessStart): Sys<number> {
     version,
     settings,
     accessLogs: yield* openAccessLogs(settings),
-    errorLog: yield* openLog(ERROR_LOG, 2),
+    errorLog: yield* openLog(settings.startup.errorLog, 2),
     hostname: (yield* sys.uname()).nodename,
   };
+  const { user, errorLog } = settings.startup;
+  const failure = user && !resumed ? yield* dropRoot(user) : undefined;
+  if (failure !== undefined) {
+    yield* logLine(errorLog, 'emerg', failure);
+    return 2;
+  }
   const [listener = 3, ...listeners] = settings.ports.map((_port, i) => 3 + i);
   // Every checkpoint includes the configuration. Freezing it lets them share it instead of copying it.
   const { tls } = deepFreeze(config).settings;
@@ -189,7 +196,9 @@ function* inLocation(visit: Visit, hands: Hands): Sys<Made | 'server' | 'search'
   const refusal = yield* mayEnter(visit);
   if (refusal) return yield* refused(visit, config, refusal);
   if (visit.location.tryFiles) {
-    const tried = yield* tryFiles(visit, visit.location.tryFiles);
+    const tried = yield* tryFiles(visit, visit.location.tryFiles, (text) =>
+      logError(visit, config, text, undefined, 'crit'),
+    );
     if (typeof tried === 'number') return errorMade(visit, config, tried);
     if (tried === 'again') return 'server';
     if (tried !== 'file') return tried;
@@ -249,7 +258,13 @@ function* folder(visit: Visit, config: Worker, path: string): Sys<Made | 'server
   for (const text of location.index) {
     const index = fillIn(text, visit);
     const isPath = index.startsWith('/');
-    if (!isPath && (yield* findFile(`${path}${index}`)).kind !== 'file') continue;
+    const stat = isPath ? undefined : yield* sys.attempt(sys.stat(`${path}${index}`));
+    if (stat instanceof SysError) {
+      if (stat.errno !== 'EACCES') continue;
+      yield* logError(visit, config, `"${path}${index}" is forbidden (13: Permission denied)`);
+      return errorMade(visit, config, 403);
+    }
+    if (stat?.type === 'dir') continue;
     visit.uri = isPath ? index : `${visit.uri}${index}`;
     visit.isAsSent = false;
     visit.isInternal = true;
@@ -261,7 +276,11 @@ function* folder(visit: Visit, config: Worker, path: string): Sys<Made | 'server
     return errorMade(visit, config, 404);
   }
   if (location.listing) {
-    const body = yield* folderPage(path, visit.uri, location.listing);
+    const body = yield* sys.attempt(folderPage(path, visit.uri, location.listing), 'EACCES');
+    if (body instanceof SysError) {
+      yield* logError(visit, config, `opendir() "${path}" failed (13: Permission denied)`);
+      return errorMade(visit, config, 403);
+    }
     return { response: textPage(visit, config, 200, body, 'text/html'), isOwn: true };
   }
   yield* logError(visit, config, `directory index of "${path}" is forbidden`);
@@ -304,7 +323,13 @@ function* withErrorPage(visit: Visit, hands: Hands, made: Made): Sys<readonly [V
   return [inner, { response: { ...response, head }, isOwn: true }];
 }
 
-function* logError(visit: Visit, config: Worker, text: string, upstream?: string): Sys<void> {
+function* logError(
+  visit: Visit,
+  config: Worker,
+  text: string,
+  upstream?: string,
+  level = 'error',
+): Sys<void> {
   const { request, server } = visit;
   const pid = yield* sys.getpid();
   const line = `"${request.method} ${request.target} ${request.version}"`;
@@ -313,6 +338,6 @@ function* logError(visit: Visit, config: Worker, text: string, upstream?: string
     `client: ${request.peer.address}, server: ${server.names[0] ?? ''}, request: ${line}` +
     (upstream === undefined ? '' : `, upstream: "${upstream}"`) +
     (host === undefined ? '' : `, host: "${host}"`);
-  const head = `${errorTime(visit.startUs)} [error] ${pid}#${pid}: *${request.connection}`;
+  const head = `${errorTime(visit.startUs)} [${level}] ${pid}#${pid}: *${request.connection}`;
   yield* sys.write(config.errorLog, `${head} ${text}, ${where}\n`);
 }

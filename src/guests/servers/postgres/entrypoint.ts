@@ -5,12 +5,20 @@
 import { MILLISECOND_US, wordTable } from '../../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { fileEnv } from '../file-env';
-import { findUser } from '../gosu';
+import { scriptStep } from '../privileges';
+import { initdbError, majorOf, oldDatabases, prepareDirectories } from './data-directory';
 import { newCluster } from '../sql/cluster';
-import { loadCluster, saveCluster } from '../sql/data-files';
+import { saveCluster } from '../sql/data-files';
 import { inBash, lastExec } from '../last-exec';
 import { which } from '../which';
-import { PROGRESS, NO_PASSWORD, OPEN_WARNING, TRUST_WARNING, initdbText } from './entrypoint-text';
+import {
+  PROGRESS,
+  NO_PASSWORD,
+  OPEN_WARNING,
+  TRUST_WARNING,
+  initdbText,
+  oldDatabasesText,
+} from './entrypoint-text';
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 /** What initdb needs. */
@@ -42,16 +50,15 @@ function* prepare(start: ProcessStart, args: readonly string[]): Sys<number> {
     return 1;
   }
   const folder = env['PGDATA'] ?? '/var/lib/postgresql/data';
-  yield* sys.makeDirectories(folder, 0o700);
-  const account = yield* findUser('postgres');
-  if ((yield* sys.getuid()).uid === 0 && typeof account === 'object') {
-    const { uid, gid } = account.identity;
-    yield* sys.chown(folder, uid, gid);
-    yield* sys.setuid(account.identity);
-  }
-  if (yield* loadCluster(folder)) {
+  if (!(yield* prepareDirectories(folder))) return 1;
+  if (yield* sys.exists(`${folder}/PG_VERSION`)) {
     yield* sys.write(1, PROGRESS.existing);
     return 0;
+  }
+  const old = yield* oldDatabases(folder, env['PG_MAJOR'] ?? '');
+  if (old.length > 0) {
+    yield* sys.write(2, oldDatabasesText(old));
+    return 1;
   }
   if (settings.password === '' && !settings.isTrusting) {
     yield* sys.write(2, NO_PASSWORD);
@@ -59,6 +66,7 @@ function* prepare(start: ProcessStart, args: readonly string[]): Sys<number> {
   }
   if (settings.isTrusting)
     yield* sys.write(2, 'POSTGRES_HOST_AUTH_METHOD' in start.env ? TRUST_WARNING : OPEN_WARNING);
+  if (!(yield* scriptStep('ls', `${SCRIPTS}/`, sys.readdir(SCRIPTS)))) return 2;
   return yield* initialize(start, args, settings, folder);
 }
 
@@ -100,12 +108,17 @@ function* initialize(
 ): Sys<number> {
   const isAlpine = !(start.env['PG_VERSION'] ?? '').includes('-');
   const says = initdbText(folder, isAlpine);
+  const error = yield* initdbError(folder);
+  if (error !== undefined) {
+    yield* sys.write(1, says.begin.slice(0, says.begin.indexOf('fixing permissions')));
+    yield* sys.write(2, `initdb: error: ${error}\n`);
+    return 1;
+  }
   yield* sys.write(1, says.begin);
   yield* sys.sleep(INITDB_US);
   const { user, password, database, isTrusting } = settings;
-  for (const name of ['base', 'global', 'pg_wal'])
-    yield* sys.makeDirectories(`${folder}/${name}`, 0o700);
-  yield* sys.writeFile(`${folder}/PG_VERSION`, `${start.env['PG_MAJOR'] ?? '16'}\n`, 0o600);
+  const major = majorOf(start.env['PG_VERSION'] ?? '16');
+  yield* sys.writeFile(`${folder}/PG_VERSION`, `${major}\n`, 0o600);
   yield* sys.writeFile(`${folder}/postgresql.conf`, "listen_addresses = '*'\n", 0o600);
   const method = isTrusting ? 'trust' : 'scram-sha-256';
   yield* sys.writeFile(
@@ -122,7 +135,11 @@ function* initialize(
   yield* sys.write(1, says.hint);
   yield* sys.write(1, 'waiting for server to start....');
   const server = yield* spawn(start, [...args, '-c', 'listen_addresses=']);
-  yield* untilReady(start, user);
+  if (!(yield* untilReady(start, user, server))) {
+    yield* sys.write(1, ' stopped waiting\n');
+    yield* sys.write(2, 'pg_ctl: could not start server\nExamine the log output.\n');
+    return 1;
+  }
   yield* sys.write(1, ' done\nserver started\n');
   const psql = ['psql', '-v', 'ON_ERROR_STOP=1', '--username', user, '--no-password'];
   if (database !== 'postgres')
@@ -149,11 +166,13 @@ function* run(start: ProcessStart, argv: readonly string[]): Sys<number> {
   return exitCode;
 }
 
-function* untilReady(start: ProcessStart, user: string): Sys<void> {
+function* untilReady(start: ProcessStart, user: string, server: number): Sys<boolean> {
   for (let i = 0; i < 50; i++) {
     yield* sys.sleep(40 * MILLISECOND_US);
-    if ((yield* run(start, ['pg_isready', '-q', '-U', user])) === 0) return;
+    if ((yield* run(start, ['pg_isready', '-q', '-U', user])) === 0) break;
+    if (yield* sys.waitpidNow(server)) return false;
   }
+  return true;
 }
 
 function* runScripts(start: ProcessStart, psql: readonly string[]): Sys<number> {

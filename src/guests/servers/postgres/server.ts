@@ -4,7 +4,7 @@
  * Knowingly different: no processes beside it; local clients come over the loopback, not over a socket
  * of the filesystem.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { converse, unpacked, type Client, type SocketServer, type Turn } from '../socket-server';
 import { loadCluster } from '../sql/data-files';
@@ -26,6 +26,11 @@ import {
 import { EXTENDED, extended } from './extended';
 import { copied, log, query, type Done } from './query';
 import { leave, newSession, type Session, type World } from './session';
+import { errorOf } from '../privileges';
+import { SOCKETS, createLockFile, openDataDirectory } from './data-directory';
+
+/** Approximate memory use of an idle server. */
+const IDLE_BYTES = 20 << 20;
 
 export function* postgres(start: ProcessStart): Sys<number> {
   const version = versionOf(start.env);
@@ -44,6 +49,7 @@ export function* postgres(start: ProcessStart): Sys<number> {
   yield* log(`received ${kind} shutdown request`);
   if (kind === 'fast') yield* log('aborting any active transactions');
   if (kind !== 'immediate') yield* log('shutting down');
+  for (const path of server.world.lockFiles) yield* sys.attempt(sys.unlink(path));
   yield* log('database system is shut down');
   return 0;
 }
@@ -66,9 +72,14 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   if (!cluster) {
     const place = `"${folder}/postgresql.conf"`;
     yield* sys.write(2, `postgres: could not access the server configuration file ${place}: `);
-    yield* sys.write(2, 'No such file or directory\n');
+    const error = yield* errorOf(sys.readFile(`${folder}/postgresql.conf`));
+    yield* sys.write(2, `${errnoText(error?.errno ?? 'ENOENT')}\n`);
     return 2;
   }
+  const lockFiles = [`${folder}/postmaster.pid`];
+  const hasCrashed = yield* sys.exists(lockFiles[0]!);
+  if (!(yield* openDataDirectory(folder, version.replace(/^\S+ | on .*/g, '')))) return 1;
+  yield* sys.memory(IDLE_BYTES, 0);
   // The entry script sets the database up with a server that only the machine itself reaches.
   const isPrivate = start.argv.includes('listen_addresses=');
   yield* catchSignals(['TERM', 'INT', 'QUIT']);
@@ -83,11 +94,18 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
     yield* log('listening on IPv4 address "0.0.0.0", port 5432');
     yield* log('listening on IPv6 address "::", port 5432');
   }
-  yield* log('listening on Unix socket "/var/run/postgresql/.s.PGSQL.5432"');
+  const sockets = /unix_socket_directories=['"]?([^\s'"]*)/.exec(start.argv.join(' '))?.[1];
+  for (const directory of (sockets ?? SOCKETS).split(',').filter((path) => path !== '')) {
+    lockFiles.push(`${directory}/.s.PGSQL.5432.lock`);
+    if (!(yield* createLockFile(lockFiles.at(-1)!))) return 1;
+    yield* log(`listening on Unix socket "${directory}/.s.PGSQL.5432"`);
+  }
   const { unixUs } = yield* sys.clock();
-  yield* log(`database system was shut down at ${timeText(unixUs).slice(0, 19)} UTC`);
+  if (hasCrashed)
+    yield* log('database system was not properly shut down; automatic recovery in progress');
+  else yield* log(`database system was shut down at ${timeText(unixUs).slice(0, 19)} UTC`);
   yield* log('database system is ready to accept connections');
-  const world = { cluster, folder, version, sessions: 0, open: [], notifications: [] };
+  const world = { cluster, folder, lockFiles, version, sessions: 0, open: [], notifications: [] };
   return { listener, clients: [], world };
 }
 

@@ -21,6 +21,8 @@ export interface Notification {
 export interface World {
   readonly cluster: Cluster;
   readonly folder: string;
+  /** Removed on a clean shutdown. */
+  readonly lockFiles: readonly string[];
   readonly version: string;
   /** How many connections there were. */
   readonly sessions: number;

@@ -2,6 +2,7 @@
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { TestMachine } from '../../../docker/engine/testdata/test-machine';
 import type { Program } from '../../../linux/kernel';
+import { majorOf } from '../postgres/data-directory';
 import { newCluster } from '../sql/cluster';
 
 const SERVER_UID = 999;
@@ -29,9 +30,14 @@ export class DatabaseMachine {
   /** Starts a database server on a folder of its own. */
   serve(server: string, folder: string, ...databases: readonly string[]): void {
     const { kernel } = this.machine;
-    kernel.makeDirectories(folder);
-    const { inode } = kernel.find(folder);
-    inode.fs.setAttributes(inode, { uid: SERVER_UID });
+    for (const path of [folder, '/var/run/postgresql', '/var/run/mysqld']) {
+      kernel.makeDirectories(path);
+      const { inode } = kernel.find(path);
+      inode.fs.setAttributes(inode, { uid: SERVER_UID, mode: 0o700 });
+    }
+    kernel.makeDirectories('/tmp', 0o1777);
+    if (server === 'postgres')
+      this.write(`${folder}/PG_VERSION`, majorOf(this.env['PG_VERSION'] ?? '16'));
     const role = server === 'postgres' ? 'postgres' : 'root';
     this.write(`${folder}/cluster.json`, JSON.stringify(newCluster(databases, { [role]: '' })));
     this.start(server, [], '', SERVER_UID);

@@ -1,0 +1,155 @@
+/** Startup of mysqld and mariadbd: options, memory, and the checks of the data directory. */
+import { SECOND_US } from '../../../lib/base';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
+import { errorOf, numberedError, tryCreate } from '../privileges';
+import { newCluster } from '../sql/cluster';
+import { saveCluster } from '../sql/data-files';
+import { logError, type Flavour } from './flavour';
+
+export type ServerOptions = ReadonlyMap<string, string>;
+/** An error's number in MySQL 8, and its text. */
+export type StartError = readonly [code: number, text: string];
+
+const INITIALIZE_US = 4 * SECOND_US;
+const INCLUDED = '/etc/mysql/conf.d';
+const DEFAULTS = ['datadir=/var/lib/mysql', 'socket=/var/run/mysqld/mysqld.sock', 'tmpdir=/tmp'];
+
+/** Reads the server's sections of the option files, and then the command line. */
+export function* readServerOptions(argv: readonly string[]): Sys<ServerOptions> {
+  const entries = yield* sys.attempt(sys.readdir(INCLUDED));
+  const included =
+    entries instanceof SysError ? [] : entries.map(({ name }) => `${INCLUDED}/${name}`);
+  let lines = DEFAULTS;
+  for (const path of ['/etc/my.cnf', '/etc/mysql/my.cnf', ...included.sort()]) {
+    const text = path.endsWith('.cnf') ? yield* sys.attempt(sys.readText(path)) : '';
+    for (const section of text instanceof SysError ? [] : text.split(/^\[/m))
+      if (/^(mysqld|mariadbd?|server)\]/.test(section)) lines = lines.concat(section.split('\n'));
+  }
+  const options = new Map<string, string>();
+  for (const line of [...lines, ...argv.slice(1)]) {
+    const [, name, value = ''] = /^[\s-]*(\w[\w-]*)\s*(?:=\s*["']?([^\s"']*))?/.exec(line) ?? [];
+    if (name !== undefined) options.set(name.replaceAll('_', '-'), value);
+  }
+  return options;
+}
+
+/** 8.0.35 is 80035. */
+const versionId = (version: string) =>
+  version.split(/\D/, 3).reduce((id, part) => id * 100 + Number(part), 0);
+
+/** Approximate memory use of an idle server. In MySQL, most of it belongs to the Performance Schema. */
+export function idleBytes({ isMaria, version }: Flavour, options: ServerOptions): number {
+  const [base, schema] = isMaria ? [80, 0] : version.startsWith('5.') ? [80, 100] : [130, 220];
+  const isOff = /^(0|off|false)$/i.test(options.get('performance-schema') ?? '');
+  return (isOff || options.has('skip-performance-schema') ? base : base + schema) << 20;
+}
+
+function* writeError({ isMaria }: Flavour, path: string): Sys<StartError | undefined> {
+  const error = yield* tryCreate(path);
+  if (!error) return undefined;
+  const reason = isMaria
+    ? `Errcode: ${numberedError(error, ' "')}"`
+    : `OS errno ${numberedError(error, ' - ')}`;
+  return [1, `Can't create/write to file '${path}' (${reason})`];
+}
+
+/** Errors that stop both initialization and a normal start. */
+export function* environmentError(
+  flavour: Flavour,
+  options: ServerOptions,
+): Sys<StartError | undefined> {
+  const removed = 'default-authentication-plugin';
+  if (!flavour.isMaria && versionId(flavour.version) >= 80400 && options.has(removed))
+    return [67, `unknown variable '${removed}=${options.get(removed)}'.`];
+  const probe = flavour.isMaria ? 'ddl_recovery.log' : 'is_writable';
+  return (
+    (yield* writeError(flavour, `${options.get('datadir')}/${probe}`)) ??
+    (yield* writeError(flavour, `${options.get('tmpdir')}/ib${yield* sys.getpid()}`))
+  );
+}
+
+/** `mysqld --initialize-insecure`. */
+export function* initializeData(
+  flavour: Flavour,
+  options: ServerOptions,
+): Sys<StartError | undefined> {
+  const folder = options.get('datadir')!;
+  const id = versionId(flavour.version);
+  const ignored = id >= 80000 ? 'lost+found' : options.get('ignore-db-dir');
+  const hasFiles = (yield* sys.readdir(folder)).some(
+    ({ name }) => name[0] !== '.' && name !== ignored,
+  );
+  if (hasFiles && !flavour.isMaria && id >= 50700)
+    return [10457, '--initialize specified but the data directory has files in it. Aborting.'];
+  const error = yield* openData(flavour, folder);
+  if (error) return error;
+  yield* sys.sleep(INITIALIZE_US);
+  const system = ['information_schema', 'mysql', 'performance_schema', 'sys'];
+  yield* saveCluster(folder, newCluster(system, { root: '' }));
+  return undefined;
+}
+
+/** Locks the system tablespace until the process exits. Here, that file holds only the server's version. */
+export function* openData(flavour: Flavour, folder: string): Sys<StartError | undefined> {
+  const path = `${folder}/ibdata1`;
+  const fd = yield* sys.attempt(sys.open(path, { write: true, create: true }, 0o640));
+  if (fd instanceof SysError)
+    return [12271, "InnoDB: The innodb_system data file 'ibdata1' must be writable"];
+  const locked: StartError = [12574, 'InnoDB: Unable to lock ./ibdata1 error: 11'];
+  const aria = `mariadbd: Can't lock aria control file '${folder}/aria_log_control' for exclusive use, error: 11. Will retry for 30 seconds`;
+  for (let tries = 0; yield* errorOf(sys.flock(fd, 'exclusive', true)); tries++) {
+    if (tries === (flavour.isMaria ? 30 : 100)) return locked;
+    if (!flavour.isMaria) yield* logError(flavour, ...locked);
+    else if (tries === 0) yield* logError(flavour, 0, aria);
+    yield* sys.sleep(SECOND_US);
+  }
+  const previous = yield* sys.readText(path);
+  const error = previous === '' ? undefined : yield* versionError(flavour, previous);
+  if (!error) yield* sys.writeFile(path, flavour.version);
+  return error;
+}
+
+function* versionError(
+  { isMaria, version }: Flavour,
+  previous: string,
+): Sys<StartError | undefined> {
+  const [from, to] = [versionId(previous), versionId(version)];
+  const [fromSeries, toSeries] = [Math.floor(from / 100), Math.floor(to / 100)];
+  if (previous.includes('MariaDB')) {
+    if (!isMaria || toSeries < fromSeries)
+      yield* sys.notice(
+        'mysql',
+        "MySQL and older MariaDB versions usually can't open MariaDB data. That failure isn't simulated.",
+      );
+    return undefined;
+  }
+  if (isMaria) return from < 80000 ? undefined : [0, 'InnoDB: MySQL-8.0 tablespace in ./ibdata1'];
+  if ((from < 80000 && to >= 80400) || (from < 80400 && to >= 90000))
+    return [
+      14060,
+      `Invalid MySQL server upgrade: Cannot upgrade from ${from} to ${to}. Upgrade to next major version is only allowed from the last LTS release, which version ${from} is not.`,
+    ];
+  if (from <= to || from < 80000) return undefined;
+  if (to < 80000)
+    return [
+      0,
+      '[FATAL] InnoDB: Table flags are 0 in the data dictionary but the flags in file ./ibdata1 are 0x4800!',
+    ];
+  if (to < 80035)
+    return [
+      13171,
+      `InnoDB: Cannot boot server version ${to} on data directory built by version ${from}. Downgrade is not supported`,
+    ];
+  if (fromSeries === toSeries) return undefined;
+  return [
+    14061,
+    `InnoDB: Invalid MySQL server downgrade: Cannot downgrade from ${from} to ${to}. Downgrade is only permitted between patch releases.`,
+  ];
+}
+
+export function* socketError({ isMaria }: Flavour, socket: string): Sys<StartError | undefined> {
+  const error = yield* tryCreate(`${socket}.lock`);
+  if (!error) return undefined;
+  if (isMaria) return [0, `Can't start server : Bind on unix socket: ${errnoText(error.errno)}`];
+  return [10273, `Could not create unix socket lock file ${socket}.lock.`];
+}
