@@ -38,6 +38,10 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run test:transcript -- e2e/transcripts/build-cache.txt --check', PASSED],
   ['npm run test:conformance -- transcript svc-01-basics', PASSED],
   ['npm run test:projects -- "hello from alpine"', PASSED],
+  [
+    'npm run test:public-projects -- src/testing/public-projects/testdata',
+    /crashed: failed.*exited[^]*empty: failed.*empty page[^]*501[^]*placeholder answers: 50.0% of 2 repositories \(1 of 4/,
+  ],
   ['npm run test:packages -- markupsafe', PASSED],
   ['npm run test:unit -- src/scripts/suite', /Tests +\d+ passed/],
   ['npm run test:types', /tsconfig\.node\.json/],
