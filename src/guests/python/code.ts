@@ -52,6 +52,8 @@ export interface Code {
   readonly isAsync: boolean;
   /** First statement, where it is a string. */
   readonly doc: string | null;
+  /** The options that the function ignores. Undefined unless it's part of Drydock (ignored-options.ts). */
+  readonly unread: readonly string[] | undefined;
   readonly line: number;
 }
 

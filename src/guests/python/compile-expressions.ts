@@ -114,7 +114,17 @@ export abstract class Unit {
       const place = IN_CELL[op];
       return OP_NUMBERS.get(place && known[args[i] as number]!.held ? place : op)!;
     });
-    const body = { params, args, lines, places, generates, isAsync, doc, line };
+    const body = {
+      params,
+      args,
+      lines,
+      places,
+      generates,
+      isAsync,
+      doc,
+      line,
+      unread: this.unread,
+    };
     return Object.freeze({
       ...{ name, qualifiedName, file, kind, ...body },
       ops: Uint8Array.from(ops),
@@ -459,6 +469,7 @@ export abstract class Unit {
   notesAreTexts = false;
 
   doc: string | null = null;
+  unread: Code['unread'];
 
   private lambda(params: readonly Parameter[], body: Expr): void {
     const bound = boundNames([]);

@@ -9,22 +9,26 @@ interface Way {
   readonly loop?: { readonly top: number; readonly breaks: number[]; readonly iterates: boolean };
   leave(valued: boolean): void;
 }
+import { unreadParameters } from './ignored-options';
 
 interface Manner {
   /** The value of an expression is printed, as at the prompt. */
   readonly show?: boolean;
   /** Its variables are the global ones, as a file's are. */
   readonly isWhole?: boolean;
+  /** The file is one of Drydock's own modules. */
+  readonly isOwn?: boolean;
 }
 
 export function compilePython(
   body: readonly Stmt[],
   file: string,
-  { show = false, isWhole = true }: Manner = {},
+  { show = false, isWhole = true, isOwn = false }: Manner = {},
 ): Code {
   const kind = isWhole ? 'module' : 'class';
   const unit = new StatementUnit(kind, '<module>', file, boundNames(body), undefined);
   unit.show = show;
+  if (isOwn) unit.unread = [];
   unit.notesAreTexts = body.some(
     (s) =>
       s.t === 'import-from' &&
@@ -48,7 +52,9 @@ class StatementUnit extends Unit {
   private ways: Way[] = [];
 
   protected inner(kind: UnitKind, name: string, bound: Bound): StatementUnit {
-    return new StatementUnit(kind, name, this.file, bound, this);
+    const unit = new StatementUnit(kind, name, this.file, bound, this);
+    unit.unread = this.unread && [];
+    return unit;
   }
 
   body(statements: readonly Stmt[]): void {
@@ -369,6 +375,7 @@ class StatementUnit extends Unit {
     if (isGenerator) this.emit('GLOBAL', '$generator');
     const fill = (unit: Unit) => {
       unit.doc = docOf(s.body);
+      unit.unread &&= unreadParameters(s.params, s.body);
       unit.body(s.body);
     };
     this.function(

@@ -21,7 +21,8 @@ import {
   type Value,
 } from './values';
 import type { Vm } from './vm';
-import { lacksModule, minorFor, UNKNOWN_MODULES } from './library-names';
+import { isPackageSource } from './packages/entry';
+import { lacksModule, minorFor, placeInLibrary, UNKNOWN_MODULES } from './library-names';
 import { BY_NAME } from './packages/index-of';
 
 /** Makers of modules that are written in TypeScript; filled by those. */
@@ -238,7 +239,10 @@ function* runModule(
 /** Compiles, and makes a Python exception of a syntax error. */
 export const compileFile = (text: string, file: string, show = false, minor = Infinity): Code =>
   compiled(text, file, () =>
-    compilePython(parsePython(text, minorFor(file, minor)), file, { show }),
+    compilePython(parsePython(text, minorFor(file, minor)), file, {
+      show,
+      isOwn: placeInLibrary(file) !== undefined || isPackageSource(text),
+    }),
   );
 
 /** For `eval`, whose value goes into `__value__`, and `exec`. `isWhole`: its variables are the global ones. */

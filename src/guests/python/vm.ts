@@ -21,6 +21,7 @@ import { dataLength, heapSize } from './heap-size';
 import { DONE, type Work } from './handler';
 import { frameOf } from './trace-objects';
 import { steps } from './steps';
+import { IgnoredOptions } from './ignored-options';
 import { libraryPath } from './library-names';
 import { osError } from './os-error';
 import { setRunning } from './asking';
@@ -99,6 +100,7 @@ export class Vm {
 
   /** Of the version: 12 of Python 3.12. */
   readonly minor: number;
+  readonly ignored = new IgnoredOptions();
   /** Where its library lies. */
   readonly library: string;
 
@@ -182,6 +184,10 @@ export class Vm {
         try {
           setRunning(this);
           work ??= steps(this, base);
+          if (this.ignored.pending.length > 0) {
+            yield* this.ignored.print();
+            setRunning(this);
+          }
           if (work === undefined) yield* this.pause();
           else if (work === DONE) return this.answer;
           else {

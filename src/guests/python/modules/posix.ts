@@ -167,7 +167,6 @@ const POSIX: Record<string, Native> = {
     const { totalBytes, freeBytes } = yield* about(vm, path!, () => sys.statfs(text(path)));
     return tuple(totalBytes, freeBytes);
   },
-  notice: (_vm, [subject, message]) => sys.notice(text(subject), text(message)),
   alarm: (_vm, [us]) => sys.alarm(number(us)),
 };
 
@@ -187,4 +186,9 @@ function* ready(vm: Vm, [reads, writes, seconds]: readonly Value[]): Sys<Value> 
   );
 }
 NATIVE_MODULES.set('_poll', () => new Map<string, Value>(natives({}, { wait: ready })));
+const option: Native = (vm, [subject, ...names]) => {
+  for (const name of names) vm.ignored.add(text(subject), text(name));
+  return null;
+};
+NATIVE_MODULES.set('_unsimulated', () => new Map<string, Value>(natives({ option }, {})));
 NATIVE_MODULES.set('_posix', () => new Map<string, Value>(natives({}, POSIX)));

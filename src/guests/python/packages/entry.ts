@@ -43,6 +43,8 @@ export function named(
 }
 
 const TEXT_OF: Readonly<Record<string, string>> = TEXTS;
+/** Whether a file is from one of Drydock's packages, and not from a real wheel. */
+export const isPackageSource = (text: string): boolean => Object.values(TEXT_OF).includes(text);
 /** Files of this folder that a package brings, as its RECORD lists them. */
 export const filesOf = (module: string, names: string): Readonly<Record<string, string>> =>
   Object.fromEntries(

@@ -17,8 +17,9 @@ def abort(code, *args, **kw):
 
 def jsonify(*args, **kw):
     data = kw if not args else (args[0] if len(args) == 1 else list(args))
-    sort = _state.app.config.get('JSON_SORT_KEYS', True)
-    if _state.app.debug:
+    json = _state.app.json
+    sort = _state.app.config.get('JSON_SORT_KEYS', True) and json.sort_keys
+    if json.compact is False or json.compact is None and _state.app.debug:
         text = json.dumps(data, indent=2, sort_keys=sort, separators=(', ', ': '))
     else:
         text = json.dumps(data, sort_keys=sort, separators=(',', ':'))

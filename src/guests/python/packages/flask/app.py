@@ -146,7 +146,7 @@ class Flask(_Scaffold):
         above = os.path.dirname(self.root_path) if hasattr(module, '__path__') or getattr(module, '__package__', None) else self.root_path
         self.instance_path = instance_path or os.path.join(above, 'instance')
         self.config.root_path = self.instance_path if instance_relative_config else self.root_path
-        self.extensions = {}
+        self.extensions, self.json = {}, sys.modules['flask.json'].Provider()
         self.teardown_request_funcs, self.teardown_appcontext_funcs, self.shell_context_processors = [], [], []
         self._filters, self._globals = {}, {}
         self.rules = []
@@ -360,6 +360,10 @@ class Flask(_Scaffold):
         from werkzeug.serving import run_simple
         run_simple(host or '127.0.0.1', int(port or 5000), self, use_debugger=self.debug)
 
+import _unsimulated
+UNSIMULATED = set('''SERVER_NAME APPLICATION_ROOT PREFERRED_URL_SCHEME PROPAGATE_EXCEPTIONS TRAP_HTTP_EXCEPTIONS TRAP_BAD_REQUEST_ERRORS TRUSTED_HOSTS
+    SEND_FILE_MAX_AGE_DEFAULT USE_X_SENDFILE SESSION_REFRESH_EACH_REQUEST SECRET_KEY_FALLBACKS MAX_FORM_MEMORY_SIZE MAX_FORM_PARTS JSON_AS_ASCII
+    JSONIFY_PRETTYPRINT_REGULAR EXPLAIN_TEMPLATE_LOADING'''.split())
 class RequestContext:
     def __init__(self, app, raw):
         self.app, self._raw, self.request, self.session = app, raw, request, session
@@ -369,6 +373,8 @@ class RequestContext:
         if self._own:
             self._own.push()
         request._load(self._raw)
+        request._limit(self.app.config.get('MAX_CONTENT_LENGTH'))
+        _unsimulated.option('flask', *[name for name in self.app.config if name in UNSIMULATED])
         session.load(self.app, request.cookies)
         _state.rule, _state.routing_error, _state.in_request = None, None, True
         try:

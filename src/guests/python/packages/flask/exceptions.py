@@ -11,6 +11,7 @@ TEXTS = {
     405: ('Method Not Allowed', 'The method is not allowed for the requested URL.'),
     409: ('Conflict', 'A conflict happened while processing the request. The resource might have been modified while the request was being processed.'),
     410: ('Gone', 'The requested URL is no longer available on this server and there is no forwarding address. If you followed a link from a foreign page, please contact the author of this page.'),
+    413: ('Request Entity Too Large', 'The data value transmitted exceeds the capacity limit.'),
     418: ("I'm a teapot", 'This server is a teapot, not a coffee machine'),
     415: ('Unsupported Media Type', 'The server does not support the media type transmitted in the request.'),
     422: ('Unprocessable Entity', 'The request was well-formed but was unable to be followed due to semantic errors.'),

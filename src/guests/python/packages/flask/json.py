@@ -22,3 +22,7 @@ def dump(obj, fp, **kw):
 def jsonify(*args, **kw):
     from . import jsonify
     return jsonify(*args, **kw)
+class Provider:
+    sort_keys, ensure_ascii, compact, loads = True, True, None, staticmethod(loads)
+    def dumps(self, obj, **kw):
+        return dumps(obj, **{'sort_keys': self.sort_keys, 'ensure_ascii': self.ensure_ascii, **kw})

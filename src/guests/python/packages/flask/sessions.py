@@ -68,22 +68,26 @@ class Session(dict):
     def load(self, app, cookies):
         dict.clear(self)
         self._can = _key(app) is not None
-        payload, _, rest = cookies.get('session', '').partition('.')
+        payload, _, rest = cookies.get(app.config.get('SESSION_COOKIE_NAME', 'session'), '').partition('.')
         stamp, _, signature = rest.partition('.')
         if self._can and signature and _sign(_key(app), payload + '.' + stamp) == signature:
             dict.update(self, _untagged(json.loads(_decode(payload))))
         self.modified = False
     def save(self, app, response):
-        if not self:
-            if self.modified:
-                response.delete_cookie('session', httponly=True)
+        if not self and not self.modified:
             return
+        defaults = dict(name='session', path='/', domain=None, secure=False, httponly=True, samesite=None)
+        cookie = {name: app.config.get('SESSION_COOKIE_' + name.upper(), value) for name, value in defaults.items()}
+        if not self:
+            return response.delete_cookie(**cookie)
         # A permanent one lasts from the last visit, so each answer renews it.
         if not self.modified and not self.permanent:
             return
         payload = _encode(json.dumps(_tagged(dict(self)), separators=(',', ':')).encode())
         now = int(time.time())
         signed = payload + '.' + _encode(now.to_bytes(4, 'big'))
-        more = {'expires': now + LIFETIME} if self.permanent else {}
-        response.set_cookie('session', signed + '.' + _sign(_key(app), signed), httponly=True, **more)
+        lifetime = app.config.get('PERMANENT_SESSION_LIFETIME', getattr(app, 'permanent_session_lifetime', LIFETIME))
+        if self.permanent:
+            cookie['expires'] = now + (lifetime if isinstance(lifetime, int) else lifetime.total_seconds())
+        response.set_cookie(value=signed + '.' + _sign(_key(app), signed), **cookie)
         response.headers.setdefault('Vary', 'Cookie')

@@ -117,6 +117,14 @@ class Request:
                 self.cookies[name] = value
         self.endpoint = None
         self.view_args = {}
+    def _limit(self, size):
+        if size is not None and self.content_length > size:
+            del self.data, self.form, self.files, self.values
+    def __getattr__(self, name):
+        if name in ('data', 'form', 'files', 'values') and 'headers' in self.__dict__:
+            from .exceptions import http_error
+            raise http_error(413)
+        raise AttributeError("'Request' object has no attribute '%s'" % name)
     @property
     def blueprint(self):
         return (self.endpoint or '').rpartition('.')[0] or None
@@ -149,7 +157,7 @@ class Request:
     def __repr__(self):
         return "<Request '%s' [%s]>" % (self.url, self.method)
 
-REASONS = {100: 'CONTINUE', 200: 'OK', 201: 'CREATED', 202: 'ACCEPTED', 204: 'NO CONTENT', 301: 'MOVED PERMANENTLY', 302: 'FOUND', 303: 'SEE OTHER', 304: 'NOT MODIFIED', 307: 'TEMPORARY REDIRECT', 308: 'PERMANENT REDIRECT', 400: 'BAD REQUEST', 401: 'UNAUTHORIZED', 403: 'FORBIDDEN', 404: 'NOT FOUND', 405: 'METHOD NOT ALLOWED', 409: 'CONFLICT', 410: 'GONE', 415: 'UNSUPPORTED MEDIA TYPE', 418: "I'M A TEAPOT", 422: 'UNPROCESSABLE ENTITY', 429: 'TOO MANY REQUESTS', 500: 'INTERNAL SERVER ERROR', 501: 'NOT IMPLEMENTED', 502: 'BAD GATEWAY', 503: 'SERVICE UNAVAILABLE'}
+REASONS = {100: 'CONTINUE', 200: 'OK', 201: 'CREATED', 202: 'ACCEPTED', 204: 'NO CONTENT', 301: 'MOVED PERMANENTLY', 302: 'FOUND', 303: 'SEE OTHER', 304: 'NOT MODIFIED', 307: 'TEMPORARY REDIRECT', 308: 'PERMANENT REDIRECT', 400: 'BAD REQUEST', 401: 'UNAUTHORIZED', 403: 'FORBIDDEN', 404: 'NOT FOUND', 405: 'METHOD NOT ALLOWED', 409: 'CONFLICT', 410: 'GONE', 413: 'REQUEST ENTITY TOO LARGE', 415: 'UNSUPPORTED MEDIA TYPE', 418: "I'M A TEAPOT", 422: 'UNPROCESSABLE ENTITY', 429: 'TOO MANY REQUESTS', 500: 'INTERNAL SERVER ERROR', 501: 'NOT IMPLEMENTED', 502: 'BAD GATEWAY', 503: 'SERVICE UNAVAILABLE'}
 
 class Response:
     def __init__(self, response=b'', status=200, headers=None, mimetype=None, content_type=None):

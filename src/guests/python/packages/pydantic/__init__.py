@@ -1,4 +1,5 @@
 # The package pydantic, for the parts of its interface that courses use.
+import _unsimulated
 import datetime
 import enum
 import json
@@ -64,6 +65,9 @@ def computed_field(f):
     made.fget._computed = True
     return made
 
+_STRING_OPTIONS = {'str_strip_whitespace': str.strip, 'str_to_lower': str.lower, 'str_to_upper': str.upper}
+_OPTIONS = [*_STRING_OPTIONS, 'extra', 'from_attributes', 'orm_mode', 'populate_by_name', 'arbitrary_types_allowed', 'env_file', 'env_file_encoding',
+    'env_prefix', 'env_ignore_empty', 'case_sensitive', 'secrets_dir']
 class _Meta(type):
     def __new__(meta, name, bases, names, **options):
         cls = type.__new__(meta, name, bases, names)
@@ -81,7 +85,7 @@ class _Meta(type):
             info = value if isinstance(value, FieldInfo) else FieldInfo(value)
             for each in getattr(note, '__metadata__', ()):
                 if isinstance(each, FieldInfo) and not isinstance(value, FieldInfo):
-                    info = FieldInfo(value if value is not Undefined else each.default, default_factory=each.default_factory, alias=each.alias, description=each.description)
+                    info = FieldInfo(value if value is not Undefined else each.default, default_factory=each.default_factory, alias=each.alias, validation_alias=each.source, description=each.description)
             info.annotation = note
             fields[key] = info
             if key in names:
@@ -92,10 +96,13 @@ class _Meta(type):
                 validators.append((found, getattr(value, '__func__', value), isinstance(value, classmethod)))
         cls.model_fields = cls.__fields__ = fields
         cls._validators = validators
-        config = dict(getattr(cls, 'model_config', {}))
+        config = {}
+        for base in reversed(cls.__mro__):
+            config.update(getattr(base, 'model_config', {}), **options)
         if 'Config' in names:
             config.update({key: value for key, value in names['Config'].__dict__.items() if not key.startswith('__')})
         cls.model_config = config
+        _unsimulated.option('pydantic', *[key for key in config if config[key] and key not in _OPTIONS])
         return cls
 
 class BaseModel(metaclass=_Meta):
@@ -111,8 +118,8 @@ class BaseModel(metaclass=_Meta):
             if kind == 'model' and mode == 'before':
                 data = f(cls, data)
         for name, info in cls.model_fields.items():
-            key = info.alias if info.alias and info.alias in data else name
-            shown = loc + (info.alias or name,)
+            key = info.source if info.source and info.source in data else name
+            shown = loc + (info.source or name,)
             if key not in data:
                 if info.is_required():
                     failed = True
@@ -123,11 +130,14 @@ class BaseModel(metaclass=_Meta):
             try:
                 value = self._validated(name, data[key], 'before', shown, errors, found)
                 value = check(info.annotation, value, shown, errors)
+                for option, change in _STRING_OPTIONS.items():
+                    if type(value) is str and cls.model_config.get(option):
+                        value = change(value)
                 info.limit(value, shown, errors)
                 found[name] = self._validated(name, value, 'after', shown, errors, found)
             except Wrong:
                 failed = True
-        extra = {key: value for key, value in data.items() if key not in cls.model_fields and key not in [info.alias for info in cls.model_fields.values()]}
+        extra = {key: value for key, value in data.items() if key not in cls.model_fields and key not in [info.source for info in cls.model_fields.values()]}
         if cls.model_config.get('extra') == 'forbid':
             for key, value in extra.items():
                 failed = True
@@ -244,7 +254,16 @@ class HttpUrl(AnyUrl):
 AnyHttpUrl = HttpUrl
 PositiveInt = typing.Annotated[int, Field(gt=0)]
 NonNegativeInt = typing.Annotated[int, Field(ge=0)]
-SecretStr = str
+class SecretStr:
+    def __init__(self, value):
+        self.get_secret_value = lambda: value
+    @classmethod
+    def _check_value(cls, value, loc, errors):
+        return value if isinstance(value, cls) else cls(check(str, value, loc, errors))
+    def __str__(self):
+        return '**********' if self.get_secret_value() else ''
+    def __repr__(self):
+        return 'SecretStr(%r)' % str(self)
 def constr(**options):
     return typing.Annotated[str, Field(**options)]
 def conint(**options):

@@ -1,3 +1,4 @@
+import _unsimulated
 from ._checks import _wrong
 class Undefined:
     def __repr__(self):
@@ -8,14 +9,17 @@ _LIMITS = (
     ('ge', 'greater_than_equal', 'Input should be greater than or equal to %s', lambda value, limit: value >= limit),
     ('lt', 'less_than', 'Input should be less than %s', lambda value, limit: value < limit),
     ('le', 'less_than_equal', 'Input should be less than or equal to %s', lambda value, limit: value <= limit),
+    ('multiple_of', 'multiple_of', 'Input should be a multiple of %s', lambda value, limit: abs(value / limit - round(value / limit)) < 1e-9),
     ('min_length', 'too_short', None, lambda value, limit: len(value) >= limit),
     ('max_length', 'too_long', None, lambda value, limit: len(value) <= limit),
 )
+_KNOWN = [each[0] for each in _LIMITS] + ['embed', 'example', 'examples']
 class FieldInfo:
-    def __init__(self, default=Undefined, *, default_factory=None, alias=None, title=None, description=None, pattern=None, regex=None, **more):
+    def __init__(self, default=Undefined, *, default_factory=None, alias=None, title=None, description=None, pattern=None, regex=None, validation_alias=None, **more):
         self.default = Undefined if default is Ellipsis else default
         self.default_factory, self.alias, self.title, self.description, self.annotation = default_factory, alias, title, description, None
-        self.pattern, self.more = pattern or regex, more
+        self.pattern, self.more, self.source = pattern or regex, more, validation_alias or alias
+        _unsimulated.option('pydantic', *[name for name in more if name not in _KNOWN])
     def is_required(self):
         return self.default is Undefined and self.default_factory is None
     def get_default(self, call_default_factory=True):

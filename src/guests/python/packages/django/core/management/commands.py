@@ -87,7 +87,10 @@ class ShowMigrations(BaseCommand):
 class Check(BaseCommand):
     def add_arguments(self, parser):
         parser.add_argument('--deploy', action='store_true')
-    def handle(self, **options):
+    def handle(self, deploy=False, **options):
+        if deploy:
+            import _unsimulated
+            _unsimulated.option('django', 'check --deploy')
         from ...conf import settings
         from ...urls import patterns_of
         if settings.ROOT_URLCONF:

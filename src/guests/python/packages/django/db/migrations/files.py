@@ -85,7 +85,7 @@ def changes(config):
         every = sorted(meta.fields, key=lambda each: each.remote_field is not None) + meta.many
         if meta.label_lower not in state.specs:
             lines = ''.join(["                (%r, %s),\n" % (each.name, field_text(each)) for each in every])
-            options = {key: value for key, value in (('ordering', meta.ordering), ('db_table', meta.db_table if meta.db_table != '%s_%s' % (meta.app_label, meta.model_name) else None)) if value}
+            options = {key: value for key, value in (('ordering', meta.ordering), ('unique_together', meta.unique_together), ('db_table', meta.db_table if meta.db_table != '%s_%s' % (meta.app_label, meta.model_name) else None)) if value}
             found.append((CreateModel(meta.object_name, [(each.name, each) for each in every], options), '        migrations.CreateModel(\n            name=%r,\n            fields=[\n%s            ],\n%s        ),\n' % (meta.object_name, lines, '            options={\n%s            },\n' % ''.join(['                %r: %r,\n' % pair for pair in options.items()]) if options else '')))
             continue
         before = [name for name, _ in state.specs[meta.label_lower][1]]

@@ -1,3 +1,4 @@
+import _unsimulated
 from .. import schema
 class _Operation:
     def describe(self):
@@ -95,7 +96,7 @@ class AddIndex(AlterModelOptions):
         pass
 class AddConstraint(AlterModelOptions):
     def __init__(self, model_name, constraint):
-        pass
+        _unsimulated.option('django', 'Meta.constraints')
 class AlterModelTable(_Operation):
     def __init__(self, name, table):
         raise NotImplementedError('not simulated: migrations that rename tables')

@@ -1,3 +1,4 @@
+import _unsimulated
 from ...apps import apps
 from ...core.exceptions import MultipleObjectsReturned, ObjectDoesNotExist
 from . import fields as _fields
@@ -27,6 +28,7 @@ class Options:
         self.ordering, self.abstract = list(getattr(about, 'ordering', ())), getattr(about, 'abstract', False)
         self.unique_together, self.get_latest_by = getattr(about, 'unique_together', ()), getattr(about, 'get_latest_by', None)
         self.isstate, self.known = getattr(about, 'isstate', False), getattr(about, 'known', _known)
+        _unsimulated.option('django', *['Meta.' + name for name in ('constraints', 'indexes', 'proxy', 'permissions', 'order_with_respect_to') if getattr(about, name, None)])
         self.managed = getattr(about, 'managed', True)
         import re
         self.verbose_name = getattr(about, 'verbose_name', None) or re.sub(r'(?<=[a-z])(?=[A-Z])', ' ', name).lower()
