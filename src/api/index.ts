@@ -27,3 +27,4 @@ export * from './buildkit';
 export * from './xray';
 export * from './grpc';
 export * from './topology';
+export * from './drop-cause';

@@ -28,6 +28,14 @@ export interface NetPacket {
    * exists.
    */
   balanced?: { readonly namespace: number; readonly mark: number; readonly address: string };
+  /** The largest packet that the endpoints will send. TCP negotiates it as the maximum segment size. */
+  mtu?: number | undefined;
+  /** The size of an echo request, including its headers. */
+  bytes?: number;
+  /** The destination before this node forwarded a published port. */
+  original?: { readonly address: string; readonly port: number };
+  /** The packet as this node's FORWARD chain saw it, for filtering later segments. */
+  forwarded?: Pick<NetPacket, 'src' | 'srcPort' | 'dst' | 'dstPort'> & { in: string; out: string };
 }
 
 /**
@@ -35,8 +43,13 @@ export interface NetPacket {
  * server.
  */
 export type Segment =
-  | { readonly kind: 'accepted' }
-  | { readonly kind: 'reset'; readonly refused: boolean }
+  | { readonly kind: 'accepted'; readonly mtu?: number | undefined }
+  | {
+      readonly kind: 'reset';
+      readonly refused: boolean;
+      /** The error that a firewall's REJECT rule reports. */
+      readonly errno?: 'ECONNREFUSED' | 'EHOSTUNREACH' | 'ENETUNREACH' | undefined;
+    }
   | {
       readonly kind: 'data';
       readonly seq: number;
@@ -51,6 +64,8 @@ export type Segment =
  * lets a node tell the visits apart if one connection passes through it twice.
  */
 export type NetPayload =
+  /** Shows that the host is up, although its firewall dropped a connection attempt. */
+  | { readonly net: 'arp' }
   | {
       readonly net: 'connect';
       readonly leg: number;
@@ -63,6 +78,8 @@ export type NetPayload =
       readonly leg: number;
       readonly toServer: boolean;
       readonly segment: Segment;
+      /** The MTU of the sending node, if it may have been changed. */
+      mtu?: number;
     }
   | {
       readonly net: 'echo';

@@ -3,6 +3,7 @@
  * that explain Docker's internals. The code calls them X-ray records. They are stamped with virtual time, and
  * the page keeps only the most recent ones.
  */
+import type { DropCause } from './drop-cause';
 import type { FaultRecord } from '../lib/base';
 import type { BuildXrayRecord } from './build-xray';
 
@@ -90,6 +91,7 @@ export type HopStep =
       readonly port: number;
     }
   | { readonly step: 'refused'; readonly why: 'no-destination'; readonly mark: number }
+  | ({ readonly step: 'dropped' } & DropCause)
   | {
       readonly step: 'timeout' | 'answer';
       readonly in: string;

@@ -63,6 +63,9 @@ interface Answer {
 /** The simulator's `chaos` subcommands that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
   drop: `individual packets can't be dropped; use "loss" or "cut"`,
+  block: 'there is no firewall in front of the nodes; run iptables on a node instead',
+  unblock: 'there is no firewall in front of the nodes; run iptables on a node instead',
+  mtu: `the network's MTU is fixed; run "ip link set eth0 mtu BYTES" on a node instead`,
   skew: "all nodes share the host's clock",
   oom: 'the kernel decides what to kill; run a container with a low --memory limit instead',
   campaign: 'the engines start their own elections; "crash" the leader instead',

@@ -5,3 +5,4 @@ export * from './seams';
 export * from './store';
 export * from './template';
 export { SWARM_ROUTES } from './api-routes';
+export { rejection, splitHostPort } from './rpc/rpc';

@@ -145,7 +145,7 @@ export interface AgentOwner {
    * Called when the dispatcher session delivers this node's own node object, which reflects any change to its
    * desired or observed role.
    */
-  onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[]): void;
+  onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[], dataPathPort?: number): void;
   onManagers(remotes: readonly Remote[]): void;
   /** Called with the root certificate that the cluster now trusts. */
   onRoot(root: PublicRoot): void;

@@ -2,6 +2,7 @@
  * The interface between the kernel's process side and the network stack (net/). Each call runs in the calling
  * process's network namespace. Calls that take time return a `PendingCall`.
  */
+import type { FilterChain } from './net/filter-table';
 import type { OpenFile } from './open-file';
 import type { NetInfo } from './syscalls';
 import type { WaitQueue } from './wait-queue';
@@ -60,6 +61,7 @@ export interface PingRequest {
   readonly address: string;
   readonly bytes: number;
   readonly ttl: number;
+  readonly dontFragment?: boolean;
   readonly timeoutUs: number;
 }
 
@@ -93,6 +95,13 @@ export interface NetworkCalls {
     request: PingRequest,
   ): PendingCall<{ readonly roundTripUs: number; readonly ttl: number; readonly from: string }>;
   netinfo(namespace: NetworkNamespace): NetInfo;
-  /** Brings a link up or down. Returns false if there is no link with that name. */
-  setLink(namespace: NetworkNamespace, name: string, up: boolean | undefined): boolean;
+  filterChains(namespace: NetworkNamespace): readonly FilterChain[];
+  /** Throws ENXIO if the change names a link that doesn't exist. */
+  configure(namespace: NetworkNamespace, change: NetworkChange): void;
 }
+
+export type NetworkChange =
+  | { readonly link: string; readonly up?: boolean; readonly mtu?: number }
+  /** Replaces the iptables filter table. */
+  | { readonly chains: readonly FilterChain[] }
+  | { readonly ipvsTimeouts: readonly number[] };

@@ -5,6 +5,7 @@
  * Calls never block. Where the real ones would, they return "not now", and the caller waits on `waitQueue`
  * and retries. Errors are thrown as `SysError`.
  */
+import type { KeepaliveOptions } from './net/keepalive';
 import type { Process } from './process';
 import type { FileStat, SocketAddress } from './syscalls';
 import type { Terminal } from './terminal/terminal';
@@ -48,6 +49,7 @@ export interface OpenFile {
    * fails with ENOTSUP (ENOTSOCK in Linux).
    */
   shutdown?(): void;
+  setKeepalive?(options: KeepaliveOptions | undefined): void;
   /** Set if this file is a terminal. */
   readonly terminal?: Terminal;
 }

@@ -114,8 +114,8 @@ export function ping(kernel: Kernel, process: Process, call: Call<'ping'>): unkn
   // Docker allows for all groups (`ping_group_range`).
   if (process.credentials.uid === 0) requireCapability(process.credentials, 'NET_RAW');
   const [stack, namespace] = stackOf(kernel, process);
-  const { address, bytes, ttl, timeoutUs } = call;
-  const request = { address, bytes, ttl, timeoutUs };
+  const { address, bytes, ttl, timeoutUs, dontFragment } = call;
+  const request = { address, bytes, ttl, timeoutUs, dontFragment };
   const state = awaitResult(process, () => stack.ping(namespace, request));
   return typeof state === 'symbol' ? state : state.done;
 }
@@ -125,9 +125,17 @@ export function netinfo(kernel: Kernel, process: Process): NetInfo {
   return stack.netinfo(namespace);
 }
 
-/** ioctl(SIOCSIFFLAGS), for IFF_UP only. */
-export function setlink(kernel: Kernel, process: Process, call: Call<'setlink'>): void {
+export function netfilter(kernel: Kernel, process: Process): unknown {
+  const [stack, namespace] = stackOf(kernel, process);
+  return stack.filterChains(namespace);
+}
+
+export function netconfig(kernel: Kernel, process: Process, call: Call<'netconfig'>): void {
   requireCapability(process.credentials, 'NET_ADMIN');
   const [stack, namespace] = stackOf(kernel, process);
-  if (!stack.setLink(namespace, call.name, call.up)) throw new SysError('ENXIO');
+  stack.configure(namespace, call.change);
+}
+
+export function keepalive(_kernel: Kernel, process: Process, call: Call<'keepalive'>): void {
+  process.descriptors.get(call.fd).file.setKeepalive?.(call.options);
 }

@@ -6,6 +6,9 @@ import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
 import type { ApiRequest } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 import { SysError } from './syscalls';
+import type { FilterChain } from './net/filter-table';
+import type { KeepaliveOptions } from './net/keepalive';
+import type { NetworkChange } from './network-calls';
 import type * as T from './syscalls';
 import type { TraceEvent } from './tracing';
 import type * as Host from './host-services';
@@ -292,12 +295,17 @@ export const poll = (entries: readonly T.PollEntry[], timeoutUs?: number) =>
 
 // --- network
 /** A connected socket's descriptor. Throws ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH, ENETUNREACH. */
-export const connect = (address: string, port: number, timeoutUs?: number) =>
+export const connect = (
+  address: string,
+  port: number,
+  timeoutUs?: number,
+  protocol: 'tcp' | 'udp' = 'tcp',
+) =>
   call<number>({
     call: 'connect',
     address,
     port,
-    protocol: 'tcp',
+    protocol,
     ...(timeoutUs === undefined ? {} : { timeoutUs }),
   });
 export const listen = (address: string, port: number, protocol: 'tcp' | 'udp' = 'tcp') =>
@@ -311,20 +319,31 @@ export const shutdown = (fd: number) => call<void>({ call: 'shutdown', fd });
 export const resolve = (name: string, type: 'A' | 'AAAA' | 'PTR' | 'host' = 'host') =>
   call<{ addresses: readonly string[]; server: string }>({ call: 'resolve', name, type });
 /** Round-trip time of one echo request in microseconds. Throws ETIMEDOUT, EHOSTUNREACH. */
-export const ping = (address: string, bytes: number, ttl: number, timeoutUs: number) =>
-  call<{ roundTripUs: number; ttl: number; from: string }>({
+export const ping = (
+  address: string,
+  bytes: number,
+  ttl: number,
+  timeoutUs: number,
+  dontFragment = false,
+) =>
+  call<{ roundTripUs: number; ttl: number; from: string; mtu?: number }>({
     call: 'ping',
     address,
     bytes,
     ttl,
+    dontFragment,
     timeoutUs,
   });
 /** Connects to a Unix stream socket. Throws ENOENT, ECONNREFUSED. */
 export const connectUnix = (path: string) =>
   call<number>({ call: 'connect', address: path, port: 0, protocol: 'unix' });
-/** Brings a link in the caller's network namespace up or down. */
-export const setLink = (name: string, up: boolean | undefined) =>
-  call<void>({ call: 'setlink', name, up });
+/** Turns on TCP keepalive, or turns it off without `options`. A listener passes it on to its connections. */
+export const keepalive = (fd: number, options: KeepaliveOptions | undefined) =>
+  call<void>({ call: 'keepalive', fd, options });
+/** Changes the caller's network namespace. Requires CAP_NET_ADMIN. Throws ENXIO for an unknown link. */
+export const netconfig = (change: NetworkChange) => call<void>({ call: 'netconfig', change });
+/** The chains of the iptables filter table. */
+export const netfilter = () => call<readonly FilterChain[]>({ call: 'netfilter' });
 export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
 
 // --- simulator calls that Linux doesn't have

@@ -9,6 +9,8 @@
  * started with `start.resume = state`. A loop deeper in the call stack calls `turn(key, state)` instead,
  * which discards what was recorded since the loop started.
  */
+import type { KeepaliveOptions } from './net/keepalive';
+import type { NetworkChange } from './network-calls';
 import type { ApiRequest } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 import type { HostRequest } from './host-services';
@@ -377,13 +379,18 @@ export type Syscall =
   | { call: 'accept'; fd: number; noWait?: boolean }
   | { call: 'shutdown'; fd: number }
   | { call: 'resolve'; name: string; type: 'A' | 'AAAA' | 'PTR' | 'host' }
-  | { call: 'ping'; address: string; bytes: number; ttl: number; timeoutUs: number }
+  | {
+      call: 'ping';
+      address: string;
+      bytes: number;
+      ttl: number;
+      timeoutUs: number;
+      dontFragment: boolean;
+    }
   | { call: 'netinfo' }
-  /**
-   * Brings a network interface up or down. Requires CAP_NET_ADMIN. Fails with ENXIO if there is no such
-   * interface.
-   */
-  | { call: 'setlink'; name: string; up: boolean | undefined }
+  | { call: 'netfilter' }
+  | { call: 'netconfig'; change: NetworkChange }
+  | { call: 'keepalive'; fd: number; options: KeepaliveOptions | undefined }
   // --- simulator-specific calls that Linux doesn't have
   /**
    * An Engine API request. With `soon`, the call does not wait for the response's status and headers:
@@ -435,6 +442,8 @@ export interface NetInfo {
     readonly state: 'LISTEN' | 'ESTAB';
     readonly local: SocketAddress;
     readonly peer?: SocketAddress;
+    /** True for an IPv6 socket that also accepts IPv4. */
+    readonly isDualStack?: boolean;
     readonly pid?: number;
     readonly program?: string;
   }[];
@@ -443,8 +452,8 @@ export interface NetInfo {
     readonly mac: string;
     readonly device: string;
   }[];
-  /** Rules of the filter table as `iptables -S` prints them. */
-  readonly filterRules: readonly string[];
+  /** The values of `ipvsadm -l --timeout`. */
+  readonly ipvsTimeouts: readonly number[];
   /** Rules of the nat table as `iptables -t nat -S` prints them. */
   readonly natRules: readonly string[];
   /** IPVS services with their destinations as `ipvsadm -ln` would show them. */

@@ -10,6 +10,7 @@ import { sudo } from './system/accounts/sudo';
 import { git } from './git/git';
 import { linuxkit } from './linuxkit/linuxkit';
 import { make } from './make/make';
+import { ufw } from './net/firewall/ufw';
 import { netcat } from './net/netcat';
 import { openssl } from './net/openssl/openssl';
 import { SERVICE_TOOLS } from './system/services';
@@ -54,5 +55,6 @@ export const HOST_TOOLS: readonly Tool[] = [
   lsbRelease,
   netcat,
   perl,
+  ufw,
   ...Object.keys(ABSENT).map((name): Tool => ({ name, run: runAbsent })),
 ];

@@ -301,7 +301,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'curl: --help': '`curl --help`',
     'dpkg: packages of the base system': '`dpkg` queries about the packages of the base system',
     'httping: https': '`httping` with HTTPS',
-    'iptables: with custom rules: ...': '`iptables` commands that change rules',
     'linuxkit: build with a URL': '`linuxkit build` with a URL',
     'linuxkit: build with the key ...': '`linuxkit build` with some configuration keys',
     'linuxkit: linuxkit pulling ... while Docker has another image of that name':

@@ -3,6 +3,7 @@
  * with a known inverse, so every verb is undone the same way.
  */
 import type { Input } from '../../api';
+import { block, mtu, unblock } from './chaos-ports';
 import { listNodes, type Links } from './chaos-targets';
 import { ChaosError, formatDelay, formatRate, formatShare } from './chaos-words';
 import { parseDelay, parseRate, parseShare, type Words } from './chaos-words';
@@ -22,6 +23,10 @@ export interface Condition {
   readonly electionTicks: number;
   /** Overrides the number of peers that the node gossips to in each round; 0 keeps Docker's default. */
   readonly fanout: number;
+  /** The inbound traffic that the network drops, separated by spaces: "4789/udp esp". */
+  readonly blocked: string;
+  /** The largest packet that the network carries to or from the node; 0 for no limit. */
+  readonly pathMtu: number;
 }
 
 export const HEALTHY: Condition = Object.freeze({
@@ -32,6 +37,8 @@ export const HEALTHY: Condition = Object.freeze({
   registryLimited: false,
   electionTicks: 0,
   fanout: 0,
+  blocked: '',
+  pathMtu: 0,
 });
 
 export type PowerAction = 'crash' | 'boot' | 'shutdown' | 'freeze' | 'thaw';
@@ -74,6 +81,7 @@ export interface ClusterView {
   readonly names: readonly string[];
   power(node: string): 'on' | 'off';
   frozen(node: string): boolean;
+  condition(node: string): Condition;
   isUnderWay(flight: number): boolean;
 }
 
@@ -457,6 +465,9 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ],
   ['bandwidth', bandwidth],
   ['drop', drop],
+  ['block', block],
+  ['unblock', unblock],
+  ['mtu', mtu],
   ['slow-disk', slowDisk],
   ['disk-full', diskFull],
   ['skew', skew],

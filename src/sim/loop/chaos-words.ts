@@ -131,6 +131,18 @@ export class Words {
     return [...new Set(found)];
   }
 
+  /** Parses one argument that names nodes: "all", "node1,node2", a rack or a zone. */
+  group(): readonly string[] {
+    if (this.skip('all')) return this.names;
+    return [
+      ...new Set(
+        this.take('node name')
+          .split(',')
+          .flatMap((name) => this.known(name)),
+      ),
+    ];
+  }
+
   /** Parses network links: "A B" is both directions, "A -> B" or "A to B" is one, "all" is every link. */
   direction(): Links {
     if (this.skip('all')) return 'all';

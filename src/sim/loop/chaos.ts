@@ -46,7 +46,7 @@ export interface ChaosNode {
 /** A persistent fault, and the command that clears it. */
 export interface Fault {
   /** The broken component. */
-  readonly of: 'disk' | 'clock' | 'registry' | 'engine' | 'gossip';
+  readonly of: 'disk' | 'clock' | 'registry' | 'engine' | 'gossip' | 'network';
   readonly text: string;
   readonly mend: string;
 }
@@ -147,6 +147,7 @@ export class Chaos {
       names: this.names(),
       power: (node) => this.node(node).power,
       frozen: (node) => this.node(node).frozen,
+      condition: (node) => this.condition(node),
       isUnderWay: (flight) => this.deliveries.isUnderWay(flight),
     });
     const changes = asked.flatMap((change) => this.perLink(change));
@@ -254,6 +255,13 @@ export class Chaos {
       const ticks = change.electionTicks || SWARM_ELECTION_TICKS;
       fault({ kind: 'fault', fault: { kind: 'election-ticks', ticks } });
     }
+    if (change.blocked !== undefined)
+      fault({
+        kind: 'fault',
+        fault: { kind: 'blocked-ports', traffic: change.blocked.split(' ') },
+      });
+    if (change.pathMtu !== undefined)
+      fault({ kind: 'fault', fault: { kind: 'path-mtu', bytes: change.pathMtu } });
     if (change.fanout !== undefined)
       fault({
         kind: 'fault',
@@ -414,6 +422,16 @@ function faultsOf(node: string, condition: Condition): Fault[] {
   if (condition.fanout) {
     const text = `the gossip fan-out is ${condition.fanout}`;
     faults.push({ of: 'gossip', text, mend: `fanout ${DOCKER_FANOUT}` });
+  }
+  for (const traffic of condition.blocked ? condition.blocked.split(' ') : [])
+    faults.push({
+      of: 'network',
+      text: `${traffic} is blocked`,
+      mend: `unblock ${node} ${traffic}`,
+    });
+  if (condition.pathMtu) {
+    const text = `the path MTU is ${condition.pathMtu}`;
+    faults.push({ of: 'network', text, mend: `mtu ${node} off` });
   }
   const registry = { of: 'registry', mend: 'registry up' } as const;
   if (registryDown) faults.push({ ...registry, text: 'the registry is unreachable' });

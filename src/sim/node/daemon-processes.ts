@@ -12,7 +12,7 @@ import type { DockerService } from './docker-service';
 const RESTART_US = 2 * SECOND_US;
 
 export class DaemonProcesses implements ProcessListener, ProxyProcesses, Wakeable {
-  private dockerd: number | undefined;
+  dockerd: number | undefined;
   private containerd: number | undefined;
 
   constructor(private readonly service: DockerService) {}

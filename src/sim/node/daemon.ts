@@ -127,6 +127,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   start(): void {
     takeSwarmFolder(this.system.kernel, this.system.disk);
     this.engine.boot();
+    this.system.stack.host.filterTable?.restoreDockerRules();
     this.swarm.boot();
   }
 

@@ -7,12 +7,27 @@ import type { LanPort } from '../../linux/kernel';
 import type { SwarmTransport } from '../../cluster/swarm';
 import { kindOf } from './message-kind';
 import type { Outbox } from './outbox';
+import { SwarmPorts } from './swarm-ports'; // deferred
+import type { System } from './system';
 
 /** Size on the wire of a control message (a gRPC frame with a few fields), in bytes. */
 const MESSAGE_BYTES = 256;
 
 export class Lan implements LanPort, SwarmTransport {
-  constructor(private readonly outbox: Outbox) {}
+  private swarmPorts: SwarmPorts | undefined;
+
+  constructor(
+    private readonly outbox: Outbox,
+    private readonly system: System,
+  ) {}
+
+  get ports(): SwarmPorts {
+    return (this.swarmPorts ??= new SwarmPorts(this.system));
+  }
+
+  closePorts(): void {
+    this.swarmPorts?.close();
+  }
 
   /** Sends connection traffic (kernel/net). */
   send(envelope: Envelope): void;
@@ -33,6 +48,7 @@ export class Lan implements LanPort, SwarmTransport {
   }
 
   post(to: string, channel: Channel, label: string, bytes: number, payload: unknown): void {
+    if (!this.ports.passes('OUTPUT', to, channel, payload)) return;
     const kind = kindOf(channel, payload);
     this.outbox.put({ kind: 'send', envelope: { to, channel, label, kind, bytes, payload } });
   }

@@ -102,7 +102,13 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
 
   swarmStarted(_nodeId: string): void {
     const { identity } = this.system.disk.swarm;
+    this.system.lan.ports.open('gossip');
     this.gossip.start((identity?.remotes ?? []).map(({ address }) => address.split(':')[0]!));
+  }
+
+  managerListens(isListening: boolean): void {
+    if (isListening) this.system.lan.ports.open('manager');
+    else this.system.lan.ports.close('manager');
   }
 
   keepCertificates(files: Readonly<Record<string, string>>): void {
@@ -125,12 +131,15 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
 
   /** Called when the daemon stops: nothing more may be created on networks that are being torn down. */
   stop(): void {
+    this.system.lan.closePorts();
     this.system.runtime.cancelTimer(this.ingressTimer);
     this.ingressTimer = undefined;
     this.isIngressReady = false;
   }
 
-  nodeUpdated(node: StoredNode, networks: readonly Network[]): void {
+  nodeUpdated(node: StoredNode, networks: readonly Network[], dataPathPort?: number): void {
+    if (dataPathPort) this.system.stack.vxlanPort = dataPathPort;
+    this.system.lan.ports.open('vxlan');
     const known = new Map(networks.map((network) => [network.ID, network]));
     this.attachments = (node.Attachments ?? []).flatMap(({ NetworkID, Addresses }) => {
       const network = known.get(NetworkID);

@@ -2,8 +2,9 @@
  * A powered-on node: its kernel, network stack and daemon, and its open terminals, commands and API calls.
  * All of this is lost on power-off; persistent state is on the `Disk`.
  */
-import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault } from '../../api';
+import type { ApiCall, ApiRequest, ApiSink, Channel, Input, MachineFault } from '../../api';
 import { ApiCall as Call } from '../../api';
+import { readHostFile } from '../../docker/engine';
 import type { Runtime } from '../../lib/base';
 import {
   INTERNET,
@@ -49,7 +50,7 @@ export class System implements KernelOutside, CallTaker {
     readonly disk: Disk,
   ) {
     const { config, rootFs } = disk;
-    this.lan = new Lan(outbox);
+    this.lan = new Lan(outbox, this);
     this.writes = new Writes(outbox);
     this.stack = new NetworkStack({
       runtime,
@@ -81,12 +82,26 @@ export class System implements KernelOutside, CallTaker {
     }
     this.clock = new HostClock(this.kernel, disk, outbox);
     runtime.logger = this.journal = new Journal(this.kernel.wallClock, disk);
+    if (rootFs) this.startUfw();
     this.docker = new DockerService(this);
     // Start no SSH server in conformance tests, because the real hosts in the recordings ran none.
     if (config.hub === 'real') new SshServer(this.kernel, this.stack).open();
     this.terminals = new Terminals(this.kernel, outbox);
     this.execs = new Execs(this.kernel, outbox);
     this.apiCalls = new ApiCalls(this, outbox);
+  }
+
+  /** ufw loads its rules at boot, whereas rules added with iptables are lost. */
+  private startUfw(): void {
+    const { kernel } = this;
+    if (readHostFile(kernel, '/etc/ufw/settings.json') === '') return;
+    const file = kernel.nullFile();
+    kernel.startProcess({
+      program: 'ufw',
+      argv: ['ufw', 'reload'],
+      env: {},
+      stdio: [file, file, file],
+    });
   }
 
   get engineVersion(): string {
@@ -170,14 +185,16 @@ export class System implements KernelOutside, CallTaker {
     }
   }
 
-  private receive(from: string, channel: string, payload: unknown): void {
+  private receive(from: string, channel: Channel, payload: unknown): void {
     if (channel === 'request') return this.stack.receive(from, payload);
     this.stack.heard(from);
-    this.daemon?.receive(from, channel, payload);
+    if (this.lan.ports.passes('INPUT', from, channel, payload))
+      this.daemon?.receive(from, channel, payload);
   }
 
   private reset(from: string, daemonOnly = false): void {
     if (!daemonOnly) this.stack.peerReset(from);
+    this.lan.ports.disconnect(from);
     this.daemon?.reset(from);
   }
 
@@ -186,6 +203,12 @@ export class System implements KernelOutside, CallTaker {
       case 'disk-full':
         this.kernel.disk.full = fault.on;
         this.writes.setFull(fault.on);
+        return;
+      case 'blocked-ports':
+        this.stack.startFilter().blocked = fault.traffic;
+        return;
+      case 'path-mtu':
+        this.stack.startFilter().pathMtu = fault.bytes;
         return;
       case 'clock-skew':
         this.clock.skew(fault.skewUs);

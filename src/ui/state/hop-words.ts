@@ -1,5 +1,5 @@
 /** Sentences that describe the hops of a connection. They start in lowercase, so they can follow a colon. */
-import type { HopStep } from '../../api';
+import { dropText, type HopStep } from '../../api';
 
 export function hopText(hop: HopStep): string {
   switch (hop.step) {
@@ -29,6 +29,8 @@ export function hopText(hop: HopStep): string {
       return hop.why === 'no-listener'
         ? `nothing is listening on ${hop.to}:${hop.port}`
         : `IPVS has no destination for firewall mark ${hop.mark}`;
+    case 'dropped':
+      return dropText(hop);
     case 'timeout':
       return `no response from ${hop.to}:${hop.port}`;
     case 'answer':

@@ -28,7 +28,7 @@ const BEFORE = new Set(['do', 'then', 'else', 'if', 'while', 'until', '!', 'sudo
 const CHAOS_AVAILABILITY = new Set(
   (
     'crash restart stop start freeze thaw cut heal partition delay loss bandwidth drop campaign ' +
-    'power-cut undo mend'
+    'block unblock mtu power-cut undo mend'
   ).split(' '),
 );
 

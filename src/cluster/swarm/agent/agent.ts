@@ -230,7 +230,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     if (message.root) this.context.owner.onRoot(message.root);
     if (!this.node || !nodesEqual(this.node, message.node)) {
       this.node = message.node;
-      this.context.owner.onNodeUpdate(message.node, message.networks);
+      this.context.owner.onNodeUpdate(message.node, message.networks, message.dataPathPort);
     }
     if (!first || this.session !== message.session) return;
     this.context.runtime.cancelTimer(this.timer);

@@ -58,13 +58,15 @@ export interface SwarmHost {
   /** Called when the node starts or stops running in a swarm, so that swarm networks are added or removed. */
   swarmStarted(nodeId: string): void;
   swarmLeft(): void;
+  /** Called when the node starts or stops listening on the manager's port. */
+  managerListens(isListening: boolean): void;
   /** Writes the given files, keyed by file name, to /var/lib/docker/swarm/certificates. */
   keepCertificates(files: Readonly<Record<string, string>>): void;
   /**
    * Called when the dispatcher session delivers this node's own node object, along with the networks in which
    * the node has addresses.
    */
-  nodeUpdated(node: StoredNode, networks: readonly StoredNetwork[]): void;
+  nodeUpdated(node: StoredNode, networks: readonly StoredNetwork[], dataPathPort?: number): void;
   /** Reports an event about a swarm object, for `docker events`. Called only on managers. */
   clusterEvent(event: ClusterEvent): void;
 }
@@ -143,8 +145,7 @@ export class NodeLife
     this.newCluster = settings;
     this.hold(identity);
     const { nodeId, advertiseAddress: address } = identity;
-    this.manager = new Manager(this, { kind: 'bootstrap', nodeId, address });
-    this.manager.start();
+    this.startManager(new Manager(this, { kind: 'bootstrap', nodeId, address }));
   }
 
   join(settings: JoinSettings): void {
@@ -184,8 +185,7 @@ export class NodeLife
     if (this.identity.role === 'manager') {
       if (consensus.hasState()) {
         const kind = forceNewCluster ? 'force-new-cluster' : 'restart';
-        this.manager = new Manager(this, { kind });
-        this.manager.start();
+        this.startManager(new Manager(this, { kind }));
       } else this.roles.joinRaft();
     }
     this.startAgent();
@@ -233,8 +233,13 @@ export class NodeLife
 
   joinedRaft(joined: JoinedRaft): void {
     if (this.stopped || this.manager) return;
-    this.manager = new Manager(this, { kind: 'join', ...joined });
-    this.manager.start();
+    this.startManager(new Manager(this, { kind: 'join', ...joined }));
+  }
+
+  private startManager(manager: Manager): void {
+    this.manager = manager;
+    this.parts.host.managerListens(true);
+    manager.start();
   }
 
   // --- readiness
@@ -376,8 +381,8 @@ export class NodeLife
     this.sendAgentWire(to, label, isDialing ? { ...wire, tls: this.keeper.handshake() } : wire);
   }
 
-  onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[]): void {
-    this.parts.host.nodeUpdated(node, networks);
+  onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[], dataPathPort?: number): void {
+    this.parts.host.nodeUpdated(node, networks, dataPathPort);
     const isOutdated = node.Certificate.Status === 'rotate';
     if (this.held && (node.Role !== this.held.role || isOutdated)) this.roles.renew();
   }
@@ -433,6 +438,7 @@ export class NodeLife
     if (!this.manager) return;
     this.manager.stop();
     this.manager = undefined;
+    this.parts.host.managerListens(false);
     this.parts.consensus.erase();
     this.agent?.connectionLost(this.address, 'manager stopped');
   }
@@ -554,6 +560,7 @@ export class NodeLife
     this.agent?.stop();
     this.agent = undefined;
     this.manager?.stop();
+    this.parts.host.managerListens(false);
     this.manager = undefined;
   }
 

@@ -254,6 +254,7 @@ export class Dispatcher
       managers: this.context.managers(),
       keys: cluster?.NetworkBootstrapKeys ?? [],
       root: cluster && publicRoot(cluster),
+      dataPathPort: cluster?.DataPathPort,
     });
   }
 

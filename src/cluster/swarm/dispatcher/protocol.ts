@@ -97,6 +97,7 @@ export type ManagerMessage =
       readonly managers: readonly Remote[];
       readonly keys: readonly EncryptionKey[];
       readonly root: PublicRoot | undefined;
+      readonly dataPathPort: number | undefined;
     }
   | { readonly kind: 'heartbeat'; readonly session: number; readonly periodUs: number }
   | {

@@ -34,11 +34,11 @@ export interface RpcHandler {
 
 export const ERR_DEADLINE: RpcError = rpcError('DeadlineExceeded', 'context deadline exceeded');
 
-export function refusedConnection(address: string): RpcError {
+export function refusedConnection(address: string, reason = 'connection refused'): RpcError {
   return rpcError(
     'Unavailable',
     'connection error: desc = "transport: Error while dialing dial tcp ' +
-      `${address}: connect: connection refused"`,
+      `${address}: connect: ${reason}"`,
   );
 }
 
@@ -234,4 +234,11 @@ export function isPortClosed(message: unknown): boolean {
 export function splitHostPort(remote: string): [string, string] {
   const mark = remote.lastIndexOf(':');
   return mark < 0 ? [remote, '2377'] : [remote.slice(0, mark), remote.slice(mark + 1)];
+}
+
+/** The reply to a message that a firewall rejected on its way to `address`. */
+export function rejection(message: unknown, address: string, reason: string): WireMessage {
+  const wire = message as WireMessage;
+  if (wire.rpc !== 'request') return PORT_CLOSED;
+  return { rpc: 'failure', id: wire.id, error: refusedConnection(address, reason) };
 }

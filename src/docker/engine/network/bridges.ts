@@ -5,7 +5,7 @@
 import type { ApiError, Labels } from '../../../api';
 import { isApiError } from '../../../api';
 import type { NetworkStack } from '../../../linux/kernel';
-import { hexBytes, linkLocalOf, parseCidr } from '../../../linux/kernel';
+import { hexBytes, ESP_BYTES, VXLAN_BYTES, linkLocalOf, parseCidr } from '../../../linux/kernel';
 import type { Runtime } from '../../../lib/base';
 import { newId } from '../ids';
 import { AddressPool, type PoolBook } from './ipam';
@@ -145,7 +145,7 @@ function record(
 }
 
 /** The network's MTU: the option `com.docker.network.driver.mtu`, or 1500. */
-export function mtuOf({ options }: NetworkRecord): number {
+export function mtuOf({ options }: Pick<NetworkRecord, 'options'>): number {
   return Number(options['com.docker.network.driver.mtu'] ?? 0) || 1500;
 }
 
@@ -199,4 +199,10 @@ export function inUserSubnet(network: NetworkRecord, address: string): boolean {
     if (!parsed || !own) return false;
     return new AddressPool(parsed.prefix, parsed.prefix).has(address);
   });
+}
+
+/** The MTU inside an overlay network, which leaves room for the tunnel's headers (libnetwork `maxMTU`). */
+export function overlayMtu(options: NetworkRecord['options']): number {
+  const mtu = mtuOf({ options }) - VXLAN_BYTES;
+  return 'encrypted' in options ? Math.floor((mtu - ESP_BYTES) / 4) * 4 : mtu;
 }

@@ -9,6 +9,7 @@ import { withWording } from '../../../api/versions';
 import { SECOND_US, SharedBase, SharedMap, oncePer, type Mask } from '../../../lib/base';
 import type { NetworkStack } from '../../../linux/kernel';
 import { parseCidr } from '../../../linux/kernel';
+import { overlayMtu } from './bridges';
 import type { EndpointTables, NodeAttachment, PeerRecord, TableEvent } from './contract';
 import type { AddressPool, PoolBook } from './ipam';
 import { NameBook } from './name-book';
@@ -297,8 +298,9 @@ function recordOf(stack: NetworkStack, network: Network): NetworkRecord {
   const bridge = stack.addBridge(ns, 'br0', {
     cidr: `${gateway}/${prefixLength}`,
     mac: '02:42:00:00:00:01',
-    mtu: 1450,
+    mtu: overlayMtu(options),
   });
+  ns.isEncrypted = 'encrypted' in options;
   stack.addVxlan(ns, 'vxlan0', vni, bridge);
   return {
     id: network.ID,

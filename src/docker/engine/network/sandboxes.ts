@@ -15,7 +15,7 @@ import {
   hexBytes,
 } from '../../../linux/kernel';
 import { newId } from '../ids';
-import { mtuOf } from './bridges';
+import { mtuOf, overlayMtu } from './bridges';
 import { EmbeddedDns, type NameSource } from './embedded-dns';
 import { networkOfMode } from './endpoint-rules';
 import { type PortBook, portRequests } from './ports';
@@ -179,7 +179,7 @@ export function plug(
         ? request.mac
         : newMac(on, network, request.address);
     const cidr = `${request.address}/${network.prefixLength}`;
-    const mtu = network.overlay ? 1450 : mtuOf(network);
+    const mtu = network.overlay ? overlayMtu(network.options) : mtuOf(network);
     const made = plugInto(on, ns, network, { name: device, cidr, mac, mtu }, id);
     deviceIndex = made.index;
     if (network.six && request.address6)

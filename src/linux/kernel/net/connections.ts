@@ -2,12 +2,13 @@
  * All connections of one node: connection attempts, the conntrack table, and segments between sockets and
  * over the LAN. Models the transport layer together with conntrack; path.ts does the routing.
  */
-import { assert } from '../../../lib/base';
+import { assert, SECOND_US } from '../../../lib/base';
 import type { Runtime, Wakeable } from '../../../lib/base';
 import type { Envelope } from '../../../api';
 import type { ConnectRequest, SocketOwner } from '../network-calls';
 import type { Internet } from './internet';
 import type { NetNamespace } from './namespace';
+import type { Peer } from './packet-filter';
 import { HOP_US, bridgeForward, walkInput, walkOutput, type PathHost, type Verdict } from './path';
 import { PendingConnect, type ConnectHost } from './pending-connect';
 import { HEADER_BYTES, VXLAN_BYTES, type NetPayload, type Packet, type Segment } from './segment';
@@ -43,7 +44,13 @@ interface SegmentDue {
   readonly key: string;
   readonly toServer: boolean;
   readonly segment: Segment;
+  /** How often a firewall has dropped the segment. */
+  readonly drops?: number;
 }
+
+const RESET: Segment = Object.freeze({ kind: 'reset', refused: false });
+/** With exponential backoff from one second, this many retries last about as long as TCP's. */
+const LOCAL_RETRIES = 10;
 
 export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   readonly tracks = new TrackTable();
@@ -96,9 +103,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       ttl: 64,
       costUs: HOP_US,
       accepted: false,
+      mtu: undefined,
     };
     const verdict = walkOutput(this.on, namespace, packet);
-    if (verdict.kind === 'refused') pending.failLater('ECONNREFUSED', 2 * packet.costUs);
+    if (verdict.kind === 'refused')
+      pending.failLater(verdict.errno ?? 'ECONNREFUSED', 2 * packet.costUs);
     else if (verdict.kind === 'no-route') pending.fail('ENETUNREACH');
     else if (verdict.kind === 'no-neighbour') pending.expectNeighbour();
     else if (verdict.kind === 'lan' && this.on.isGateway(verdict.to)) this.leave(pending, packet);
@@ -111,7 +120,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       pending.startRetries();
       const { to, vni } = verdict;
       if (vni === undefined && !this.on.isKnownNeighbour(to)) pending.expectNeighbour();
-    }
+    } else if (this.on.filter) pending.startRetries();
   }
 
   /** Sends a connection attempt out through the LAN's router. */
@@ -127,7 +136,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       client: { kind: 'pending', pending },
       server: { kind: 'site', site: new SiteConnection() },
       costUs: Math.ceil(found.roundTripUs / 2),
-      ...{ answered: false, clientFin: false, serverFin: false },
+      ...{ activeAt: 0, answered: false, clientFin: false, serverFin: false },
     };
     this.tracks.add(track, this.runtime.now);
     this.runtime.setTimer(track.costUs, this, 'arrive', track.key);
@@ -152,6 +161,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       server,
       costUs: packet.costUs,
       answered: false,
+      activeAt: this.runtime.now,
       clientFin: false,
       serverFin: false,
     };
@@ -168,6 +178,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   private sendConnect(track: Track, to: TrackEnd & { kind: 'lan' }): void {
+    if (this.on.filter?.passesFirst('OUTPUT', to, track.packet) === false) return;
     const packet = copyPacket(track.packet, 0);
     const payload: NetPayload = { net: 'connect', leg: to.leg, vni: to.vni, packet };
     this.sendLan(to, `connect :${packet.dstPort}`, 0, payload);
@@ -190,9 +201,19 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   // --- pending connection attempts
+  isNextHopUp(pending: PendingConnect): boolean {
+    const next = this.tracks.get(pending.trackKey)?.server;
+    if (next?.kind !== 'lan') return false;
+    return this.on.isKnownNeighbour(next.address);
+  }
+
   retryConnect(pending: PendingConnect): void {
     const track = this.tracks.get(pending.trackKey);
-    if (!track) return;
+    if (!track) {
+      // This node's own firewall dropped the first packet.
+      if (this.on.filter) this.begin(pending, pending.trackKey.split('#')[0]!);
+      return;
+    }
     if (this.hasLostDestination(track)) {
       this.tracks.delete(track.key);
       return this.begin(pending, track.flow);
@@ -229,7 +250,40 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     }
     const due = data as SegmentDue;
     const track = this.tracks.get(due.key);
-    if (track) this.deliver(track, due.toServer, due.segment);
+    if (!track) return;
+    const { toServer, segment, drops = 0 } = due;
+    if (tag === 'reset' || this.passes(track, toServer, segment))
+      this.deliver(track, toServer, segment);
+    // Sockets don't retransmit within a node.
+    else if (drops < LOCAL_RETRIES)
+      this.runtime.setTimer(SECOND_US * 2 ** drops, this, 'segment', { ...due, drops: drops + 1 });
+  }
+
+  /** Applies the IPVS idle timeout and the packet filter. Called once for each segment on each node. */
+  private passes(track: Track, toServer: boolean, segment: Segment): boolean {
+    const isExpired = this.isExpired(track, toServer);
+    const denial = isExpired ? undefined : this.on.filter?.segment(track, toServer, segment);
+    if (!isExpired && !denial) return true;
+    // Once IPVS has forgotten a connection, the client's segments reach a closed port on the virtual IP.
+    const resets = isExpired ? toServer : denial?.rule?.endsWith('tcp-reset');
+    if (resets && segment.kind !== 'reset') {
+      const due: SegmentDue = { key: track.key, toServer: !toServer, segment: RESET };
+      this.runtime.setTimer(track.costUs, this, 'reset', due);
+    }
+    return false;
+  }
+
+  private isExpired(track: Track, reports: boolean): boolean {
+    const { balanced, protocol } = track.packet;
+    if (!balanced || protocol !== 'tcp') return false;
+    const seconds = this.on.namespaceOf(balanced.namespace)?.ipvsTimeouts[0] ?? Infinity;
+    const isExpired = this.runtime.now - track.activeAt > seconds * SECOND_US;
+    if (!isExpired) track.activeAt = this.runtime.now;
+    else if (reports && track.activeAt >= 0) {
+      track.activeAt = -Infinity;
+      this.on.hop(track.flow, { step: 'dropped', by: 'ipvs', seconds });
+    }
+    return isExpired;
   }
 
   /** Handles a connection's first packet when it reaches the listener. */
@@ -256,9 +310,10 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const { dst: to, dstPort: port, src: from } = packet;
     const version = packet.reportsImage && { image };
     this.on.hop(track.flow, { step: 'accept', in: label, to, port, from, container, ...version });
-    if (listener.proxyTo) track.forsaken = true;
+    if (listener.keepalive) socket.setKeepalive(listener.keepalive);
+    if (listener.proxyTo || listener.hangsUp) track.forsaken = true;
     else if (!listener.offer(socket)) return socket.abort();
-    this.toward(track, false, { kind: 'accepted' });
+    this.toward(track, false, { kind: 'accepted', mtu: packet.mtu });
   }
 
   private refuse(track: Track): void {
@@ -275,17 +330,20 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   /** Sends a segment toward the connection's server or client, depending on `toServer`. */
-  private toward(track: Track, toServer: boolean, segment: Segment): void {
+  private toward(track: Track, toServer: boolean, segment: Segment, isChecked = false): void {
     const end = toServer ? track.server : track.client;
     if (segment.kind === 'data' && segment.fin) {
       if (toServer) track.clientFin = true;
       else track.serverFin = true;
     }
     if (end.kind === 'lan') {
+      if (!isChecked && !this.passes(track, toServer, segment)) return;
       const bytes = segment.kind === 'data' ? segment.data.length : 0;
       const label = segment.kind === 'data' && bytes > 0 ? `data ${bytes} B` : segment.kind;
       const { flow } = track;
       const payload: NetPayload = { net: 'segment', flow, leg: end.leg, toServer, segment };
+      if (this.on.filter && end.vni === undefined && bytes > 0)
+        payload.mtu = this.on.filter.linkMtu;
       this.sendLan(end, label, bytes, payload);
     } else {
       const due: SegmentDue = { key: track.key, toServer, segment };
@@ -296,7 +354,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   /** Delivers a segment to its local endpoint, or forwards it. */
   private deliver(track: Track, toServer: boolean, segment: Segment): void {
     const end = toServer ? track.server : track.client;
-    if (end.kind === 'lan') this.toward(track, toServer, segment);
+    if (end.kind === 'lan') this.toward(track, toServer, segment, true);
     else if (end.kind === 'pending') this.deliverToPending(track, end.pending, segment);
     else if (end.kind === 'socket') {
       if (!toServer && segment.kind === 'data' && segment.data.length > 0)
@@ -322,7 +380,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   private deliverToPending(track: Track, pending: PendingConnect, segment: Segment): void {
     if (segment.kind === 'reset') {
       this.tracks.delete(track.key);
-      pending.fail('ECONNREFUSED');
+      pending.fail(segment.errno ?? 'ECONNREFUSED');
       return;
     }
     const { address, port } = pending.request;
@@ -370,18 +428,25 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   receiveConnect(from: string, payload: NetPayload & { net: 'connect' }): void {
     const { leg, vni } = payload;
     const { flow } = payload.packet;
+    const client: TrackEnd = { kind: 'lan', address: from, vni, leg: leg - 1 };
+    if (this.on.filter?.passesFirst('INPUT', client, payload.packet) === false)
+      return this.answerArp(client);
     const known = this.tracks.get(TrackTable.key(flow, leg));
     if (known && !this.hasLostDestination(known)) return this.repeatConnect(known);
     const packet = copyPacket(payload.packet, HOP_US);
     const verdict = this.walkArrived(packet, vni);
-    const client: TrackEnd = { kind: 'lan', address: from, vni, leg: leg - 1 };
     if (verdict.kind === 'deliver' || verdict.kind === 'lan') {
       this.open(flow, leg, packet, client, verdict);
     } else if (verdict.kind === 'refused') {
-      const segment: Segment = { kind: 'reset', refused: true };
+      const segment: Segment = { kind: 'reset', refused: true, errno: verdict.errno };
       const answer: NetPayload = { net: 'segment', flow, leg: leg - 1, toServer: false, segment };
       this.sendLan({ address: from, vni }, 'reset', 0, answer);
-    }
+    } else if (this.on.filter) this.answerArp(client);
+  }
+
+  /** Firewalls don't filter ARP, so the sender of a dropped packet gets a timeout, not "No route to host". */
+  private answerArp(sender: Peer): void {
+    if (sender.vni === undefined) this.sendLan(sender, 'arp', 0, { net: 'arp' });
   }
 
   /** Routes a packet from the LAN. It enters through the NIC or, if it has a VNI, through a VXLAN device. */
@@ -412,7 +477,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
    */
   private repeatConnect(track: Track): void {
     if (track.server.kind === 'lan') this.sendConnect(track, track.server);
-    else if (track.server.kind === 'socket') this.toward(track, false, { kind: 'accepted' });
+    else if (track.server.kind === 'socket')
+      this.toward(track, false, { kind: 'accepted', mtu: track.packet.mtu });
   }
 
   receiveSegment(
@@ -422,7 +488,12 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   ): void {
     const { flow, leg, toServer, segment } = payload;
     const track = this.tracks.get(TrackTable.key(flow, leg));
-    if (track) return this.deliver(track, toServer, segment);
+    if (track) {
+      const mtu = segment.kind === 'accepted' ? segment.mtu : payload.mtu;
+      if (mtu) track.packet.mtu = Math.min(mtu, track.packet.mtu ?? mtu);
+      if (this.passes(track, toServer, segment)) this.deliver(track, toServer, segment);
+      return;
+    }
     if (segment.kind === 'reset') return;
     const back = toServer ? leg - 1 : leg + 1;
     const reset: Segment = { kind: 'reset', refused: false };
@@ -465,6 +536,7 @@ function copyPacket(packet: Packet, costUs: number): Packet {
     ttl,
     costUs,
     accepted: false,
+    mtu: packet.mtu,
     ...image,
   };
 }

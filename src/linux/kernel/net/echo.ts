@@ -14,17 +14,24 @@ export interface EchoAnswer {
   readonly roundTripUs: number;
   readonly ttl: number;
   readonly from: string;
+  /** The MTU that a request with `dontFragment` exceeded. `from` is the router, or '' for the sender's link. */
+  readonly mtu?: number;
 }
 /** Round-trip time to the LAN's router. */
 const GATEWAY_ROUND_TRIP_US = 310;
 const TTL_FIRST = 64;
 /** Header size of an echo packet on Ethernet. */
 const ECHO_HEADER_BYTES = 42;
+/** The size of the IP and ICMP headers. */
+const ICMP_BYTES = 28;
 
 interface PendingEcho {
   readonly pending: PendingAnswer<EchoAnswer>;
   readonly address: string;
   readonly costUs: number;
+  readonly ns: NetNamespace;
+  readonly packet: Packet;
+  readonly vni: number | undefined;
 }
 
 export class Echoes {
@@ -49,7 +56,13 @@ export class Echoes {
       ttl: request.ttl,
       costUs: HOP_US,
       accepted: false,
+      bytes: request.bytes + ICMP_BYTES,
     };
+    const mtu = ns.named(ns.holder(address) ? 'lo' : (ns.lookup(address)?.device ?? ''))?.mtu;
+    if (request.dontFragment && mtu && packet.bytes! > mtu) {
+      pending.answer({ roundTripUs: 0, ttl: TTL_FIRST, from: '', mtu });
+      return pending;
+    }
     const verdict = walkOutput(this.on, ns, packet);
     if (verdict.kind === 'deliver') {
       const ttl = TTL_FIRST - (request.ttl - packet.ttl);
@@ -59,11 +72,37 @@ export class Echoes {
       );
     } else if (verdict.kind === 'no-route') pending.fail('ENETUNREACH');
     else if (verdict.kind === 'no-neighbour') failOr(pending, timeoutUs, NEIGHBOUR_TIMEOUT_US);
+    else if (verdict.kind === 'lan' && this.stops(pending, ns, packet, verdict, request))
+      return pending;
     else if (verdict.kind === 'lan' && this.on.isGateway(verdict.to)) {
       this.passRouter(pending, packet, verdict.to, request);
-    } else if (verdict.kind === 'lan') this.send(pending, packet, verdict, request);
+    } else if (verdict.kind === 'lan') this.send(pending, ns, packet, verdict, request);
     else pending.failLater('ETIMEDOUT', timeoutUs);
     return pending;
+  }
+
+  /** Applies the packet filter to a request that leaves the node. Returns true if that ends the ping. */
+  private stops(
+    pending: PendingAnswer<EchoAnswer>,
+    ns: NetNamespace,
+    packet: Packet,
+    { to, vni }: { readonly to: string; readonly vni: number | undefined },
+    request: PingRequest,
+  ): boolean {
+    const { filter } = this.on;
+    if (!filter) return false;
+    const mtu = filter.linkMtu;
+    if (vni === undefined && packet.bytes! > mtu) {
+      if (request.dontFragment) {
+        const from = ns.lookup(request.address)?.gateway ?? packet.src;
+        pending.answerLater({ roundTripUs: 0, ttl: TTL_FIRST, from, mtu }, packet.costUs);
+        return true;
+      }
+      packet.mtu = Math.min(mtu, packet.mtu ?? mtu);
+    }
+    if (filter.passesFirst('OUTPUT', { address: to, vni }, packet)) return false;
+    pending.failLater('ETIMEDOUT', request.timeoutUs);
+    return true;
   }
 
   /** Pings the router itself or a host behind it. */
@@ -85,6 +124,7 @@ export class Echoes {
 
   private send(
     pending: PendingAnswer<EchoAnswer>,
+    ns: NetNamespace,
     packet: Packet,
     to: { readonly to: string; readonly vni: number | undefined },
     request: PingRequest,
@@ -92,7 +132,7 @@ export class Echoes {
     const { flow, costUs } = packet;
     for (const [known, echo] of this.underWay)
       if (echo.pending.isSettled) this.underWay.delete(known);
-    this.underWay.set(flow, { pending, address: request.address, costUs });
+    this.underWay.set(flow, { pending, address: request.address, costUs, ns, packet, vni: to.vni });
     const silent = to.vni === undefined && !this.on.isKnownNeighbour(to.to);
     failOr(pending, request.timeoutUs, silent ? NEIGHBOUR_TIMEOUT_US : Infinity);
     const payload: NetPayload = {
@@ -123,8 +163,12 @@ export class Echoes {
   receiveEcho(from: string, payload: NetPayload & { net: 'echo' }): void {
     const packet: Packet = { ...payload.packet, costUs: HOP_US };
     const { ttl } = packet;
+    const { filter } = this.on;
+    const peer = { address: from, vni: payload.vni };
+    if (filter?.passesFirst('INPUT', peer, packet) === false) return;
     const verdict = this.connections.walkArrived(packet, payload.vni);
     if (verdict.kind !== 'deliver') return;
+    if (filter?.passesEchoReply('OUTPUT', peer, verdict.namespace, packet) === false) return;
     this.sendLan(from, payload.vni, payload.bytes, 'pong', {
       net: 'echo-reply',
       flow: packet.flow,
@@ -134,10 +178,12 @@ export class Echoes {
     });
   }
 
-  receiveReply(_from: string, payload: NetPayload & { net: 'echo-reply' }): void {
+  receiveReply(from: string, payload: NetPayload & { net: 'echo-reply' }): void {
     const echo = this.underWay.get(payload.flow);
     if (!echo) return;
     this.underWay.delete(payload.flow);
+    const peer = { address: from, vni: echo.vni };
+    if (this.on.filter?.passesEchoReply('INPUT', peer, echo.ns, echo.packet) === false) return;
     const own = 2 * (echo.costUs + payload.costUs);
     const roundTripUs = this.on.runtime.now - echo.pending.startedAt + own;
     const answer = { roundTripUs, ttl: payload.ttl, from: echo.address };

@@ -10,3 +10,8 @@ export { IpvsService } from './nat';
 export type { TransportProtocol } from './nat';
 export { NetworkStack } from './stack';
 export { StreamSocket } from './stream-socket';
+export { copyChains, JUMPS_MAX, mergeRules, newChain, newRule } from './filter-table';
+export type { Denial, FilterChain, FilterRule } from './filter-table';
+export { EPHEMERAL_PORT } from './packet-filter';
+export { optionValue, type Header, type RuleOption } from './rule-match';
+export { ESP_BYTES, VXLAN_BYTES } from './segment';

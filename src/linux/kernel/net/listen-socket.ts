@@ -7,6 +7,7 @@ import { Listener } from '../listener';
 import type { AcceptedFile } from '../open-file';
 import type { FileStat, SocketAddress } from '../syscalls';
 import type { SocketOwner } from '../network-calls';
+import type { KeepaliveOptions } from './keepalive';
 import type { NetNamespace } from './namespace';
 import { socketStat } from './socket-file';
 import type { StreamSocket } from './stream-socket';
@@ -15,6 +16,13 @@ import type { StreamSocket } from './stream-socket';
 export const BACKLOG_MAX = 4096;
 
 export class ListenSocket extends Listener<StreamSocket> {
+  /** True if the socket's protocol isn't simulated: it accepts connections, and resets them when data arrives. */
+  hangsUp = false;
+  /** True if the socket is bound to `::`, which accepts both IPv6 and IPv4. Its `address` is 0.0.0.0. */
+  isDualStack = false;
+  /** The keepalive options that accepted connections inherit. */
+  keepalive: KeepaliveOptions | undefined;
+
   constructor(
     readonly namespace: NetNamespace,
     inode: number,
@@ -38,6 +46,10 @@ export class ListenSocket extends Listener<StreamSocket> {
   accept(): (AcceptedFile & { readonly file: StreamSocket }) | undefined {
     const file = this.backlog.shift();
     return file && { file, peer: file.peer, local: file.local };
+  }
+
+  setKeepalive(options: KeepaliveOptions | undefined): void {
+    this.keepalive = options;
   }
 
   stat(): FileStat {

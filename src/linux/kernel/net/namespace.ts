@@ -8,6 +8,7 @@ import { SharedMap } from '../../../lib/base';
 import type { NetworkNamespace } from '../network-calls';
 import { cidrHas, isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
 import type { IpvsService, MarkRule, NatRule } from './nat';
+import type { FilterTable } from './filter-table';
 import type { ListenSocket } from './listen-socket';
 import type { NameServer } from './names';
 import type { StreamSocket } from './stream-socket';
@@ -56,6 +57,8 @@ export interface OverlayNeighbour {
   readonly vtep: string;
 }
 
+const IPVS_TIMEOUTS: readonly number[] = Object.freeze([900, 120, 300]);
+
 export class NetNamespace implements NetworkNamespace {
   readonly settings = new Map<string, string>();
   readonly interfaces = new Map<number, NetInterface>();
@@ -66,6 +69,11 @@ export class NetNamespace implements NetworkNamespace {
   readonly neighbours = new Map<string, string>();
   natRules: NatRule[] = [];
   markRules: MarkRule[] = [];
+  filterTable: FilterTable | undefined;
+  /** True for the namespace of an overlay network whose traffic is encrypted. */
+  isEncrypted = false;
+  /** The seconds after which IPVS forgets an idle TCP connection, a closed one and a UDP flow. */
+  ipvsTimeouts = IPVS_TIMEOUTS;
   /** IPVS services by firewall mark. */
   readonly ipvs = new Map<number, IpvsService>();
   readonly listeners = new Set<ListenSocket>();

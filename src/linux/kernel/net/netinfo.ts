@@ -1,7 +1,6 @@
 /** A network namespace's state as shown by `ip`, `ss`, `iptables` and `ipvsadm`. */
 import type { NetInfo } from '../syscalls';
 import { dockerMac, parseAddress } from './addresses';
-import { printFilterRules } from './filter-rules';
 import type { NetNamespace, Route } from './namespace';
 import { printNatRules } from './nat';
 
@@ -18,7 +17,7 @@ export function describeNamespace(source: NeighbourSource, ns: NetNamespace): Ne
     routes6: ns.routes.filter(isRoute6),
     sockets: socketsOf(ns),
     neighbours: neighboursOf(source, ns),
-    filterRules: printFilterRules([...ns.interfaces.values()], ns.natRules),
+    ipvsTimeouts: ns.ipvsTimeouts,
     natRules: printNatRules(ns.natRules),
     ipvs: [...ns.ipvs.values()].map((service) => ({
       mark: service.mark,
@@ -56,7 +55,8 @@ function socketsOf(ns: NetNamespace): NetInfo['sockets'] {
   const listening = [...ns.listeners].map((socket) => ({
     protocol: socket.protocol,
     state: 'LISTEN' as const,
-    local: { address: socket.address, port: socket.port },
+    local: { address: socket.isDualStack ? '::' : socket.address, port: socket.port },
+    isDualStack: socket.isDualStack,
     ...socket.owner,
   }));
   // docker-proxy also listens on IPv6. The socket is listed but not otherwise simulated.

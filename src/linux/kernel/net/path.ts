@@ -8,9 +8,11 @@
 import { assert } from '../../../lib/base';
 import type { HopStep } from '../../../api';
 import { isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
+import type { Denial } from './filter-table';
 import type { ListenSocket } from './listen-socket';
 import type { NatRule } from './nat';
 import type { NetInterface, NetNamespace, Route } from './namespace';
+import type { PacketFilter } from './packet-filter';
 import type { Packet } from './segment';
 
 /** Latency added by each namespace or bridge on the path. */
@@ -26,8 +28,8 @@ export type Verdict =
       readonly listener: ListenSocket | undefined;
     }
   | { readonly kind: 'lan'; readonly to: string; readonly vni: number | undefined }
-  /** Nothing is listening, or IPVS has no destination. */
-  | { readonly kind: 'refused' }
+  /** Nothing is listening, IPVS has no destination, or a REJECT rule reports `errno`. */
+  | { readonly kind: 'refused'; readonly errno?: Denial['errno'] }
   /** A firewall dropped the packet. */
   | { readonly kind: 'dropped' }
   /** No host on the link has that address: EHOSTUNREACH after three seconds. */
@@ -39,6 +41,7 @@ export type Verdict =
 export interface PathHost {
   namespaceOf(id: number): NetNamespace | undefined;
   readonly host: NetNamespace;
+  readonly filter: PacketFilter | undefined;
   /** Finds the macvlan device with this address on the given parent interface. */
   childHolding(
     parent: number,
@@ -53,12 +56,20 @@ export function walkOutput(on: PathHost, ns: NetNamespace, packet: Packet, depth
   if (packet.kind === 'connect') translateOutput(on, ns, packet);
   if (ns.holder(packet.dst)) {
     if (packet.src === '') packet.src = packet.dst;
-    return walkLocal(on, ns, packet, depth);
+    const denial =
+      on.filter?.first(ns, 'OUTPUT', packet, undefined, 'lo') ??
+      on.filter?.first(ns, 'INPUT', packet, 'lo');
+    return denial ? denied(denial) : walkLocal(on, ns, packet, depth);
   }
   const route = ns.lookup(packet.dst);
   if (!route) return { kind: 'no-route' };
   if (packet.src === '') packet.src = ns.sourceOf(route.device, packet.dst, route);
-  return leave(on, ns, packet, route, depth);
+  const denial = on.filter?.first(ns, 'OUTPUT', packet, undefined, route.device);
+  return denial ? denied(denial) : leave(on, ns, packet, route, depth);
+}
+
+function denied({ errno }: Denial): Verdict {
+  return errno ? { kind: 'refused', errno } : { kind: 'dropped' };
 }
 
 /** Routes a packet that arrives on `device` in `ns`. */
@@ -73,6 +84,9 @@ export function walkInput(
   packet.costUs += HOP_US;
   if (packet.kind === 'connect') translateInput(on, ns, device, packet);
   if (ns.holder(packet.dst)) {
+    const denial = on.filter?.first(ns, 'INPUT', packet, device.name);
+    if (denial) return denied(denial);
+    packet.mtu = Math.min(packet.mtu ?? device.mtu, device.mtu);
     const balanced = balance(on, ns, packet);
     if (balanced === 'none') return { kind: 'refused' };
     if (balanced === 'sent') return walkBalanced(on, ns, packet, depth);
@@ -86,7 +100,12 @@ export function walkInput(
   if (!route) return { kind: packet.dst.includes(':') ? 'dropped' : 'no-route' };
   const out = ns.named(route.device);
   assert(out, 'a route has its device');
-  if (!packet.accepted && !mayForward(device, out)) return { kind: 'dropped' };
+  const { src, srcPort, dst, dstPort } = packet;
+  if (ns.filterTable && !dst.includes(':')) {
+    const denial = on.filter?.first(ns, 'FORWARD', packet, device.name, out.name);
+    if (denial) return denied(denial);
+  } else if (!packet.accepted && !mayForward(device, out)) return { kind: 'dropped' };
+  packet.forwarded = { src, srcPort, dst, dstPort, in: device.name, out: out.name };
   return leave(on, ns, packet, route, depth);
 }
 
@@ -143,6 +162,7 @@ function toIngress(on: PathHost, packet: Packet, rule: NatRule & { kind: 'ingres
   const { port, to } = rule;
   const by = 'DOCKER-INGRESS';
   on.hop(packet.flow, { step: 'published-port', by, port, to, toPort: port });
+  packet.original = { address: packet.dst, port };
   packet.dst = rule.to;
   packet.accepted = true;
 }
@@ -150,6 +170,7 @@ function toIngress(on: PathHost, packet: Packet, rule: NatRule & { kind: 'ingres
 function toPublished(on: PathHost, packet: Packet, rule: NatRule & { kind: 'publish' }): void {
   const { port, to, toPort } = rule;
   on.hop(packet.flow, { step: 'published-port', by: 'DOCKER', port, to, toPort });
+  packet.original = { address: packet.dst, port };
   packet.dst = rule.to;
   packet.dstPort = rule.toPort;
   packet.accepted = true;
@@ -223,6 +244,7 @@ function walkLocal(on: PathHost, ns: NetNamespace, packet: Packet, depth: number
     toPort: target.port,
   });
   const { src, srcPort, dst, dstPort } = packet;
+  packet.original = { address: dst, port: dstPort };
   packet.src = '';
   packet.srcPort = ns.takePort();
   packet.dst = target.address;
@@ -254,6 +276,7 @@ function leave(
   const device = ns.named(route.device);
   assert(device, 'a route has its device');
   if (packet.kind === 'connect' || ns === on.host) translateSource(ns, device, packet);
+  packet.mtu ??= device.mtu;
   const nextHop = route.gateway ?? packet.dst;
   return transmit(on, ns, device, nextHop, packet, depth);
 }

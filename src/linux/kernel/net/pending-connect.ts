@@ -18,6 +18,8 @@ export const NEIGHBOUR_TIMEOUT_US = 3_060_000;
 /** The parts of the network stack that a connection attempt depends on. */
 export interface ConnectHost {
   readonly runtime: Runtime;
+  /** True if the next hop of the connection attempt has shown that it is up. */
+  isNextHopUp(pending: PendingConnect): boolean;
   /** Retransmits the first packet. */
   retryConnect(pending: PendingConnect): void;
   /** Discards a connection attempt that no process is waiting for anymore. */
@@ -54,6 +56,7 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
 
   /** Starts retransmission once the first packet has been sent over the LAN. */
   startRetries(): void {
+    this.on.runtime.cancelTimer(this.retry);
     this.retry = this.on.runtime.setTimer(SECOND_US * 2 ** this.retries, this, 'retry');
   }
 
@@ -70,8 +73,9 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
   wake(tag: string, data: unknown): void {
     if (this.ended) return;
     if (tag === 'fail') this.fail(data as Errno);
-    else if (tag === 'unreachable') this.fail('EHOSTUNREACH');
-    else if (tag === 'retry') {
+    else if (tag === 'unreachable') {
+      if (!this.on.isNextHopUp(this)) this.fail('EHOSTUNREACH');
+    } else if (tag === 'retry') {
       this.retries++;
       this.on.retryConnect(this);
       if (this.retries < 6) this.startRetries();

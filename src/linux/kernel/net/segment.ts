@@ -5,3 +5,5 @@ export type { NetPacket as Packet, NetPayload, Segment } from '../../../api';
 export const HEADER_BYTES = 66;
 /** VXLAN encapsulation overhead per frame. */
 export const VXLAN_BYTES = 50;
+/** The additional overhead of an encrypted overlay network (libnetwork `pktExpansion`). */
+export const ESP_BYTES = 26;

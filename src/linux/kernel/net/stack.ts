@@ -10,6 +10,7 @@ import type { HopRecord, HopStep } from '../../../api';
 import type {
   ConnectRequest,
   NetworkCalls,
+  NetworkChange,
   NetworkNamespace,
   PendingCall,
   PingRequest,
@@ -28,6 +29,8 @@ import {
 } from './addresses';
 import { Connections, type ConnectionHost, type LanPort } from './connections';
 import { Echoes } from './echo';
+import type { FilterChain } from './filter-table';
+import { copyChains, FilterTable } from './filter-table'; // deferred
 import { ListenSocket } from './listen-socket';
 import { nameServersOf, searchHosts, searchListOf } from './names';
 import type { RecordType } from './names';
@@ -35,6 +38,7 @@ import { formatAddress6, parseAddress6 } from './ipv6';
 import type { Internet } from './internet';
 import { describeNamespace } from './netinfo';
 import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace';
+import { PacketFilter } from './packet-filter'; // deferred
 import { PendingAnswer } from './pending-answer';
 import type { NetPayload } from './segment';
 
@@ -91,6 +95,9 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   readonly echoes: Echoes;
   /** The simulated Internet behind the LAN's router, if any. */
   readonly internet: Internet | undefined;
+  filter: PacketFilter | undefined;
+  /** The UDP port of overlay network traffic (`--data-path-port`). */
+  vxlanPort = 4789;
   private readonly namespaces = new Map<number, NetNamespace>();
   private readonly heardFrom = new Set<string>();
   private readonly gateway: string | undefined;
@@ -166,6 +173,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     }
     const inode = this.takeInode();
     const socket = new ListenSocket(ns, inode, protocol, address, port, owner, proxyTo);
+    socket.isDualStack = at.address === '::';
     ns.listeners.add(socket);
     return socket;
   }
@@ -225,10 +233,29 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return describeNamespace(this, this.mine(namespace));
   }
 
-  setLink(namespace: NetworkNamespace, name: string, up: boolean | undefined): boolean {
-    const link = this.mine(namespace).named(name);
-    if (link) link.up = up ?? link.up;
-    return link !== undefined;
+  filterChains(namespace: NetworkNamespace): readonly FilterChain[] {
+    const ns = this.mine(namespace);
+    ns.filterTable?.update();
+    return copyChains((ns.filterTable ?? new FilterTable(ns)).chains);
+  }
+
+  configure(namespace: NetworkNamespace, change: NetworkChange): void {
+    const ns = this.mine(namespace);
+    if ('chains' in change) {
+      this.startFilter();
+      (ns.filterTable ??= new FilterTable(ns)).chains = copyChains(change.chains);
+    } else if ('ipvsTimeouts' in change) ns.ipvsTimeouts = change.ipvsTimeouts;
+    else {
+      const link = ns.named(change.link);
+      if (!link) throw new SysError('ENXIO');
+      link.up = change.up ?? link.up;
+      link.mtu = change.mtu ?? link.mtu;
+      if (change.mtu) this.startFilter();
+    }
+  }
+
+  startFilter(): PacketFilter {
+    return (this.filter ??= new PacketFilter(this));
   }
 
   private mine(namespace: NetworkNamespace): NetNamespace {
@@ -245,7 +272,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     if (payload.net === 'connect') this.connections.receiveConnect(from, payload);
     else if (payload.net === 'segment') this.connections.receiveSegment(from, payload, undefined);
     else if (payload.net === 'echo') this.echoes.receiveEcho(from, payload);
-    else this.echoes.receiveReply(from, payload);
+    else if (payload.net === 'echo-reply') this.echoes.receiveReply(from, payload);
   }
 
   /** Marks a LAN address's neighbor entry as valid after any traffic from it. */
@@ -352,7 +379,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       name,
       kind: 'vxlan',
       mac: bridge.mac,
-      mtu: 1450,
+      mtu: bridge.mtu,
       up: true,
       addresses: [],
       vni,

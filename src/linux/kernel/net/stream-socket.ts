@@ -10,6 +10,7 @@ import type { OpenFile, Readiness } from '../open-file';
 import { SysError, type Errno, type FileStat, type SocketAddress } from '../syscalls';
 import type { SocketOwner } from '../network-calls';
 import { WaitQueue } from '../wait-queue';
+import { Keepalive, type KeepaliveOptions } from './keepalive';
 import type { NetNamespace } from './namespace';
 import type { Segment } from './segment';
 import { socketStat } from './socket-file';
@@ -65,6 +66,7 @@ export class StreamSocket implements OpenFile, Wakeable {
   private retransmitUs = RETRANSMIT_US_MIN;
   private retransmits = 0;
   private done = false;
+  private keepalive: Keepalive | undefined;
 
   constructor(
     private readonly carrier: SegmentCarrier,
@@ -163,7 +165,18 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.finishIfOver();
   }
 
+  setKeepalive(options: KeepaliveOptions | undefined): void {
+    this.keepalive?.stop();
+    this.keepalive =
+      options && !this.done ? new Keepalive(this.carrier.runtime, this, options) : undefined;
+  }
+
   // --- called by the network stack
+  /** Sends a keepalive probe: an empty segment with an old sequence number, which the peer acknowledges. */
+  probe(): void {
+    this.carrier.carry(this, { kind: 'data', seq: -1, data: NO_BYTES, fin: false });
+  }
+
   /**
    * Sets the retransmission timeout from the handshake's round-trip time, for connections that cross the LAN.
    */
@@ -189,6 +202,7 @@ export class StreamSocket implements OpenFile, Wakeable {
   }
 
   receive(segment: Segment): void {
+    this.keepalive?.heard();
     if (segment.kind === 'reset') {
       if (!this.done) this.fail('ECONNRESET');
     } else if (segment.kind === 'ack') {
@@ -216,7 +230,7 @@ export class StreamSocket implements OpenFile, Wakeable {
       this.ahead.delete(held.seq);
       this.takeInOrder(held);
     }
-    if (this.overLan) this.acknowledge();
+    if (this.overLan || segment.seq < 0) this.acknowledge();
     this.waitQueue.wakeAll();
     this.finishIfOver();
   }
@@ -332,6 +346,7 @@ export class StreamSocket implements OpenFile, Wakeable {
 
   private finish(): void {
     this.done = true;
+    this.keepalive?.stop();
     this.carrier.runtime.cancelTimer(this.timer);
     this.timer = undefined;
     this.flying.length = 0;

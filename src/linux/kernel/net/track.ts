@@ -44,6 +44,8 @@ export interface Track {
    * reset when its first data arrives.
    */
   forsaken?: boolean;
+  /** When the last segment passed. Kept only for connections that IPVS balances on this node. */
+  activeAt: number;
   clientFin: boolean;
   serverFin: boolean;
 }

@@ -1,9 +1,9 @@
 /**
- * `ip link set`, `ip address add` and similar commands. Links can go up and down; for the rest, only the
+ * `ip link set`, `ip address add` and similar commands. Links can go up and down and change their MTU; for the rest, only the
  * permission error is simulated.
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import type { Context } from '../tool';
+import { ToolExit, type Context } from '../tool';
 
 function* refuse(tool: Context, error: SysError, call: string): Sys<number> {
   const reason = errnoText(error.errno);
@@ -19,21 +19,43 @@ export function* changeNetwork(
 ): Sys<number> {
   const isLink = object !== '' && 'link'.startsWith(object);
   const [verb, ...rest] = words;
-  const named = rest[0] === 'dev' ? rest.slice(1) : rest;
-  const [device = '', state = ''] = named;
-  const upDown = isLink && verb === 'set' && (state === 'up' || state === 'down');
-  const failed = yield* sys.attempt(sys.setLink(device, upDown ? state === 'up' : undefined));
-  if (failed instanceof SysError) {
-    if (failed.errno === 'ENXIO' && upDown) {
-      yield* tool.say(
-        tool.busybox ? `ip: can't find device '${device}'\n` : `Cannot find device "${device}"\n`,
-      );
-      return 1;
-    }
-    if (failed.errno !== 'ENXIO')
-      return yield* refuse(tool, failed, upDown ? 'SIOCSIFFLAGS' : 'RTNETLINK answers');
-  } else {
-    if (upDown) return 0;
+  const [link = '', ...settings] = rest.includes('dev')
+    ? [...rest.splice(rest.indexOf('dev'), 2).slice(1), ...rest]
+    : rest;
+  const mtu = settings.includes('mtu')
+    ? (settings.splice(settings.indexOf('mtu'), 2)[1] ?? '')
+    : undefined;
+  const state = settings.join(' ');
+  const isSimulated = isLink && verb === 'set' && /^(up|down|)$/.test(state);
+  if (isSimulated && mtu !== undefined) yield* checkMtu(tool, mtu, link);
+  const change = isSimulated && {
+    ...(state && { up: state === 'up' }),
+    ...(mtu && { mtu: Number(mtu) }),
+  };
+  const failed = yield* sys.attempt(sys.netconfig({ link, ...change }));
+  if (failed instanceof SysError && failed.errno !== 'ENXIO')
+    return yield* refuse(
+      tool,
+      failed,
+      isSimulated ? `SIOCSIF${mtu ? 'MTU' : 'FLAGS'}` : 'RTNETLINK answers',
+    );
+  if (!isSimulated) return yield* tool.notSimulated(tool.args.join(' '));
+  if (!(failed instanceof SysError)) return 0;
+  yield* tool.say(
+    tool.busybox ? `ip: can't find device '${link}'\n` : `Cannot find device "${link}"\n`,
+  );
+  return 1;
+}
+
+function* checkMtu(tool: Context, text: string, link: string): Sys<void> {
+  if (!/^\d+$/.test(text)) {
+    yield* tool.say(`Error: argument "${text}" is wrong: Invalid "mtu" value\n\n`);
+    throw new ToolExit(255);
   }
-  return yield* tool.notSimulated(tool.args.join(' '));
+  const isSmall = Number(text) < 68;
+  if (!isSmall && (Number(text) <= 65535 || link === 'lo')) return;
+  yield* tool.say(
+    `Error: mtu ${isSmall ? 'less than device minimum' : 'greater than device maximum'}.\n`,
+  );
+  throw new ToolExit(2);
 }

@@ -1,6 +1,7 @@
 /** ifconfig, route and arp. Models BusyBox `interface.c`, `route.c`, `arp.c` and Debian's net-tools 2.10. */
 import { compareText } from '../../../lib/go-compat';
 import { sys, type NetInfo, type Sys } from '../../kernel';
+import { changeNetwork } from './ip-change';
 import { scopeOf6 } from './ip-link';
 import { nameOf } from './name-tools';
 import { type Context, type Tool } from '../tool';
@@ -143,6 +144,7 @@ function* runIfconfig(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({ short: tool.busybox ? 'a' : 'asv' });
   const { interfaces } = yield* sys.netinfo();
   const [name, ...change] = operands;
+  if (change[0] === 'mtu') return yield* changeNetwork(tool, 'link', ['set', ...operands]);
   if (change.length > 0) return yield* tool.notSimulated(tool.args.join(' '));
   if (name !== undefined && !interfaces.some((i) => i.name === name))
     return yield* tool.fail(`${name}: error fetching interface information: Device not found`);

@@ -1,9 +1,10 @@
 /**
- * nc on a node: OpenBSD netcat as shipped by Debian. It connects, scans with -z and listens with -l. UDP and
- * proxies are not simulated.
+ * nc on a node: OpenBSD netcat as shipped by Debian. It connects, scans with -z and listens with -l. Proxies
+ * are not simulated.
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { relay, type RelayRules } from './relay';
+import { SERVICES } from './services';
 import { ToolExit, type Context, type Tool } from '../tool';
 
 const USAGE = `usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]
@@ -13,11 +14,8 @@ const USAGE = `usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M tt
 	  [destination] [port]
 `;
 
-/** The /etc/services names of the ports that learners try. */
-const SERVICES: Readonly<Record<number, string>> = {
-  ...{ 21: 'ftp', 22: 'ssh', 23: 'telnet', 25: 'smtp', 53: 'domain', 80: 'http', 443: 'https' },
-  ...{ 3306: 'mysql', 5432: 'postgresql', 5672: 'amqp', 6379: 'redis', 8080: 'http-alt' },
-};
+/** How long `nc -zu` waits for an ICMP error. A port that stays silent counts as open. */
+const UDP_WAIT_US = 1e6;
 
 /** Expands a port ("80") or a range ("8000-8010") to a list of ports; undefined if invalid. */
 function portsOf(text: string): number[] | undefined {
@@ -33,7 +31,11 @@ function* nameOf(address: string): Sys<string> {
 }
 
 function* listen(tool: Context, port: number, flags: ReadonlySet<string>, rules: RelayRules) {
-  const listener = yield* sys.listen('0.0.0.0', port);
+  const listener = yield* sys.listen(
+    flags.has('6') ? '::' : '0.0.0.0',
+    port,
+    flags.has('u') ? 'udp' : 'tcp',
+  );
   if (flags.has('v')) yield* tool.say(`Listening on 0.0.0.0 ${port}\n`);
   do {
     const { fd, peer } = yield* sys.accept(listener);
@@ -50,7 +52,6 @@ function* listen(tool: Context, port: number, flags: ReadonlySet<string>, rules:
 
 function* runNetcat(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({ short: 'hlzvnukp:w:q:N46' });
-  if (flags.has('u')) return yield* tool.notSimulated('-u');
   const quit = Number(values.get('q') ?? -1);
   const quits = quit >= 0;
   const rules = { shuts: quits || flags.has('N'), quitUs: quits ? quit * 1e6 : undefined };
@@ -64,22 +65,31 @@ function* runNetcat(tool: Context): Sys<number> {
   const address = yield* addressOf(tool, host, text);
   const shown = address === host ? host : `${host} (${address})`;
   const us = values.has('w') ? Number(values.get('w')) * 1e6 : undefined;
+  const protocol = flags.has('u') ? 'udp' : 'tcp';
   let status = 1;
   for (const port of ports) {
-    const failed = yield* sys.attemptExcept(function* () {
-      const fd = yield* sys.connect(address, port, us);
-      status = 0;
-      const service = (flags.has('n') ? undefined : SERVICES[port]) ?? '*';
-      if (flags.has('v'))
-        yield* tool.say(`Connection to ${shown} ${port} port [tcp/${service}] succeeded!\n`);
-      if (!flags.has('z')) yield* relay(fd, { ...rules, waitsForInput: true });
-      yield* sys.close(fd);
-    }, 'EINTR');
-    if (failed instanceof SysError) {
-      const why = errnoText(failed.errno);
-      if (flags.has('v'))
-        yield* tool.say(`nc: connect to ${shown} port ${port} (tcp) failed: ${why}\n`);
+    const fd = yield* sys.attemptExcept(
+      sys.connect(address, port, protocol === 'udp' ? UDP_WAIT_US : us, protocol),
+      'EINTR',
+    );
+    if (fd instanceof SysError && (protocol === 'tcp' || fd.errno !== 'ETIMEDOUT')) {
+      const why =
+        fd.errno === 'ETIMEDOUT' && us
+          ? 'timed out: Operation now in progress'
+          : `failed: ${errnoText(fd.errno)}`;
+      if (flags.has('v') && protocol === 'tcp')
+        yield* tool.say(`nc: connect to ${shown} port ${port} (tcp) ${why}\n`);
+      continue;
     }
+    status = 0;
+    const service = (flags.has('n') ? undefined : SERVICES[port]) ?? '*';
+    if (flags.has('v'))
+      yield* tool.say(`Connection to ${shown} ${port} port [${protocol}/${service}] succeeded!\n`);
+    if (fd instanceof SysError) continue;
+    const udp = protocol === 'udp' && us ? { quitUs: us } : {};
+    if (!flags.has('z'))
+      yield* sys.attemptExcept(relay(fd, { ...rules, ...udp, waitsForInput: true }), 'EINTR');
+    yield* sys.close(fd);
   }
   return status;
 }

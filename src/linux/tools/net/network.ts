@@ -1,7 +1,7 @@
 /** ping, hostname, ipvsadm, and the list of all tools that inspect a network namespace. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { routeFor, runIp } from './ip';
-import { FIREWALL_TOOLS } from './iptables';
+import { FIREWALL_TOOLS } from './firewall/iptables';
 import { lookup, NAME_TOOLS } from './name-tools';
 import { NET_TOOLS } from './net-tools';
 import { PROBE_TOOLS } from './probe-tools';
@@ -59,6 +59,8 @@ function* pingTarget(host: string, flags: ReadonlySet<string>): Sys<string> {
 }
 
 function* checkNumbers(tool: Context, values: ReadonlyMap<string, string>): Sys<void> {
+  const strategy = values.get('M') ?? 'want';
+  if (!/^(do|dont|want)$/.test(strategy)) yield* tool.fail(`invalid -M argument: ${strategy}`, 2);
   const wrong = ['c', 's', 'i', 'w', 'W'].find((name) => !(Number(values.get(name) ?? 0) >= 0));
   if (wrong !== undefined)
     yield* tool.fail(
@@ -68,7 +70,7 @@ function* checkNumbers(tool: Context, values: ReadonlyMap<string, string>): Sys<
 
 function* runPing(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({
-    short: tool.busybox ? '46c:s:t:w:W:i:I:qnA' : '46c:s:t:w:W:i:I:qnaAbDf',
+    short: tool.busybox ? '46c:s:t:w:W:i:I:qnA' : '46c:s:t:w:W:i:I:qnaAbDfM:',
   });
   const host = operands[0];
   if (host === undefined) {
@@ -122,6 +124,7 @@ function* runPing(tool: Context): Sys<number> {
     limit: begin + limit,
     waitUs,
     quiet: flags.has('q'),
+    dontFragment: values.get('M') === 'do',
     begin,
   };
   const ended = yield* sys.attempt(pingLoop(tool, plan, state), 'EINTR', 'EPERM');
@@ -159,6 +162,7 @@ interface PingPlan {
   readonly limit: number;
   readonly waitUs: number;
   readonly quiet: boolean;
+  readonly dontFragment: boolean;
 }
 
 function* keepPing(plan: PingPlan, state: PingState): Sys<void> {
@@ -183,9 +187,18 @@ function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
     state.sent++;
     state.lastUs = at;
     const waitUs = state.sent < plan.count ? Math.min(plan.waitUs, plan.intervalUs) : plan.waitUs;
-    const ping = sys.ping(plan.address, plan.bytes, 64, waitUs);
+    const ping = sys.ping(plan.address, plan.bytes, 64, waitUs, plan.dontFragment);
     const reply = yield* sys.attemptExcept(ping, 'EINTR', 'EPERM');
-    if (!(reply instanceof SysError)) {
+    if (!(reply instanceof SysError) && reply.mtu) {
+      state.errors++;
+      const { from, mtu } = reply;
+      if (from === '') yield* tool.say(`ping: local error: message too long, mtu=${mtu}\n`);
+      else
+        yield* sys.write(
+          1,
+          `From ${from} icmp_seq=${state.sent} Frag needed and DF set (mtu = ${mtu})\n`,
+        );
+    } else if (!(reply instanceof SysError)) {
       state.received++;
       state.times.push(reply.roundTripUs);
       if (!plan.quiet) yield* sys.write(1, replyText(tool, plan, state, reply));
@@ -273,10 +286,25 @@ function* runHostname(tool: Context): Sys<number> {
 }
 
 function* runIpvsadm(tool: Context): Sys<number> {
-  const { flags } = yield* tool.options({ short: 'lLnS', long: { list: 'l', numeric: 'n' } });
+  const { flags, operands } = yield* tool.options({
+    short: 'lLnS',
+    long: { list: 'l', numeric: 'n', timeout: 'timeout', set: 'set' },
+  });
+  const { ipvs, ipvsTimeouts } = yield* sys.netinfo();
+  if (flags.has('set')) {
+    if (!/^\d+ \d+ \d+$/.test(operands.join(' ')))
+      yield* tool.fail('--set option requires 3 timeout values', 2);
+    yield* sys.netconfig({
+      ipvsTimeouts: ipvsTimeouts.map((old, i) => Number(operands[i]) || old),
+    });
+    return 0;
+  }
+  if (flags.has('timeout')) {
+    yield* tool.print(`Timeout (tcp tcpfin udp): ${ipvsTimeouts.join(' ')}\n`);
+    return 0;
+  }
   if (tool.args.length > 0 && !flags.has('l') && !flags.has('L') && !flags.has('n'))
     return yield* tool.notSimulated(tool.args.join(' '));
-  const { ipvs } = yield* sys.netinfo();
   yield* tool.print(
     'IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n',
   );

@@ -14,6 +14,7 @@ function chosen(sockets: readonly Socket[], { flags }: Options): Socket[] {
   const any = !flags.has('t') && !flags.has('u');
   return sockets.filter((s) => {
     if (!any && !flags.has(s.protocol === 'tcp' ? 't' : 'u')) return false;
+    if (flags.has('4') !== flags.has('6') && flags.has('6') !== isSix(s)) return false;
     const listening = s.state === 'LISTEN';
     return flags.has('a') || (flags.has('l') ? listening : !listening);
   });
@@ -55,7 +56,7 @@ function* runNetstat(tool: Context): Sys<number> {
     const state = s.protocol === 'udp' ? '' : s.state === 'LISTEN' ? 'LISTEN' : 'ESTABLISHED';
     const local = `${s.local.address || anywhere(s)}:${s.local.port}`.padEnd(23);
     const peer = (s.peer ? `${s.peer.address}:${s.peer.port}` : `${anywhere(s)}:*`).padEnd(23);
-    const name = `${s.protocol}${isSix(s) ? '6' : ''}`.padEnd(5);
+    const name = `${s.protocol}${isSix(s) && !tool.busybox ? '6' : ''}`.padEnd(5);
     const owner = flags.has('p') ? ` ${s.pid ? `${s.pid}/${s.program ?? ''}` : '-'}` : '';
     yield* tool.print(`${name}      0      0 ${local} ${peer} ${state.padEnd(pad)}${owner}\n`);
   }
@@ -98,10 +99,16 @@ function* runSs(tool: Context): Sys<number> {
     return 0;
   }
   const withNetid = flags.has('t') === flags.has('u');
-  const address = (s: Socket, text: string) => (isSix(s) ? `[${text}]:` : `${text}:`);
+  const address = (s: Socket, text: string) =>
+    s.isDualStack ? '*:' : isSix(s) ? `[${text}]:` : `${text}:`;
   const head = ['State ', 'Recv-Q ', 'Send-Q ', 'Local Address:', 'Port ', 'Peer Address:', 'Port'];
   const rows: string[][] = flags.has('H') ? [] : [['Netid ', ...head, 'Process']];
+  const filter = options.operands.join(' ');
+  const [, side, port] = /^\(? *([sd])port *(?:=|==|eq)? *:?(\d+) *\)?$/.exec(filter) ?? [];
+  if (filter && !port)
+    yield* sys.notice('ss', 'Filters other than `sport = :PORT` and `dport = :PORT` are ignored.');
   for (const s of chosen(info.sockets, options)) {
+    if (port && (side === 's' ? s.local : s.peer)?.port !== Number(port)) continue;
     const listens = s.state === 'LISTEN';
     const state = s.protocol === 'udp' && listens ? 'UNCONN' : s.state;
     const owner = s.pid ? ` users:(("${s.program ?? ''}",pid=${s.pid},fd=4))` : '';

@@ -2,6 +2,7 @@
  * The path of one request through the cluster, assembled from the routing steps that the nodes report, and an
  * explanation if the request fails.
  */
+import { dropText } from '../../../api';
 import type { FailureReason, HopStep, RequestFailure, RequestPath } from '../../../api';
 
 /**
@@ -24,6 +25,8 @@ export class Trail {
   private task: { readonly address: string; readonly node?: string | undefined } | undefined;
   private container: { readonly name: string; readonly node: string } | undefined;
   private refusal: (HopStep & { step: 'refused' }) | undefined;
+  /** The explanation of a dropped packet. */
+  private drop: string | undefined;
 
   constructor(
     private readonly entry: string,
@@ -37,6 +40,7 @@ export class Trail {
   note(node: string, hop: HopStep, via: string | undefined): void {
     if (hop.step === 'published-port') this.isPublished = true;
     else if (hop.step === 'refused') this.refusal = hop;
+    else if (hop.step === 'dropped') this.drop = `On ${node}, ${dropText(hop)}.`;
     else if (hop.step === 'ipvs') this.task = { address: hop.to };
     else if (hop.step === 'vxlan') this.task = { address: hop.to, node: via };
     else if (hop.step === 'bridge' && hop.container) this.container = { name: hop.into, node };
@@ -66,6 +70,7 @@ export class Trail {
     if (this.isEntryDown) return `The request went to ${entry}, which is down.`;
     if (reason === '5xx') return `${server} responded with HTTP status ${status}.`;
     if (reason === 'invalid') return `${server} sent a response that is not HTTP.`;
+    if (this.drop) return this.drop;
     if (reason === 'reset') return `${server} closed the connection without a complete response.`;
     if (reason === 'refused') {
       if (refusal?.why === 'no-destination')

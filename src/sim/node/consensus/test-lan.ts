@@ -138,6 +138,7 @@ export class TestMachine implements SwarmHost, SwarmTransport, ConsensusPorts {
   }
   keepCertificates(): void {}
   swarmStarted(): void {}
+  managerListens(): void {}
   swarmLeft(): void {}
   nodeUpdated(): void {}
   clusterEvent(): void {}

@@ -36,8 +36,10 @@ function flowOf(flow: string, events: readonly XrayEvent[]): Flow {
   );
   const first = hops[0]!;
   const steps = new Set(hops.map((hop) => hop.step));
-  const answered = steps.has('answer') || steps.has('accept');
-  const failed = steps.has('timeout') ? 'no answer' : steps.has('refused') ? 'refused' : undefined;
+  const isDropped = dropIndex(hops) >= 0;
+  const answered = !isDropped && (steps.has('answer') || steps.has('accept'));
+  const failed =
+    isDropped || steps.has('timeout') ? 'no answer' : steps.has('refused') ? 'refused' : undefined;
   return {
     flow,
     at: first.at,
@@ -46,6 +48,15 @@ function flowOf(flow: string, events: readonly XrayEvent[]): Flow {
     outcome: answered ? 'answered' : (failed ?? 'under way'),
     hops,
   };
+}
+
+/** The index of the drop that stopped a connection; -1 if there is none, or if a retransmission got through. */
+export function dropIndex(hops: readonly Hop[]): number {
+  const at = hops.findLastIndex(({ step }) => step === 'dropped');
+  const drop = hops[at];
+  // The small first packet of a response may arrive although the large ones don't.
+  if (drop?.step === 'dropped' && drop.by === 'mtu') return at;
+  return hops.slice(at).some(({ step }) => step === 'accept' || step === 'answer') ? -1 : at;
 }
 
 /** The address that a timed-out request was last sent to; '' if it never left its node. */

@@ -2,7 +2,7 @@
 import type { ContainerSummary } from '../../../api';
 import { containerName } from '../../state/words';
 import type { ChosenRequest, PathContainer, PathFailure } from './chosen';
-import { lostOnTheWayTo, type Flow, type Hop } from './flows';
+import { dropIndex, lostOnTheWayTo, type Flow, type Hop } from './flows';
 
 /** The part of each node's state that names the objects on a path. */
 export type Nodes = Readonly<
@@ -49,6 +49,9 @@ function findContainer(nodes: Nodes, node: string, idOrName: string): PathContai
 
 function failureOf(flow: Flow, nodes: Nodes): PathFailure | undefined {
   if (flow.outcome === 'answered') return undefined;
+  const drop = dropIndex(flow.hops);
+  if (drop >= 0)
+    return { hop: drop, node: flow.hops[drop]!.node, lostTo: undefined, label: 'dropped' };
   const hop = flow.hops.findLastIndex((each) => failureLabel(each) !== undefined);
   const failed = flow.hops[hop];
   if (!failed || (failed.step === 'dns' && hop < flow.hops.length - 1)) return undefined;

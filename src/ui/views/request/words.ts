@@ -1,4 +1,5 @@
 /** The text of the Request panel: a request's result, and a label for each hop. */
+import { dropText } from '../../../api';
 import type { Faults } from '../../state/fault-history';
 import { lookupResult } from '../../state/hop-words';
 import type { ChosenRequest, PathFailure } from './chosen';
@@ -40,6 +41,7 @@ export function verdictOf(request: ChosenRequest, faults: Faults) {
 function explain({ hops, to, port }: ChosenRequest, failure: PathFailure, faults: Faults): string {
   const hop = hops[failure.hop]!;
   if (hop.step === 'dns') return `The DNS server at ${hop.server} doesn't know ${hop.name}.`;
+  if (hop.step === 'dropped') return `On ${hop.node}, ${dropText(hop)}.`;
   if (hop.step !== 'refused') return explainTimeout(failure, faults);
   if (hop.why === 'no-destination') return 'The load balancer has no task to send the request to.';
   if (to)
@@ -84,6 +86,9 @@ export function hopValue(hop: Hop): string {
       return `to ${hop.into}`;
     case 'refused':
       return hop.why === 'no-listener' ? `${hop.to}:${hop.port}` : 'no running task';
+    case 'dropped':
+      if (hop.by === 'ipvs') return 'idle timeout';
+      return hop.by === 'mtu' ? `MTU ${hop.mtu}` : hop.traffic;
     default:
       return `${hop.to}:${hop.port}`;
   }
@@ -103,6 +108,7 @@ export const STEPS: Readonly<Record<Hop['step'], readonly [name: string, meaning
   bridge: ['Bridge', 'A Linux bridge passes the packet to a container.'],
   accept: ['Accept', 'The server accepts the connection.'],
   refused: ['Refused', 'The kernel rejects the connection.'],
+  dropped: ['Dropped', 'A firewall, an MTU or an idle timeout stops the packet.'],
   timeout: ['Timed out', 'No response arrived in time.'],
   answer: ['Response', 'The first bytes of the response arrive.'],
 };

@@ -1,0 +1,22 @@
+/** The causes of a dropped packet, and their explanations. */
+
+/** `traffic` is a port such as "4789/udp", or a protocol such as "esp". */
+export type DropCause =
+  | { readonly by: 'iptables'; readonly traffic: string; readonly rule: string }
+  | { readonly by: 'network'; readonly traffic: string }
+  | { readonly by: 'mtu'; readonly bytes: number; readonly mtu: number }
+  | { readonly by: 'ipvs'; readonly seconds: number };
+
+/** A sentence without a period. It starts in lowercase, so that it can follow the name of the node. */
+export function dropText(cause: DropCause): string {
+  switch (cause.by) {
+    case 'iptables':
+      return `iptables blocks ${cause.traffic} (${cause.rule})`;
+    case 'network':
+      return `a firewall in front of the node blocks ${cause.traffic}`;
+    case 'mtu':
+      return `a packet of ${cause.bytes} bytes exceeds the MTU of ${cause.mtu}`;
+    case 'ipvs':
+      return `IPVS forgot the connection after ${cause.seconds} idle seconds`;
+  }
+}

@@ -1,0 +1,142 @@
+/**
+ * The iptables filter table of a network namespace, with Docker's rules and the user's. A namespace gets one
+ * when its rules are first changed. Until then, path.ts applies Docker's rules directly and counts nothing.
+ */
+import { printFilterRules } from './filter-rules';
+import type { NetNamespace } from './namespace';
+import { matchesRule, optionValue, ruleOptions, type Header, type RuleOption } from './rule-match';
+
+interface Counters {
+  packets: number;
+  bytes: number;
+}
+export interface FilterRule extends Counters {
+  /** The rule as `iptables -S` prints it, without "-A CHAIN". */
+  readonly text: string;
+  readonly options: readonly RuleOption[];
+}
+export interface FilterChain extends Counters {
+  readonly name: string;
+  /** Only built-in chains have a policy. */
+  policy: string | undefined;
+  rules: FilterRule[];
+}
+
+export type Hook = 'INPUT' | 'FORWARD' | 'OUTPUT';
+
+/** The reason that a packet didn't pass. */
+export interface Denial {
+  /** The rule or policy as `iptables -S` prints it; undefined for a firewall outside the node. */
+  readonly rule?: string;
+  /** The error that REJECT reports to the sender; undefined for DROP. */
+  readonly errno?: 'ECONNREFUSED' | 'EHOSTUNREACH' | 'ENETUNREACH';
+}
+
+export function newRule(text: string): FilterRule {
+  return { text, options: Object.freeze(ruleOptions(text)), packets: 0, bytes: 0 };
+}
+
+export function newChain(name: string, policy?: string): FilterChain {
+  return { name, policy, rules: [], packets: 0, bytes: 0 };
+}
+
+export function copyChains(chains: readonly FilterChain[]): FilterChain[] {
+  return chains.map((chain) => ({ ...chain, rules: chain.rules.map((rule) => ({ ...rule })) }));
+}
+
+/** Applies the difference between two outputs of `iptables -S` to the chains, and keeps their other rules. */
+export function mergeRules(
+  chains: FilterChain[],
+  before: readonly string[],
+  after: readonly string[],
+): FilterChain[] {
+  const [known, wanted] = [new Set(before), new Set(after)];
+  for (const chain of chains)
+    chain.rules = chain.rules.filter(({ text }) => {
+      const line = `-A ${chain.name} ${text}`;
+      return wanted.has(line) || !known.has(line);
+    });
+  const next = new Map<string, number>();
+  for (const line of after) {
+    const [verb, name = '', ...words] = line.split(' ');
+    const text = words.join(' ');
+    const isNew = !known.has(line);
+    let chain = chains.find((each) => each.name === name);
+    if (!chain && isNew) chains.push((chain = newChain(name, verb === '-P' ? text : undefined)));
+    if (!chain || verb !== '-A') continue;
+    let at = chain.rules.findIndex((rule) => rule.text === text);
+    if (at < 0 && isNew) {
+      at = text === '-j RETURN' ? chain.rules.length : (next.get(name) ?? 0);
+      chain.rules.splice(at, 0, newRule(text));
+    }
+    if (at >= 0) next.set(name, at + 1);
+  }
+  return chains;
+}
+
+/** The kernel's limit on nested jumps (`NFT_JUMP_STACK_SIZE`). */
+export const JUMPS_MAX = 16;
+
+export class FilterTable {
+  chains: FilterChain[] = [];
+  /** The rules that Docker has written. It doesn't notice if one is deleted. */
+  private written: readonly string[] = [];
+
+  constructor(private readonly ns: NetNamespace) {
+    this.update();
+  }
+
+  /** Catches up with Docker's networks and published ports. */
+  update(): void {
+    const rules = printFilterRules([...this.ns.interfaces.values()], this.ns.natRules);
+    if (rules.join() !== this.written.join()) mergeRules(this.chains, this.written, rules);
+    this.written = rules;
+  }
+
+  /** Adds Docker's missing rules again, as dockerd does when it starts. */
+  restoreDockerRules(): void {
+    this.update();
+    mergeRules(this.chains, [], this.written);
+  }
+
+  check(hook: Hook, header: Header): Denial | undefined {
+    if (hook === 'FORWARD' && header.state === 'NEW') this.update();
+    const chain = this.chains.find(({ name }) => name === hook)!;
+    const verdict = this.traverse(chain, header, 0);
+    if (verdict !== 'RETURN') return verdict;
+    count(chain, header);
+    return chain.policy === 'DROP' ? { rule: `-P ${hook} DROP` } : undefined;
+  }
+
+  private traverse(
+    chain: FilterChain,
+    header: Header,
+    depth: number,
+  ): Denial | 'RETURN' | undefined {
+    for (const rule of chain.rules) {
+      if (!matchesRule(rule.options, header)) continue;
+      count(rule, header);
+      const target = optionValue(rule.options, '-j');
+      if (target === 'ACCEPT') return undefined;
+      if (target === 'RETURN') break;
+      if (target === 'DROP' || target === 'REJECT') return denialOf(chain, rule);
+      const next = this.chains.find(({ name }) => name === target);
+      const verdict = next && depth < JUMPS_MAX ? this.traverse(next, header, depth + 1) : 'RETURN';
+      if (verdict !== 'RETURN') return verdict;
+    }
+    return 'RETURN';
+  }
+}
+
+function count(counters: Counters, { bytes }: Header): void {
+  counters.packets++;
+  counters.bytes += bytes;
+}
+
+function denialOf({ name }: FilterChain, { text, options }: FilterRule): Denial {
+  const rule = `-A ${name} ${text}`;
+  const reply = optionValue(options, '--reject-with');
+  if (reply === undefined) return { rule };
+  if (reply.startsWith('icmp-net')) return { rule, errno: 'ENETUNREACH' };
+  return { rule, errno: /host|admin/.test(reply) ? 'EHOSTUNREACH' : 'ECONNREFUSED' };
+}

@@ -1,0 +1,189 @@
+/**
+ * The checks that can drop a node's packets: iptables, the MTU of its link, and the faults of `chaos block` and
+ * `chaos mtu`. A node gets a filter when one of these first changes, so other nodes skip all the checks.
+ *
+ * Differs: VXLAN packets that exceed the MTU are always lost, as on a network that drops IP fragments.
+ */
+import type { DropCause } from '../../../api';
+import type { Denial, Hook } from './filter-table';
+import type { NetNamespace } from './namespace';
+import type { Header } from './rule-match';
+import { ESP_BYTES, VXLAN_BYTES, type Packet, type Segment } from './segment';
+import type { NetworkStack } from './stack';
+import type { Track, TrackEnd } from './track';
+
+/** The size of the IP and TCP headers, with timestamps. */
+const TCP_BYTES = 52;
+const SYN_BYTES = 60;
+/** A source port for traffic whose real source port isn't simulated. */
+export const EPHEMERAL_PORT = 49152;
+const REPORTED_MAX = 256;
+
+type Direction = 'INPUT' | 'OUTPUT';
+/** Another host on the LAN, and the VXLAN tunnel to it if the traffic uses one. */
+export interface Peer {
+  readonly address: string;
+  readonly vni: number | undefined;
+}
+
+export class PacketFilter {
+  /** The inbound traffic that the network drops before it reaches the node, such as "4789/udp" or "esp". */
+  blocked: readonly string[] = [];
+  /** The largest packet that the network carries to or from the node; 0 for no limit. */
+  pathMtu = 0;
+  /** Flows whose drop has been reported, so that retransmissions aren't reported too. */
+  private readonly reported = new Set<string>();
+
+  constructor(private readonly stack: NetworkStack) {}
+
+  get linkMtu(): number {
+    return this.stack.host.named('eth0')!.mtu;
+  }
+
+  /** Checks a connection's first packet, or an echo request, at one netfilter hook. */
+  first(
+    ns: NetNamespace,
+    hook: Hook,
+    packet: Packet,
+    from?: string,
+    to?: string,
+  ): Denial | undefined {
+    return this.check(ns, hook, { ...headerOf(packet), in: from, out: to }, flowOf(packet));
+  }
+
+  /** Checks such a packet where it enters or leaves the node. */
+  passesFirst(way: Direction, peer: Peer, packet: Packet): boolean {
+    return this.crosses(way, peer, headerOf(packet), flowOf(packet));
+  }
+
+  /** Checks an echo reply that the namespace sends to the LAN or receives from it. */
+  passesEchoReply(way: Direction, peer: Peer, ns: NetNamespace, request: Packet): boolean {
+    const header = reverse(headerOf(request));
+    return this.crosses(way, peer, header) && !this.checkLocal(ns, way, header);
+  }
+
+  /** Checks a packet that the node itself exchanges with another node. */
+  checkHost(way: Direction, header: Header, flow?: string): Denial | undefined {
+    if (way === 'INPUT' && this.isBlocked(header, flow)) return {};
+    return this.checkLocal(this.stack.host, way, header, flow);
+  }
+
+  /** Checks a later segment of a connection along its whole path through this node. */
+  segment(track: Track, toServer: boolean, segment: Segment): Denial | undefined {
+    const { packet, flow, client, server } = track;
+    const length = segment.kind === 'data' ? segment.data.length : 0;
+    const bytes = Math.min(TCP_BYTES + length, packet.mtu ?? Infinity);
+    const sent: Header = { ...headerOf(packet), state: 'ORIGINAL', bytes };
+    const turn = (header: Header) => (toServer ? header : reverse(header));
+    const atEnd = (end: TrackEnd, way: Direction): Denial | undefined => {
+      if (end.kind === 'lan') {
+        const dstPort = (end === client && packet.original?.port) || packet.dstPort;
+        return this.crosses(way, end, turn({ ...sent, dstPort }), flow) ? undefined : {};
+      }
+      if (end.kind !== 'socket' && end.kind !== 'pending') return undefined;
+      const { namespace, local } = end.kind === 'socket' ? end.socket : end.pending;
+      const peer = end.kind === 'socket' ? end.socket.peer : end.pending.request;
+      const own = {
+        src: local.address,
+        srcPort: local.port,
+        dst: peer.address,
+        dstPort: peer.port,
+      };
+      const header = turn(end === client ? { ...sent, ...own } : sent);
+      return this.checkLocal(namespace, way === 'INPUT' ? 'OUTPUT' : 'INPUT', header, flow);
+    };
+    const { forwarded } = packet;
+    return (
+      atEnd(toServer ? client : server, 'INPUT') ??
+      (forwarded &&
+        this.check(this.stack.host, 'FORWARD', turn({ ...sent, ...forwarded }), flow)) ??
+      atEnd(toServer ? server : client, 'OUTPUT')
+    );
+  }
+
+  private crosses(way: Direction, { address, vni }: Peer, inner: Header, flow?: string): boolean {
+    const isInbound = way === 'INPUT';
+    if (vni === undefined) {
+      // The node knows its own MTU, so it sends smaller packets.
+      if (!isInbound) return this.fits(Math.min(inner.bytes, this.linkMtu), flow);
+      return this.fits(inner.bytes, flow) && !this.isBlocked(inner, flow);
+    }
+    const { host, vxlanPort } = this.stack;
+    const isEncrypted = this.stack.overlayOf(vni)?.isEncrypted;
+    const bytes = inner.bytes + VXLAN_BYTES + (isEncrypted ? ESP_BYTES : 0);
+    const own = host.sourceOf('eth0', address);
+    const [src, dst] = isInbound ? [address, own] : [own, address];
+    // Both directions are sent to the VXLAN port, so conntrack never sees a reply.
+    const udp: Header = {
+      protocol: 'udp',
+      src,
+      dst,
+      srcPort: EPHEMERAL_PORT,
+      dstPort: vxlanPort,
+      state: 'NEW',
+      bytes,
+    };
+    if (!this.fits(bytes, flow)) return false;
+    if (!isEncrypted) return !this.checkHost(way, udp, flow);
+    // iptables sees an encrypted packet twice: as ESP and as plain VXLAN.
+    const state = inner.state === 'NEW' ? 'NEW' : 'ORIGINAL';
+    return (
+      !this.checkHost(way, { ...udp, protocol: 'esp', state }, flow) &&
+      !this.checkLocal(host, way, udp, flow)
+    );
+  }
+
+  private fits(bytes: number, flow?: string): boolean {
+    const mtu = Math.min(this.linkMtu, this.pathMtu || Infinity);
+    if (bytes > mtu) this.report(flow, { by: 'mtu', bytes, mtu });
+    return bytes <= mtu;
+  }
+
+  private isBlocked(header: Header, flow: string | undefined): boolean {
+    const traffic = trafficOf(header);
+    if (header.state === 'REPLY' || !this.blocked.includes(traffic)) return false;
+    this.report(flow, { by: 'network', traffic });
+    return true;
+  }
+
+  private checkLocal(ns: NetNamespace, way: Direction, header: Header, flow?: string) {
+    if (!ns.filterTable) return undefined;
+    const remote = way === 'INPUT' ? header.src : header.dst;
+    const device = ns.holder(remote) ? 'lo' : ns.lookup(remote)?.device;
+    return this.check(ns, way, { ...header, [way === 'INPUT' ? 'in' : 'out']: device }, flow);
+  }
+
+  private check(ns: NetNamespace, hook: Hook, header: Header, flow: string | undefined) {
+    const denial = header.dst.includes(':') ? undefined : ns.filterTable?.check(hook, header);
+    if (denial)
+      this.report(flow, { by: 'iptables', traffic: trafficOf(header), rule: denial.rule! });
+    return denial;
+  }
+
+  private report(flow: string | undefined, cause: DropCause): void {
+    if (flow === undefined || this.reported.has(flow)) return;
+    if (this.reported.size >= REPORTED_MAX) this.reported.clear();
+    this.reported.add(flow);
+    this.stack.hop(flow, { step: 'dropped', ...cause });
+  }
+}
+
+/** Pings aren't shown as requests, so their drops aren't reported. */
+const flowOf = ({ kind, flow }: Packet) => (kind === 'echo' ? undefined : flow);
+
+function headerOf(packet: Packet): Header {
+  const { src, srcPort, dst, dstPort, original } = packet;
+  const protocol = packet.kind === 'echo' ? 'icmp' : packet.protocol;
+  const bytes = Math.min(packet.bytes ?? SYN_BYTES, packet.mtu ?? Infinity);
+  return { protocol, src, srcPort, dst, dstPort, original, state: 'NEW', bytes };
+}
+
+function reverse(header: Header): Header {
+  const { src: dst, srcPort: dstPort, dst: src, dstPort: srcPort } = header;
+  return { ...header, src, srcPort, dst, dstPort, in: header.out, out: header.in, state: 'REPLY' };
+}
+
+function trafficOf({ protocol, state, srcPort, dstPort }: Header): string {
+  if (protocol === 'esp' || protocol === 'icmp') return protocol;
+  return `${state === 'REPLY' ? srcPort : dstPort}/${protocol}`;
+}

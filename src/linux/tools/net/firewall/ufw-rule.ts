@@ -1,0 +1,142 @@
+/** A ufw rule: its syntax, its row in `ufw status`, and the iptables rules that it stands for. */
+import { parseAddress, subnetOf } from '../../../kernel';
+import { portOf } from '../services';
+import { PROTOCOLS } from './rule';
+
+/** One side of a rule. Empty fields match anything. */
+interface Side {
+  address: string;
+  port: string;
+  device: string;
+}
+
+export interface UfwRule {
+  action: string;
+  chain: 'input' | 'output' | 'forward';
+  protocol: string;
+  readonly from: Side;
+  readonly to: Side;
+  comment: string;
+  /** The command that added the rule. */
+  readonly command: string;
+  /** The IPv6 copy of a rule is only listed, because nodes have no IPv6 address on the LAN. */
+  readonly isV6: boolean;
+}
+
+/** The only application profile. */
+export const OPENSSH = 'OpenSSH';
+
+/** Parses "[route] ACTION ...". Returns ufw's error message if the rule is invalid. */
+export function parseUfwRule(args: readonly string[]): UfwRule | string {
+  const words = [...args];
+  const isRouted = words[0] === 'route' && words.shift();
+  const side = (): Side => ({ address: '', port: '', device: '' });
+  const rule: UfwRule = {
+    action: words.shift() ?? '',
+    chain: isRouted ? 'forward' : 'input',
+    protocol: '',
+    from: side(),
+    to: side(),
+    comment: '',
+    command: args.join(' '),
+    isV6: false,
+  };
+  if (!/^(allow|deny|reject|limit)$/.test(rule.action) || words.length === 0)
+    return 'Invalid syntax';
+  if (words.at(-2) === 'comment') rule.comment = words.splice(-2)[1]!;
+  while (/^(in|out)$/.test(words[0] ?? '')) {
+    const isOut = words.shift() === 'out';
+    if (isOut && !isRouted) rule.chain = 'output';
+    if (words[0] === 'on') (isOut ? rule.to : rule.from).device = words.splice(0, 2)[1] ?? '';
+  }
+  if (words.length === 1) {
+    const [port = '', protocol = 'any'] = words.pop()!.split('/');
+    words.push('proto', protocol, 'to', 'any', 'port', port);
+  }
+  return parseClauses(rule, words) ?? checkProtocol(rule) ?? rule;
+}
+
+function parseClauses(rule: UfwRule, words: string[]): string | undefined {
+  let side: Side | undefined;
+  while (words.length > 0) {
+    const [key = '', value] = words.splice(0, 2);
+    if (value === undefined) return 'Wrong number of arguments';
+    if (key === 'proto') rule.protocol = value === 'any' ? '' : value;
+    else if (key === 'from' || key === 'to') {
+      side = rule[key];
+      const address =
+        value === 'any' || parseAddress(value) !== undefined ? value : subnetOf(value);
+      if (!address) return `Bad ${key === 'to' ? 'destination' : 'source'} address`;
+      side.address = address.replace(/^any$|^0.0.0.0\/0$|\/32$/, '');
+    } else if (key !== 'port' && key !== 'app') return `Invalid token '${key}'`;
+    else if (!side) return `Need 'from' or 'to' with '${key}'`;
+    else if (/^\d/.test(value)) {
+      if (!value.split(/[,:]/).every(portOf)) return 'Bad port';
+      side.port = value;
+    } else {
+      side.port = value.toLowerCase() === 'openssh' ? OPENSSH : String(portOf(value) ?? '');
+      if (!side.port) return `Could not find a profile matching '${value}'`;
+      if (value !== 'https' && value !== 'domain') rule.protocol ||= 'tcp';
+    }
+  }
+  return undefined;
+}
+
+function checkProtocol({ protocol, from, to }: UfwRule): string | undefined {
+  const ports = from.port + to.port;
+  if (!protocol)
+    return /[,:]/.test(ports) ? "Must specify 'tcp' or 'udp' with multiple ports" : undefined;
+  if (!(protocol in PROTOCOLS) || /all|icmp|sctp/.test(protocol))
+    return `Unsupported protocol '${protocol}'`;
+  return ports && !/tcp|udp/.test(protocol)
+    ? `Invalid port with protocol '${protocol}'`
+    : undefined;
+}
+
+export function matchesSameTraffic(a: UfwRule, b: UfwRule): boolean {
+  const key = ({ chain, protocol, from, to, isV6 }: UfwRule) =>
+    JSON.stringify([chain, protocol, from, to, isV6]);
+  return key(a) === key(b);
+}
+
+export function targetOf(action: string): string {
+  if (action === 'reject') return '-j REJECT --reject-with icmp-port-unreachable';
+  return action === 'deny' ? '-j DROP' : '-j ACCEPT';
+}
+
+export function iptablesLines({ chain, protocol, from, to, action }: UfwRule): string[] {
+  const option = (name: string, value: string) => value && ` ${name} ${value}`;
+  const subnet = ({ address }: Side) => address.replace(/^[^/]+$/, '$&/32');
+  const basic =
+    option('-s', subnet(from)) +
+    option('-d', subnet(to)) +
+    option('-i', from.device) +
+    option('-o', to.device);
+  return (!protocol && (from.port || to.port) ? ['tcp', 'udp'] : [protocol]).map((each) => {
+    const ports = (name: string, { port }: Side) =>
+      option(
+        /[,:]/.test(port) ? `-m multiport ${name}s` : `-m ${each} ${name}`,
+        port.replace(OPENSSH, '22'),
+      );
+    return `-A ufw-user-${chain}${basic}${option('-p', each)}${ports('--sport', from)}${ports('--dport', to)} ${targetOf(action)}`;
+  });
+}
+
+/** `format` is "", "verbose" or "numbered". */
+export function statusRow(
+  { action, chain, protocol, from, to, comment, isV6 }: UfwRule,
+  format: string,
+): string {
+  const column = (side: Side, other: Side) => {
+    const { address, port } = side;
+    const showsProtocol = port ? port !== OPENSSH : !other.port && (address || !other.address);
+    const { device } = chain === 'forward' ? side : other;
+    const place = `${address} ${port}`.trim() || 'Anywhere';
+    return `${place}${protocol && showsProtocol ? `/${protocol}` : ''}${isV6 ? ' (v6)' : ''}${device && ` on ${device}`}`.padEnd(
+      26,
+    );
+  };
+  const direction = { input: format && 'IN', output: 'OUT', forward: 'FWD' }[chain];
+  const note = `${format === 'numbered' && chain === 'output' ? ' (out)' : ''}${comment && ` # ${comment}`}`;
+  return `${column(to, from)} ${`${action.toUpperCase()} ${direction}`.padEnd(12)}${column(from, to)}${note}\n`;
+}

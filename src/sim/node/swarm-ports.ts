@@ -1,0 +1,176 @@
+/**
+ * Swarm's ports on one node. Swarm and gossip messages don't travel over simulated sockets, so this class opens
+ * sockets that tools can list and probe, and presents each message to the firewall as the packet it would be.
+ */
+import type { Channel } from '../../api';
+import type { GossipMessage } from '../../cluster/gossip';
+import { rejection, splitHostPort } from '../../cluster/swarm';
+import { SECOND_US, type Wakeable } from '../../lib/base';
+import {
+  attempt,
+  EPHEMERAL_PORT,
+  errnoText,
+  SysError,
+  type Denial,
+  type Header,
+  type ListenSocket,
+} from '../../linux/kernel';
+import type { System } from './system';
+
+const GOSSIP_PORT = 7946;
+/** net.netfilter.nf_conntrack_udp_timeout_stream */
+const UDP_TIMEOUT_US = 120 * SECOND_US;
+/** The size that iptables counts for each message. */
+const MESSAGE_BYTES = 128;
+
+type Direction = 'INPUT' | 'OUTPUT';
+type Role = 'manager' | 'gossip' | 'vxlan';
+/** The fields that distinguish the messages of RPC, Raft, the dispatcher and the log broker. */
+type Wire = { readonly [key in 'rpc' | 'kind' | 'way' | 'logs' | 'service' | 'port']?: string };
+
+export class SwarmPorts implements Wakeable {
+  private sockets: { readonly role: Role; readonly socket: ListenSocket }[] = [];
+  /** The peers that have an open gRPC connection to this node (INPUT) or from it (OUTPUT). */
+  private readonly connected = { INPUT: new Set<string>(), OUTPUT: new Set<string>() };
+  /** When a gossip datagram last passed the firewall, by peer. */
+  private readonly datagramAt = new Map<string, number>();
+
+  constructor(private readonly system: System) {}
+
+  open(role: Role): void {
+    if (this.sockets.some((each) => each.role === role)) return;
+    const [host, port] = this.listenAddress;
+    // Go listens on both IPv4 and IPv6 when it's given a wildcard address.
+    const address = host === '0.0.0.0' ? '::' : host;
+    if (role === 'manager') this.listen(role, address, Number(port), 'tcp');
+    else if (role === 'vxlan') this.listen(role, '0.0.0.0', this.system.stack.vxlanPort, 'udp');
+    else
+      for (const protocol of ['tcp', 'udp'] as const)
+        this.listen(role, address, GOSSIP_PORT, protocol);
+  }
+
+  /** Closes the sockets of one role, or all sockets. */
+  close(only?: Role): void {
+    for (const { role, socket } of this.sockets) if (role === (only ?? role)) socket.close();
+    this.sockets = this.sockets.filter(({ socket }) => !socket.closed);
+    this.connected.INPUT.clear();
+    if (!only) this.connected.OUTPUT.clear();
+  }
+
+  disconnect(peer: string): void {
+    this.connected.INPUT.delete(peer);
+    this.connected.OUTPUT.delete(peer);
+  }
+
+  /** Returns whether the firewall lets a message from or to `peer` pass. */
+  passes(way: Direction, peer: string, channel: Channel, payload: unknown): boolean {
+    const { filter } = this.system.stack;
+    if (channel === 'gossip')
+      return !filter || this.passesGossip(way, peer, payload as GossipMessage);
+    const wire = payload as Wire;
+    if (!isRequest(wire))
+      return (
+        !filter || !this.check(way, peer, 'tcp', this.managerPort(way === 'OUTPUT', peer), 'REPLY')
+      );
+    const connected = this.connected[way];
+    if (filter) {
+      // A node that joins starts by requesting the root certificate.
+      const state = connected.has(peer) && wire.service !== 'ca.root' ? 'ORIGINAL' : 'NEW';
+      const port = Number(wire.port ?? this.managerPort(way === 'INPUT', peer));
+      const denial = this.check(way, peer, 'tcp', port, state);
+      if (denial) {
+        connected.delete(peer);
+        this.reject(way, peer, port, wire, denial);
+        return false;
+      }
+    }
+    connected.add(peer);
+    return true;
+  }
+
+  private passesGossip(way: Direction, peer: string, message: GossipMessage): boolean {
+    if (!('news' in message)) {
+      const isReply =
+        message.kind === 'stream-ack' || (message.kind === 'push-pull' && message.answer);
+      return !this.check(way, peer, 'tcp', GOSSIP_PORT, isReply ? 'REPLY' : 'NEW');
+    }
+    // Datagrams go from port 7946 to port 7946, so conntrack treats both directions as one connection.
+    const { now } = this.system.runtime;
+    const isTracked = now - (this.datagramAt.get(peer) ?? -Infinity) < UDP_TIMEOUT_US;
+    if (this.check(way, peer, 'udp', GOSSIP_PORT, isTracked ? 'ORIGINAL' : 'NEW')) return false;
+    this.datagramAt.set(peer, now);
+    return true;
+  }
+
+  private check(
+    way: Direction,
+    peer: string,
+    protocol: 'tcp' | 'udp',
+    port: number,
+    state: Header['state'],
+  ) {
+    const { stack, disk } = this.system;
+    const [src, dst] = way === 'INPUT' ? [peer, disk.config.address] : [disk.config.address, peer];
+    const clientPort = protocol === 'udp' ? port : EPHEMERAL_PORT;
+    const [srcPort, dstPort] = state === 'REPLY' ? [port, clientPort] : [clientPort, port];
+    return stack.filter?.checkHost(way, {
+      protocol,
+      src,
+      dst,
+      srcPort,
+      dstPort,
+      state,
+      bytes: MESSAGE_BYTES,
+    });
+  }
+
+  /** Reports a REJECT rule to the sender. */
+  private reject(way: Direction, peer: string, port: number, wire: Wire, { errno }: Denial): void {
+    if (!errno) return;
+    const { lan, runtime, disk } = this.system;
+    const server = `${way === 'INPUT' ? disk.config.address : peer}:${port}`;
+    const reply = rejection(wire, server, errnoText(errno).toLowerCase());
+    if (way === 'INPUT') lan.send(peer, 'control', 'refused', reply);
+    else runtime.setTimer(0, this, peer, reply);
+  }
+
+  wake(peer: string, reply: unknown): void {
+    this.system.daemon?.receive(peer, 'control', reply);
+  }
+
+  private get listenAddress(): [string, string] {
+    return splitHostPort(this.system.disk.swarm.identity?.listenAddress ?? '');
+  }
+
+  private managerPort(isOwn: boolean, peer: string): number {
+    if (isOwn) return Number(this.listenAddress[1]);
+    const remote = this.system.disk.swarm.identity?.remotes.find(({ address }) =>
+      address.startsWith(`${peer}:`),
+    );
+    return Number(splitHostPort(remote?.address ?? peer)[1]);
+  }
+
+  private listen(role: Role, address: string, port: number, protocol: 'tcp' | 'udp'): void {
+    const { stack, docker, runtime } = this.system;
+    // The VXLAN socket belongs to the kernel.
+    const owner =
+      role === 'vxlan' ? undefined : { pid: docker.processes.dockerd ?? 0, program: 'dockerd' };
+    const socket = attempt(() =>
+      stack.listenFor(stack.host, { address, port }, protocol, owner, undefined),
+    );
+    if (socket instanceof SysError)
+      return void runtime.notice(
+        'swarm ports',
+        "Swarm keeps working when it can't listen on one of its ports. Real Docker fails.",
+      );
+    socket.hangsUp = true;
+    this.sockets.push({ role, socket });
+  }
+}
+
+/** True for a message to a manager's port. Each manager sends Raft messages over its own connections. */
+function isRequest({ rpc, kind, way, logs }: Wire): boolean {
+  if (way) return way === 'up';
+  if (kind) return kind === 'raft' || kind === 'health' || kind === 'resolve';
+  return rpc === 'request' || logs === 'open' || logs === 'close';
+}
