@@ -12,6 +12,7 @@ export * from './machine';
 export * from './net-wire';
 export * from './outline';
 export * from './placeholder-notes';
+export * from './placeholders';
 export * from './project-xray';
 export * from './published-ports';
 export * from './reference';

@@ -7,6 +7,7 @@ import type { LookAnswer } from './look';
 import type { Glance, MemberQuery } from './outline';
 import type { NodeScreen, ScreenPart } from './screen';
 import type { XrayRecord } from './xray';
+import type { PlaceholderSettings } from './placeholders';
 
 /** Traffic classes on the LAN. The page colors them; the network model treats them all the same. */
 export type Channel = 'raft' | 'gossip' | 'dispatcher' | 'control' | 'request';
@@ -142,6 +143,7 @@ export type Input =
   | { readonly kind: 'fault'; readonly fault: MachineFault };
 
 export type MachineFault =
+  | { readonly kind: 'placeholders'; readonly settings: PlaceholderSettings }
   | { readonly kind: 'disk-full'; readonly on: boolean }
   | { readonly kind: 'clock-skew'; readonly skewUs: number }
   | { readonly kind: 'kill-container'; readonly container: string; readonly oom: boolean }

@@ -16,3 +16,32 @@ export const withNotes = (known: readonly string[], output: string): readonly st
   output.includes('not simulated')
     ? [...new Set([...known, ...(output.match(NOTE) ?? [])])]
     : known;
+
+/** The image label that lists the notes of the steps that built the image. */
+export const NOTES_LABEL = 'drydock.not-simulated';
+const SEPARATOR = ' | ';
+
+interface Labeled {
+  readonly Labels?: Readonly<Record<string, string>> | null | undefined;
+}
+
+export const notesOf = (config: Labeled | undefined): readonly string[] =>
+  config?.Labels?.[NOTES_LABEL]?.split(SEPARATOR) ?? [];
+
+/** Adds notes to the label in an image's config. */
+export function labeled<Config extends Labeled>(config: Config, notes: readonly string[]): Config {
+  if (notes.length === 0) return config;
+  const all = new Set([
+    ...notesOf(config),
+    ...notes.map((note) => note.replaceAll(SEPARATOR, '|')),
+  ]);
+  return { ...config, Labels: { ...config.Labels, [NOTES_LABEL]: [...all].join(SEPARATOR) } };
+}
+
+/** A note that says that an image lacks files that it would have in real Docker. */
+export const incomplete = (why: string): string => `incomplete: ${why}`;
+export const isIncomplete = (notes: readonly string[]): boolean =>
+  notes.some((note) => note.startsWith(incomplete('')));
+
+/** The start of the line that is printed for a command that was skipped because it can't run. */
+export const SKIPPED = 'placeholder: skipped ';

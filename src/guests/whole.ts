@@ -9,6 +9,7 @@ import { programs as javascript } from './parts/javascript';
 import { programs as lessons } from './parts/lessons';
 import { programs as mongo } from './parts/mongo';
 import { programs as php } from './parts/php';
+import { programs as placeholder } from './parts/placeholder';
 import { programs as python } from './parts/python';
 import { programs as ruby } from './parts/ruby';
 import { programs as stores } from './parts/stores';
@@ -23,6 +24,7 @@ const WHOLE = {
   lessons,
   mongo,
   php,
+  placeholder,
   python,
   ruby,
   stores,

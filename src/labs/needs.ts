@@ -111,7 +111,7 @@ export function needsScript(lab: Lab): string {
         '$x --version 2>&1 </dev/null | grep -qE "not found|does not know" && echo "the program $x"',
     ),
     'for x in $have; do case $x in */*) (id=$(docker run -d $x 2>/dev/null); sleep 0.2',
-    '  docker logs $id 2>&1 | grep -qE "only as a placeholder|does not know" && echo "the contents of the image $x") & esac; done',
+    '  docker logs $id 2>&1 | grep -qE "^placeholder: running|does not know" && echo "the contents of the image $x") & esac; done',
     'wait',
     ...insideScript(withFiles),
     ...INSTALLERS.map(([tool, line, image]) =>

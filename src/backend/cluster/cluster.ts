@@ -71,6 +71,7 @@ const IMPOSSIBLE: Refusals = {
   campaign: 'the engines start their own elections; "crash" the leader instead',
   'election-timeout': "a running engine's election timeout can't be changed",
   fanout: "an engine's gossip fan-out can't be changed",
+  placeholder: 'real engines run the real apps',
   demo: 'failure demos need virtual time',
 };
 const NO_NETEM = `this host's kernel doesn't support netem; use "loss" or "cut"`;

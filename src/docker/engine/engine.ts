@@ -6,6 +6,7 @@ import { MILLISECOND_US, type Runtime, type Wakeable } from '../../lib/base';
 import {
   dispatch,
   isApiError,
+  PLACEHOLDER_LABEL,
   type ApiCall,
   type ContainerSummary,
   type ImageSummary,
@@ -13,7 +14,7 @@ import {
   type NetworkResource,
   type SystemInfo,
 } from '../../api';
-import type { Kernel } from '../../linux/kernel';
+import type { Kernel, Process } from '../../linux/kernel';
 import { BUILD_ROUTES } from './build/classic'; // deferred
 import { BuildKit, SESSION_ROUTES } from './build/buildkit'; // deferred
 import { ARCHIVE_ROUTES } from './containers/archive-routes'; // deferred
@@ -37,6 +38,7 @@ import { PLUGIN_ROUTES } from './plugins/routes'; // deferred
 import { MANIFEST_ROUTES } from './registry/manifest-lists'; // deferred
 import { REGISTRY_ROUTES } from './registry/routes'; // deferred
 import { VOLUME_ROUTES } from './volumes/routes';
+import { describeContainer, replacedIn, rescue } from './placeholders/containers';
 
 /**
  * Time that a container create request takes, which covers setting up the container's writable layer and
@@ -121,7 +123,21 @@ export class Engine implements EngineParts, Wakeable {
 
   containerSummaries(): EngineScreen['containers'] {
     const { core } = this;
-    return [...core.disk.containers.values()].map((c) => summarise(core, c, false));
+    return [...core.disk.containers.values()].map((container) => {
+      const summary = summarise(core, container, false);
+      const app = replacedIn(container);
+      return app
+        ? { ...summary, Labels: { ...summary.Labels, [PLACEHOLDER_LABEL]: app.name } }
+        : summary;
+    });
+  }
+
+  rescue(process: Process, exitCode: number) {
+    return rescue(this.core, process, exitCode);
+  }
+
+  describeContainer(process: Process) {
+    return describeContainer(this.core, process);
   }
 
   /**
@@ -133,6 +149,7 @@ export class Engine implements EngineParts, Wakeable {
     return [
       events.latest,
       disk.containers.size,
+      this.core.placeholdersStarted,
       disk.images.images.size,
       JSON.stringify(swarm?.status()),
     ];

@@ -10,6 +10,7 @@ import { DEFAULT_DOMAIN, type ImageReference } from '../../api';
 import { buildManifest, type CatalogueImage } from './catalogue';
 import type { Manifest } from '../content';
 import { offersByRule, offersIn } from './images'; // deferred
+import { mayExist, substituteImage } from './images/missing'; // deferred
 import type { Offered } from './images/recipe';
 import { RECORDED_HUB } from './recorded-hub'; // deferred
 import { isPublicRegistry } from './registries';
@@ -41,6 +42,8 @@ export interface Hub {
   readonly takesNewAccounts: boolean;
   /** Whether the Hub serves plugins. */
   readonly hasPlugins: boolean;
+  /** Whether this Hub models the real internet, of which it has only a part. */
+  readonly isPartial?: boolean;
 }
 
 const PUBLIC_HUB: Hub = Object.freeze({
@@ -50,6 +53,7 @@ const PUBLIC_HUB: Hub = Object.freeze({
   resolveUs: 220_000,
   takesNewAccounts: true,
   hasPlugins: true,
+  isPartial: true,
 });
 
 /** Selects a Hub by name. A node does this once, when it is created. */
@@ -84,6 +88,22 @@ export function findManifest(hub: Hub, reference: ImageReference): Manifest | Hu
     if (manifestOf(offer).digest === digest) return manifestOf(offer);
   if (tag === undefined || !tagged) return 'manifest-unknown';
   return Object.freeze({ ...manifestOf(tagged), digest });
+}
+
+/** Whether an image that this Hub doesn't have may exist in the real registry. */
+export const mayLack = (hub: Hub, reference: ImageReference): boolean =>
+  hub.isPartial === true && hub.isRegistry(reference.domain) && mayExist(repositoryOf(reference));
+
+const SUBSTITUTES = new Map<string, Manifest>();
+
+/** The manifest of a labeled substitute for an image that the Hub lacks. */
+export function substituteManifest(reference: ImageReference): Manifest {
+  const { tag = 'latest', digest } = reference;
+  const key = `${repositoryOf(reference)}:${tag}`;
+  const manifest =
+    SUBSTITUTES.get(key) ?? buildManifest(substituteImage(repositoryOf(reference), tag));
+  SUBSTITUTES.set(key, manifest);
+  return digest === undefined ? manifest : Object.freeze({ ...manifest, digest });
 }
 
 const repositoryOf = ({ domain, path }: ImageReference) =>

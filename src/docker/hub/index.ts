@@ -5,6 +5,8 @@ export {
   type HubName,
   type HubRefusal,
   findManifest,
+  mayLack,
+  substituteManifest,
   hubNamed,
   hubTags,
   isHubRepository,

@@ -42,7 +42,7 @@ export function* dotnet(start: ProcessStart): Sys<number> {
     case 'watch': {
       const project = yield* projectIn(values.get('--project') ?? '.');
       if (project === undefined) return yield* noProject();
-      return yield* runBuilt(start, { name: project.name, ports: portsFor(project.isWeb, start) });
+      return yield* runBuilt(start, { name: project.name, ports: portsFor(project.isWeb) });
     }
     case 'nuget':
     case 'dev-certs':
@@ -144,14 +144,8 @@ function* writeLibrary(folder: string, project: Project): Sys<void> {
   yield* copyFolder(`${project.folder}/wwwroot`, `${folder}/wwwroot`);
 }
 
-/** By what its image or its user says; since 8.0 it is 8080. */
-function portsFor(isWeb: boolean, { env }: ProcessStart): string[] {
-  if (!isWeb) return [];
-  const ports = env['ASPNETCORE_HTTP_PORTS']?.split(';').filter((port) => port !== '');
-  const urls = [...(env['ASPNETCORE_URLS'] ?? '').matchAll(/http:[^;]*:(\d+)/g)];
-  if (urls.length > 0) return urls.map(([, port]) => port!);
-  return ports ?? ['5000'];
-}
+/** Kestrel's default address. The runtime images override it with a variable, which the placeholder reads. */
+const portsFor = (isWeb: boolean) => (isWeb ? ['localhost:5000'] : []);
 
 function* runLibrary(start: ProcessStart, path: string): Sys<number> {
   const config = yield* readIfThere(path.replace(/\.dll$/, '.runtimeconfig.json'));
@@ -164,5 +158,5 @@ function* runLibrary(start: ProcessStart, path: string): Sys<number> {
   }
   const name = text.startsWith('drydock ') ? text.trim().split(' ')[1]! : path;
   const isWeb = config?.includes('AspNetCore') === true;
-  return yield* runBuilt(start, { name, ports: portsFor(isWeb, start) });
+  return yield* runBuilt(start, { name, ports: portsFor(isWeb) });
 }

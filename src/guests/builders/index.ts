@@ -36,8 +36,8 @@ export const STAND_INS: Readonly<Record<string, string>> = wordTable({
   ...Object.fromEntries(['composer', 'pecl'].map((name) => [name, BY_NAME])),
   ...Object.fromEntries(['gem', 'bundle'].map((name) => [name, FEW_GEMS])),
   zsh: 'runs bash instead',
-  java: 'does not run Java code: servers respond with "501 Not Implemented", and other programs exit',
+  java: 'does not run Java code: a placeholder replaces a server, and other programs exit',
   'built-program': 'is a placeholder for a compiled program, and exits immediately',
-  'unsimulated-server': 'is a placeholder that responds with "501 Not Implemented"',
+  'unsimulated-server': 'is replaced by a placeholder server',
 });
 export { limitOfNpmProgram } from './npm-programs';

@@ -4,7 +4,7 @@
  *
  * Knowingly different: tests are not run, and plugins only make what a project usually has of them.
  */
-import { wordTable } from '../../lib/base';
+import { wordTable, decodeGoJson, recordOf } from '../../lib/base';
 import { joinPath } from '../../lib/go-compat';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
@@ -25,25 +25,52 @@ import {
 
 const ARCHIVE = 'drydock-archive';
 
-/** An archive names its program and ports. */
-function* writeArchive(path: string, { name, ports }: Built): Sys<void> {
-  yield* writeText(path, `${ARCHIVE} ${[name, ...ports].join(' ')}\n`);
+/** An archive has the program's name and ports on one line, and its configuration files as JSON on the next. */
+function* writeArchive(path: string, { name, ports, files = {} }: Built): Sys<void> {
+  yield* writeText(path, `${ARCHIVE} ${[name, ...ports].join(' ')}\n${JSON.stringify(files)}\n`);
 }
 
-const PORTS = [
-  /server\.port\s*[=:]\s*(?:\$\{\w+:)?(\d{2,5})/g,
-  /server:\s*\n\s+port:\s*(?:\$\{\w+:)?(\d{2,5})/g,
-  /\bport\((\d{2,5})\)/g,
-  /new (?:ServerSocket|InetSocketAddress)\((\d{2,5})\)/g,
-];
+function readArchive(path: string, text: string): Built {
+  const [first = '', second = ''] = text.split('\n', 2);
+  const [mark, name = path, ...ports] = first.split(' ');
+  // A real archive lists its file names uncompressed.
+  if (mark !== ARCHIVE)
+    return { name: path, ports: text.includes('BOOT-INF/') ? ['8080'] : [], files: {} };
+  const files = Object.entries(recordOf(decodeGoJson(second))).map(
+    ([file, data]) => [file, String(data)] as const,
+  );
+  return { name, ports, files: Object.fromEntries(files) };
+}
+
+function* appIn(folder: string, name: string, project: string): Sys<Built> {
+  const files: Record<string, string> = {};
+  for (const path of yield* filesBelow(
+    `${folder}/src/main/resources`,
+    /^application.*\.(properties|ya?ml)$/,
+    2,
+  ))
+    files[path.replace(/.*\//, '')] = (yield* readIfThere(path)) ?? '';
+  return { name, ports: yield* portsOf(folder, project), files };
+}
+
+const PORTS = [/\bport\((\d{2,5})\)/g, /new (?:ServerSocket|InetSocketAddress)\((\d{2,5})\)/g];
 
 /** Servers have a port by their framework, if the settings name none. */
 function* portsOf(folder: string, project: string): Sys<readonly string[]> {
-  const files = yield* filesBelow(`${folder}/src/main`, /\.(java|kt|properties|ya?ml)$/);
+  const files = yield* filesBelow(`${folder}/src/main`, /\.(java|kt)$/);
   const named = builtPorts(yield* wordsIn(files, PORTS));
   if (named.length > 0) return named;
-  if (/spring-boot-starter-(web|webflux|data-rest|thymeleaf)|quarkus|micronaut-http/.test(project))
+  if (
+    /spring-boot-starter-(web|webflux|data-rest|thymeleaf|jersey)|spring-cloud|quarkus|micronaut-http/.test(
+      project,
+    )
+  )
     return ['8080'];
+  const configs = yield* filesBelow(`${folder}/src/main`, /\.(properties|ya?ml)$/);
+  const configured = yield* wordsIn(configs, [
+    /server(?:\.|:\s+)port\s*[=:]\s*(?:\$\{\w+:)?(\d{2,5})/g,
+  ]);
+  if (configured.length > 0) return configured.slice(0, 1);
   return /spark-core/.test(project) ? ['4567'] : [];
 }
 
@@ -89,7 +116,7 @@ export function* mvn(start: ProcessStart): Sys<number> {
   yield* out('[INFO] ------------------------------------------------------------------------');
   yield* out('[INFO] BUILD SUCCESS');
   if (words.some((word) => /^(spring-boot:run|exec:java|jetty:run|quarkus:dev)$/.test(word)))
-    return yield* runBuilt(start, { name: nameIn(text), ports: yield* portsOf(folder, text) });
+    return yield* runBuilt(start, yield* appIn(folder, nameIn(text), text));
   return 0;
 }
 
@@ -134,7 +161,7 @@ function* buildPom(
     text.replace(/\$\{(?:project\.)?([\w.-]+)\}/g, (gap, name: string) => field(own, name) ?? gap);
   const version = properties(field(own, 'version') ?? field(parent, 'version') ?? '1.0-SNAPSHOT');
   const name = properties(field(own, 'finalName') ?? `${nameIn(pom)}-${version}`);
-  const built = { name: nameIn(pom), ports: yield* portsOf(folder, pom) };
+  const built = yield* appIn(folder, nameIn(pom), pom);
   yield* writeArchive(`${target}/${name}.${packaging}`, built);
   // Plugins that put everything into one archive have a name of their own for it.
   for (const [plugin] of pom.matchAll(/maven-(?:assembly|shade)-plugin[\s\S]*?<\/plugin>/g)) {
@@ -176,7 +203,7 @@ export function* gradle(start: ProcessStart): Sys<number> {
   const text = script ?? '';
   const name =
     /rootProject\.name\s*=\s*['"]([^'"]+)/.exec(settings)?.[1] ?? cwd.replace(/.*\//, '');
-  const built = { name, ports: yield* portsOf(folder, text) };
+  const built = yield* appIn(folder, name, text);
   if (
     tasks.some((task) =>
       /^(build|assemble|jar|bootJar|shadowJar|installDist|war|bootWar)$/.test(task),
@@ -208,7 +235,7 @@ const WRAPPERS: Readonly<Record<string, typeof mvn>> = wordTable({
 export function* java(start: ProcessStart): Sys<number> {
   const { values, words, flags } = optionsOf(
     start.argv.slice(1),
-    /^-(jar|cp|classpath|p)$|^--(class-path|module-path|module|add-modules|add-opens)$/,
+    /^-(jar|cp|classpath|p)$|^--(class-path|module-path|module|add-modules|add-opens|destination)$/,
   );
   const version = versionOf(start);
   if (flags.some((flag) => /^--?version$/.test(flag))) {
@@ -223,8 +250,16 @@ export function* java(start: ProcessStart): Sys<number> {
       yield* err(`Error: Unable to access jarfile ${jar}`);
       return 1;
     }
-    const [mark, name = jar, ...ports] = text.trim().split(' ');
-    return yield* runBuilt(start, mark === ARCHIVE ? { name, ports } : { name: jar, ports: [] });
+    // Spring Boot's layered images unpack the archive with a tool that it contains.
+    if (flags.some((flag) => flag.startsWith('-Djarmode='))) {
+      const folder = values.get('--destination') ?? '.';
+      for (const layer of ['dependencies', 'spring-boot-loader', 'snapshot-dependencies'])
+        yield* sys.makeDirectories(`${folder}/${layer}`);
+      for (const name of [ARCHIVE, jar.replace(/.*\//, '')])
+        yield* writeText(`${folder}/application/${name}`, text);
+      return 0;
+    }
+    return yield* runBuilt(start, readArchive(jar, text));
   }
   const [main] = words;
   if (main === undefined) {
@@ -237,10 +272,10 @@ export function* java(start: ProcessStart): Sys<number> {
   // Classes that were taken out of an archive tell what they were.
   const paths = (values.get('-cp') ?? values.get('-classpath') ?? '.').split(':');
   for (const path of paths) {
-    const mark = yield* readIfThere(`${path.replace(/\/\*$/, '').replace(/\/$/, '')}/${ARCHIVE}`);
-    if (mark === undefined) continue;
-    const [, name = main, ...ports] = mark.trim().split(' ');
-    return yield* runBuilt(start, { name, ports });
+    const text = yield* readIfThere(
+      path.endsWith('.jar') ? path : `${path.replace(/\/\*?$/, '')}/${ARCHIVE}`,
+    );
+    if (text !== undefined) return yield* runBuilt(start, readArchive(main, text));
   }
   return yield* refuse('java', `running ${main}`);
 }

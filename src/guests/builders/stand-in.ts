@@ -1,8 +1,9 @@
 /**
  * What compilers and build tools leave behind here. They read the project and put their results where the
  * real ones do, so that a Dockerfile's later steps find them; nothing is compiled. Such a result says so
- * when it is run: a server runs and answers 501, any other program ends.
+ * when it is run: a server starts the placeholder server, and any other program exits.
  */
+import type { ReplacedApp } from '../../api';
 import { encodeUtf8 } from '../../lib/base';
 import {
   ELF_HEADER_BYTES,
@@ -12,7 +13,7 @@ import {
   type ProcessStart,
   type Sys,
 } from '../../linux/kernel';
-import { unsimulatedServer } from '../servers/unsimulated-server';
+import { runPlaceholder } from '../servers/unsimulated-server';
 
 /** Exit status of what is not simulated. */
 export const NOT_SIMULATED = 125;
@@ -29,11 +30,7 @@ export function* refuse(tool: string, what: string): Sys<number> {
 export const note = (tool: string, name: string) =>
   err(`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`);
 
-export interface Built {
-  readonly name: string;
-  /** Where it listens, as far as its sources tell. */
-  readonly ports: readonly string[];
-}
+export type Built = Pick<ReplacedApp, 'name' | 'ports' | 'files'>;
 
 /** A program with the looks of machine code. */
 export function* writeProgram(path: string, { name, ports }: Built, bytes: number): Sys<void> {
@@ -54,7 +51,7 @@ export function* builtProgram(start: ProcessStart): Sys<number> {
 /** Runs what stands for a program of a virtual machine: a jar, a dll. */
 export function* runBuilt(start: ProcessStart, built: Built): Sys<number> {
   if (built.ports.length === 0) return yield* refuse(built.name, 'what was compiled does not run');
-  return yield* unsimulatedServer(start, built);
+  return yield* runPlaceholder(start, 'compiled', built);
 }
 
 export function* writeText(path: string, text: string): Sys<void> {

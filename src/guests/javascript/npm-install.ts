@@ -303,7 +303,7 @@ export function* findTyped(text: string, project: string, remote?: Remote): Sys<
   if (!/^(?:git|https?:)/.test(spec) && newestOf(real) === undefined) {
     const found = remote && (yield* remote.find(real, wanted));
     if (found) return found;
-    throw notFound(real, wanted || '*');
+    if (!(yield* sys.offerPackage(real))) throw notFound(real, wanted || '*');
   }
   return (yield* finderOf(project, remote)(real, wanted, undefined, false))!;
 }

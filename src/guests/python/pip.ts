@@ -269,7 +269,8 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
     const offline = yield* isOffline();
     const isKnown = newestOf(wish.name) !== undefined || wish.from !== '';
     const remote = offline || self || PACKAGES.has(key) ? undefined : yield* index.find(asked);
-    if (offline || !(isKnown || remote)) return yield* notFound(wish, offline);
+    if (offline || !(isKnown || remote || (yield* sys.offerPackage(wish.name))))
+      return yield* notFound(wish, offline);
     if (!remote && wishes.includes(asked) && isUnavailable(wish.name, range, place.short))
       return yield* notFound(asked, false);
     const found = self ?? remote ?? packageAt(wish.name, versionFor(wish.name, range));

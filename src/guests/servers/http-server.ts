@@ -56,6 +56,8 @@ interface Connection {
   readonly lacksTls?: boolean;
 }
 
+export type Peer = Pick<Connection, 'number' | 'peer' | 'local' | 'lacksTls'>;
+
 /** Plain data, kept by the checkpoint. */
 export interface ServerState {
   readonly listener: number;
@@ -201,9 +203,9 @@ function* digest<Config>(
 }
 
 /** A whole request; while it is not complete, how many bytes it has at least. */
-function parseRequest(
+export function parseRequest(
   bytes: Uint8Array,
-  connection: Connection,
+  connection: Peer,
 ): { readonly request: HttpRequest; readonly length: number } | number {
   const text = decodeUtf8(bytes.subarray(0, HEAD_BYTES_MAX));
   const end = /\r?\n\r?\n/.exec(text);

@@ -4,11 +4,11 @@
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { findUser } from './gosu';
-import { catchSignals, serve, type ServerState } from './http-server';
+import { catchSignals } from './http-server';
 import { manage } from './rabbitmq-definitions';
 import { converse, type Client, type SocketServer, type Turn } from './socket-server';
 import { timeText } from './time-text';
-import { refuse } from './unsimulated-server';
+import { runPlaceholder } from './unsimulated-server';
 import { inBash, lastExec } from './last-exec';
 
 const PORT = 5672;
@@ -69,19 +69,8 @@ export function* rabbitmqServer(start: ProcessStart): Sys<number> {
 }
 
 /** The management pages, which are not simulated. */
-export function* rabbitmqManagement(start: ProcessStart): Sys<number> {
-  const resumed = start.resume as ServerState | undefined;
-  const begin = function* (): Sys<ServerState> {
-    return {
-      listener: yield* sys.listen('0.0.0.0', MANAGEMENT_PORT),
-      connections: [],
-      accepted: 0,
-    };
-  };
-  const state = resumed ?? (yield* begin());
-  yield* serve(state, "RabbitMQ's management", refuse, resumed !== undefined);
-  return 0;
-}
+export const rabbitmqManagement = (start: ProcessStart) =>
+  runPlaceholder(start, 'image', { name: 'RabbitMQ management', ports: [String(MANAGEMENT_PORT)] });
 
 function* hasManagement(): Sys<boolean> {
   return (yield* enabledPlugins()).includes('rabbitmq_management');

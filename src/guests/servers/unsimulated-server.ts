@@ -1,19 +1,10 @@
 /**
- * Servers of which only the outside is here: grafana, elasticsearch, jenkins and many more. Such a container
- * runs, so that it can be scheduled, updated and looked at like the real one; its log says what it is, and
- * whoever asks it anything is told too (501). Its executable file names the server and its ports.
+ * The executable of a server that isn't simulated, such as Grafana or a compiled app. The file's second line has
+ * the server's name and ports, with which it starts the placeholder server.
  */
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import type { ReplacedApp } from '../../api';
+import { decodeUtf8 } from '../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import {
-  catchSignals,
-  httpDate,
-  keepsAlive,
-  serve,
-  type HttpRequest,
-  type HttpResponse,
-  type ServerState,
-} from './http-server';
 import { nginxProxy } from './nginx-proxy';
 import { which } from './which';
 import { onDemand } from '../on-demand';
@@ -32,25 +23,26 @@ const PHP_SERVERS = new Map(
   ]),
 );
 
-/** What it is called, and the ports that it listens on. */
-interface Outside {
-  readonly name: string;
-  readonly ports: readonly string[];
-  /** It stands for what an image of the Hub starts with, not for something that was compiled. */
-  readonly isEntry?: boolean;
-}
+const placeholder = onDemand('placeholder', 'placeholder');
+const REASONS = {
+  image: "Drydock doesn't simulate this server.",
+  compiled: "Drydock can't compile or run its code.",
+};
 
-/** The facts stand in the executable's second line, unless they are given. */
-function* outsideOfFile(): Sys<Outside> {
+export const runPlaceholder = (
+  start: ProcessStart,
+  kind: keyof typeof REASONS,
+  app: Omit<ReplacedApp, 'kind' | 'reason'>,
+) =>
+  placeholder({ ...start, image: { ...app, kind, reason: REASONS[kind] } satisfies ReplacedApp });
+
+export function* unsimulatedServer(start: ProcessStart): Sys<number> {
   const fd = yield* sys.open('/proc/self/exe', { read: true });
-  const [first = '', facts = ''] = decodeUtf8(yield* sys.read(fd, 4096)).split('\n');
+  const [first = '', second = ''] = decodeUtf8(yield* sys.read(fd, 4096)).split('\n');
   yield* sys.close(fd);
-  const [name = '', ...ports] = facts.split(' ');
-  return { name, ports, isEntry: first.startsWith('#!') };
-}
-
-export function* unsimulatedServer(start: ProcessStart, given?: Outside): Sys<number> {
-  const { name, ports, isEntry } = given ?? (yield* outsideOfFile());
+  const [name = '', ...ports] = second.split(' ');
+  // A compiled app has an ELF header instead.
+  const isEntry = first.startsWith('#!');
   const [, command = '', ...args] = start.argv;
   // As the entry scripts of images do: `docker run IMAGE bash` is a shell.
   if (isEntry && COMMANDS.test(command)) {
@@ -66,42 +58,5 @@ export function* unsimulatedServer(start: ProcessStart, given?: Outside): Sys<nu
   const program = (start.argv[0] ?? '').replace(/.*\/|[\d.]+$/g, '');
   const own = /^PHP$|\/php\d*-fpm$/.test(name) ? PHP_SERVERS.get(program) : undefined;
   if (own) return yield* own(start);
-  yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
-  const listeners: number[] = [];
-  for (const port of ports) listeners.push(yield* sys.listen('0.0.0.0', Number(port)));
-  yield* sys.write(2, `${explain(name)}: requests to ${ports.join(', ')} get "${STATUS}".\n`);
-  const state: ServerState = {
-    listener: listeners[0]!,
-    listeners: listeners.slice(1),
-    connections: [],
-    accepted: 0,
-    memory: name,
-  };
-  yield* sys.checkpoint(state, refuseAll);
-  return yield* refuseAll({ resume: state });
-}
-
-function* refuseAll({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
-  const state = resume as ServerState;
-  yield* serve(state, state.memory as string, refuse, true);
-  return 0;
-}
-
-const STATUS = '501 Not Implemented';
-const explain = (name: string) =>
-  `not simulated: ${name}. The container runs, but only as a placeholder`;
-
-/** Says so to whoever asks `name` for a page. */
-export function* refuse(request: HttpRequest, name: string): Sys<HttpResponse> {
-  const { unixUs } = yield* sys.clock();
-  const body = encodeUtf8(`${explain(name)}.\n`);
-  const close = !keepsAlive(request);
-  const head = [
-    `HTTP/1.1 ${STATUS}`,
-    `Date: ${httpDate(unixUs)}`,
-    'Content-Type: text/plain; charset=utf-8',
-    `Content-Length: ${body.length}`,
-    ...(close ? ['Connection: close'] : []),
-  ].join('\r\n');
-  return { head, body, close };
+  return yield* runPlaceholder(start, isEntry ? 'image' : 'compiled', { name, ports });
 }

@@ -113,6 +113,8 @@ const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
   apis: outside.apis,
   chaos: outside.chaos,
   notice: outside.notice,
+  offer: outside.offer,
+  placeholder: outside.placeholder,
   compute: outside.compute,
   edit: outside.edit,
   service: outside.service,

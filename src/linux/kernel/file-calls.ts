@@ -220,6 +220,7 @@ export function write(kernel: Kernel, process: Process, call: Call<'write'>): un
   const { file, writable } = process.descriptors.get(call.fd);
   if (!writable) throw new SysError('EBADF');
   const { data } = call;
+  if (call.fd === 2) process.lastError = data;
   let done = process.progress.written ?? 0;
   // Long terminal writes are split into chunks that each take virtual time, except in three cases: the write
   // responds to a keystroke, so it must appear even while time is paused; a caught signal is pending and would cut

@@ -32,7 +32,7 @@ export type * from './network-calls';
 export type { OpenFile, Readiness } from './open-file';
 export { GeneratedTree, type TreeNode, type TreeSource } from './proc/generated-tree';
 export { presetSysctl } from './proc/sysctl';
-export { type ExitStatus, type ProcessListener } from './process';
+export { type ExitStatus, type Process, type ProcessListener } from './process';
 export { SIGNALS, signalByName, signalNumber, signalOfNumber } from './signals';
 export {
   Terminal,
@@ -46,3 +46,4 @@ export { UNAME } from './uname';
 export { type Waiter, WaitQueue } from './wait-queue';
 export { WallClock } from './wall-clock';
 export type * from './host-services';
+export { offerPlaceholder } from './offer';

@@ -2,7 +2,7 @@
  * Kernel construction options, the kernel's interface to the outside world, and options for starting
  * processes.
  */
-import type { ApiCall, ApiRequest, ApiSink } from '../../api';
+import type { ApiCall, ApiRequest, ApiSink, PlaceholderContainer, ReplacedApp } from '../../api';
 import type { Capability } from './capabilities';
 import type { Cgroup } from './cgroup';
 import type { Confinement } from './confinement';
@@ -10,7 +10,7 @@ import type { FileSystem } from './files/filesystem';
 import type { Namespaces } from './namespaces';
 import type { NetworkCalls, NetworkNamespace } from './network-calls';
 import type { OpenFile } from './open-file';
-import type { ProcessListener } from './process';
+import type { ProcessListener, Process } from './process';
 import type { ProgramLookup } from './syscalls';
 import type { HostRequest } from './host-services';
 
@@ -35,6 +35,10 @@ export interface KernelOutside {
    * comes back through `Kernel.answer(token, result)`.
    */
   compute(job: unknown, token: number): void;
+  /** Decides whether a container's process that is about to fail becomes a placeholder, or succeeds instead. */
+  rescue?(process: Process, exitCode: number): ReplacedApp | 'skip' | undefined;
+  /** Answers `sys.placeholder`. */
+  describeContainer?(process: Process): PlaceholderContainer | 'refused' | undefined;
 }
 
 export interface KernelOptions {

@@ -3,6 +3,7 @@
  * that node/ and engine/ hold. The work is delegated: scheduler.ts runs processes, lifecycle.ts creates and
  * terminates them, signalling.ts delivers signals, and *-calls.ts implement the system calls.
  */
+import type { PlaceholderSettings } from '../../api';
 import { assert, encodeUtf8, toHex, type OverLimit, type Runtime } from '../../lib/base';
 import { attempt } from './attempt';
 import { Cgroup } from './cgroup';
@@ -94,6 +95,7 @@ export class Kernel {
   /** Unix sockets that have a listener. */
   readonly unixListeners = new Map<Inode, UnixListener>();
   readonly bootedAt: number;
+  placeholders: PlaceholderSettings = { allowed: false, faults: [] };
   /** Total processes created, for /proc/stat and loadavg. */
   forks = 0;
   /** The whole cgroup tree as a filesystem. */

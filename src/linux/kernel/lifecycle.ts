@@ -2,6 +2,7 @@
  * Process lifecycle: combined fork and exec, exec in place, exit, orphans, reaping. Models `kernel/fork.c`,
  * `fs/exec.c`, `kernel/exit.c`.
  */
+import { SKIPPED } from '../../api';
 import { assert, decodeUtf8, deepClone } from '../../lib/base';
 import { limitOf } from './confinement';
 import { checkArguments } from './exec-limits';
@@ -289,7 +290,31 @@ export class Lifecycle {
     env: Readonly<Record<string, string>>,
   ): void {
     checkArguments(argv, env);
-    const loaded = this.load(walkerOf(process), path, argv);
+    this.replaceProgram(process, this.load(walkerOf(process), path, argv), env);
+  }
+
+  /** Exits a process whose program has ended, unless a placeholder takes over. */
+  programEnded(process: Process, exitCode: number): void {
+    const { kernel } = this;
+    const app =
+      exitCode !== 0 && process.cgroup.parent && kernel.outside.rescue?.(process, exitCode);
+    if (!app) return this.exit(process, { exitCode });
+    if (app === 'skip') {
+      kernel.complain(process, `${SKIPPED}${process.comm}\n`);
+      return this.exit(process, { exitCode: 0 });
+    }
+    for (const fd of process.descriptors.numbers()) if (fd > 2) process.descriptors.close(fd);
+    const { argv, env } = process;
+    const loaded = this.loadFor(walkerOf(process), { program: 'placeholder', argv, env, fds: [] });
+    this.replaceProgram(process, loaded, env, app);
+  }
+
+  private replaceProgram(
+    process: Process,
+    loaded: Loaded,
+    env: Process['env'],
+    image?: unknown,
+  ): void {
     for (const [signal, action] of process.actions)
       if (action === 'catch') process.actions.delete(signal);
       else process.inheritedIgnores.add(signal);
@@ -298,7 +323,7 @@ export class Lifecycle {
     process.request = undefined;
     process.progress = {};
     process.copies = 0;
-    this.dress(process, loaded, env, undefined);
+    this.dress(process, loaded, env, image);
     this.kernel.scheduler.begin(process, startCost(loaded.program, true));
   }
 

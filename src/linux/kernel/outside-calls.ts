@@ -11,6 +11,7 @@ import type { Process } from './process';
 import { SysError, type ApiOpened, type Syscall } from './syscalls';
 import { waitOn } from './waiting';
 import { requireCapability } from './capabilities';
+import { offerPlaceholder } from './offer';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
@@ -114,6 +115,16 @@ export function chaos(kernel: Kernel, process: Process, call: Call<'chaos'>): un
 
 export function notice(kernel: Kernel, _: Process, call: Call<'notice'>): boolean {
   return kernel.runtime.notice(call.subject, call.text);
+}
+
+export function offer(kernel: Kernel, _: Process, call: Call<'offer'>): boolean {
+  return offerPlaceholder(kernel, call.subject, call.reason);
+}
+
+export function placeholder(kernel: Kernel, process: Process, call: Call<'placeholder'>): unknown {
+  const container = kernel.outside.describeContainer?.(process);
+  if (container !== 'refused') process.replaces = call.app;
+  return container;
 }
 
 export function compute(kernel: Kernel, process: Process, call: Call<'compute'>): unknown {

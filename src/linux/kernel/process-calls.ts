@@ -162,7 +162,7 @@ export function sigpending(_kernel: Kernel, process: Process): readonly string[]
 }
 
 export function exit(kernel: Kernel, process: Process, call: Call<'exit'>): void {
-  kernel.lifecycle.exit(process, { exitCode: call.code & 255 });
+  kernel.lifecycle.programEnded(process, call.code & 255);
 }
 
 /** Maximum hostname length (HOST_NAME_MAX). */

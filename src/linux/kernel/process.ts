@@ -2,6 +2,7 @@
  * A process: `task_struct` and its related structures. Only data and simple queries are here. The behavior is
  * in scheduler.ts (running), lifecycle.ts (creation and exit) and signalling.ts.
  */
+import type { ReplacedApp } from '../../api';
 import { faultMessage, type TimerHandle } from '../../lib/base';
 import type { Capability } from './capabilities';
 import type { Cgroup } from './cgroup';
@@ -143,6 +144,12 @@ export class Process implements Waiter {
   cgroup!: Cgroup;
   /** True if the OOM killer killed the process (Docker's OOMKilled). */
   oomKilled = false;
+  /** The latest write to stderr, which explains a failure. */
+  lastError: Uint8Array | undefined;
+  /** The `lastError` of a forked worker that needed something that isn't simulated. */
+  workerError: Uint8Array | undefined;
+  /** Set if the process is a placeholder server. */
+  replaces: ReplacedApp | undefined;
 
   readonly actions = new Map<Signal, 'ignore' | 'catch'>();
   /** Signals that were already ignored when the process started. Its children ignore them too. */

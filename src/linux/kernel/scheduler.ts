@@ -175,6 +175,7 @@ export class Scheduler implements Wakeable {
     this.running.delete(process);
     process.leaveQueues();
     this.kernel.runtime.cancelTimer(process.timer);
+    this.kernel.runtime.cancelTimer(process.alarm?.timer);
     process.timer = undefined;
     process.turnHeld = false;
     this.letReadersRun(process);
@@ -306,7 +307,7 @@ export class Scheduler implements Wakeable {
       this.endByError(process, thrown);
       return;
     }
-    if (step.done === true) this.kernel.lifecycle.exit(process, { exitCode: step.value & 255 });
+    if (step.done === true) this.kernel.lifecycle.programEnded(process, step.value & 255);
     else this.issue(process, step.value);
   }
 

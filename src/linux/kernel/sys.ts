@@ -3,7 +3,7 @@
  * type. Programs use them as `const text = yield* sys.readFile(path)`.
  */
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
-import type { ApiRequest } from '../../api';
+import type { ApiRequest, PlaceholderContainer, ReplacedApp } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 import { SysError } from './syscalls';
 import type { FilterChain } from './net/filter-table';
@@ -371,6 +371,16 @@ export const chaos = (line: string) =>
 /** Reports an effect that isn't simulated (`Runtime.notice`). Returns whether the notice is new on this node. */
 export const notice = (subject: string, text: string) =>
   call<boolean>({ call: 'notice', subject, text });
+/** Returns whether the user allows a placeholder for an unknown package, and offers one in a notice if not. */
+export const offerPackage = (subject: string) =>
+  call<boolean>({
+    call: 'offer',
+    subject,
+    reason: "Drydock doesn't know this package, but the real registry may. Check the spelling.",
+  });
+/** Labels the process as the placeholder for `app`, and describes its container, if it has one. */
+export const placeholder = (app: ReplacedApp) =>
+  call<PlaceholderContainer | 'refused' | undefined>({ call: 'placeholder', app });
 /** Runs a computation outside the simulation (api/machine.ts lists the jobs). No virtual time passes. */
 export const compute = <T>(job: unknown) => call<T>({ call: 'compute', job });
 /**

@@ -11,7 +11,7 @@
  */
 import type { KeepaliveOptions } from './net/keepalive';
 import type { NetworkChange } from './network-calls';
-import type { ApiRequest } from '../../api';
+import type { ApiRequest, ReplacedApp } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 import type { HostRequest } from './host-services';
 
@@ -401,6 +401,8 @@ export type Syscall =
   | { call: 'apis'; requests: readonly ApiRequest[] }
   | { call: 'chaos'; line: string }
   | { call: 'notice'; subject: string; text: string }
+  | { call: 'offer'; subject: string; reason: string }
+  | { call: 'placeholder'; app: ReplacedApp }
   | { call: 'compute'; job: unknown }
   | { call: 'edit'; path: string }
   | { call: 'service'; request: HostRequest }

@@ -2,14 +2,15 @@
  * The chaos verbs: each has a usage string, a line of help, and the changes it makes. A change is plain data
  * with a known inverse, so every verb is undone the same way.
  */
-import type { Input } from '../../api';
 import { block, mtu, unblock } from './chaos-ports';
+import type { Input, PlaceholderFault } from '../../api';
 import { listNodes, type Links } from './chaos-targets';
 import { ChaosError, formatDelay, formatRate, formatShare } from './chaos-words';
 import { parseDelay, parseRate, parseShare, type Words } from './chaos-words';
 import { DEFAULT_DISK_DELAY_US } from './disk';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import type { NetworkSettings } from './network';
+import { placeholder } from './chaos-placeholder';
 
 /** Faults on one node that last until they are undone. */
 export interface Condition {
@@ -27,6 +28,9 @@ export interface Condition {
   readonly blocked: string;
   /** The largest packet that the network carries to or from the node; 0 for no limit. */
   readonly pathMtu: number;
+  /** A setting rather than a fault, so `chaos mend` keeps it. */
+  readonly allowsPlaceholders: boolean;
+  readonly placeholderFaults: readonly PlaceholderFault[];
 }
 
 export const HEALTHY: Condition = Object.freeze({
@@ -39,6 +43,8 @@ export const HEALTHY: Condition = Object.freeze({
   fanout: 0,
   blocked: '',
   pathMtu: 0,
+  allowsPlaceholders: false,
+  placeholderFaults: Object.freeze([]),
 });
 
 export type PowerAction = 'crash' | 'boot' | 'shutdown' | 'freeze' | 'thaw';
@@ -79,6 +85,7 @@ export type Change =
 /** The cluster state that a `chaos` subcommand can read. */
 export interface ClusterView {
   readonly names: readonly string[];
+  readonly placeholderFaults: readonly PlaceholderFault[];
   power(node: string): 'on' | 'off';
   frozen(node: string): boolean;
   condition(node: string): Condition;
@@ -477,6 +484,7 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['election-timeout', electionTimeout],
   ['fanout', fanout],
   ['registry', registry],
+  ['placeholder', placeholder],
   ['power-cut', powerCut],
 ]);
 

@@ -22,6 +22,7 @@ import { DemoPlayer } from './demos/player';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import { sameSettings, type Network } from './network';
 import { Notices } from './notices';
+import { describeFault } from './chaos-placeholder';
 
 /** The result of a chaos command: output for the user, and inputs that nodes must process immediately. */
 export interface ChaosEffect {
@@ -116,7 +117,8 @@ export class Chaos {
 
   /** Restores the active faults and the undo history that another instance of this class saved. */
   recall({ conditions, steps }: ChaosMemory): void {
-    for (const [node, condition] of conditions) this.conditions.set(node, condition);
+    for (const [node, condition] of conditions)
+      this.conditions.set(node, { ...HEALTHY, ...condition });
     this.undoStack.push(...steps);
   }
 
@@ -126,11 +128,13 @@ export class Chaos {
     const others = this.names().filter((other) => other !== name);
     const all = (field: 'registryDown' | 'registryLimited') =>
       others.length > 0 && others.every((other) => this.condition(other)[field]);
-    const { fanout } = this.condition(others[0] ?? '');
+    const { fanout, allowsPlaceholders, placeholderFaults } = this.condition(others[0] ?? '');
     return this.setCondition(name, {
       ...(all('registryDown') && { registryDown: true }),
       ...(all('registryLimited') && { registryLimited: true }),
       ...(fanout > 0 && { fanout }),
+      ...(allowsPlaceholders && { allowsPlaceholders }),
+      ...(this.placeholderFaults().length > 0 && { placeholderFaults }),
     });
   }
 
@@ -145,6 +149,7 @@ export class Chaos {
     const words = new Words(rest, this.names(), `usage: chaos ${verb.usage}`, this.size);
     const { changes: asked, text } = verb.run(words, {
       names: this.names(),
+      placeholderFaults: this.placeholderFaults(),
       power: (node) => this.node(node).power,
       frozen: (node) => this.node(node).frozen,
       condition: (node) => this.condition(node),
@@ -262,6 +267,10 @@ export class Chaos {
       });
     if (change.pathMtu !== undefined)
       fault({ kind: 'fault', fault: { kind: 'path-mtu', bytes: change.pathMtu } });
+    if ('allowsPlaceholders' in change || 'placeholderFaults' in change) {
+      const { allowsPlaceholders: allowed, placeholderFaults: faults } = this.condition(node);
+      fault({ kind: 'fault', fault: { kind: 'placeholders', settings: { allowed, faults } } });
+    }
     if (change.fanout !== undefined)
       fault({
         kind: 'fault',
@@ -310,6 +319,11 @@ export class Chaos {
     return this.condition(this.nodes[0]?.config.name ?? '').fanout || DOCKER_FANOUT;
   }
 
+  /** The faults of placeholders, which are the same on all nodes. */
+  private placeholderFaults(): Condition['placeholderFaults'] {
+    return this.condition(this.nodes[0]?.config.name ?? '').placeholderFaults;
+  }
+
   private mend(cause: number): ChaosEffect {
     const lines = this.mends();
     if (lines.length === 0) return say('nothing is broken\n');
@@ -333,11 +347,12 @@ export class Chaos {
       if (power === 'off' && !isMany) lines.push(`start ${name}`);
       lines.push(...this.faults(name).map(({ mend }) => mend));
     }
+    if (this.placeholderFaults().length > 0) lines.push('placeholder ok');
     return [...new Set(lines)];
   }
 
   private list(): string {
-    const lines = this.nodeLines();
+    const lines = [...this.nodeLines(), ...this.placeholderFaults().map(describeFault)];
     const { defaults, rules } = this.network;
     if (describeLink(defaults) !== '') lines.push(`all links: ${describeLink(defaults)}`);
     for (const { from, to, change } of rules) {

@@ -194,6 +194,8 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (isApiError(created)) return this.fail(task.ID, this.messageOf(created), true);
     run.containerId = created.container.id;
     created.container.files = files;
+    created.container.ingressPorts =
+      task.Endpoint?.Ports?.flatMap((port) => port.TargetPort ?? []) ?? [];
     this.emit({ kind: 'prepared', taskId: task.ID, containerId: created.container.id });
   }
 

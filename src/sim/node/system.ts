@@ -12,6 +12,7 @@ import {
   NetworkStack,
   type KernelOutside,
   type HostRequest,
+  type Process,
 } from '../../linux/kernel';
 import { ApiCalls, type Daemon as CallTaker } from './api-calls';
 import type { Daemon } from './daemon';
@@ -210,6 +211,9 @@ export class System implements KernelOutside, CallTaker {
       case 'path-mtu':
         this.stack.startFilter().pathMtu = fault.bytes;
         return;
+      case 'placeholders':
+        this.kernel.placeholders = fault.settings;
+        return;
       case 'clock-skew':
         this.clock.skew(fault.skewUs);
         return;
@@ -229,6 +233,14 @@ export class System implements KernelOutside, CallTaker {
 
   chaos(line: string, token: number): void {
     this.outbox.put({ kind: 'chaos', chaos: token, line });
+  }
+
+  rescue(process: Process, exitCode: number) {
+    return this.daemon?.engine.rescue(process, exitCode);
+  }
+
+  describeContainer(process: Process) {
+    return this.daemon?.engine.describeContainer(process);
   }
 
   edit(terminal: string, path: string): void {

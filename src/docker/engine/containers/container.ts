@@ -153,6 +153,10 @@ export class Container {
   files: readonly ContainerFile[] = [];
   /** The host ports that the container published during its current or most recent run. */
   hostPorts: readonly HostPort[] = [];
+  /** The container ports that the routing mesh forwards to. */
+  ingressPorts: readonly number[] = [];
+  /** Whether the container runs a step of the classic builder. */
+  isBuildStep = false;
   /** Whether removing the container also removes its anonymous volumes. */
   removeVolumes = false;
   /** Input from attached clients, buffered until the container runs. */

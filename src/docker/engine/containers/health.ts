@@ -6,6 +6,7 @@ import { formatTime } from '../../../lib/go-compat';
 import type { EngineCore } from '../core';
 import type { Container } from './container';
 import { Execs, type Exec, type ExecListener } from './exec';
+import { excusesProbe } from '../placeholders/containers';
 
 /** Probe defaults, with times in ns (moby's `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`). */
 const INTERVAL_NS = 30e9;
@@ -116,6 +117,8 @@ export class HealthMonitor implements Wakeable, ExecListener {
     const { health } = container;
     const check = container.healthCheck;
     if (!health || !check || !container.isRunning) return;
+    if (exitCode !== 0 && excusesProbe(core, container, exitCode, output))
+      return this.result(exec, 0, `placeholder: ignored this result: ${output}`);
     health.Log.push({
       Start: formatTime(container.probeStartedAt),
       End: formatTime(core.unixUs),

@@ -26,6 +26,7 @@ import { resolveGroup, resolveUser } from './users';
 import { applySysctls, checkSysctls } from './sysctls';
 import { mountVolumes, unmountVolumes } from './volume-use';
 import { makeWorkingDir } from './working-dir';
+import { forMissingCommand } from '../placeholders/containers';
 
 /** The prefix that `--init` adds to the command. The binary is bind-mounted into the container. */
 const INIT_COMMAND: readonly string[] = [CONTAINER_INIT, '--'];
@@ -201,7 +202,10 @@ function startProcess(
   if (hostConfig.Init === true) command.unshift(...INIT_COMMAND);
   const folderWords = core.inRelease(FOLDER_COMMAND);
   const path = findCommand(kernel, namespace, command[0]!, env, cwd, folderWords);
-  if (typeof path !== 'string') return { error: startFailure(path), exitCode: path.exitCode };
+  const isMissing = typeof path !== 'string' && path.exitCode === 127;
+  const app = isMissing && forMissingCommand(core, container, command[0]!);
+  if (typeof path !== 'string' && !app)
+    return { error: startFailure(path), exitCode: path.exitCode };
   const unjoined = joinNetworks(core, container);
   if (unjoined) return unjoined;
   setLimits(container, cgroup);
@@ -213,7 +217,7 @@ function startProcess(
     terminals,
   });
   const { pid, shimPid } = startWithShim(kernel, container.id, {
-    path,
+    ...(typeof path === 'string' ? { path } : { program: 'placeholder', image: app }),
     argv: command,
     env,
     cwd,

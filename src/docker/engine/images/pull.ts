@@ -7,10 +7,19 @@ import {
   familiarName,
   familiarString,
   isApiError,
+  NOTES_LABEL,
+  notesOf,
   type ApiError,
   type ImageReference,
 } from '../../../api';
-import { findManifest, hubTags, refusalElsewhere, type Hub } from '../../hub';
+import {
+  findManifest,
+  hubTags,
+  refusalElsewhere,
+  mayLack,
+  substituteManifest,
+  type Hub,
+} from '../../hub';
 import {
   TOO_MANY_LAYERS,
   hasTooManyLayers,
@@ -26,6 +35,7 @@ import { TagReader, type TagListener } from '../registry/tag-reader';
 import { Pull, SMALLEST_STEP_US, type PullPlan, type PullWatcher } from './pulling';
 import { isHubName, type ImageStore } from './store';
 import { unresolved } from './remote-words';
+import { offerPlaceholder } from '../../../linux/kernel';
 
 export interface RegistryState {
   /** True while the registry-down fault is active. */
@@ -43,6 +53,8 @@ const TOO_MANY: ApiError = Object.freeze({
 
 export class Puller implements Wakeable {
   private readonly running = new Map<string, Pull>();
+  /** The repositories that Compose builds if their pull fails. */
+  readonly buildable = new Set<string>();
 
   constructor(
     private readonly host: RegistryHost,
@@ -116,9 +128,41 @@ export class Puller implements Wakeable {
     return { status: 400, message: "'scratch' is a reserved name" };
   }
 
+  /** Whether Drydock lacks an image that may be public, as opposed to one of the user's own images. */
+  lacks(reference: ImageReference): boolean {
+    if (!mayLack(this.hub, reference) || this.buildable.has(familiarName(reference))) return false;
+    if (isHubName(reference) && this.registry.down) return false;
+    const owner = { username: reference.path.split('/')[0]!, password: '' };
+    if (
+      this.disk.hub.account(owner) !== 'unknown' ||
+      typeof findManifest(this.hub, reference) === 'object'
+    )
+      return false;
+    const local = this.store.find(familiarString(reference));
+    return (
+      isApiError(local) ||
+      local.config.Labels?.[NOTES_LABEL]?.includes(familiarName(reference)) === true
+    );
+  }
+
+  /** Raises a notice if Drydock lacks the image, because the registry's error says that it doesn't exist. */
+  explain(reference: ImageReference): void {
+    if (!this.lacks(reference)) return;
+    const name = familiarString({ ...reference, digest: undefined });
+    const reason =
+      "Drydock doesn't have this image, but the real registry may. Check the spelling.";
+    if (offerPlaceholder(this.host.kernel, name, reason))
+      this.runtime.notice(
+        name,
+        `The image is ${notesOf(substituteManifest(reference).image.config).join('; ')}.`,
+      );
+  }
+
   /** Looks up a reference; failures use the registry's own error messages. */
   lookUp(reference: ImageReference): Manifest | ApiError {
     if (!this.isData(reference)) return unreachableRegistry(reference.domain);
+    if (this.host.kernel.placeholders.allowed && this.lacks(reference))
+      return substituteManifest(reference);
     if (!isHubName(reference)) {
       const found = findManifest(this.hub, reference);
       if (typeof found === 'object') return found;
@@ -148,6 +192,7 @@ export class Puller implements Wakeable {
   }
 
   private resolve(pull: Pull): void {
+    this.explain(pull.reference);
     const manifest = this.validated(pull.reference);
     if (isApiError(manifest)) return this.fail(pull, manifest);
     if (this.registry.limited && !pull.isKnown) return this.fail(pull, TOO_MANY);

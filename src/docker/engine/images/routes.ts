@@ -13,6 +13,8 @@ import {
   route,
   unknownFilter,
   withDefaultTag,
+  BUILDABLE,
+  familiarName,
   type ApiCall,
   type ApiError,
   type Filters,
@@ -103,6 +105,7 @@ function pull(core: EngineCore, call: ApiCall): void {
   const reference = pullReference(image, call.query.get('tag') ?? '', call);
   if ('status' in reference) return call.fail(reference);
   const auth = basicAuth(credentialsOf(call));
+  if (call.query.has(BUILDABLE)) core.puller.buildable.add(familiarName(reference));
   if (reference.tag === undefined && reference.digest === undefined)
     core.puller.pullAll(reference, new PullStream(core, call), auth);
   else core.puller.pull(reference, new PullStream(core, call), auth);

@@ -141,7 +141,7 @@ class Copy implements Offered {
   }
 }
 
-function baseNamed(name: string): CatalogueImage {
+export function baseNamed(name: string): CatalogueImage {
   if (name === 'scratch') return SCRATCH;
   if (name === 'scratch:sh') return SCRATCH_WITH_SHELL;
   const found = offerNamed(name);

@@ -6,6 +6,7 @@
  * Line format: name; tags; date; size in MB (unpacked/compressed); base; the command with its arguments;
  * ports; volumes.
  */
+import { NOTES_LABEL, incomplete } from '../../../api';
 import { parseDate, wordTable } from '../../../lib/base';
 import type { Family } from './recipe';
 import { linesOf } from './releases';
@@ -129,6 +130,9 @@ export function familyOf(line: string): Family {
   const recipe = [
     `COPY . ${program.slice(0, program.lastIndexOf('/') + 1)}`,
     `  rest ${isServer ? '&server' : isShell ? '' : own}`,
+    ...(isServer && !name.endsWith('/nginx-proxy')
+      ? [`LABEL ${NOTES_LABEL}=${incomplete(`${name} is a placeholder`)}`]
+      : []),
     ...(volumes === undefined ? [] : [`VOLUME [${volumes}]`]),
     ...(ports === '' ? [] : [`EXPOSE ${ports}`]),
     ...(isShell ? [] : [`ENTRYPOINT ["${program}"]`]),

@@ -10,7 +10,7 @@ import {
 } from '../../../linux/kernel';
 import { Shell } from '../../javascript';
 import { dial } from '../dial';
-import { bytesOfText, packed, textOfBytes, unpacked } from '../socket-server';
+import { askMongo } from './client';
 import { SHELL_SOURCE } from './shell-source';
 
 const PORT = 27_017;
@@ -80,18 +80,6 @@ function readOptions(args: readonly string[]): Options {
 
 export const mongosh: Program = (start) => onDeepStack(run(start));
 
-/** A line for a line. */
-function* ask(fd: number, text: string): Sys<string> {
-  yield* sys.write(fd, bytesOfText(`${packed(text)}\n`));
-  let reply = '';
-  while (!reply.endsWith('\n')) {
-    const bytes = yield* sys.read(fd);
-    if (bytes.length === 0) return '{"ok":0,"errmsg":"connection closed","code":6}';
-    reply += textOfBytes(bytes);
-  }
-  return unpacked(reply.trimEnd());
-}
-
 function* run(start: ProcessStart): Sys<number> {
   const version = start.env['MONGO_VERSION'] ?? '7.0.3';
   const own = Number.parseInt(version, 10) >= 7 ? '2.0.2' : '1.10.6';
@@ -111,7 +99,7 @@ function* run(start: ProcessStart): Sys<number> {
     return 1;
   }
   const command = { command: { authenticate: 1 }, database, user, password };
-  if (user !== '' && (yield* ask(fd, JSON.stringify(command))).includes('"ok":0')) {
+  if (user !== '' && (yield* askMongo(fd, JSON.stringify(command))).includes('"ok":0')) {
     yield* sys.write(2, 'MongoServerError: Authentication failed.\n');
     return 1;
   }
@@ -121,7 +109,7 @@ function* run(start: ProcessStart): Sys<number> {
   const address = `mongodb://${host}:${port}/${database === 'test' ? '' : database}?directConnection=true&serverSelectionTimeoutMS=2000&appName=mongosh+${own}`;
   const facts = { version, shell: own, database, user, password, colors, address };
   const quote = own.startsWith('1') ? '"' : "'";
-  const shell = yield* Shell.open(start.env, SHELL_SOURCE, { ...facts, quote }, fd, ask);
+  const shell = yield* Shell.open(start.env, SHELL_SOURCE, { ...facts, quote }, fd, askMongo);
   for (const path of options.files) {
     const text = yield* sys.attempt(sys.readText(path));
     if (text instanceof SysError) {

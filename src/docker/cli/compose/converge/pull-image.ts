@@ -1,4 +1,5 @@
 /** Pull of a service's image, with a progress line per layer below the service's line (pkg/compose/pull.go). */
+import { BUILDABLE } from '../../../../api';
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
 import { get, JsonStream, open } from '../../client';
@@ -28,6 +29,7 @@ export function* pullImage(
       query: {
         fromImage: reference.slice(0, mark),
         tag: reference.slice(mark + 1),
+        [BUILDABLE]: build && '1',
         platform: (platform ?? project.environment['DOCKER_DEFAULT_PLATFORM']) || undefined,
       },
       headers: yield* registryAuth(session.env, image),

@@ -1,4 +1,5 @@
 /** Concurrent lookup of a build's base images (buildkit `dockerfile2llb/convert.go`). */
+import { isReferenceError, parseReference } from '../../../../api';
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import { IMAGE_NOT_RESOLVED } from '../../../../api/versions';
 import { BuildFailure } from '../dockerfile/failure';
@@ -63,6 +64,8 @@ export class BaseLookup implements Wakeable {
     const { core, options } = this.job;
     const platform = stage.platform || options.platform;
     const foreign = platform !== '' && !['linux', 'linux/amd64', 'amd64'].includes(platform);
+    const reference = parseReference(name);
+    if (!isReferenceError(reference)) core.puller.explain(reference);
     return findImage(core, name, options.pull || foreign);
   }
 

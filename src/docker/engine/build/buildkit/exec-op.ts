@@ -31,7 +31,8 @@ import { BUILD_INIT_LAYER, Mounter, type MountedStep } from './mounter';
 import { SecretFetch, type FetchedSecret, type SecretTaker } from './secret-fetch';
 import { Snapshot } from './snapshot';
 import type { StepHost } from './step-host';
-import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
+import { EMPTY_RESULT, inheritedNotes, type StepWork, type Vertex } from './vertex';
+import { RunNotes } from '../../placeholders/build-steps';
 
 /** Startup time for the sandbox, mounts and runc. */
 const START_US = 260 * MILLISECOND_US;
@@ -52,6 +53,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
   readonly cgroup: Cgroup;
   private exitCode = 0;
   private networked = false;
+  private readonly run: RunNotes;
   private secrets: readonly FetchedSecret[] = [];
 
   constructor(
@@ -60,6 +62,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
     readonly op: ExecOperation,
   ) {
     this.id = newId(solver.core.ids);
+    this.run = new RunNotes(solver.core, op.args);
     const { rootCgroup } = solver.core.kernel;
     this.cgroup = rootCgroup.child('docker').child('buildkit').child(this.id);
   }
@@ -207,6 +210,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
   // --- events from the RUN step's process
 
   streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    this.run.read(data);
     this.solver.log(this.vertex, stream === 'stdout' ? 1 : 2, data);
   }
 
@@ -222,8 +226,13 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
   }
 
   private finish(): void {
-    if (this.exitCode !== 0) return this.failed(`exit code: ${this.exitCode}`);
+    if (this.exitCode !== 0) {
+      const excuse = this.run.excuse(inheritedNotes(this.vertex));
+      if (excuse === undefined) return this.failed(`exit code: ${this.exitCode}`);
+      this.say(excuse);
+    }
     const snapshot = new Snapshot(freezeUpper(this.fs!.root.upper!));
+    snapshot.notes = this.run.notes;
     this.fs!.release();
     this.solver.core.runtime.setTimer(COMMIT_US, this, 'written', snapshot);
   }

@@ -8,6 +8,8 @@ import {
   isReferenceError,
   parseReference,
   withDefaultTag,
+  labeled,
+  notesOf,
   type ImageReference,
 } from '../../../../api';
 import { type HistoryEntry, type Image, type Layer, type LayersTaker } from '../../../content';
@@ -22,7 +24,8 @@ import { inlineCache } from './inline-cache';
 import type { Definition, Pseudo, RunningBuild } from './running-build';
 import { listImage } from './manifest-list';
 import { sealSnapshots } from './snapshot';
-import type { StepResult } from './vertex';
+import { notesIn, type StepResult } from './vertex';
+import { announceNotes } from '../../placeholders/build-steps';
 
 const LAYERS_US = 9 * MILLISECOND_US;
 const WRITE_US = 2 * MILLISECOND_US;
@@ -80,7 +83,12 @@ export class Exporter implements Wakeable, LayersTaker {
     const cache = this.isInline() ? inlineCache(job, definition, result) : '';
     const words = core.inRelease(INLINE_CACHE_WORDS);
     if (this.isInline() && words.step === '') this.done(words.status, 0);
-    const image = imageOf(spec, layers, cache);
+    const image = imageOf(
+      { ...spec, config: labeled(spec.config, notesIn(result)) },
+      layers,
+      cache,
+    );
+    announceNotes(core, job.options.tags[0], notesOf(image.config));
     this.imageId = core.disk.images.keepsManifests
       ? this.writeList(image)
       : core.disk.images.add(image).id;

@@ -21,12 +21,15 @@ import type { CopyAction, FileAction, MkdirAction, MkfileAction, Operation } fro
 import { ownerNamed } from './owners';
 import { Snapshot } from './snapshot';
 import type { StepHost } from './step-host';
-import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
+import { EMPTY_RESULT, notesIn, type StepWork, type Vertex } from './vertex';
+import { skipStep } from '../../placeholders/build-steps';
 
 const STEP_US = 24 * MILLISECOND_US;
 const BYTES_PER_US = 180;
 
 export class FileWork implements StepWork, Wakeable {
+  private readonly notes: string[] = [];
+
   constructor(
     private readonly solver: StepHost,
     private readonly vertex: Vertex,
@@ -46,6 +49,7 @@ export class FileWork implements StepWork, Wakeable {
       return;
     }
     const snapshot = new Snapshot(freezeUpper(fs.root.upper!));
+    snapshot.notes = this.notes;
     fs.release();
     const us = STEP_US + Math.ceil(snapshot.size / BYTES_PER_US);
     solver.core.runtime.setTimer(us, this, 'done', snapshot);
@@ -72,7 +76,19 @@ export class FileWork implements StepWork, Wakeable {
     );
     if (action.kind === 'mkdir') makeFolder(target, action);
     else if (action.kind === 'mkfile') makeFile(fs, action);
-    else this.copy(target, action);
+    else this.copyOrSkip(target, action);
+  }
+
+  private copyOrSkip(target: Target, action: CopyAction): void {
+    try {
+      this.copy(target, action);
+    } catch (error) {
+      const notes = notesIn(this.vertex.inputs[action.from]?.result);
+      const note =
+        error instanceof BuildFailure && skipStep(this.solver.core, `COPY ${action.src}`, notes);
+      if (!note) throw error;
+      this.notes.push(note);
+    }
   }
 
   private copy(target: Target, action: CopyAction): void {

@@ -2,7 +2,7 @@
  * Sources other than the client's files: request body uploads and URLs (moby/buildkit `source/http`). The
  * simulation has no git repositories, and reports that with real BuildKit's error.
  */
-import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
+import { MILLISECOND_US, encodeUtf8, NO_BYTES, type Wakeable } from '../../../../lib/base';
 import { refuseGitFetch, type ApiError } from '../../../../api';
 import { digestOf, LayerBuilder } from '../../../content';
 import { newId } from '../../ids';
@@ -11,6 +11,7 @@ import type { HttpAnswer } from '../../registry/http-exchange';
 import type { Operation } from './llb';
 import type { StepHost } from './step-host';
 import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
+import { skipDownload } from '../../placeholders/build-steps';
 
 const REFUSED_US = 3 * MILLISECOND_US;
 const READ_US = 6 * MILLISECOND_US;
@@ -56,6 +57,8 @@ export class HttpWork implements StepWork, Wakeable, DownloadEnd {
       const words = `digest mismatch ${digest}: ${checksum}`;
       return solver.fail(vertex, words, 'failed to load cache key: ');
     }
+    const note = skipDownload(solver.core, op.url);
+    if (note) return this.finish(digestOf(note), op.filename, NO_BYTES, [note]);
     const status = / with status (\d+) /.exec(answer.message)?.[1];
     const message = status === undefined ? answer.message : `invalid response status ${status}`;
     solver.fail(vertex, message, 'failed to load cache key: ');
@@ -68,13 +71,13 @@ export class HttpWork implements StepWork, Wakeable, DownloadEnd {
   }
 
   /** Completes the download step. Its result is a directory that contains only the downloaded file. */
-  private finish(key: string, name: string, data: Uint8Array): void {
+  private finish(key: string, name: string, data: Uint8Array, notes: readonly string[] = []): void {
     const tree = new LayerBuilder(0).build();
     const file = { type: 'file', mode: 0o600, uid: 0, gid: 0, mtimeUs: 0, data } as const;
     const children = new Map([[name, Object.freeze(file)]]);
     this.vertex.key = key;
     const root = Object.freeze({ ...tree, children });
-    this.solver.completeSource(this.vertex, { ...EMPTY_RESULT, tree: root });
+    this.solver.completeSource(this.vertex, { ...EMPTY_RESULT, tree: root, notes });
   }
 
   private refuseGit(url: string): void {

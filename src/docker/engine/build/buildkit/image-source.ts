@@ -3,7 +3,13 @@
  * pulled from the registry and kept in BuildKit's store, not in the image store.
  */
 import { MILLISECOND_US, SECOND_US, type Wakeable } from '../../../../lib/base';
-import { isApiError, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
+import {
+  isApiError,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+  notesOf,
+} from '../../../../api';
 import type { EngineCore } from '../../core';
 import type { Image, Layer, Manifest } from '../../../content';
 import { chainsOf } from '../../images/store';
@@ -99,7 +105,11 @@ export class ImageWork implements StepWork, Wakeable {
   private complete(image: Image): void {
     const { solver, vertex } = this;
     solver.cache.taken.add(vertex.key);
-    solver.completeSource(vertex, { ...EMPTY_RESULT, layers: image.layers.map(snapshotOf) });
+    solver.completeSource(vertex, {
+      ...EMPTY_RESULT,
+      layers: image.layers.map(snapshotOf),
+      notes: notesOf(image.config),
+    });
   }
 
   pull(): void {

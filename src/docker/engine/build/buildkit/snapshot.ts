@@ -13,6 +13,9 @@ import {
 } from '../../../content';
 
 export class Snapshot {
+  /** The "not simulated" notes of the step and of all steps that it depends on. */
+  notes: readonly string[] = [];
+
   constructor(
     readonly tree: LayerNode,
     readonly size = treeBytes(tree),

@@ -3,6 +3,7 @@
  * `solver/scheduler.go`, `jobs.go`, `edge.go`). It computes keys, checks the cache, then runs what is left.
  * Identical steps of several builds run once.
  */
+import { notesOf } from '../../../../api';
 import type { EngineCore } from '../../core';
 import { BuildFailure } from '../dockerfile/failure';
 import {
@@ -27,7 +28,16 @@ import { operationKey, slowInputs } from './keys';
 import type { Sessions } from './client-sessions';
 import { snapshotOf, type Snapshot } from './snapshot';
 import type { StepHost } from './step-host';
-import { EMPTY_RESULT, Vertex, treesOf, type BuildWatcher, type StepResult } from './vertex';
+import {
+  EMPTY_RESULT,
+  Vertex,
+  treesOf,
+  inheritedNotes,
+  notesIn,
+  type BuildWatcher,
+  type StepResult,
+} from './vertex';
+import { skipStep } from '../../placeholders/build-steps';
 
 export class Solver implements StepHost {
   private readonly active = new Map<string, Vertex>();
@@ -102,7 +112,12 @@ export class Solver implements StepHost {
       if (vertex.wanted) this.cache.taken.add(vertex.key);
       const record = vertex.wanted ? this.baseRecord(vertex.base) : '';
       const layers = vertex.base.layers.map(snapshotOf);
-      this.completeSource(vertex, { ...EMPTY_RESULT, record, layers });
+      this.completeSource(vertex, {
+        ...EMPTY_RESULT,
+        record,
+        layers,
+        notes: notesOf(vertex.base.config),
+      });
     }
   }
 
@@ -184,7 +199,13 @@ export class Solver implements StepHost {
     selectors: Parameters<typeof contentDigest>[1],
   ): string {
     const { hashedModes: modes } = result;
-    return contentDigest({ fs: this.open(result), modes, looked }, selectors);
+    try {
+      return contentDigest({ fs: this.open(result), modes, looked }, selectors);
+    } catch (error) {
+      if (!(error instanceof BuildFailure) || !skipStep(this.core, 'COPY --from', notesIn(result)))
+        throw error;
+      return `incomplete:${result.record}`;
+    }
   }
 
   private isContext(input: Vertex | undefined): boolean {
@@ -315,6 +336,7 @@ export class Solver implements StepHost {
   /** Completes a build step, and caches the files that it wrote, if any, as its result. */
   completeWritten(vertex: Vertex, snapshot: Snapshot): void {
     const below = vertex.inputs[0]?.result ?? EMPTY_RESULT;
+    snapshot.notes = [...new Set([...inheritedNotes(vertex), ...snapshot.notes])];
     const layers = [...below.layers, snapshot];
     if (hasTooManyLayers(layers)) return this.fail(vertex, TOO_MANY_LAYERS);
     const id = newId(this.core.ids).slice(0, 25);

@@ -17,7 +17,15 @@ export interface StepResult {
    * sent them, by path. The cache key uses these instead of the current permissions.
    */
   readonly hashedModes: ReadonlyMap<string, number>;
+  /** The "not simulated" notes of a base image or a download. */
+  readonly notes?: readonly string[];
 }
+
+export const notesIn = (result: StepResult | undefined): readonly string[] =>
+  result?.notes ?? result?.layers.at(-1)?.notes ?? [];
+
+export const inheritedNotes = ({ inputs }: Vertex) =>
+  inputs.flatMap((input) => notesIn(input?.result));
 
 export const EMPTY_RESULT: StepResult = Object.freeze({
   record: '',

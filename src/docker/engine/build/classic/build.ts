@@ -10,6 +10,7 @@ import {
   isReferenceError,
   parseReference,
   withDefaultTag,
+  notesOf,
   type ApiError,
   type ApiReceiver,
   type ImageReference,
@@ -42,8 +43,9 @@ import type { BuildOptions } from '../dockerfile/options';
 import type { BuildOutput } from './output';
 import { platformMismatch, refusePlatform } from '../dockerfile/platform';
 import { FinishedStages, imageById, StageState } from '../dockerfile/state';
-import { RunReader, StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps';
+import { StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps';
 import { expandWord } from '../dockerfile/expansion';
+import { announceNotes } from '../../placeholders/build-steps';
 
 /**
  * Simulated delay between two build steps. It covers writing the layer and its records, and dockerd's
@@ -352,7 +354,7 @@ export class Build
 
   private run(container: Container): void {
     this.waiting = { kind: 'run', container };
-    container.attachments.add(new RunReader(this.output));
+    container.attachments.add(this.steps.runReader(container));
     container.exitWaiters.add(this);
     this.core.containerEvent(container, 'attach');
     this.lifecycle.start(container, this);
@@ -403,6 +405,11 @@ export class Build
       const refused = this.tag(tag, imageId);
       if (refused !== undefined) return this.output.fail(new BuildFailure(refused));
     }
+    announceNotes(
+      this.core,
+      this.options.tags[0],
+      notesOf(this.core.disk.images.images.get(imageId)?.config),
+    );
     this.output.finish(imageId);
   }
 

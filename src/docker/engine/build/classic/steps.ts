@@ -2,8 +2,8 @@
  * Execution of a stage's instructions: check the cache, create a container or a layer, and commit (moby
  * `builder/dockerfile/dispatchers.go`, `internals.go`, `containerbackend.go`).
  */
-import { isApiError, type ApiError, type ImageReference } from '../../../../api';
-import { parseDate } from '../../../../lib/base';
+import { isApiError, labeled, notesOf, type ApiError, type ImageReference } from '../../../../api';
+import { parseDate, NO_BYTES } from '../../../../lib/base';
 import type { StreamReader } from '../../containers/attach';
 import type { Container } from '../../containers/container';
 import { createContainer } from '../../containers/create';
@@ -49,6 +49,7 @@ import type { Instruction } from '../dockerfile/instructions';
 import type { BuildOptions } from '../dockerfile/options';
 import type { BuildOutput } from './output';
 import { copyConfig, imageById, type FinishedStages, type StageState } from '../dockerfile/state';
+import { RunNotes, skipDownload } from '../../placeholders/build-steps';
 
 /** An image that is waiting to be committed, because its layer is not ready yet. */
 interface Commit {
@@ -98,9 +99,13 @@ const NEEDS_BUILDKIT =
 const NO_OWNERS: ReadonlyMap<string, string> = new Map();
 
 /** Forwards a RUN's output to the client. */
-export class RunReader implements StreamReader {
-  constructor(private readonly target: BuildOutput) {}
+class RunReader implements StreamReader {
+  constructor(
+    private readonly target: BuildOutput,
+    private readonly notes: RunNotes,
+  ) {}
   output(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    this.notes.read(data);
     this.target.runOutput(stream, data);
   }
   end(): void {}
@@ -111,6 +116,9 @@ export class StepRunner {
   private readonly containers: Container[] = [];
   /** The container config to record in the image of the current RUN. */
   private runConfig: ContainerConfig | undefined;
+  private runNotes: RunNotes | undefined;
+  /** The "not simulated" notes for the image of the current step. */
+  private notes: readonly string[] = [];
   private pendingCopy: Copy | undefined;
   /** The image that the current step will commit once its layer has been hashed. */
   private pendingCommit: Commit | undefined;
@@ -229,9 +237,19 @@ export class StepRunner {
     return [`|${counted.length}`, ...counted];
   }
 
+  runReader(container: Container): RunReader {
+    this.runNotes = new RunNotes(this.build.core, container.config.Cmd ?? []);
+    return new RunReader(this.build.output, this.runNotes);
+  }
+
   runEnded(container: Container): StepResult {
     const { exitCode } = container;
-    if (exitCode !== 0) throw runFailure(container.config.Cmd ?? [], exitCode);
+    if (exitCode !== 0) {
+      const excuse = this.runNotes!.excuse(notesOf(this.image?.config));
+      if (excuse === undefined) throw runFailure(container.config.Cmd ?? [], exitCode);
+      this.build.output.stderr(excuse);
+    }
+    this.notes = this.runNotes!.notes;
     const config = this.runConfig!;
     this.runConfig = undefined;
     return this.commit(container.id, config, container.fs);
@@ -269,7 +287,12 @@ export class StepRunner {
   }
 
   sourceDownloaded(url: string, answer: HttpAnswer | ApiError): StepResult {
-    if ('message' in answer) throw new BuildFailure(`ADD failed: ${answer.message}`);
+    if ('message' in answer) {
+      const note = skipDownload(this.build.core, url);
+      if (note === undefined) throw new BuildFailure(`ADD failed: ${answer.message}`);
+      this.notes = [note];
+      return this.sourceDownloaded(url, { status: 200, headers: {}, body: NO_BYTES });
+    }
     const name = /^https?:\/\/[^/?#]*([^?#]*)/.exec(url)![1]!.split('/').at(-1)!;
     const modified = parseDate(answer.headers['last-modified'] ?? '');
     const file = {
@@ -297,6 +320,7 @@ export class StepRunner {
   }
 
   private imageSource(image: Image | undefined): CopySource {
+    this.notes = notesOf(image?.config);
     return { fs: this.openImage(image), isContext: false, owners: NO_OWNERS };
   }
 
@@ -321,7 +345,10 @@ export class StepRunner {
     const config = copyConfig(state.config);
     const comment = `${command} ${who}${hashOfSources(infos)} in ${destination} `;
     config.Cmd = [...state.shell, `#(nop) ${comment}`];
-    if (this.probe(config)) return 'cached';
+    if (this.probe(config)) {
+      this.notes = [];
+      return 'cached';
+    }
     const { imageId } = state;
     const image =
       imageId === ''
@@ -355,6 +382,7 @@ export class StepRunner {
     const created = createContainer(core, request, { name: '', platform: '' });
     if (isApiError(created)) throw new BuildFailure(created.message);
     const { container, warnings } = created;
+    container.isBuildStep = true;
     this.containers.push(container);
     for (const warning of warnings) output.stdout(` ---> [Warning] ${warning}\n`);
     output.stdout(` ---> Running in ${shortId(container.id)}\n`);
@@ -394,11 +422,12 @@ export class StepRunner {
       created: formatTime(core.unixUs),
       author: state.maintainer,
       containerId,
-      config: state.config,
+      config: labeled(state.config, [...notesOf(this.image?.config), ...this.notes]),
       containerConfig: config,
       layer,
       dockerVersion: core.engineVersion,
     });
+    this.notes = [];
     if (hasTooManyLayers(child.layers)) throw new BuildFailure(TOO_MANY_LAYERS);
     const image = core.disk.images.add(child);
     state.imageId = image.id;

@@ -1,0 +1,57 @@
+/** Types and names for the placeholder server, which runs in place of an app that Drydock can't run. */
+
+/** The `chaos` command that allows placeholders for missing packages, images and downloads. */
+export const ALLOW_PLACEHOLDERS = 'placeholder on';
+
+/** The last sentence of a notice that offers a placeholder. The page adds a button to such a notice. */
+export const PLACEHOLDER_OFFER = `To continue with a placeholder, run "chaos ${ALLOW_PLACEHOLDERS}" and try again.`;
+
+export interface PlaceholderFault {
+  /** The name of an image, service or container, or '' for all placeholders. */
+  readonly target: string;
+  readonly delayUs: number;
+  readonly fails: boolean;
+}
+
+/** The app that a placeholder replaces. */
+export interface ReplacedApp {
+  readonly name: string;
+  /** Why the app can't run. */
+  readonly reason: string;
+  /** `image`: the server of a public image. `compiled`: a build result. `script`: its sources are in the container. */
+  readonly kind: 'image' | 'compiled' | 'script';
+  /** Where the app listens by default, each as `PORT` or `ADDRESS:PORT`. */
+  readonly ports: readonly string[];
+  /** The configuration files that were packaged with the app, by name. */
+  readonly files?: Readonly<Record<string, string>>;
+}
+
+/** The engine's description of the container that a placeholder runs in. */
+export interface PlaceholderContainer {
+  readonly node: string;
+  readonly name: string;
+  readonly task: string | undefined;
+  readonly image: string;
+  readonly mounts: readonly {
+    readonly type: string;
+    readonly source: string;
+    readonly target: string;
+  }[];
+  /** The TCP ports of the image's `EXPOSE` instructions. */
+  readonly exposed: readonly string[];
+  /** The TCP ports that the container publishes, or that its health check connects to. */
+  readonly expected: readonly string[];
+  readonly fault: PlaceholderFault | undefined;
+}
+
+/** A node's state of `chaos placeholder`. */
+export interface PlaceholderSettings {
+  readonly allowed: boolean;
+  readonly faults: readonly PlaceholderFault[];
+}
+
+/** The label that marks a container with a running placeholder. Only the page sees it, not the Engine API. */
+export const PLACEHOLDER_LABEL = 'drydock.placeholder';
+
+/** The query parameter of a pull whose image Compose can build, and which a placeholder must not replace. */
+export const BUILDABLE = 'drydock-buildable';

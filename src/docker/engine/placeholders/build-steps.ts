@@ -1,0 +1,87 @@
+/** The notes that a RUN step leaves in its image: what it didn't compile, run or download. */
+import { SKIPPED, incomplete, isIncomplete, withNotes } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import type { EngineCore } from '../core';
+import { offerPlaceholder } from '../../../linux/kernel';
+
+const HOST = String.raw`((?:[a-z\d-]{1,63}\.){1,6}(?!local|internal|test|invalid|example|lan\b)[a-z]{2,24})(?![\w.-])`;
+const PUBLIC_URL = new RegExp(`^https?://${HOST}`);
+/** A download can fail silently, as in `curl -s URL | sh`, so the command is checked as well as its output. */
+const DOWNLOAD = new RegExp(String.raw`\b(?:curl|wget) [^|;&\n]{0,200}https://${HOST}`);
+const UNREACHABLE = new RegExp(
+  String.raw`(?:resolve host(?: address)?:?|bad address|ENOTFOUND|EAI_AGAIN|getaddrinfo for|connect to|unable to access) ['‘]?(?:https?://)?${HOST}`,
+);
+
+const notDownloaded = (host: string) => incomplete(`nothing was downloaded from ${host}`);
+const NO_INTERNET = "Nodes can't reach the internet.";
+
+/** The note for an `ADD` from the internet that continues with an empty file; undefined if the step must fail. */
+export function skipDownload(core: EngineCore, url: string): string | undefined {
+  const host = core.hub.isPartial ? PUBLIC_URL.exec(url)?.[1] : undefined;
+  return host && offerPlaceholder(core.kernel, host, NO_INTERNET) ? notDownloaded(host) : undefined;
+}
+
+/** The note for a failed step that is skipped because earlier work is missing; undefined if the step must fail. */
+export function skipStep(
+  core: EngineCore,
+  step: string,
+  notes: readonly string[],
+): string | undefined {
+  if (!isIncomplete(notes)) return undefined;
+  const name = step.replace(/\s+/g, ' ').slice(0, 60);
+  const cause = notes.find((note) => isIncomplete([note]));
+  return offerPlaceholder(
+    core.kernel,
+    name,
+    `The build step may have failed because the image is ${cause}.`,
+  )
+    ? incomplete(`ignored the failure of "${name}"`)
+    : undefined;
+}
+
+export class RunNotes {
+  notes: readonly string[] = [];
+  private readonly command: string;
+
+  constructor(
+    private readonly core: EngineCore,
+    argv: readonly string[],
+  ) {
+    this.command = (argv[1] === '-c' ? argv.slice(2) : argv).join(' ');
+    this.noteHost(DOWNLOAD.exec(this.command)?.[1]);
+  }
+
+  private add(note: string): void {
+    if (!this.notes.includes(note)) this.notes = [...this.notes, note];
+  }
+
+  private noteHost(host: string | undefined): void {
+    if (host !== undefined && this.core.hub.isPartial) this.add(notDownloaded(host));
+  }
+
+  read(data: Uint8Array): void {
+    const text = decodeUtf8(data);
+    this.notes = withNotes(this.notes, text);
+    this.noteHost(UNREACHABLE.exec(text)?.[1]);
+    for (const rest of text.split(SKIPPED).slice(1))
+      this.add(incomplete(`skipped ${rest.split('\n')[0]}`));
+  }
+
+  /** Returns the line to print if the build continues although the step failed. */
+  excuse(inherited: readonly string[]): string | undefined {
+    const note = skipStep(this.core, `RUN ${this.command}`, [...this.notes, ...inherited]);
+    if (note === undefined) return undefined;
+    this.add(note);
+    return 'placeholder: the step failed, but the build continues because the image is incomplete\n';
+  }
+}
+
+/** Reports an image's notes after every build, including a cached or quiet one. */
+export function announceNotes(
+  core: EngineCore,
+  tag: string | undefined,
+  notes: readonly string[],
+): void {
+  if (notes.length > 0)
+    core.runtime.notice(tag ? `Image ${tag}` : 'Built image', `${notes.join('; ')}.`);
+}

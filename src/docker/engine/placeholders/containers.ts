@@ -1,0 +1,199 @@
+/** The engine's part in running placeholders: which failed processes they replace, and their health checks. */
+import {
+  isIncomplete,
+  notesOf,
+  type PlaceholderContainer,
+  type PlaceholderFault,
+  type ReplacedApp,
+} from '../../../api';
+import { NO_BYTES, decodeUtf8 } from '../../../lib/base';
+import { offerPlaceholder, type Process } from '../../../linux/kernel';
+import type { Container } from '../containers/container';
+import type { EngineCore } from '../core';
+
+const NOT_SIMULATED = 125;
+const NOT_FOUND = 127;
+const MISSING_FILE =
+  /not found|No such file|Cannot find module|No module named|Unable to access|Could not open input|does not exist/i;
+const SHELL = /^(ba|da|a|z)?sh$/;
+const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|built-program|go)/;
+const SERVER = /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|(run)?server?|start)\b/;
+/** Commands that prepare an app and exit. They are skipped, so that the server after them starts. */
+const SETUP =
+  /migrat|collectstatic|superuser|loaddata|alembic|\b(db|assets|config|cache|key|route|view|storage):|\b(manage\.py|artisan) (?!run|serve|queue)|(\b|_)(seeds?|init|initial|setup|wait|generate|build|install|upgrade|prisma|create|pre_?start)(\b|_)(?!\/)|^python\S*( -c |( -)?$)/;
+/** Tests must not pass without running. */
+const TEST =
+  /\b(pytest|unittest|jest|mocha|vitest|rspec|phpunit|test|flake8|eslint|lint)( |$)| --(help|version)\b/;
+
+/** The app that a placeholder replaces in this container, if one is running. */
+export function replacedIn({ running }: Container): ReplacedApp | undefined {
+  for (const { replaces } of running?.cgroup.members ?? []) if (replaces) return replaces;
+  return undefined;
+}
+
+const containerOf = (core: EngineCore, { cgroup }: Process) =>
+  core.disk.containers.get(cgroup.name);
+
+const isBuildStep = (core: EngineCore, process: Process) =>
+  containerOf(core, process)?.isBuildStep ?? process.cgroup.parent?.name === 'buildkit';
+
+/** Whether the container's command started the process, rather than `docker exec` or a user at a prompt. */
+function isPartOfApp(process: Process, { running }: Container): boolean {
+  for (let at: Process | undefined = process; at; at = at.parent) {
+    if (SHELL.test(at.comm) && at.argv.slice(1).every((word) => word.startsWith('-'))) return false;
+    if (at.globalPid === running?.pid) return true;
+  }
+  return false;
+}
+
+function commandOf({ argv }: Process): string[] {
+  // Leave out the interpreter of an installed script, such as gunicorn.
+  const [program = '', ...args] = /^\/.*bin\//.test(argv[1] ?? '') ? argv.slice(1) : argv;
+  return [program.replace(/.*\//, ''), ...args];
+}
+
+/** The placeholder for a command that is missing from an incomplete image; undefined if it isn't allowed. */
+export function forMissingCommand(
+  core: EngineCore,
+  container: Container,
+  name: string,
+): ReplacedApp | undefined {
+  if (container.isBuildStep || !isIncomplete(notesOf(container.config))) return undefined;
+  const reason = 'It needs files that Drydock could not put in the image.';
+  return offerPlaceholder(core.kernel, name, reason)
+    ? { name, reason, kind: 'script', ports: [] }
+    : undefined;
+}
+
+/** Decides whether a process that is about to fail continues as a placeholder, or is skipped. */
+export function rescue(
+  core: EngineCore,
+  process: Process,
+  exitCode: number,
+): ReplacedApp | 'skip' | undefined {
+  const container = containerOf(core, process);
+  const isBuilding = isBuildStep(core, process);
+  if (process.replaces || !(isBuilding || (container && isPartOfApp(process, container))))
+    return undefined;
+  // A server such as gunicorn holds the port and exits after its worker does, so the server is replaced.
+  if (process.parent && process.copies > 0 && RUNTIME.test(process.program)) {
+    if (exitCode === NOT_SIMULATED) process.parent.workerError = process.lastError;
+    return undefined;
+  }
+  const error = decodeUtf8(
+    (process.workerError ?? process.lastError)?.subarray(0, 2000) ?? NO_BYTES,
+  );
+  const words = commandOf(process);
+  const command = words.join(' ');
+  // Later arguments may contain passwords.
+  const name = words
+    .slice(0, /^[\w./:-]{1,40}$/.test(words[1] ?? '') && !words[1]!.startsWith('-') ? 2 : 1)
+    .join(' ');
+  const missing =
+    exitCode === NOT_SIMULATED ? /not simulated: (.{1,200})/.exec(error)?.[1] : undefined;
+  const reason = `Not simulated: ${missing?.replace(/\.$/, '')}.`;
+  if (isBuilding || !container)
+    return missing && offerPlaceholder(core.kernel, name, reason) ? 'skip' : undefined;
+  if (TEST.test(command)) return undefined;
+  const isMain = process.globalPid === container.running?.pid;
+  const isApp = isMain || RUNTIME.test(process.program) || SERVER.test(command);
+  let app: ReplacedApp | undefined;
+  if (missing)
+    app = offerPlaceholder(core.kernel, name, reason)
+      ? { name, reason, kind: 'script', ports: [] }
+      : undefined;
+  else if (isApp && (exitCode === NOT_FOUND || MISSING_FILE.test(error)))
+    app = forMissingCommand(core, container, name);
+  if (!app) return undefined;
+  const isServer = isApp && (SERVER.test(command) || !SETUP.test(command));
+  if (isServer) return app;
+  core.runtime.notice(name, `The command was skipped. ${app.reason}`);
+  return 'skip';
+}
+
+const imageOf = ({ config }: Container) => config.Image.replace(/@.*/, '');
+
+function faultOf(core: EngineCore, container: Container): PlaceholderFault | undefined {
+  const { Labels: labels } = container.config;
+  const image = imageOf(container);
+  const names = [
+    '',
+    container.name.replace(/^\//, ''),
+    image,
+    /:[^/]+$/.test(image) ? image.replace(/:[^/:]+$/, '') : `${image}:latest`,
+    labels?.['com.docker.swarm.service.name'],
+    labels?.['com.docker.compose.service'],
+  ];
+  return core.kernel.placeholders.faults.findLast(({ target }) => names.includes(target));
+}
+
+const tcpPorts = (ports: object | null | undefined) =>
+  Object.keys(ports ?? {}).flatMap((port) => /^(\d+)(\/tcp)?$/.exec(port)?.[1] ?? []);
+
+/**
+ * Describes a placeholder's container. Refuses to start a placeholder in a build step, or as a command next to a
+ * running one (such as `consul members`), because it would never exit.
+ */
+export function describeContainer(
+  core: EngineCore,
+  process: Process,
+): PlaceholderContainer | 'refused' | undefined {
+  if (isBuildStep(core, process)) return 'refused';
+  const container = containerOf(core, process);
+  if (!container) return undefined;
+  if (!process.replaces && replacedIn(container) && !isPartOfApp(process, container))
+    return 'refused';
+  if (!process.replaces) core.placeholdersStarted++;
+  const { config } = container;
+  const probed = container.healthCheck?.Test?.join(' ').match(
+    /(?<=(localhost|127\.0\.0\.1)[: ])\d+/g,
+  );
+  return {
+    node: core.name,
+    name: container.name.replace(/^\//, ''),
+    task: config.Labels?.['com.docker.swarm.task.name'],
+    image: imageOf(container),
+    mounts: container.mounts.map(({ kind, point, anonymous }) => ({
+      type: kind,
+      source: anonymous ? '' : (point.Name ?? point.Source),
+      target: point.Destination,
+    })),
+    exposed: tcpPorts(core.disk.images.images.get(container.imageId)?.config.ExposedPorts),
+    expected: [
+      ...tcpPorts(config.ExposedPorts),
+      ...container.ingressPorts.map(String),
+      ...(probed ?? []),
+    ],
+    fault: faultOf(core, container),
+  };
+}
+
+/**
+ * Whether a failed health check passes anyway, because it needs something that only the real app has.
+ * A wrong port, or a tool that the user's own image lacks, still fails.
+ */
+export function excusesProbe(
+  core: EngineCore,
+  container: Container,
+  exitCode: number,
+  output: string,
+): boolean {
+  const app = replacedIn(container);
+  if (!app || faultOf(core, container)) return false;
+  const CURL_REFUSED = 7;
+  if (
+    exitCode === CURL_REFUSED ||
+    /refused|(Failed to|Couldn't) connect|exceeded timeout/.test(output)
+  )
+    return false;
+  const isExcused =
+    app.kind === 'image' ||
+    output.includes('not simulated') ||
+    (isIncomplete(notesOf(container.config)) && MISSING_FILE.test(output));
+  if (isExcused)
+    core.runtime.notice(
+      app.name,
+      'Its health check needs the real app, so the check passes while the placeholder runs.',
+    );
+  return isExcused;
+}

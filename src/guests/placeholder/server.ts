@@ -1,0 +1,219 @@
+/**
+ * The placeholder server, which runs in place of an app that Drydock can't run (`start.image`). It speaks HTTP on
+ * every port, one request per connection. On a stop signal it finishes the requests in progress and exits.
+ */
+import type { ReplacedApp } from '../../api';
+import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { filesBelow, refuse } from '../builders/stand-in';
+import { catchSignals, parseRequest, type HttpRequest, type Peer } from '../servers/http-server';
+import { addressesOf } from './addresses';
+import { resultOf, visitDatabase, visitVolume, type Counter } from './counters';
+import { findDatabases, type Candidates } from './find-databases';
+import { render, type Page } from './page';
+import { readSettings, readSources } from './settings';
+
+interface Client extends Peer {
+  readonly fd: number;
+  readonly received: Uint8Array;
+  /** A complete request, and the time at which to respond. */
+  readonly due?: { readonly request: HttpRequest; readonly atUs: number };
+}
+
+interface State {
+  readonly app: ReplacedApp;
+  readonly details: Page['details'];
+  readonly databases: readonly Candidates[];
+  readonly volume: string | undefined;
+  readonly listeners: readonly number[];
+  readonly clients: readonly Client[];
+  readonly isStopping: boolean;
+}
+
+/** Requests for these paths aren't visits, so that health checks don't depend on a database. */
+const PROBE =
+  /health|\/(ping|ready|readyz|readiness|live|livez|liveness|status|up|metrics|favicon\.ico)\b/;
+const MAX_REQUEST_BYTES = 8 << 20;
+
+const log = (text: string) => sys.attempt(sys.write(2, `placeholder: ${text}\n`));
+const logCounter = (counter: Counter) => log(`${counter.store}: ${resultOf(counter)}`);
+const list = (items: readonly string[]) => items.join(', ') || 'none';
+
+export function* placeholder(start: ProcessStart): Sys<number> {
+  const app = start.image as ReplacedApp;
+  const container = yield* sys.placeholder(app);
+  if (container === 'refused') return yield* refuse(app.name, 'this command');
+  yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH', 'ALRM']);
+  yield* sys.sigaction('PIPE', 'ignore');
+  const settings = yield* readSettings(start, app);
+  const sources = app.kind === 'script' ? yield* readSources(start.argv, yield* sys.getcwd()) : '';
+  const addresses = addressesOf(app, start.argv, settings, sources, container);
+  yield* log(`running in place of ${app.name}. ${app.reason}`);
+  yield* sys.notice(app.name, `A placeholder runs in its place. ${app.reason}`);
+  const listeners: number[] = [];
+  for (const { host, port } of addresses) {
+    const fd = yield* sys.attempt(sys.listen(host, port));
+    if (fd instanceof SysError) {
+      yield* log(`cannot listen on ${host}:${port}: ${errnoText(fd.errno)}`);
+      // A script's port is only a guess, and may belong to another process of the app.
+      if (app.kind !== 'script') return 1;
+    } else {
+      listeners.push(fd);
+      yield* log(`listening on ${host}:${port}`);
+    }
+  }
+  const databases = findDatabases(settings, sources);
+  for (const candidates of databases) yield* logCounter(yield* visitDatabase(candidates, false));
+  const mounts = container?.mounts ?? [];
+  const details = {
+    Hostname: (yield* sys.uname()).nodename,
+    ...(container && {
+      Node: container.node,
+      ...(container.task ? { Task: container.task } : { Container: container.name }),
+      Image: container.image,
+    }),
+    Variables: list(Object.keys(start.env).sort()),
+    Mounts: list(
+      mounts.map(({ type, source, target }) => `${target} (${`${type} ${source}`.trim()})`),
+    ),
+    Secrets: list(
+      (yield* filesBelow('/run/secrets', /./)).map((path) => path.replace('/run/secrets/', '')),
+    ),
+  };
+  const volumes = mounts.filter(
+    ({ type, target }) => type === 'volume' && !target.endsWith('/node_modules'),
+  );
+  const volume = (volumes.find(({ source }) => source !== '') ?? volumes[0])?.target;
+  const state: State = {
+    app,
+    details,
+    databases,
+    volume,
+    listeners,
+    clients: [],
+    isStopping: false,
+  };
+  yield* sys.checkpoint(state, serve);
+  return yield* serve({ resume: state });
+}
+
+function* serve({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
+  for (let state = resume as State; ; yield* sys.checkpoint(state, serve)) {
+    const signal = (yield* sys.sigpending()).find((each) => each !== 'ALRM');
+    // WINCH is Apache's stop signal, but on a terminal it means that the window was resized.
+    if (signal && !(signal === 'WINCH' && (yield* sys.isatty(1)))) {
+      yield* log(`received SIG${signal}, stopping`);
+      for (const fd of state.listeners) yield* sys.close(fd);
+      state = { ...state, listeners: [], isStopping: true };
+    }
+    const times = state.clients.flatMap(({ due }) => due?.atUs ?? []);
+    if (state.isStopping && times.length === 0) return 0;
+    const fds = [...state.listeners, ...state.clients.flatMap(({ fd, due }) => (due ? [] : fd))];
+    const waitUs = times.length > 0 ? Math.max(0, Math.min(...times) - (yield* now())) : undefined;
+    const ready = yield* sys.attempt(
+      sys.poll(
+        fds.map((fd) => ({ fd, read: true })),
+        waitUs,
+      ),
+      'EINTR',
+    );
+    if (!(ready instanceof SysError))
+      state = {
+        ...state,
+        clients: yield* advance(
+          state,
+          ready.map(({ fd }) => fd),
+        ),
+      };
+  }
+}
+
+function* now(): Sys<number> {
+  return (yield* sys.clock()).monotonicUs;
+}
+
+function* faultOf({ app }: State) {
+  const container = yield* sys.placeholder(app);
+  return typeof container === 'object' ? container.fault : undefined;
+}
+
+/** Reads from the `ready` sockets and sends the responses that are due. Returns the remaining clients. */
+function* advance(state: State, ready: readonly number[]): Sys<Client[]> {
+  const clients: Client[] = [];
+  const nowUs = yield* now();
+  for (const before of state.clients) {
+    const client = ready.includes(before.fd) ? yield* receive(state, before, nowUs) : before;
+    if (client && (!client.due || client.due.atUs > nowUs)) clients.push(client);
+    else {
+      if (client?.due)
+        yield* sys.attempt(sys.write(client.fd, yield* respond(state, client.due.request)));
+      yield* sys.close(before.fd);
+    }
+  }
+  for (const fd of state.listeners)
+    if (ready.includes(fd))
+      clients.push({ ...(yield* sys.accept(fd)), number: 0, received: NO_BYTES });
+  return clients;
+}
+
+function* receive(state: State, client: Client, nowUs: number): Sys<Client | undefined> {
+  const bytes = yield* sys.attempt(sys.read(client.fd));
+  if (bytes instanceof SysError || bytes.length === 0) return undefined;
+  const received = concatBytes([client.received, bytes]);
+  if (!/^[A-Z]+( |$)/.test(String.fromCharCode(...received.subarray(0, 8)))) {
+    yield* log(
+      `closed a connection to port ${client.local.port}: not simulated: protocols other than HTTP`,
+    );
+    return undefined;
+  }
+  const parsed = parseRequest(received, client);
+  if (typeof parsed === 'number')
+    return received.length > MAX_REQUEST_BYTES ? undefined : { ...client, received };
+  return {
+    ...client,
+    due: { request: parsed.request, atUs: nowUs + ((yield* faultOf(state))?.delayUs ?? 0) },
+  };
+}
+
+function* respond(state: State, { method, target, headers }: HttpRequest): Sys<string> {
+  const { app, details } = state;
+  const fails = (yield* faultOf(state))?.fails === true;
+  const isProbe = PROBE.test(target) || method === 'HEAD' || method === 'OPTIONS';
+  const counters: Counter[] = [];
+  if (!isProbe && !fails) {
+    for (const candidates of state.databases) counters.push(yield* visitDatabase(candidates, true));
+    if (state.volume !== undefined) counters.push(yield* visitVolume(state.volume));
+  }
+  const status = fails ? '500 Internal Server Error' : '200 OK';
+  if (!isProbe || fails) yield* log(`${method} ${target} ${status}`);
+  for (const counter of counters) if (counter.error !== undefined) yield* logCounter(counter);
+  const { accept = '' } = headers;
+  const isJson = isProbe || accept.includes('json') || /^\/api\b/.test(target);
+  const type = accept.includes('text/html')
+    ? 'text/html'
+    : isJson
+      ? 'application/json'
+      : 'text/plain';
+  const body = render(
+    {
+      status: fails ? 'DOWN' : 'UP',
+      placeholder: app.name,
+      reason: app.reason,
+      counters,
+      details: isProbe ? {} : details,
+    },
+    type,
+  );
+  return [
+    `HTTP/1.1 ${status}`,
+    `Drydock-Placeholder: ${app.name.replace(/[^ -~]/g, '?')}`,
+    ...['Allow-Origin', 'Allow-Methods', 'Allow-Headers', 'Expose-Headers'].map(
+      (name) => `Access-Control-${name}: *`,
+    ),
+    `Content-Type: ${type}; charset=utf-8`,
+    `Content-Length: ${encodeUtf8(body).length}`,
+    'Connection: close',
+    '',
+    method === 'HEAD' ? '' : body,
+  ].join('\r\n');
+}

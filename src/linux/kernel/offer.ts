@@ -1,0 +1,10 @@
+/** The offer of a placeholder for something that Drydock lacks. */
+import { PLACEHOLDER_OFFER } from '../../api';
+import type { Kernel } from './kernel';
+
+/** Returns whether the user has allowed placeholders, and offers them in a notice if not. */
+export function offerPlaceholder(kernel: Kernel, subject: string, reason: string): boolean {
+  const { allowed } = kernel.placeholders;
+  if (!allowed) kernel.runtime.notice(subject, `${reason} ${PLACEHOLDER_OFFER}`);
+  return allowed;
+}
