@@ -1,5 +1,5 @@
-/** ArrayBuffer, typed arrays (ECMA-262, 23.2 and 25.1), TextEncoder and TextDecoder. */
-import { checkBuffer, checkItems, decodeUtf8, encodeUtf8, repeatStart } from '../../../lib/base';
+/** ArrayBuffer, typed arrays (ECMA-262, 23.2 and 25.1) and TextEncoder. */
+import { checkBuffer, checkItems, encodeUtf8, repeatStart } from '../../../lib/base';
 import type { Sys } from '../../../linux/kernel';
 import { ELEMENTS, bytesItem, bytesOf, setBytesItem } from '../byte-items';
 import { relative, textOf } from '../conversions';
@@ -185,7 +185,6 @@ const plain = (name: string): Native =>
     true,
   );
 const ENCODER = plain('TextEncoder');
-const DECODER = plain('TextDecoder');
 const ENCODE = natives(
   { 'get encoding/0': () => 'utf-8' },
   {
@@ -194,10 +193,6 @@ const ENCODE = natives(
     },
   },
 );
-const DECODE = natives({
-  'get encoding/0': () => 'utf-8',
-  'decode/1': (_vm, _self, [v]) => (v === undefined ? '' : decodeUtf8(toBytes(v))),
-});
 
 export function installBytes(vm: Vm): void {
   const { protos } = vm.realm;
@@ -225,6 +220,4 @@ export function installBytes(vm: Vm): void {
   }
   type(vm, ENCODER);
   install(vm, protos['TextEncoder']!, ENCODE);
-  type(vm, DECODER);
-  install(vm, protos['TextDecoder']!, DECODE);
 }

@@ -57,6 +57,7 @@ function load(name) {
     load,
     $,
   );
+  if (name[0] !== '_') load('_options')(name, module.exports);
   return module.exports;
 }
 $.isCore = (name) => names.includes(name);
@@ -127,6 +128,7 @@ for (const [since, owner, names] of [
   if (parseInt(process.versions.node) < since)
     for (const name of names.split(' ')) delete owner[name];
 late(['performance'], 'perf_hooks');
+late(['TextDecoder'], '_text_decoder');
 late(['Intl'], '_intl');
 late(['DataView'], '_data_view');
 late(
@@ -156,6 +158,11 @@ const inWords = (Type, name, how) =>
       },
     }[name],
   );
+const compareText = String.prototype.localeCompare;
+hidden(String.prototype, 'localeCompare', function localeCompare(other, locale, options) {
+  if (options === undefined) return compareText.call(this, other);
+  return new Intl.Collator(locale, options).compare(this, other);
+});
 inWords(Number, 'toLocaleString', 'number');
 inWords(BigInt, 'toLocaleString', 'number');
 inWords(Date, 'toLocaleString', 'both');

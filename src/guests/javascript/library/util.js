@@ -115,5 +115,7 @@ module.exports = {
   isString: (value) => typeof value === 'string',
   isFunction: (value) => typeof value === 'function',
   TextEncoder,
-  TextDecoder,
+  get TextDecoder() {
+    return require('_text_decoder').TextDecoder;
+  },
 };

@@ -83,6 +83,12 @@ export const PROCESSES = natives(
     memory: (vm) => vm.pace.memoryBytes,
   },
   {
+    *notice(_vm, _self, args) {
+      const [subject, text] = args as [string, string];
+      yield* sys.notice(subject, text);
+      yield* sys.attempt(sys.write(2, `${subject}: not simulated: ${text}\n`));
+      return undefined;
+    },
     *timer(vm, _self, [owner, delay]) {
       yield* addTimer(vm, owner as JsObject, Number(delay));
       return undefined;

@@ -173,6 +173,5 @@ export const NUMBERS = define({
       0: t,
     });
   },
-  date_default_timezone_set: () => true,
   date_default_timezone_get: () => 'UTC',
 });

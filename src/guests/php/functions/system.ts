@@ -28,6 +28,14 @@ function* run(php: Php, command: string): Sys<{ readonly text: string; readonly 
   if (pid instanceof SysError) return { text: '', code: 127 };
   return { text, code: (yield* sys.waitpid(pid)).exitCode ?? -1 };
 }
+/** Reports a setting that has no effect, unless it's the default. A web server's log gets each notice once. */
+function* ignore(setting: string, isDefault: boolean): Sys<true> {
+  const text = `${setting} has no effect`;
+  if (!isDefault && (yield* sys.notice('php', text)))
+    yield* sys.attempt(sys.write(2, `php: not simulated: ${text}\n`));
+  return true;
+}
+
 export const SYSTEM = define({
   'shell_exec/1': function* (php, [x]) {
     const { text } = yield* run(php, textOf(x!));
@@ -173,14 +181,21 @@ export const SYSTEM = define({
     if (level !== undefined && level !== null) php.level = wholeOf(level);
     return before;
   },
-  'ini_set/2': (php, [name, value]) => {
+  'date_default_timezone_set/1': (_php, [zone]) =>
+    ignore('date_default_timezone_set()', /^(Etc\/)?(UTC|GMT)$/.test(textOf(zone!))),
+  'set_time_limit/1': (_php, [seconds]) => ignore('set_time_limit()', wholeOf(seconds!) === 0),
+  'setlocale/2': (_php, [, name]) => ignore('setlocale()', /^(C|0|en_US.*|)$/.test(textOf(name!))),
+  *'ini_set/2'(php, [name, value]) {
+    yield* ignore(
+      `the setting ${textOf(name!)}`,
+      /^(display_(startup_)?errors|memory_limit)$/.test(textOf(name!)),
+    );
     const before = php.settings.get(textOf(name!));
     php.settings.set(textOf(name!), textOf(value!));
     return before ?? false;
   },
   'ini_get/1': (php, [name]) => php.settings.get(textOf(name!)) ?? false,
-  'set_time_limit ignore_user_abort gc_enable setlocale opcache_reset libxml_use_internal_errors assert':
-    () => true,
+  'ignore_user_abort gc_enable opcache_reset libxml_use_internal_errors assert': () => true,
   gc_collect_cycles: () => 0,
   'memory_get_usage memory_get_peak_usage': (php) => Math.max(2_097_152, php.pace.heap.bytes),
   error_get_last: () => null,
