@@ -28,11 +28,11 @@ async function exec(host: Host, command: string): Promise<void> {
   if (exitCode !== 0) throw new Error(`${command}: ${stderr}`);
 }
 
-/** Runs for an hour. Every `period` minutes, it updates a service, sends a request and crashes a node. */
-async function playHour(host: Host, period: number): Promise<void> {
+/** Runs for an hour. Every `period` minutes, if set, it updates a service, sends a request and crashes a node. */
+async function playHour(host: Host, period?: number): Promise<void> {
   const { now } = await host.clock();
   for (let minute = 0; minute < MINUTES; minute++) {
-    const step = minute % period;
+    const step = period && minute % period;
     if (step === 0) await exec(host, 'curl -fsS 127.0.0.1 && docker service update -d --force web');
     if (step === 6) await host.chaos('crash node7');
     if (step === 8) await host.chaos('undo');
@@ -73,27 +73,26 @@ export const measureRewind: Measurement = async () => {
   return [live, loaded];
 };
 
-export const measureDay: Measurement = () =>
-  withHost(async (host) => {
+/** The heap over a day that starts with a busy hour, and continues with `nextHour`. */
+const dayRow = (what: string, nextHour: (host: Host) => Promise<void>) =>
+  withHost(async (host): Promise<Row> => {
     setFlagsFromString('--expose-gc');
     const collect = runInNewContext('gc') as () => void;
     const megabytes: number[] = [];
     await deploy(host);
     for (let hour = 0; hour < HOURS; hour++) {
-      await playHour(host, hour === 0 ? 10 : 60);
+      await (hour === 0 ? playHour(host, 10) : nextHour(host));
       collect();
       const { heapUsed, arrayBuffers } = process.memoryUsage();
       megabytes.push((heapUsed + arrayBuffers) / 1e6);
       console.error(`hour ${hour + 1}: ${megabytes[hour]!.toFixed(1)} MB`);
     }
-    // Bounded histories, such as snapshots, fill up during the first hours. The Raft log keeps growing until it
-    // has 10,000 entries, as in a real swarm.
-    const settled = megabytes.slice(Math.floor(HOURS / 4));
-    return [
-      {
-        what: 'heap of 7 nodes with snapshots, hours 7 to 24',
-        value: spread(settled, ' MB'),
-        aim: 'flat',
-      },
-    ];
+    // Bounded histories, such as snapshots, fill up during the first hours.
+    return { what, value: spread(megabytes.slice(Math.floor(HOURS / 4)), ' MB'), aim: 'flat' };
   });
+
+export const measureDay: Measurement = async () => [
+  await dayRow('heap of 7 idle nodes with snapshots, hours 7 to 24', (host) => playHour(host)),
+  // The Raft log keeps growing until it has 10,000 entries, as in a real swarm.
+  await dayRow('the same, with an update and a crash every hour', (host) => playHour(host, 60)),
+];
