@@ -9,7 +9,11 @@ import { valueIn, type ByRelease, type Release } from './release';
  * A rule that rewrites the error messages matching a pattern. The HTTP status stays the same unless the rule
  * gives one.
  */
-type Retold = readonly [was: RegExp, is: string, status?: number];
+type Retold = readonly [
+  was: RegExp,
+  is: string | ((match: string, group: string) => string),
+  status?: number,
+];
 
 /** Creates a rewrite rule for an error message that starts with a lowercase letter in newer releases. */
 const small = (words: string): Retold => {
@@ -109,6 +113,20 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
       /(runc create failed: unable to start container process: )(exec: )/,
       '$1error during container init: $2',
     ],
+    [
+      /^(failed to create shim task: .*): unknown(?=: Are you trying )/s,
+      'failed to create task for container: $1',
+    ],
+    [
+      /: mount (\S+):(\S+) \(via \/proc\/self\/fd\/6\), flags: 0x5000:/,
+      ': mount src=$1, dst=$2, dstFd=/proc/thread-self/fd/14, flags=MS_BIND|MS_REC:',
+    ],
+    [
+      /(?<=container init: )open \/proc\/sys\/(\S+):/,
+      (_, path) =>
+        `open sysctl ${path.replaceAll('/', '.')} file: unsafe procfs detected: openat2 fsmount:fscontext:proc/./sys/${path}:`,
+    ],
+    [/^failed to initialize logging driver: /, 'failed to create task for container: $&'],
     [/^(OCI runtime exec failed: .*): unknown$/s, '$1'],
     [/^Cannot create a multi-host network from a worker node\. .*/, NOT_A_MANAGER],
   ],
@@ -122,7 +140,7 @@ export function withWording<E extends { readonly status: number; readonly messag
   let { status, message } = error;
   for (const [was, is, newStatus] of valueIn(release, ENGINE_ERRORS)) {
     if (!was.test(message)) continue;
-    message = message.replace(was, is);
+    message = typeof is === 'string' ? message.replace(was, is) : message.replace(was, is);
     status = newStatus ?? status;
   }
   return message === error.message && status === error.status

@@ -215,18 +215,32 @@ export const HOST_DEFAULTS: ByRelease<{
   },
 };
 
+/** Whether an endpoint lists its names in `DNSNames`, which leaves only the requested ones in `Aliases`. */
+export const HAS_DNS_NAMES: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** Fields that come earlier in a container's `inspect` output than in 20.10, keyed by the field they follow. */
+export const MOVED_FIELDS: ByRelease<Readonly<Record<string, readonly string[]>>> = {
+  '20.10': {},
+  '28': {
+    VolumesFrom: ['ConsoleSize', 'Annotations'],
+    SandboxID: ['SandboxKey', 'Ports'],
+    Aliases: ['MacAddress', 'DriverOpts', 'GwPriority'],
+  },
+};
+
 /**
- * Extra fields that `inspect` shows for a container's network endpoint. Aliases exist only on user-defined
- * networks.
+ * Whether a container's interface on a bridge network is created in the container's namespace, where indexes
+ * start at 2, and interface names are reused. Otherwise it is created on the host and keeps that index.
  */
-export const ENDPOINT_FIELDS: ByRelease<
-  (container: string, aliases: readonly string[] | null) => Readonly<Record<string, unknown>>
-> = {
-  '20.10': () => ({}),
-  '28': (container, aliases) => ({
-    GwPriority: 0,
-    DNSNames: aliases && [...new Set([container, ...aliases])],
-  }),
+export const NUMBERS_INTERFACES_LOCALLY: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** Whether a burst of container output is logged one stream at a time, starting with the first one written. */
+export const LOGS_BURSTS_BY_STREAM: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** When a task fails if it is on both the host network and another network. */
+export const HOST_CONFLICT_STAGE: ByRelease<'create' | 'start'> = {
+  '20.10': 'create',
+  '28': 'start',
 };
 
 /** The values that a boolean filter accepts for true and false. */

@@ -2,6 +2,7 @@
  * Config serialization that matches Go's JSON encoder: fields in struct order, map keys sorted, and empty
  * `omitempty` fields omitted (moby `api/types/container`).
  */
+import { MOVED_FIELDS, valueIn, type Release } from '../../api/versions';
 import type { ContainerConfig } from '../content';
 import type { HostConfig } from './containers/host-config';
 
@@ -36,10 +37,11 @@ const DEPTH_MAX = 20;
 
 type Data = Readonly<Record<string, unknown>>;
 
-function sorted(value: unknown): unknown {
+/** Sorts the keys of a Go map. */
+export function sorted<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const keys = Object.keys(value).sort();
-  return Object.fromEntries(keys.map((key) => [key, (value as Data)[key]]));
+  return Object.fromEntries(keys.map((key) => [key, (value as Data)[key]])) as T;
 }
 
 /** Sorts keys at every depth, as if the value had passed through Go maps. */
@@ -86,11 +88,22 @@ export function sortedConfig(config: ContainerConfig, defaults: Data): Record<st
     const value = (config as unknown as Data)[name];
     return isEmpty(value) ? [] : [[name, MAPS.includes(name) ? sorted(value) : value]];
   });
-  return sorted({ ...defaults, ...Object.fromEntries(told) }) as Record<string, unknown>;
+  return sorted({ ...defaults, ...Object.fromEntries(told) });
 }
 
 export function orderedHostConfig(host: HostConfig): Record<string, unknown> {
   const { LogConfig: log } = host;
   const data = { ...host, LogConfig: { Type: log.Type, Config: sorted(log.Config) } };
   return ordered(data, HOST_FIELDS, ['Init']);
+}
+
+/** Reorders a struct whose fields are in the order of Docker 20.10 for the given release. */
+export function withMovedFields<T extends object>(release: Release, struct: T): T {
+  const moved = valueIn(release, MOVED_FIELDS);
+  const result: Record<string, unknown> = {};
+  for (const [name, value] of Object.entries(struct)) {
+    result[name] = value;
+    for (const next of moved[name] ?? []) if (next in struct) result[next] = (struct as Data)[next];
+  }
+  return result as T;
 }

@@ -25,6 +25,7 @@ import {
 import { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
 import { Pipe } from './files/pipe';
 import { type Walker, find, pathOf, walk } from './files/walk';
+import { NamespaceFiles } from './namespace-files';
 import { makeDirectories, mountMachine } from './host-files';
 import { INIT_ARGV, initProgram } from './init-program';
 import type { KernelOptions, KernelOutside, ProcessInfo, StartOptions } from './kernel-options';
@@ -94,6 +95,7 @@ export class Kernel {
   readonly fifos = new Map<Inode, Pipe>();
   /** Unix sockets that have a listener. */
   readonly unixListeners = new Map<Inode, UnixListener>();
+  readonly namespaceFiles: NamespaceFiles = new NamespaceFiles(this);
   readonly bootedAt: number;
   placeholders: PlaceholderSettings = { allowed: false, faults: [] };
   /** Total processes created, for /proc/stat and loadavg. */

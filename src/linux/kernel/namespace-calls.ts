@@ -1,10 +1,11 @@
 /** System calls that change a process's namespaces: unshare, setns, and new namespaces for a child. */
 import { requireCapability } from './capabilities';
 import type { Mount, VfsPath } from './files/mounts';
+import { find } from './files/walk';
 import type { Kernel } from './kernel';
 import { PidNamespace, type Namespaces } from './namespaces';
 import type { Process } from './process';
-import { type NamespaceKind, type Syscall } from './syscalls';
+import { SysError, type NamespaceKind, type Syscall } from './syscalls';
 
 export interface NewNamespaces {
   readonly namespaces: Namespaces;
@@ -79,14 +80,23 @@ export function unshare(
   }
 }
 
-/** Joins the namespaces of another process (nsenter). A PID namespace applies only to children. */
+/** Joins the namespaces of a PID, or the one that a path refers to. A PID namespace applies only to children. */
 export function setns(
   kernel: Kernel,
   process: Process,
   call: Extract<Syscall, { call: 'setns' }>,
 ): void {
+  if (typeof call.target === 'string') {
+    const { namespaces, root, cwd, credentials } = process;
+    const { inode } = find({ namespace: namespaces.mnt, root, cwd, credentials }, call.target);
+    const net = kernel.namespaceFiles.namespaceOf(inode);
+    if (!net || call.kinds.some((kind) => kind !== 'net')) throw new SysError('EINVAL');
+    requireCapability(process.credentials, 'SYS_ADMIN');
+    process.namespaces = { ...process.namespaces, net };
+    return;
+  }
   requireCapability(process.credentials, 'SYS_ADMIN');
-  const other = kernel.visibleProcess(process, call.pid);
+  const other = kernel.visibleProcess(process, call.target);
   const made: { -readonly [K in keyof Namespaces]: Namespaces[K] } = { ...process.namespaces };
   for (const kind of call.kinds) {
     switch (kind) {

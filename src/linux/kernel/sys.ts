@@ -257,8 +257,8 @@ export const sigaction = (signal: T.Signal, action: 'default' | 'ignore' | 'catc
 /** Consumes the pending caught signals, oldest first. */
 export const sigpending = () => call<readonly T.Signal[]>({ call: 'sigpending' });
 export const exit = (code: number) => call<never>({ call: 'exit', code });
-export const setns = (pid: number, kinds: readonly T.NamespaceKind[]) =>
-  call<void>({ call: 'setns', pid, kinds });
+export const setns = (target: number | string, kinds: readonly T.NamespaceKind[]) =>
+  call<void>({ call: 'setns', target, kinds });
 export const unshare = (kinds: readonly T.NamespaceKind[]) =>
   call<void>({ call: 'unshare', kinds });
 export const sethostname = (name: string) => call<void>({ call: 'sethostname', name });

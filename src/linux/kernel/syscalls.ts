@@ -351,7 +351,7 @@ export type Syscall =
   | { call: 'sigaction'; signal: Signal; action: 'default' | 'ignore' | 'catch' }
   | { call: 'sigpending' }
   | { call: 'exit'; code: number }
-  | { call: 'setns'; pid: number; kinds: readonly NamespaceKind[] }
+  | { call: 'setns'; target: number | string; kinds: readonly NamespaceKind[] }
   | { call: 'unshare'; kinds: readonly NamespaceKind[] }
   | { call: 'sethostname'; name: string }
   | { call: 'uname' }
@@ -433,6 +433,7 @@ export interface NetInfo {
     /** Interface index and namespace ID of the veth peer. */
     readonly peerIndex?: number;
     readonly peerNamespace?: number;
+    readonly vxlan?: { readonly id: number; readonly port: number };
     /** The interface's IPv4 addresses, in CIDR notation. */
     readonly addresses: readonly string[];
     readonly addresses6: readonly string[];
@@ -452,6 +453,8 @@ export interface NetInfo {
   readonly neighbours: readonly {
     readonly address: string;
     readonly mac: string;
+    /** For an overlay peer, the address of its node. */
+    readonly vtep?: string;
     readonly device: string;
   }[];
   /** The values of `ipvsadm -l --timeout`. */

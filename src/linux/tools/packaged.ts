@@ -1,5 +1,6 @@
 /** Programs that exist only if their package is installed. */
 import { AMUSEMENTS } from './text/amusements';
+import { bridge } from './net/bridge';
 import { brctl } from './net/brctl';
 import { capsh } from './system/capsh';
 import { cpio } from './files/cpio';
@@ -25,7 +26,7 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   ...LINE_END_TOOLS,
   ...[drill, host],
   ...[sftpServer, sshd, sshpass],
-  ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
+  ...[ab, brctl, bridge, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
   // patch is not in Debian's base image.
   { ...patch, only: 'gnu' },
 ];

@@ -84,6 +84,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
           hostResolvConf,
           release: releaseOf(engineVersion),
           disk: disk.engine.networks,
+          namespaceFiles: kernel.namespaceFiles,
           proxies: system.docker.processes,
         }),
       );

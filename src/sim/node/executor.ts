@@ -13,7 +13,7 @@ import {
   type Network,
   type TaskState,
 } from '../../api';
-import { releaseOf, withWording } from '../../api/versions';
+import { HOST_CONFLICT_STAGE, NETWORKING_FAILED, releaseOf, withWording } from '../../api/versions';
 import { TemplateError } from '../../lib/go-compat';
 import {
   basicAuth,
@@ -162,8 +162,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
 
   /** The configuration of the container to create, or an error. */
   private containerFor({ task, files }: TaskRun) {
-    const networks = task.NetworksAttachments ?? [];
-    if (networks.length > 1 && networks.some(({ Network: { Spec } }) => Spec.Name === 'host'))
+    if (hasHostConflict(task) && this.engine.core.inRelease(HOST_CONFLICT_STAGE) === 'create')
       return this.messageOf(CONFLICT_HOST);
     const isolation = task.Spec.ContainerSpec?.Isolation ?? 'default';
     if (isolation !== 'default') return `invalid isolation '${isolation}' on linux`;
@@ -210,6 +209,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (!container) return this.fail(taskId, 'No such container', false);
     if (run.fileError)
       return this.fail(taskId, `starting container failed: ${run.fileError}`, false);
+    if (hasHostConflict(task)) {
+      const message = this.engine.core.inRelease(NETWORKING_FAILED) + this.messageOf(CONFLICT_HOST);
+      return this.startEnded(taskId, { ...CONFLICT_HOST, message });
+    }
     container.exitWaiters.add(this);
     this.engine.lifecycle.start(container, new TaskStart(this, taskId));
   }
@@ -398,6 +401,11 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   emit(event: ExecutorEvent): void {
     this.runtime.setTimer(SOON_US, this, 'event', event);
   }
+}
+
+function hasHostConflict(task: StoredTask): boolean {
+  const networks = task.NetworksAttachments ?? [];
+  return networks.length > 1 && networks.some(({ Network: { Spec } }) => Spec.Name === 'host');
 }
 
 /** The networks that the node must create for a task; node-local networks already exist. */

@@ -53,6 +53,7 @@ export const hostTools = (engineVersion: string): readonly ToolFile[] => [
   { path: '/usr/bin/docker-init', program: 'docker-init' },
   // Tools from extra packages that are preinstalled for the labs.
   { path: '/usr/bin/python3', program: 'python3' },
+  { path: '/usr/sbin/bridge', program: 'bridge' },
   { path: '/usr/sbin/brctl', program: 'brctl' },
   { path: '/usr/sbin/capsh', program: 'capsh' },
   { path: APT_OF_IMAGES, program: 'apt-in-image' },

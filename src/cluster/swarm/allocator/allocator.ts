@@ -274,7 +274,13 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     for (const network of wanted) {
       if (held.has(network)) continue;
       const address = this.networks.takeAddress(network, '');
-      if (address === undefined) continue;
+      if (address === undefined) {
+        this.failed(
+          `Failed to allocate network resources for node ${id}`,
+          'could not find an available IP',
+        );
+        continue;
+      }
       held.add(network);
       attachments.push({ NetworkID: network, Addresses: [address] });
     }

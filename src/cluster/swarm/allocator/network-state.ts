@@ -71,9 +71,14 @@ export class NetworkState {
       for (const config of ipam.configs) this.pools.releasePool(config.Subnet ?? '');
       return vxlan;
     }
-    const wanted = network.Spec.IPAMOptions?.Driver;
+    const requested = network.Spec.IPAMOptions;
+    const wanted = requested?.Driver;
     const allocated: StoredNetwork = {
       ...network,
+      // swarmkit writes the gateway into the requested subnets too.
+      Spec: requested?.Configs
+        ? { ...network.Spec, IPAMOptions: { ...requested, Configs: ipam.configs } }
+        : network.Spec,
       DriverState: {
         Name: driver,
         Options: {

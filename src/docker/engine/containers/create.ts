@@ -5,6 +5,7 @@
  */
 import { compareText } from '../../../lib/go-compat';
 import {
+  LOGS_BURSTS_BY_STREAM,
   CHECKS_NAMESPACES_EARLY,
   FOLLOWS_CLIENT,
   HOST_DEFAULTS,
@@ -369,7 +370,7 @@ function buildContainer(core: EngineCore, parts: Parts): Container | ApiError {
     parts.image?.id ?? '',
     mounts,
     fs,
-    new ContainerLog(parts.hostConfig.LogConfig.Type),
+    new ContainerLog(parts.hostConfig.LogConfig.Type, core.inRelease(LOGS_BURSTS_BY_STREAM)),
     newId(core.ids),
     folders,
   );

@@ -28,6 +28,8 @@ import type { Stdio, StdioOwner } from './stdio';
 
 /** Time from the request to the running process: network, mounts, shim, runc. */
 const START_US = 400 * MILLISECOND_US;
+/** Start requests within this time of the first one count as simultaneous. */
+const BATCH_US = 200 * MILLISECOND_US;
 /**
  * Time from the start of the container's process to the API response: runc exits, containerd reports the
  * start, and dockerd writes the container's state to disk.
@@ -70,6 +72,7 @@ export class Lifecycle implements Wakeable {
   shuttingDown = false;
   /** The time at which the last of the container starts in progress will finish. */
   private startingUntil = 0;
+  private batchOpenUntil = 0;
   monitor!: HealthMonitor;
 
   private readonly logFiles: LogFiles;
@@ -85,9 +88,14 @@ export class Lifecycle implements Wakeable {
     if (refusal) return completion?.done(refusal);
     container.starting = true;
     forgetRestarts(container);
-    // Containers start one at a time, because starting is CPU-bound.
     const { runtime } = this.core;
-    this.startingUntil = Math.max(this.startingUntil, runtime.now) + START_US;
+    // Starting is CPU-bound, so containers queue. Standalone containers that are requested together start
+    // together, because Compose services without depends_on expect to find each other.
+    const isTask = container.config.Labels?.['com.docker.swarm.task.id'] !== undefined;
+    if (isTask || runtime.now >= this.batchOpenUntil) {
+      this.startingUntil = Math.max(this.startingUntil, runtime.now) + START_US;
+      this.batchOpenUntil = isTask ? 0 : runtime.now + BATCH_US;
+    }
     const waitUs = this.startingUntil - runtime.now;
     runtime.setTimer(waitUs, this, 'start', { container, completion });
   }
@@ -194,6 +202,7 @@ export class Lifecycle implements Wakeable {
     running.cgroup.remove();
     this.stdios.delete(container.id);
     stopHealthMonitor(this, container);
+    if (container.health) container.health.Status = 'unhealthy';
     for (const exec of container.execs.values()) exec.containerEnded();
     if (container.oomKilled) core.containerEvent(container, 'oom');
     const isTidiedFirst = core.inRelease(DISCONNECTS_BEFORE_DEATH);

@@ -17,7 +17,7 @@ export interface LogListener {
  * The time to copy one line of output into the log, and the extra delay for stderr. Docker copies stdout and
  * stderr independently, so a stderr line can be logged before stdout lines that were written earlier. The order
  * varies on real engines: in 13 of 20 runs that wrote five stdout lines and then one stderr line, the stderr
- * line was logged before the second stdout line. These timings reproduce the order in the recordings.
+ * line was logged before the second stdout line. These timings reproduce the order in the 20.10 recordings.
  */
 const COPIED_US = 20;
 const STDERR_LATER_US = 15;
@@ -56,6 +56,7 @@ export class ContainerLog {
   constructor(
     /** The logging driver. With `none`, no lines are kept. */
     readonly driver: string,
+    private readonly groupsBursts = false,
   ) {}
 
   get all(): readonly LogEntry[] {
@@ -129,6 +130,20 @@ export class ContainerLog {
     this.listeners.delete(listener);
   }
 
+  /** The timestamp of a new line, which also decides its position among the other stream's lines. */
+  private copyTime(stream: LogEntry['stream'], writtenAt: number): number {
+    const previous = this.copiedAt[stream];
+    if (!this.groupsBursts) {
+      const woken = writtenAt + (stream === 'stderr' ? STDERR_LATER_US : 0);
+      return Math.max(woken, Math.min(previous + COPIED_US, woken + LAG_US_MAX));
+    }
+    // The stream that was written first is drained first. Real engines race, and this is the most common result.
+    const other = this.copiedAt[stream === 'stdout' ? 'stderr' : 'stdout'];
+    const isSameBurst = writtenAt - previous <= LAG_US_MAX;
+    const at = isSameBurst ? previous + 1 : Math.max(writtenAt, other + LAG_US_MAX / 2);
+    return Math.min(at, writtenAt + LAG_US_MAX);
+  }
+
   private add(
     stream: LogEntry['stream'],
     writtenAt: number,
@@ -136,8 +151,7 @@ export class ContainerLog {
     start: number,
     end: number,
   ): void {
-    const woken = writtenAt + (stream === 'stderr' ? STDERR_LATER_US : 0);
-    const at = Math.max(woken, Math.min(this.copiedAt[stream] + COPIED_US, woken + LAG_US_MAX));
+    const at = this.copyTime(stream, writtenAt);
     this.copiedAt[stream] = at;
     this.lines.add(stream, at, data, start, end);
     this.added.add(stream, at, data, start, end);

@@ -288,7 +288,10 @@ function prune(engine: EngineParts, call: ApiCall): void {
 }
 
 function inspect(engine: EngineParts, call: ApiCall, container: Container): void {
-  call.json(200, inspectContainer(engine.core, container, queryBool(call, 'size')));
+  call.json(
+    200,
+    inspectContainer(engine.core, container, queryBool(call, 'size'), !call.speaks('1.45')),
+  );
 }
 
 /**

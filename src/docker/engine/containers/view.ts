@@ -1,5 +1,11 @@
 /** Container responses for `GET /containers/json` and `/containers/X/json`. */
-import { HIDDEN_LIMITS, LAYER_OWNER, LIST_FILTER_ERRORS } from '../../../api/versions';
+import {
+  HAS_DNS_NAMES,
+  HIDDEN_LIMITS,
+  releaseOf,
+  LAYER_OWNER,
+  LIST_FILTER_ERRORS,
+} from '../../../api/versions';
 import {
   filterExact,
   filterLabels,
@@ -16,9 +22,10 @@ import {
 } from '../../../api';
 import { formatTime, humanDuration } from '../../../lib/go-compat';
 import { containerFolder, type EngineCore } from '../core';
-import { orderedConfig, orderedHostConfig } from '../go-order';
+import { orderedConfig, orderedHostConfig, withMovedFields } from '../go-order';
 import { platformManifest } from '../images/descriptors';
 import { SNAPSHOT_DRIVER, graphDriver } from '../images/view';
+import { isPredefined, withOwnNames } from '../network/endpoint-rules';
 import type { Container } from './container';
 import { namesOf } from './links';
 import { shownImage } from './create'; // deferred
@@ -90,7 +97,8 @@ function shortly(networks: Readonly<Record<string, EndpointSettings>>) {
   return Object.fromEntries(
     entries.map(([name, endpoint]) => {
       const { LinkLocalIPs: _local, ...ipam } = endpoint.IPAMConfig ?? {};
-      return [name, { ...endpoint, ...none, IPAMConfig: endpoint.IPAMConfig && ipam }];
+      const names = 'DNSNames' in endpoint ? { DNSNames: null } : {};
+      return [name, { ...endpoint, ...none, ...names, IPAMConfig: endpoint.IPAMConfig && ipam }];
     }),
   );
 }
@@ -278,6 +286,7 @@ export function inspectContainer(
   core: EngineCore,
   container: Container,
   size: boolean,
+  hasLegacyAliases: boolean,
 ): Record<string, unknown> {
   const { id } = container;
   const folder = containerFolder(container.filesOf);
@@ -316,7 +325,7 @@ export function inspectContainer(
     ...(size ? { SizeRw: upper, SizeRootFs: rootBytes(core, container) + upper } : {}),
     Mounts: mountPoints(container),
     Config: orderedConfig(container.config),
-    NetworkSettings: core.networks.networkSettings(id),
+    NetworkSettings: shownNetworkSettings(core, container, hasLegacyAliases),
     ...platformManifest(core.disk.images, container.imageId),
   };
 }
@@ -332,7 +341,28 @@ function shownHostConfig(core: EngineCore, container: Container): Record<string,
   const all = { ...container.hostConfig, Links: links.length > 0 ? links : null };
   const shown = orderedHostConfig(all);
   for (const name of core.inRelease(HIDDEN_LIMITS)) delete shown[name];
-  return shown;
+  return withMovedFields(releaseOf(core.engineVersion), shown);
+}
+
+/** Clients before API 1.45 expect the short ID and the hostname in `Aliases`. */
+function shownNetworkSettings(
+  core: EngineCore,
+  { id, config }: Container,
+  hasLegacyAliases: boolean,
+) {
+  const settings = core.networks.networkSettings(id);
+  if (!hasLegacyAliases || !core.inRelease(HAS_DNS_NAMES)) return settings;
+  const own = { containerId: id, hostname: config.Hostname };
+  const networks = Object.entries(settings.Networks).map(
+    ([name, endpoint]) =>
+      [
+        name,
+        isPredefined(name)
+          ? endpoint
+          : { ...endpoint, Aliases: withOwnNames(endpoint.Aliases, own) },
+      ] as const,
+  );
+  return { ...settings, Networks: Object.fromEntries(networks) };
 }
 
 function execIds(container: Container): string[] | null {

@@ -11,7 +11,7 @@ import {
   checkMix,
   isPredefined,
   newAttachment,
-  withOwnNames,
+  addOwnNames,
 } from './endpoint-rules';
 import type { ContainerState, NetworkRecord } from './records';
 import { type SandboxHost, joinNetwork, leaveNetwork } from './sandboxes';
@@ -122,8 +122,7 @@ export function connectContainer(
   const refused =
     checkEndpoint(network, attachment, false, on.release) ?? (face.running ? twice : undefined);
   if (refused) return refused;
-  if (!isPredefined(network.name))
-    attachment.aliases = withOwnNames(attachment.aliases, state.config);
+  if (!isPredefined(network.name)) addOwnNames(attachment, state);
   const before = state.attachments.get(network.name);
   state.attachments.set(network.name, attachment);
   if (!face.running) return undefined;

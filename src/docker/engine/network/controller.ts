@@ -24,6 +24,7 @@ import {
 import { type Runtime, assert } from '../../../lib/base';
 import {
   type NameAnswer,
+  type NamespaceFiles,
   type NetworkStack,
   type RecordType,
   type WallClock,
@@ -57,7 +58,7 @@ import {
   isPredefined,
   networkOfMode,
   newAttachment,
-  withOwnNames,
+  addOwnNames,
 } from './endpoint-rules';
 import { refuseEndpoints } from './endpoint-settings';
 import { NETWORK_ROUTES, allViews } from './handlers';
@@ -74,10 +75,13 @@ import { pruneNetworks } from './prune';
 import type { ContainerState, EndpointState, NetworkRecord } from './records';
 import {
   type SandboxHost,
+  bindNamespace,
   closeSandbox,
+  deleteNamespace,
   hasUserNetwork,
   joinNetwork,
   openSandbox,
+  renameEndpoints,
 } from './sandboxes';
 import { networkView, portSummaries, settingsView } from './views';
 
@@ -93,6 +97,7 @@ export interface NetworkOptions {
   readonly hostResolvConf: string;
   /** State that survives a power loss; defaults to an empty disk. */
   readonly disk?: NetworkDisk;
+  readonly namespaceFiles?: NamespaceFiles;
   readonly proxies?: ProxyProcesses;
   /** The engine release; defaults to the oldest. */
   readonly release?: Release;
@@ -105,6 +110,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   readonly directory: ContainerDirectory;
   readonly pools: PoolBook;
   readonly ports: PortBook;
+  readonly namespaceFiles: NamespaceFiles | undefined;
   readonly address: string;
   /** Set by the code in sim/node once the swarm components are ready. */
   swarm: SwarmNetworks | undefined;
@@ -121,6 +127,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     this.runtime = options.runtime;
     this.stack = options.stack;
     this.clock = options.clock;
+    this.namespaceFiles = options.namespaceFiles;
     this.directory = options.containers;
     this.events = options.events;
     this.address = options.address;
@@ -273,19 +280,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
 
   renameContainer(containerId: string, name: string): void {
     const state = this.states.get(containerId);
-    if (!state) return;
-    for (const { networkId, endpoint } of state.attachments.values()) {
-      const network = endpoint && this.networks.get(networkId);
-      if (!network || !endpoint) continue;
-      endpoint.name = name;
-      if (network.driver !== 'bridge' || network.name === 'bridge') continue;
-      for (const address of [endpoint.address, endpoint.address6].filter((one) => one !== '')) {
-        network.names.remove(state.name, address);
-        network.names.add(name, address);
-        network.names.setReverse(address, name);
-      }
-    }
-    state.name = name;
+    if (state) renameEndpoints(this, state, name);
   }
 
   openContainer(containerId: string): StartedSandbox | ApiError {
@@ -308,8 +303,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
       // After a container's first start, look up its network by ID: a newer one with that name must not match.
       const { networkId } = attachment;
       const network = networkId === '' ? this.findNetwork(name) : this.networks.get(networkId);
-      if (!isPredefined(network?.name ?? name))
-        attachment.aliases = withOwnNames(attachment.aliases, state.config);
+      if (!isPredefined(network?.name ?? name)) addOwnNames(attachment, state);
       const refused =
         this.attachRefusal(name, state) ??
         (network
@@ -424,8 +418,8 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     const wrong = checkEndpoint(network, state.attachments.get('host')!, false, this.release);
     if (wrong) return wrong;
     openSandbox(this, state);
-    this.stack.deleteNamespace(state.sandbox!.namespaceId);
-    state.sandboxKey = '/var/run/docker/netns/default';
+    deleteNamespace(this, state.sandbox!.namespaceId);
+    state.sandboxKey = bindNamespace(this, this.stack.host, 'default');
     state.sandbox = {
       namespaceId: this.stack.host.id,
       borrowed: true,

@@ -104,8 +104,13 @@ export function checkEndpoint(
 export function withOwnNames(
   aliases: readonly string[] | null,
   { containerId, hostname }: Pick<ContainerNetworking, 'containerId' | 'hostname'>,
-): readonly string[] {
+): string[] {
   return [...new Set([...(aliases ?? []), containerId.slice(0, 12), hostname])];
+}
+
+export function addOwnNames(attachment: Attachment, { config }: ContainerState): void {
+  attachment.aliases = withOwnNames(attachment.aliases, config);
+  attachment.hasDnsNames = true;
 }
 
 /** Converts a request's endpoint settings to an attachment. */
@@ -118,6 +123,8 @@ export function newAttachment(settings: Partial<EndpointSettings> | null | undef
     ipamConfig,
     links: settings?.Links ?? null,
     aliases: settings?.Aliases ?? null,
+    requestedAliases: settings?.Aliases ?? null,
+    hasDnsNames: false,
     driverOpts: settings?.DriverOpts ?? null,
     mac: settings?.MacAddress ?? '',
     wantedMac: settings?.MacAddress ?? '',

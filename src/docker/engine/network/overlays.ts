@@ -7,14 +7,13 @@
 import { type ApiError, type Network, isApiError } from '../../../api';
 import { withWording } from '../../../api/versions';
 import { SECOND_US, SharedBase, SharedMap, oncePer, type Mask } from '../../../lib/base';
-import type { NetworkStack } from '../../../linux/kernel';
 import { parseCidr } from '../../../linux/kernel';
 import { overlayMtu } from './bridges';
 import type { EndpointTables, NodeAttachment, PeerRecord, TableEvent } from './contract';
 import type { AddressPool, PoolBook } from './ipam';
 import { NameBook } from './name-book';
 import type { ContainerState, EndpointState, NetworkRecord } from './records';
-import { type SandboxHost, plug, unplug } from './sandboxes';
+import { type SandboxHost, bindNamespace, deleteNamespace, plug, unplug } from './sandboxes';
 
 /** Services on the overlays and the routing mesh; see `mesh-services.ts`. */
 export interface OverlayServices {
@@ -96,7 +95,7 @@ export class Overlays {
   ensure(network: Network): ApiError | undefined {
     const overlap = this.reserveSubnets(network);
     if (overlap || this.on.networks.has(network.ID)) return overlap;
-    const made = recordOf(this.on.stack, network);
+    const made = recordOf(this.on, network);
     this.on.networks.set(made.id, made);
     this.on.tables?.joinNetwork(made.id);
     this.ensureBalancer(made);
@@ -141,6 +140,7 @@ export class Overlays {
     if (!overlay || address === undefined || overlay.balancerNamespaceId !== 0) return;
     const name = network.ingress ? INGRESS_SANDBOX : `lb-${network.name}`;
     const ns = this.on.stack.makeNamespace(name);
+    bindNamespace(this.on, ns, network.ingress ? 'ingress_sbox' : `lb_${network.id.slice(0, 9)}`);
     const sandbox = { namespaceId: ns.id, nextDevice: 0 };
     const endpoint = plug(this.on, sandbox, network, {
       owner: name,
@@ -265,8 +265,8 @@ export class Overlays {
     if (overlay.balancerEndpoint !== '')
       this.on.tables?.remove('overlay_peer_table', network.id, overlay.balancerEndpoint);
     if (network.ingress) this.closeIngress(overlay.balancerNamespaceId);
-    this.on.stack.deleteNamespace(overlay.balancerNamespaceId);
-    this.on.stack.deleteNamespace(overlay.namespaceId);
+    deleteNamespace(this.on, overlay.balancerNamespaceId);
+    deleteNamespace(this.on, overlay.namespaceId);
     this.on.tables?.leaveNetwork(network.id);
     this.on.networks.delete(network.id);
     this.releaseSubnets(network.id);
@@ -287,14 +287,16 @@ export class Overlays {
   }
 }
 
-function recordOf(stack: NetworkStack, network: Network): NetworkRecord {
+function recordOf(on: SandboxHost, network: Network): NetworkRecord {
   const options = network.DriverState.Options ?? {};
   const configs = (network.IPAMOptions?.Configs ?? []).map((config) => ({ ...config }));
   const subnet = parseCidr(configs[0]?.Subnet ?? '');
   const prefixLength = subnet?.prefix.length ?? 24;
   const gateway = configs[0]?.Gateway ?? '';
   const vni = Number.parseInt(options[VXLAN_IDS] ?? '0', 10);
+  const { stack } = on;
   const ns = stack.makeNamespace(`overlay ${network.Spec.Name}`);
+  bindNamespace(on, ns, `1-${network.ID.slice(0, 10)}`);
   const bridge = stack.addBridge(ns, 'br0', {
     cidr: `${gateway}/${prefixLength}`,
     mac: '02:42:00:00:00:01',

@@ -103,6 +103,9 @@ export interface Attachment {
   readonly links: readonly string[] | null;
   /** The requested aliases; the short ID and hostname are added at start. */
   aliases: readonly string[] | null;
+  readonly requestedAliases: readonly string[] | null;
+  /** Whether `inspect` shows `DNSNames`. Joining a user-defined network sets them, and so does a rename. */
+  hasDnsNames: boolean;
   readonly driverOpts: Labels | null;
   /** The requested MAC address, shown until the first start. */
   mac: string;

@@ -3,12 +3,20 @@
  * `endpoint.go`, `default_gateway.go`). Interfaces are numbered in join order. The default route uses the
  * first bridge by name, or docker_gwbridge if all networks are overlays.
  */
-import { MAC_FOLLOWS_IP, MAC_IS_OF_ENDPOINT, valueIn, type Release } from '../../../api/versions';
+import {
+  MAC_FOLLOWS_IP,
+  MAC_IS_OF_ENDPOINT,
+  NETWORK_ADDRESSES,
+  NUMBERS_INTERFACES_LOCALLY,
+  valueIn,
+  type Release,
+} from '../../../api/versions';
 import { type ApiError, isApiError } from '../../../api';
 import type { Runtime } from '../../../lib/base';
 import {
   dockerMac,
   linkLocalOf,
+  type NamespaceFiles,
   type NetInterface,
   type NetNamespace,
   type NetworkStack,
@@ -34,6 +42,7 @@ export interface SandboxHost extends NameSource {
   readonly runtime: Runtime;
   readonly stack: NetworkStack;
   readonly ports: PortBook;
+  readonly namespaceFiles: NamespaceFiles | undefined;
   networkById(id: string): NetworkRecord | undefined;
   /** Returns docker_gwbridge, creating it on first use. */
   gatewayBridge(): NetworkRecord | ApiError;
@@ -42,13 +51,42 @@ export interface SandboxHost extends NameSource {
   overlayLeft(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
 }
 
+const NAMESPACE_DIRECTORY = '/var/run/docker/netns';
+
+/** Gives a namespace a file that `nsenter` can open. Returns the path. */
+export function bindNamespace(on: SandboxHost, ns: NetNamespace, name: string): string {
+  on.namespaceFiles?.bind(NAMESPACE_DIRECTORY, name, ns);
+  return `${NAMESPACE_DIRECTORY}/${name}`;
+}
+
+export function deleteNamespace(on: SandboxHost, id: number): void {
+  on.namespaceFiles?.unbind(id);
+  on.stack.deleteNamespace(id);
+}
+
+function freeName(ns: NetNamespace, prefix: string): string {
+  const taken = new Set([...ns.interfaces.values()].map(({ name }) => name));
+  let number = 0;
+  while (taken.has(`${prefix}${number}`)) number++;
+  return `${prefix}${number}`;
+}
+
+/** Whether the container's end of a veth pair is created in its own namespace instead of on the host. */
+function isCreatedInside(on: SandboxHost, { driver, name }: NetworkRecord): boolean {
+  return (
+    driver === 'bridge' &&
+    name !== 'docker_gwbridge' &&
+    valueIn(on.release, NUMBERS_INTERFACES_LOCALLY)
+  );
+}
+
 /** Creates a sandbox with only the lo interface. */
 export function openSandbox(on: SandboxHost, container: ContainerState): SandboxState {
   const ns = on.stack.makeNamespace(shownName(container.name), container.config.containerId);
   ns.image = container.config.image;
   const id = newId(on.runtime.random('sandboxes'));
   container.sandboxId = id;
-  container.sandboxKey = `/var/run/docker/netns/${id.slice(0, 12)}`;
+  container.sandboxKey = bindNamespace(on, ns, id.slice(0, 12));
   const sandbox: SandboxState = {
     namespaceId: ns.id,
     borrowed: false,
@@ -173,7 +211,9 @@ export function plug(
   let mac = '';
   const ns = on.stack.namespaceOf(sandbox.namespaceId);
   if (ns && request.address !== '') {
-    device = `eth${sandbox.nextDevice++}`;
+    device = valueIn(on.release, NUMBERS_INTERFACES_LOCALLY)
+      ? freeName(ns, 'eth')
+      : `eth${sandbox.nextDevice++}`;
     mac =
       request.mac !== undefined && request.mac !== ''
         ? request.mac
@@ -219,7 +259,15 @@ function plugInto(
     ? on.stack.namespaceOf(network.overlay.namespaceId)!
     : on.stack.host;
   const bridge = outside.named(network.bridgeName)!;
-  return on.stack.addVeth(ns, device, outside, bridge, `veth${endpointId.slice(0, 7)}`);
+  const name = network.overlay ? freeName(outside, 'veth') : `veth${endpointId.slice(0, 7)}`;
+  return on.stack.addVeth(
+    ns,
+    device,
+    outside,
+    bridge,
+    name,
+    isCreatedInside(on, network) ? ns : on.stack.host,
+  );
 }
 
 /** Enables IPv6 on the interface, and therefore in the sandbox. */
@@ -241,7 +289,10 @@ export function unplug(
   network.pool?.release(endpoint.address);
   network.six?.release(endpoint.address6);
   const ns = on.stack.namespaceOf(sandbox.namespaceId);
-  if (ns && endpoint.deviceIndex > 0) on.stack.removeDevice(ns, endpoint.deviceIndex);
+  if (!ns || endpoint.deviceIndex === 0) return;
+  on.stack.removeDevice(ns, endpoint.deviceIndex);
+  // Docker moves the interface to the host before deleting it, and the kernel renumbers it if its index is taken.
+  if (on.stack.host.interfaces.has(endpoint.deviceIndex)) on.stack.host.takeIndex();
 }
 
 /**
@@ -279,6 +330,23 @@ function unnameEndpoint(
     for (const alias of attachment.aliases ?? []) network.names.remove(alias, address);
     network.names.clearReverse(address);
   }
+}
+
+export function renameEndpoints(on: SandboxHost, state: ContainerState, name: string): void {
+  for (const attachment of state.attachments.values()) {
+    attachment.hasDnsNames ||= state.sandbox !== undefined;
+    const { networkId, endpoint } = attachment;
+    const network = endpoint && on.networkById(networkId);
+    if (!network || !endpoint) continue;
+    endpoint.name = name;
+    if (network.driver !== 'bridge' || network.name === 'bridge') continue;
+    for (const address of [endpoint.address, endpoint.address6].filter((one) => one !== '')) {
+      network.names.remove(state.name, address);
+      network.names.add(name, address);
+      network.names.setReverse(address, name);
+    }
+  }
+  state.name = name;
 }
 
 export function hasUserNetwork(on: SandboxHost, container: ContainerState): boolean {
@@ -328,6 +396,7 @@ function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | u
       overlays++;
       if (network.internal) internalOverlays++;
     } else if (isNamed(network)) {
+      if (network.internal && !valueIn(on.release, NETWORK_ADDRESSES).internalGateway) continue;
       // Prefer a network that is not internal, because an internal one reaches only the host itself.
       const isBetter = !best || rankOf(network) < rankOf(best.network);
       if (isBetter) best = { network, endpoint };
@@ -435,5 +504,5 @@ export function closeSandbox(on: SandboxHost, container: ContainerState): void {
   }
   if (sandbox.gateway) leaveGatewayBridge(on, sandbox);
   container.sandbox = undefined;
-  if (!sandbox.borrowed) on.stack.deleteNamespace(sandbox.namespaceId);
+  if (!sandbox.borrowed) deleteNamespace(on, sandbox.namespaceId);
 }

@@ -4,11 +4,13 @@ import {
   NETWORK_FIELDS,
   valueIn,
   type Release,
-  ENDPOINT_FIELDS,
+  HAS_DNS_NAMES,
 } from '../../../api/versions';
 import type { EndpointSettings, Network, NetworkResource, PortSummary } from '../../../api';
 import { formatTime } from '../../../lib/go-compat';
 import type { NetworkSettings } from './contract';
+import { sorted, withMovedFields } from '../go-order';
+import { withOwnNames } from './endpoint-rules';
 import { parsePort, sortPorts } from './ports';
 import type { Attachment, ContainerState, NetworkRecord } from './records';
 
@@ -79,7 +81,7 @@ function containersOf(network: NetworkRecord): Record<string, EndpointResource> 
         endpoint.address6 === '' ? '' : `${endpoint.address6}/${network.six!.prefixLength}`,
     };
   }
-  return containers;
+  return sorted(containers);
 }
 
 /** A swarm network as a manager shows it. */
@@ -136,9 +138,16 @@ function endpointView(
     GlobalIPv6PrefixLen: six?.prefixLength ?? 0,
     MacAddress: endpoint?.mac ?? attachment.mac,
     DriverOpts: attachment.driverOpts,
-    ...valueIn(release, ENDPOINT_FIELDS)(container.name, attachment.aliases),
   };
-  return settings;
+  if (!valueIn(release, HAS_DNS_NAMES)) return settings;
+  const { requestedAliases, hasDnsNames } = attachment;
+  const names = [container.name, ...(requestedAliases ?? [])];
+  return withMovedFields(release, {
+    ...settings,
+    Aliases: requestedAliases && [...requestedAliases],
+    GwPriority: 0,
+    DNSNames: hasDnsNames ? withOwnNames(names, container.config) : null,
+  });
 }
 
 /** Returns the API's `NetworkSettings.Networks`, sorted by name as Go prints maps. */
@@ -162,13 +171,13 @@ export function settingsView(
 ): NetworkSettings {
   const networks = endpointViews(container, networkById, release);
   const plain = networks['bridge'];
-  return {
+  return withMovedFields<NetworkSettings>(release, {
     Bridge: '',
     SandboxID: container.sandboxId,
     HairpinMode: false,
     LinkLocalIPv6Address: '',
     LinkLocalIPv6PrefixLen: 0,
-    Ports: portsView(container),
+    Ports: sorted(portsView(container)),
     SandboxKey: container.sandboxKey,
     SecondaryIPAddresses: null,
     SecondaryIPv6Addresses: null,
@@ -181,7 +190,7 @@ export function settingsView(
     IPv6Gateway: '',
     MacAddress: plain?.MacAddress ?? '',
     Networks: networks,
-  };
+  });
 }
 
 /**

@@ -103,7 +103,7 @@ const TOOLBOX =
   'mtr nc netstat nft ngrep nmap nslookup openssl ping socat ss ssh strace tcpdump tshark vim';
 const toolPaths = [
   ...TOOLBOX.split(' ').map((name) => `/usr/bin/${name}`),
-  '/bin/bash /bin/zsh /usr/sbin/brctl',
+  '/bin/bash /bin/zsh /usr/sbin/brctl /sbin/bridge',
 ].join(' ');
 
 export const TUTORIALS: readonly Family[] = [

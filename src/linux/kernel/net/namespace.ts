@@ -1,8 +1,7 @@
 /**
  * One network namespace: interfaces, routes, overlay neighbors, rules, listeners. Models the kernel's
- * `struct net` at the connection level. Differences: interface indexes come from one counter per node (lo is
- * always 1), IPv6 exists only where an address was assigned, and a bridge finds a destination by checking the
- * addresses of the interfaces attached to it, instead of by MAC learning.
+ * `struct net` at the connection level. Differences: IPv6 exists only where an address was assigned, and a bridge
+ * finds a destination by checking the addresses of the interfaces attached to it, instead of by MAC learning.
  */
 import { SharedMap } from '../../../lib/base';
 import type { NetworkNamespace } from '../network-calls';
@@ -83,6 +82,7 @@ export class NetNamespace implements NetworkNamespace {
   /** The DNS server at 127.0.0.11. */
   nameServer: NameServer | undefined;
   nextPort = 32768;
+  private nextIndex = 2;
   /**
    * The namespace's owner ("nginx1.2", "ingress-sbox") and its container ID, for the views that visualize
    * network traffic.
@@ -113,6 +113,17 @@ export class NetNamespace implements NetworkNamespace {
     const lo = this.interfaces.get(1)!;
     lo.up = true;
     lo.addresses = ['127.0.0.1/8'];
+  }
+
+  /** Allocates the index of an interface that is created in this namespace. */
+  takeIndex(): number {
+    while (this.interfaces.has(this.nextIndex)) this.nextIndex++;
+    return this.nextIndex++;
+  }
+
+  /** An interface that moves into this namespace keeps its index, unless that is taken. */
+  keepIndex(index: number): number {
+    return this.interfaces.has(index) ? this.takeIndex() : index;
   }
 
   addInterface(device: NetInterface): NetInterface {

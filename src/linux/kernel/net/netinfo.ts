@@ -45,6 +45,9 @@ function interfacesOf(ns: NetNamespace): NetInfo['interfaces'] {
         ? { peerIndex: device.peer.index, peerNamespace: device.peer.namespace }
         : {}),
       ...(device.parent === undefined ? {} : { peerIndex: device.parent }),
+      ...(device.vni === undefined
+        ? {}
+        : { peerIndex: device.index, vxlan: { id: device.vni, port: 4789 } }),
       addresses: device.addresses.filter((cidr) => !cidr.includes(':')),
       addresses6: device.addresses.filter((cidr) => cidr.includes(':')),
     };
@@ -85,7 +88,7 @@ function resolverSockets(ns: NetNamespace): NetInfo['sockets'] {
 }
 
 function neighboursOf(source: NeighbourSource, ns: NetNamespace): NetInfo['neighbours'] {
-  const list: { address: string; mac: string; device: string }[] = [];
+  const list: NetInfo['neighbours'][number][] = [];
   const macOf = (address: string) => source.host.holder(address)?.mac ?? dockerMac(address);
   if (ns === source.host)
     for (const address of source.knownNeighbours())
@@ -94,7 +97,7 @@ function neighboursOf(source: NeighbourSource, ns: NetNamespace): NetInfo['neigh
     ([a], [b]) => (parseAddress(a) ?? 0) - (parseAddress(b) ?? 0),
   );
   for (const [address, device] of met) list.push({ address, mac: macOf(address), device });
-  for (const [address, { mac }] of ns.overlayNeighbours.entries())
-    list.push({ address, mac, device: 'vxlan0' });
+  for (const [address, { mac, vtep }] of ns.overlayNeighbours.entries())
+    list.push({ address, mac, vtep, device: 'vxlan0' });
   return list;
 }

@@ -102,7 +102,6 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   private readonly heardFrom = new Set<string>();
   private readonly gateway: string | undefined;
   private readonly nameServer: string | undefined;
-  private nextIndex = 2;
   private nextInode = 20001;
   private nextNamespaceId = FIRST_NAMESPACE_ID;
 
@@ -311,7 +310,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     const parsed = parseCidr(cidr);
     const address = cidr.split('/')[0]!;
     const device: NetInterface = {
-      index: this.nextIndex++,
+      index: this.host.takeIndex(),
       name,
       kind: 'ethernet',
       mac: dockerMac(address),
@@ -357,7 +356,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     policy?: BridgePolicy,
   ): NetInterface {
     const device: NetInterface = {
-      index: this.nextIndex++,
+      index: ns.takeIndex(),
       name,
       kind: 'bridge',
       mac: options.mac,
@@ -375,7 +374,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
 
   addVxlan(ns: NetNamespace, name: string, vni: number, bridge: NetInterface): void {
     ns.addInterface({
-      index: this.nextIndex++,
+      index: this.host.takeIndex(),
       name,
       kind: 'vxlan',
       mac: bridge.mac,
@@ -399,9 +398,11 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     outside: NetNamespace,
     bridge: NetInterface,
     outsideName: string,
+    /** The namespace in which the inside end is created, and which assigns its index. */
+    origin = this.host,
   ): NetInterface {
-    const index = this.nextIndex++;
-    const peerIndex = this.nextIndex++;
+    const index = inside.keepIndex(origin.takeIndex());
+    const peerIndex = this.host.takeIndex();
     const made = inside.addInterface({
       index,
       name: device.name,
@@ -444,7 +445,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     parentName: string,
   ): NetInterface {
     const parent = this.host.named(parentName)!.index;
-    const index = this.nextIndex++;
+    const index = inside.keepIndex(this.host.takeIndex());
     const kind = 'macvlan';
     const up = true;
     const made = inside.addInterface({ index, name, kind, mac, mtu, up, addresses: [], parent });

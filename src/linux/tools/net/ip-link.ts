@@ -21,7 +21,7 @@ export function linkFlags(i: Interface, all: readonly Interface[]): string {
 }
 
 export function linkState(i: Interface, all: readonly Interface[]): string {
-  if (i.kind === 'loopback' && i.up) return 'UNKNOWN';
+  if ((i.kind === 'loopback' || i.kind === 'vxlan') && i.up) return 'UNKNOWN';
   return i.up && hasCarrier(i, all) ? 'UP' : 'DOWN';
 }
 
@@ -64,3 +64,10 @@ export function linkLine(
 /** The scope of an IPv6 address. */
 export const scopeOf6 = (cidr: string) =>
   cidr === '::1/128' ? 'host' : cidr.startsWith('fe80') ? 'link' : 'global';
+
+/** The link type that `ip -d` adds, without the kernel's tuning parameters. */
+export function linkDetails({ kind, vxlan }: Interface): string {
+  if (vxlan)
+    return `    vxlan id ${vxlan.id} srcport 0 0 dstport ${vxlan.port} ttl auto ageing 300 proxy l2miss l3miss \n`;
+  return kind === 'loopback' || kind === 'ethernet' ? '' : `    ${kind} \n`;
+}

@@ -1,7 +1,8 @@
 /** ip: links, addresses, routes and neighbors of a network namespace. Models iproute2 and BusyBox. */
 import { sys, type NetInfo, type Sys } from '../../kernel';
-import { linkFlags, linkLine, linkState, scopeOf6, shownName } from './ip-link';
+import { linkDetails, linkFlags, linkLine, linkState, scopeOf6, shownName } from './ip-link';
 import { changeNetwork } from './ip-change';
+import { runNetns } from './ip-netns';
 import type { Context } from '../tool';
 
 type Interface = NetInfo['interfaces'][number];
@@ -9,6 +10,7 @@ type Interface = NetInfo['interfaces'][number];
 interface Manner {
   readonly oneLine: boolean;
   readonly brief: boolean;
+  readonly details: boolean;
   /** `-4`, `-6`: only addresses of that family, with less link detail. */
   readonly family: 4 | 6 | undefined;
 }
@@ -70,7 +72,7 @@ function interfaceText(
   manner: Manner,
 ): string {
   if (manner.brief) return brief(i, link, all);
-  const head = linkLine(tool, i, all, link);
+  const head = linkLine(tool, i, all, link) + (manner.details ? linkDetails(i) : '');
   if (link) return manner.oneLine ? joined(head) : head;
   const addresses = [
     ...(manner.family === 6 ? [] : i.addresses.map((cidr) => addressText(i, cidr))),
@@ -134,11 +136,17 @@ function* showInterfaces(
 }
 
 export function* runIp(tool: Context): Sys<number> {
+  const objectAt = tool.args.findIndex((word) => !word.startsWith('-'));
+  const first = tool.args[objectAt] ?? '';
+  if (!tool.busybox && /^-n(etns)?$/.test(tool.args[objectAt - 1] ?? ''))
+    return yield* runNetns(tool, ['exec', first, 'ip', ...tool.args.toSpliced(objectAt - 1, 2)]);
+  if (/^net(ns?)?$/.test(first)) return yield* runNetns(tool, tool.args.slice(objectAt + 1));
   const isOption = (word: string) => /^-(4|6|br|brief|c|o|oneline|s|d|color.*|h|a|n)$/.test(word);
   const options = tool.args.filter(isOption);
   const words = tool.args.filter((word) => !isOption(word));
   const manner: Manner = {
     oneLine: options.some((o) => o === '-o' || o === '-oneline'),
+    details: options.includes('-d'),
     brief: options.some((o) => o.startsWith('-br')),
     family: options.includes('-4') ? 4 : options.includes('-6') ? 6 : undefined,
   };
@@ -157,7 +165,9 @@ export function* runIp(tool: Context): Sys<number> {
   if (fits('neighbour') || fits('neighbor')) {
     const more = tool.busybox ? 'ref 1 used 0/0/0 probes 1 ' : '';
     for (const n of info.neighbours)
-      yield* tool.print(`${n.address} dev ${n.device} lladdr ${n.mac} ${more}REACHABLE\n`);
+      yield* tool.print(
+        `${n.address} dev ${n.device} lladdr ${n.mac} ${more}${n.vtep === undefined ? 'REACHABLE' : 'PERMANENT'}\n`,
+      );
     return 0;
   }
   if (object === '') {
@@ -165,14 +175,6 @@ export function* runIp(tool: Context): Sys<number> {
       'Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }\n       ip [ -force ] -batch filename\n',
     );
     return 255;
-  }
-  // `ip netns` lists only the namespaces in /run/netns. Docker doesn't register its own there, so the list is
-  // always empty.
-  if (fits('netns')) {
-    if (words.length < 2 || ['list', 'ls', 'show'].includes(words[1]!)) return 0;
-    if (words[1] === 'exec' && words[2] !== undefined)
-      return yield* missingNamespace(tool, words[2]);
-    return yield* tool.notSimulated(tool.args.join(' '));
   }
   if (fits('rule') && rest.length === 0) {
     yield* tool.print(RULES);
@@ -183,11 +185,6 @@ export function* runIp(tool: Context): Sys<number> {
   if (tool.busybox) return yield* tool.usage();
   yield* tool.say(`Object "${object}" is unknown, try "ip help".\n`);
   return 1;
-}
-
-function* missingNamespace(tool: Context, name: string): Sys<number> {
-  yield* tool.say(`Cannot open network namespace "${name}": No such file or directory\n`);
-  return 255;
 }
 
 /** Sort key for a route in the kernel's table: by address, with the default route first. */

@@ -83,27 +83,59 @@ function* runUnshare(tool: Context): Sys<number> {
   return yield* becomeProgram(tool, argv, tool.env);
 }
 
+/** Joins the namespace that a file refers to: a bound namespace, /proc/PID/ns/KIND, or a symlink to either. */
+export function* enterFile(path: string, kind: NamespaceKind): Sys<void> {
+  for (const candidate of [path, yield* readQuietly(path, true)]) {
+    const [, pid, actual] = /^\/proc\/(\d+|self)\/ns\/(\w+)$/.exec(candidate) ?? [];
+    if (pid === undefined) continue;
+    // This fails with ENOENT if the process is gone.
+    yield* sys.readlink(candidate);
+    if (actual !== kind) throw new SysError('EINVAL');
+    return yield* sys.setns(pid === 'self' ? yield* sys.getpid() : Number(pid), [kind]);
+  }
+  yield* sys.setns(path, [kind]);
+}
+
+function enterError(tool: Context, file: string, kind: NamespaceKind, { errno }: SysError): string {
+  const reason = errnoText(errno === 'ESRCH' ? 'ENOENT' : errno);
+  if (errno !== 'EINVAL' && errno !== 'EPERM')
+    return tool.busybox ? `can't open '${file}': ${reason}` : `cannot open ${file}: ${reason}`;
+  return tool.busybox
+    ? `setns(): can't reassociate to namespace '${kind}': ${reason}`
+    : `reassociate to namespace 'ns/${kind}' failed: ${reason}`;
+}
+
 function* runNsenter(tool: Context): Sys<number> {
   const options = yield* tool.options({
     short: 't:m::u::i::n::p::U::C::aF',
     long: { ...LONG, target: '=t', all: 'a' },
     posix: true,
   });
-  const target = Number(options.values.get('t') ?? NaN);
-  if (!(target > 0)) {
-    if (tool.busybox) yield* tool.usage();
-    return yield* tool.fail('no target PID specified for --all'.replace(' for --all', ''));
-  }
   const kinds: NamespaceKind[] = options.flags.has('a')
     ? Object.values(KINDS).filter((k) => k !== 'user')
     : kindsOf(options);
-  const done = yield* sys.attempt(sys.setns(target, kinds));
-  if (done instanceof SysError) {
-    const file = `/proc/${target}/ns/${kinds[0] ?? 'mnt'}`;
-    const reason = errnoText(done.errno === 'ESRCH' ? 'ENOENT' : done.errno);
-    return yield* tool.fail(
-      tool.busybox ? `can't open '${file}': ${reason}` : `cannot open ${file}: ${reason}`,
-    );
+  const files = new Map<NamespaceKind, string>();
+  // The mount namespace comes last, because entering it changes what the other paths refer to.
+  for (const [letter, kind] of Object.entries(KINDS).reverse()) {
+    const file = options.values.get(letter);
+    if (file) files.set(kind, file);
+  }
+  const ofTarget = kinds.filter((kind) => !files.has(kind));
+  const needsTarget = ofTarget.length > 0 || files.size === 0;
+  const target = Number(options.values.get('t') ?? NaN);
+  if (needsTarget && !(target > 0)) {
+    if (tool.busybox) yield* tool.usage();
+    return yield* tool.fail('no target PID specified');
+  }
+  for (const [kind, file] of files) {
+    const done = yield* sys.attempt(enterFile(file, kind));
+    if (done instanceof SysError) return yield* tool.fail(enterError(tool, file, kind, done));
+  }
+  if (needsTarget) {
+    const done = yield* sys.attempt(sys.setns(target, ofTarget));
+    const [kind = 'mnt'] = ofTarget;
+    if (done instanceof SysError)
+      return yield* tool.fail(enterError(tool, `/proc/${target}/ns/${kind}`, kind, done));
   }
   const argv = options.operands.length > 0 ? options.operands : shellOf(tool);
   return yield* becomeProgram(tool, argv, tool.env);

@@ -71,7 +71,8 @@ function* startService(
 ): Sys<void> {
   if (service.deploy?.replicas === 0) return;
   const wanted = Object.entries(service.depends_on ?? {});
-  if (yield* waitForAll(session, project, service.name, wanted, containers, waitTimeout)) return;
+  if (yield* waitForAll(session, project, service.name, wanted, containers, waitTimeout))
+    throw new CliError('timeout waiting for dependencies');
   if (containers.length === 0) {
     if (scaleOf(service) === 0) return;
     throw new CliError(`service "${service.name}" has no container to start`);

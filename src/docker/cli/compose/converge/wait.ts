@@ -52,7 +52,8 @@ export function* waitForAll(
   containers: readonly Container[],
   timeout: number,
 ): Sys<boolean> {
-  const group = session.group();
+  // Compose reports a failed dependency only after the others have settled.
+  const group = session.group(false);
   const startUs = (yield* sys.clock()).monotonicUs;
   const endUs = timeout > 0 ? startUs + timeout * 1e6 : Infinity;
   let isLate = false;
@@ -72,6 +73,8 @@ export function* waitForAll(
           yield* sys.sleep(TICK_US);
           if ((yield* sys.clock()).monotonicUs >= endUs) {
             isLate = true;
+            if (dependency.condition === 'service_healthy')
+              yield* tell(session, awaited, (id) => failed(id));
             return;
           }
           if (yield* isReached(session, name, dependency, awaited)) return;

@@ -1,0 +1,47 @@
+/**
+ * Files that refer to network namespaces, such as those in /var/run/docker/netns. Linux bind-mounts them from
+ * nsfs. Here they are ordinary empty files that `setns` recognizes by inode.
+ */
+import type { Inode } from './files/filesystem';
+import type { Kernel } from './kernel';
+import type { NetworkNamespace } from './network-calls';
+import { SysError } from './syscalls';
+
+interface Binding {
+  readonly namespace: NetworkNamespace;
+  readonly dir: Inode;
+  readonly name: string;
+  readonly inode: Inode;
+}
+
+export class NamespaceFiles {
+  private readonly bindings = new Map<number, Binding>();
+
+  constructor(private readonly kernel: Kernel) {}
+
+  bind(directory: string, name: string, namespace: NetworkNamespace): void {
+    try {
+      this.kernel.makeDirectories(directory);
+      const dir = this.kernel.find(`${directory}/`).inode;
+      const inode =
+        dir.fs.lookup(dir, name) ??
+        dir.fs.create(dir, name, { type: 'file', mode: 0o444, uid: 0, gid: 0 });
+      this.bindings.set(namespace.id, { namespace, dir, name, inode });
+    } catch (error) {
+      // A user can fill or damage /run. The namespace then works without its file.
+      if (!(error instanceof SysError)) throw error;
+    }
+  }
+
+  unbind(namespaceId: number): void {
+    const binding = this.bindings.get(namespaceId);
+    if (!binding) return;
+    this.bindings.delete(namespaceId);
+    const { dir, name, inode } = binding;
+    if (inode.type === 'file' && dir.fs.lookup(dir, name) === inode) dir.fs.unlink(dir, name);
+  }
+
+  namespaceOf(file: Inode): NetworkNamespace | undefined {
+    return [...this.bindings.values()].findLast(({ inode }) => inode === file)?.namespace;
+  }
+}
