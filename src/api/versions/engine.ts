@@ -237,6 +237,9 @@ export const NUMBERS_INTERFACES_LOCALLY: ByRelease<boolean> = { '20.10': false, 
 /** Whether a burst of container output is logged one stream at a time, starting with the first one written. */
 export const LOGS_BURSTS_BY_STREAM: ByRelease<boolean> = { '20.10': false, '28': true };
 
+/** Whether standalone containers that are requested together start together. Only Compose depends on this. */
+export const STARTS_TOGETHER: ByRelease<boolean> = { '20.10': false, '28': true };
+
 /** When a task fails if it is on both the host network and another network. */
 export const HOST_CONFLICT_STAGE: ByRelease<'create' | 'start'> = {
   '20.10': 'create',

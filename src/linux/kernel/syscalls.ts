@@ -461,6 +461,8 @@ export interface NetInfo {
   readonly ipvsTimeouts: readonly number[];
   /** Rules of the nat table as `iptables -t nat -S` prints them. */
   readonly natRules: readonly string[];
+  /** Rules of the mangle table, which mark connections for IPVS. */
+  readonly markRules: readonly string[];
   /** IPVS services with their destinations as `ipvsadm -ln` would show them. */
   readonly ipvs: readonly {
     readonly mark: number;

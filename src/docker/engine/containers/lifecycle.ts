@@ -6,6 +6,7 @@
 import {
   DISCONNECTS_BEFORE_DEATH,
   RUNNING_CONTAINER_STAYS,
+  STARTS_TOGETHER,
   releaseOf,
   withWording,
   DIE_EVENT_HAS_DURATION,
@@ -92,7 +93,7 @@ export class Lifecycle implements Wakeable {
     // Starting is CPU-bound, so containers queue. Standalone containers that are requested together start
     // together, because Compose services without depends_on expect to find each other.
     const isTask = container.config.Labels?.['com.docker.swarm.task.id'] !== undefined;
-    if (isTask || runtime.now >= this.batchOpenUntil) {
+    if (isTask || !this.core.inRelease(STARTS_TOGETHER) || runtime.now >= this.batchOpenUntil) {
       this.startingUntil = Math.max(this.startingUntil, runtime.now) + START_US;
       this.batchOpenUntil = isTask ? 0 : runtime.now + BATCH_US;
     }

@@ -172,3 +172,12 @@ function printRule(rule: NatRule): string {
       return `-A POSTROUTING -d ${rule.subnet} -m ipvs --ipvs -j SNAT --to-source ${rule.source}`;
   }
 }
+
+/** Prints a rule as `iptables -t mangle -S` does. */
+export function printMarkRule(rule: MarkRule): string {
+  const match =
+    rule.kind === 'port'
+      ? `PREROUTING -p ${rule.protocol} -m ${rule.protocol} --dport ${rule.port}`
+      : `INPUT -d ${rule.address}/32`;
+  return `-A ${match} -j MARK --set-xmark 0x${rule.mark.toString(16)}/0xffffffff`;
+}

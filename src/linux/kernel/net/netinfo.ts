@@ -2,22 +2,24 @@
 import type { NetInfo } from '../syscalls';
 import { dockerMac, parseAddress } from './addresses';
 import type { NetNamespace, Route } from './namespace';
-import { printNatRules } from './nat';
+import { printMarkRule, printNatRules } from './nat';
 
 /** Supplies the node's LAN neighbors (ARP entries), which the network stack tracks instead of a namespace. */
 export interface NeighbourSource {
   readonly host: NetNamespace;
+  readonly vxlanPort: number;
   knownNeighbours(): readonly string[];
 }
 
 export function describeNamespace(source: NeighbourSource, ns: NetNamespace): NetInfo {
   return {
-    interfaces: interfacesOf(ns),
+    interfaces: interfacesOf(ns, source.vxlanPort),
     routes: ns.routes.filter((route) => !isRoute6(route)),
     routes6: ns.routes.filter(isRoute6),
     sockets: socketsOf(ns),
     neighbours: neighboursOf(source, ns),
     ipvsTimeouts: ns.ipvsTimeouts,
+    markRules: ns.markRules.map(printMarkRule),
     natRules: printNatRules(ns.natRules),
     ipvs: [...ns.ipvs.values()].map((service) => ({
       mark: service.mark,
@@ -29,7 +31,7 @@ export function describeNamespace(source: NeighbourSource, ns: NetNamespace): Ne
 
 const isRoute6 = ({ destination, gateway = '' }: Route) => `${destination}${gateway}`.includes(':');
 
-function interfacesOf(ns: NetNamespace): NetInfo['interfaces'] {
+function interfacesOf(ns: NetNamespace, vxlanPort: number): NetInfo['interfaces'] {
   const list = [...ns.interfaces.values()].sort((a, b) => a.index - b.index);
   return list.map((device) => {
     const master = device.master === undefined ? undefined : ns.interfaces.get(device.master);
@@ -47,7 +49,7 @@ function interfacesOf(ns: NetNamespace): NetInfo['interfaces'] {
       ...(device.parent === undefined ? {} : { peerIndex: device.parent }),
       ...(device.vni === undefined
         ? {}
-        : { peerIndex: device.index, vxlan: { id: device.vni, port: 4789 } }),
+        : { peerIndex: device.index, vxlan: { id: device.vni, port: vxlanPort } }),
       addresses: device.addresses.filter((cidr) => !cidr.includes(':')),
       addresses6: device.addresses.filter((cidr) => cidr.includes(':')),
     };

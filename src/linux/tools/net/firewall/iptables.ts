@@ -7,7 +7,7 @@ import { commit, edit, findChain } from './edit';
 import { listChain, ruleLines } from './listing';
 import { usageError, VERSION } from './rule';
 
-/** Tables that Docker does not use have their built-in chains but no rules. */
+/** The built-in chains of the tables that are empty, apart from the load balancers' mangle rules. */
 const EMPTY_TABLES: Readonly<Record<string, readonly string[]>> = wordTable({
   raw: ['PREROUTING', 'OUTPUT'],
   mangle: ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'],
@@ -30,7 +30,13 @@ function* readTable(tool: Context, table: string): Sys<FilterChain[]> {
     return [...chains.filter(({ policy }) => policy), ...own];
   }
   const names = EMPTY_TABLES[table];
-  if (names) return names.map((name) => newChain(name, 'ACCEPT'));
+  const rules = table === 'mangle' ? (yield* sys.netinfo()).markRules : [];
+  if (names)
+    return mergeRules(
+      names.map((name) => newChain(name, 'ACCEPT')),
+      [],
+      rules,
+    );
   yield* tool.say(`${VERSION}: table '${table}' does not exist\n`);
   yield* tool.say('Perhaps iptables or your kernel needs to be upgraded.\n');
   throw new ToolExit(3);
@@ -72,7 +78,8 @@ function* runIptables(tool: Context): Sys<number> {
       : shown.map((chain) => listChain(chain, chains, flags));
     yield* tool.print(parts.join('\n'));
   } else if (!change) yield* usageError(tool, 'no command specified');
-  if (!change || (table in EMPTY_TABLES && 'FXZ'.includes(change))) return 0;
+  const isEmpty = table in EMPTY_TABLES && chains.every(({ rules }) => rules.length === 0);
+  if (!change || (isEmpty && 'FXZ'.includes(change))) return 0;
   if (table !== 'filter') return yield* tool.notSimulated('changes to tables other than filter');
   yield* edit(tool, chains, change, args);
   yield* commit(tool, chains);
@@ -85,7 +92,8 @@ function* runSave(tool: Context): Sys<number> {
     long: { counters: 'c', table: '=t' },
   });
   const asked = values.get('t');
-  for (const table of asked === undefined ? ['filter', 'nat'] : [asked]) {
+  const mangle = (yield* sys.netinfo()).markRules.length > 0 ? ['mangle'] : [];
+  for (const table of asked === undefined ? [...mangle, 'filter', 'nat'] : [asked]) {
     const chains = yield* readTable(tool, table);
     const date = formatTime('%a %b %e %H:%M:%S %Y', (yield* sys.clock()).unixUs);
     const lines = [

@@ -100,6 +100,8 @@ function describe({ name, value, isNegated }: RuleOption, isNumeric: boolean): s
       return `${name.slice(2)} ${not}${ports}`;
     case '--tcp-flags':
       return `flags:${not}${isNumeric ? '0x17/0x02' : `${value}/SYN`}`;
+    case '--set-xmark':
+      return `MARK set ${value.split('/')[0]!}`;
     case '--comment':
       return `/* ${value.replace(/^"|"$/g, '')} */`;
     case '--icmp-type':
