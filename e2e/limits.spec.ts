@@ -18,7 +18,8 @@ test('a Dockerfile is checked before it is built', async ({ page }) => {
   await prompt(page);
   await dropFolder(page, 'site', { Dockerfile: DOCKERFILE });
   const told = page.getByRole('status').filter({ hasText: 'in /root/site' });
-  await expect(told).toContainText('Line 3: rake is not simulated; the build will fail here.');
+  await expect(told).toContainText('Dockerfile:3: rake is not simulated');
+  await expect(told).toContainText('site may need a placeholder');
   await enter(page, 'edit site/Dockerfile');
   const limits = page.getByRole('region', { name: 'Not simulated' });
   await expect(limits).toContainText('Line 3: rake is not simulated');

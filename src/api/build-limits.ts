@@ -12,6 +12,11 @@ export interface BuildLimitsQuestion {
   readonly args: Readonly<Record<string, string>>;
   /** The stage to build; '' means the last stage. */
   readonly target: string;
+  /**
+   * Set for a project report, which also lists mistakes. Has the names at the top of the build context, and the
+   * service's own command and entrypoint (empty if it has none).
+   */
+  readonly service?: Readonly<Record<'entries' | 'command' | 'entrypoint', readonly string[]>>;
 }
 
 export interface BuildLimit {
@@ -23,4 +28,22 @@ export interface BuildLimit {
    * isn't simulated.
    */
   readonly stops: boolean;
+  /** What the limit means for the app; `real` by default. */
+  readonly verdict?: Verdict | undefined;
+}
+
+/** How a service will run, from best to worst. */
+export const VERDICTS = {
+  real: 'runs for real',
+  placeholder: 'runs as a placeholder',
+  offer: 'may need a placeholder',
+  unsupported: "can't run in Drydock",
+  mistake: 'has a mistake that real Docker also rejects',
+} as const;
+export type Verdict = keyof typeof VERDICTS;
+
+export interface ServiceReport {
+  readonly name: string;
+  readonly verdict: Verdict;
+  readonly reasons: readonly string[];
 }

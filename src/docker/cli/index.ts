@@ -1,7 +1,7 @@
 /** The docker CLI: a single program that runs on system calls and talks only to the Engine API. */
 export { composeOf } from './standalone';
 export { dockerOf } from './program';
-export { askBuildLimits, limitsText } from './limits';
+export { askBuildLimits, hasComposeFile, limitsText, reportProject, reportText } from './limits';
 export { lookAtProjects, type Origins } from './compose/preview';
 export { root as dockerCommands } from './commands';
 export { commandsOf } from './tree';

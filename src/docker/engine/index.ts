@@ -26,3 +26,4 @@ export * from './network';
 export { ENGINE_ROUTES } from './api-routes';
 export { stagesAhead, type StageAhead } from './build/stages-ahead';
 export { basicAuth, decodeCredentials } from './registry/credentials';
+export { downloadIn, publicHost } from './placeholders/build-steps';

@@ -4,7 +4,7 @@
  */
 import { ApiCall, type ApiRequest, type LookAnswer } from '../../api';
 import { NO_BYTES } from '../../lib/base';
-import { askBuildLimits } from '../../docker/cli'; // deferred
+import { askBuildLimits, reportProject } from '../../docker/cli'; // deferred
 import { attempt, SysError } from '../../linux/kernel';
 import { containerXray } from './container-xray';
 import { gossipXray } from './gossip-xray';
@@ -65,6 +65,11 @@ function answerXray(system: System, call: ApiCall): void {
     if (found) call.json(200, found);
     else call.fail({ status: 404, message: 'This node is not part of a swarm' });
   } else if (call.path === '/xray/build-limits') answerLimits(system, call);
+  else if (call.path === '/xray/project-report')
+    call.json(
+      200,
+      readNow(system, reportProject(call.query.get('folder') ?? '/', { HOME: '/root' })),
+    );
   else if (call.path === '/xray/projects') call.json(200, projectsXray(system, call.query));
   else if (call.path === '/xray/events') answerEvents(system, call);
   else if (call.path === '/xray/files') answerFile(system, call);

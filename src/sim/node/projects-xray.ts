@@ -20,10 +20,20 @@ export function projectsXray(system: System, query: ReadonlyMap<string, string>)
     return found && !isApiError(found) ? found : undefined;
   };
   const wanted = { name: query.get('project'), folder: query.get('folder') };
-  return readNow(
+  const xray = readNow(
     system,
     lookAtProjects(wanted, origins, (place) => isWorkedOn(system, place)),
   );
+  if (!xray.shown) return xray;
+  // Unlike the API, the engine's summaries for the page label placeholders.
+  const labels = new Map(
+    system.daemon?.engine.containerSummaries().map(({ Id, Labels }) => [Id, Labels]),
+  );
+  const containers = xray.shown.containers.map((each) => ({
+    ...each,
+    Labels: labels.get(each.Id) ?? each.Labels,
+  }));
+  return { ...xray, shown: { ...xray.shown, containers } };
 }
 
 /**

@@ -1,8 +1,12 @@
 /** Drag and drop onto the whole page, and the notice with the result. */
 import { X } from 'lucide-react';
-import { useEffect } from 'react';
+import { Suspense, lazy, useEffect } from 'react';
 import './archive.css';
 import { frontNode, setDrop, useDrop } from './archive-drop';
+
+const ProjectReport = lazy(async () => ({
+  default: (await import('./ProjectReport')).ProjectReport,
+}));
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
 
@@ -58,7 +62,12 @@ export function DropTarget() {
   return (
     <div className="corner-note drop-told" role={drop.kind === 'refused' ? 'alert' : 'status'}>
       {drop.kind === 'loading' && <p>Loading {drop.name}…</p>}
-      {drop.kind === 'loaded' && <p>{drop.text}</p>}
+      {drop.kind === 'loaded' && (
+        <div>
+          <p>{drop.text}</p>
+          <Suspense>{drop.services && <ProjectReport services={drop.services} />}</Suspense>
+        </div>
+      )}
       {drop.kind === 'refused' && (
         <p>
           <b>{drop.name}</b> was rejected, and nothing was changed: {drop.text}.

@@ -2,6 +2,7 @@
  * Loads a dropped `docker save` archive or OCI layout on the active terminal's node, like `docker load`. The engine
  * validates the archive.
  */
+import type { ServiceReport } from '../../api';
 import { create } from 'zustand';
 import { decodeUtf8 } from '../../lib/base';
 import { expectBytes } from '../share/way-back';
@@ -16,7 +17,7 @@ export type Drop =
   /** A file is being dragged over the page. */
   | { readonly kind: 'over' }
   | { readonly kind: 'loading'; readonly name: string }
-  | { readonly kind: 'loaded'; readonly text: string }
+  | { readonly kind: 'loaded'; readonly text: string; readonly services?: readonly ServiceReport[] }
   | { readonly kind: 'refused'; readonly name: string; readonly text: string };
 
 export const useDrop = create<{ readonly drop: Drop }>(() => ({ drop: { kind: 'none' } }));

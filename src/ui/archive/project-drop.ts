@@ -2,7 +2,8 @@
  * Copies a dropped project folder to the home directory of the active terminal's node. Generated folders, such as
  * node_modules, are skipped and reported.
  */
-import { limitText, readBuildLimits } from '../editor/build-limits';
+import { jsonRequest, type ServiceReport } from '../../api';
+import { decodeUtf8 } from '../../lib/base';
 import { joinNames, plural } from '../state/words';
 import { host } from '../state/cluster';
 import { setView } from '../state/page-store';
@@ -14,7 +15,6 @@ const BATCH = 100;
 /** The folder name for loose files. */
 const NO_NAME = 'project';
 const HOME = '/root';
-const LIMITS_SHOWN = 4;
 
 /** Writes in batches: each round trip to the cluster costs more than a small file does. */
 async function writeFiles(node: string, files: readonly Found[]): Promise<void> {
@@ -51,8 +51,7 @@ export async function dropProject(entries: readonly FileSystemEntry[]): Promise<
   const without = left.size > 0 ? `, without ${joinNames([...left])}` : '';
   const text = `${node}: ${plural(files.length, 'file')} in ${folder}${without}`;
   setDrop({ kind: 'loaded', text });
-  if (files.some(({ path }) => path === `${name}/Dockerfile`))
-    await tellLimits(node, `${folder}/Dockerfile`, text);
+  await showReport(node, folder, text);
   if (!files.some(({ path }) => COMPOSE.test(path.slice(name.length + 1)))) return;
   const { showProject } = await import('../views/compose/chosen');
   showProject(node, folder);
@@ -69,13 +68,10 @@ export async function dropFile(file: File): Promise<void> {
   setDrop({ kind: 'loaded', text: `${node}: copied to ${path}` });
 }
 
-/** Reports unsupported Dockerfile instructions before the first build. */
-async function tellLimits(node: string, path: string, text: string): Promise<void> {
-  const limits = await readBuildLimits(node, path);
-  if (limits.length === 0) return;
-  const shown = limits.slice(0, LIMITS_SHOWN).map(limitText);
-  const more = limits.length - shown.length;
-  const rest = more > 0 ? [`Run "chaos limits ${path}" to see ${more} more.`] : [];
-  const lines = [text, 'Not everything in its Dockerfile is simulated:', ...shown, ...rest];
-  setDrop({ kind: 'loaded', text: lines.join('\n') });
+/** Adds the project report to the notice. Real mode has none, because everything runs there. */
+async function showReport(node: string, folder: string, text: string): Promise<void> {
+  const address = `/xray/project-report?folder=${encodeURIComponent(folder)}`;
+  const { status, body } = await host().look(node, jsonRequest('GET', address));
+  const services = status === 200 ? (JSON.parse(decodeUtf8(body)) as ServiceReport[]) : [];
+  if (services.length > 0) setDrop({ kind: 'loaded', text, services });
 }

@@ -18,7 +18,7 @@ export interface PlannedBuild {
 }
 
 /** Names of the context files that determine what the image installs and starts. */
-const TELLING = /^package\.json$|requirements[\w.-]*\.txt$|\.sh$/;
+const TELLING = /^(package\.json|go\.mod)$|requirements[\w.-]*\.txt$|\.sh$/;
 const SKIPPED = /^(\.git|node_modules|vendor|\.venv|__pycache__)$/;
 const LEVELS_MAX = 4;
 const FOLDERS_MAX = 200;
@@ -44,7 +44,7 @@ export function* askBuildLimits({
   return yield* ifPossible(post<readonly BuildLimit[]>(BUILD_LIMITS, { body: question }));
 }
 
-function* textOf(path: string): Sys<string | undefined> {
+export function* textOf(path: string): Sys<string | undefined> {
   const text = yield* sys.attemptExcept(sys.readText(path), 'EINTR');
   return text instanceof SysError ? undefined : text;
 }
@@ -53,7 +53,7 @@ function* textOf(path: string): Sys<string | undefined> {
  * Reads the build context files that determine what the image installs and starts. The result is keyed by
  * path, with the least deeply nested files first.
  */
-function* tellingFiles(context: string): Sys<Map<string, string>> {
+export function* tellingFiles(context: string): Sys<Map<string, string>> {
   const found = new Map<string, string>();
   const folders = [''];
   for (let i = 0; i < folders.length && i < FOLDERS_MAX; i++) {

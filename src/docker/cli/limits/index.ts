@@ -1,3 +1,4 @@
 /** A check that runs before a build and finds the parts of the build that are not simulated. */
 export { askBuildLimits } from './ask';
-export { limitsText } from './words';
+export { limitsText, reportText } from './words';
+export { hasComposeFile, reportProject } from './project';

@@ -1,5 +1,5 @@
 /** Terminal output that lists the parts of a build that are not simulated. */
-import type { BuildLimit } from '../../../api';
+import { ALLOW_PLACEHOLDERS, VERDICTS, type BuildLimit, type ServiceReport } from '../../../api';
 
 /** Formats the note about the parts of a build that are not simulated. Returns '' if there are none. */
 export function limitsText(limits: readonly BuildLimit[], dockerfile: string): string {
@@ -12,4 +12,14 @@ export function limitsText(limits: readonly BuildLimit[], dockerfile: string): s
     ? 'this build needs features that are not simulated'
     : 'parts of this build use placeholders';
   return `Note from Drydock: ${head}.\n${lines.join('')}`;
+}
+
+export function reportText(services: readonly ServiceReport[]): string {
+  const lines = services.flatMap(({ name, verdict, reasons }) => [
+    `${name} ${VERDICTS[verdict]}`,
+    ...reasons.map((reason) => `  ${reason}`),
+  ]);
+  if (services.some(({ verdict }) => verdict === 'offer'))
+    lines.push(`To allow placeholders, run "chaos ${ALLOW_PLACEHOLDERS}".`);
+  return `${lines.join('\n')}\n`;
 }

@@ -2,6 +2,7 @@
  * Pre-build analysis of a Dockerfile: the stages its target needs, and the programs and files of their base
  * images.
  */
+import { isReferenceError, parseReference, type Verdict } from '../../../api';
 import type { EngineCore } from '../core';
 import { findImage } from './buildkit/image-source';
 import { planStages, type StagePlan } from './buildkit/stages';
@@ -9,6 +10,7 @@ import { parseDockerfile } from './dockerfile/dockerfile';
 import { BuildFailure } from './dockerfile/failure';
 import { parseStages, type Instruction } from './dockerfile/instructions';
 import { ImagePrograms } from './image-programs';
+import { mayLack } from '../../hub';
 
 export interface StageAhead {
   readonly lines: readonly [number, number];
@@ -22,21 +24,20 @@ export interface StageAhead {
    */
   readonly image: ImagePrograms | undefined;
   readonly isScratch: boolean;
+  /** What it means if the base image is missing. */
+  readonly ifMissing: Verdict;
   readonly instructions: readonly Instruction[];
   /** Images that a COPY takes files from. */
   readonly sources: ReadonlyMap<Instruction, ImagePrograms>;
 }
 
-/**
- * Returns the stages that the target needs, or undefined if the Dockerfile is invalid. The build itself
- * reports that error.
- */
+/** Returns the stages that the target needs, or the error of an invalid Dockerfile. */
 export function stagesAhead(
   core: EngineCore,
   text: string,
   buildArgs: ReadonlyMap<string, string>,
   target: string,
-): readonly StageAhead[] | undefined {
+): readonly StageAhead[] | BuildFailure {
   try {
     const parsed = parseDockerfile(text, { heredocs: true });
     const stages = parseStages(parsed.lines);
@@ -45,7 +46,7 @@ export function stagesAhead(
     const own = plan.reachable.filter(({ index }) => index !== undefined);
     return own.map((state) => ahead(core, state, own));
   } catch (error) {
-    if (error instanceof BuildFailure) return undefined;
+    if (error instanceof BuildFailure) return error;
     throw error;
   }
 }
@@ -64,9 +65,16 @@ function ahead(core: EngineCore, state: StagePlan, all: readonly StagePlan[]): S
     base: base < 0 ? undefined : base,
     image: imageOf(core, state),
     isScratch,
+    ifMissing: verdictIfMissing(core, baseName),
     instructions: stage.instructions,
     sources,
   };
+}
+
+function verdictIfMissing({ puller, hub }: EngineCore, name: string): Verdict {
+  const reference = parseReference(name);
+  if (isReferenceError(reference)) return 'mistake';
+  return mayLack(hub, reference) ? 'offer' : puller.isData(reference) ? 'mistake' : 'unsupported';
 }
 
 function imageOf(core: EngineCore, state: StagePlan): ImagePrograms | undefined {

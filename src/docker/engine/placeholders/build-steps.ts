@@ -12,12 +12,17 @@ const UNREACHABLE = new RegExp(
   String.raw`(?:resolve host(?: address)?:?|bad address|ENOTFOUND|EAI_AGAIN|getaddrinfo for|connect to|unable to access) ['‘]?(?:https?://)?${HOST}`,
 );
 
+/** The internet host that a shell command downloads from. */
+export const downloadIn = (command: string) => DOWNLOAD.exec(command)?.[1];
+/** The host of a URL, if it's on the internet. */
+export const publicHost = (url: string) => PUBLIC_URL.exec(url)?.[1];
+
 const notDownloaded = (host: string) => incomplete(`nothing was downloaded from ${host}`);
 const NO_INTERNET = "Nodes can't reach the internet.";
 
 /** The note for an `ADD` from the internet that continues with an empty file; undefined if the step must fail. */
 export function skipDownload(core: EngineCore, url: string): string | undefined {
-  const host = core.hub.isPartial ? PUBLIC_URL.exec(url)?.[1] : undefined;
+  const host = core.hub.isPartial ? publicHost(url) : undefined;
   return host && offerPlaceholder(core.kernel, host, NO_INTERNET) ? notDownloaded(host) : undefined;
 }
 
@@ -48,7 +53,7 @@ export class RunNotes {
     argv: readonly string[],
   ) {
     this.command = (argv[1] === '-c' ? argv.slice(2) : argv).join(' ');
-    this.noteHost(DOWNLOAD.exec(this.command)?.[1]);
+    this.noteHost(downloadIn(this.command));
   }
 
   private add(note: string): void {

@@ -5,10 +5,17 @@
  */
 import { limitOfNpmProgram } from '../../../guests';
 import type { BuildLimit, BuildLimitsQuestion } from '../../../api';
-import { stagesAhead, type Engine, type StageAhead } from '../../../docker/engine';
+import {
+  stagesAhead,
+  downloadIn,
+  publicHost,
+  type Engine,
+  type StageAhead,
+} from '../../../docker/engine';
 import { commandsOfScript } from '../../../linux/tools';
 import { fileNamed, installedBy, projectOf, type Texts } from './installs';
 import { limitOfProgram, type ProgramLimit } from './programs';
+import { joinPath } from '../../../lib/go-compat';
 
 type Instruction = StageAhead['instructions'][number];
 type Lines = BuildLimit['lines'];
@@ -27,16 +34,21 @@ const BUILT_IN =
 /** Maximum depth to which scripts that start other scripts are analyzed. */
 const DEPTH_MAX = 3;
 const NAMES_MAX = 6;
+const NO_LINES: Lines = [0, 0];
 
 export function buildLimits(engine: Engine, question: BuildLimitsQuestion): readonly BuildLimit[] {
-  const { dockerfile, files, args, target } = question;
+  const { dockerfile, files, args, target, service } = question;
   const plan = stagesAhead(engine.core, dockerfile, new Map(Object.entries(args)), target);
-  if (!plan) return [];
+  // Outside a project report, the build itself reports an invalid Dockerfile.
+  if (plan instanceof Error)
+    return service
+      ? [{ lines: plan.lines ?? NO_LINES, text: plan.message, stops: true, verdict: 'mistake' }]
+      : [];
   const texts: Texts = new Map(Object.entries(files));
   const stages: StageReader[] = [];
   for (const stage of plan) {
     const base = stage.base === undefined ? undefined : stages[stage.base];
-    stages.push(new StageReader(stage, base, texts, dockerfile.split('\n')));
+    stages.push(new StageReader(stage, base, texts, dockerfile.split('\n'), service));
   }
   stages.at(-1)?.readStart();
   const found = stages.flatMap((stage) => stage.found);
@@ -61,6 +73,7 @@ class StageReader {
     base: StageReader | undefined,
     private readonly files: Texts,
     private readonly source: readonly string[],
+    private readonly service: BuildLimitsQuestion['service'],
   ) {
     this.programs = new Map(base?.programs);
     this.image = base ? base.image : stage.image;
@@ -68,18 +81,20 @@ class StageReader {
     this.cmd = base?.cmd;
     if (!base && !this.image && !stage.isScratch)
       this.tell(stage.lines, {
-        text: `image ${stage.baseName} is not available in Drydock`,
+        text: `image ${stage.baseName} ${service && stage.ifMissing === 'mistake' ? 'is neither on this node nor a known official image' : 'is not available in Drydock'}`,
         stops: true,
+        verdict: stage.ifMissing,
       });
     for (const instruction of stage.instructions) this.read(instruction);
   }
 
-  private tell(lines: Lines, { text, stops }: ProgramLimit): void {
+  private tell(lines: Lines, { text, stops, verdict }: ProgramLimit): void {
     const isEnd = this.isStarting && stops;
     this.found.push({
       lines,
       text: isEnd ? `${text}, so the container exits immediately` : text,
       stops: stops && !this.isStarting,
+      verdict: verdict ?? (stops ? 'offer' : undefined),
     });
   }
 
@@ -96,6 +111,25 @@ class StageReader {
       // A new ENTRYPOINT discards the base image's CMD.
       this.cmd = undefined;
     } else if (instruction.kind === 'copy') this.readCopy(instruction);
+    if ('paths' in instruction && 'from' in instruction && instruction.from === '')
+      for (const path of instruction.paths.slice(0, -1)) this.readSource(path, lines);
+  }
+
+  /** Checks a source of `COPY` or `ADD`, unless it has a wildcard or a variable. */
+  private readSource(path: string, lines: Lines): void {
+    this.readDownload(publicHost(path), lines);
+    const top = /^\/([\w.-]+)(\/|$)/.exec(joinPath('/', path))?.[1];
+    if (top !== undefined && this.service?.entries.includes(top) === false)
+      this.tell(lines, {
+        text: `${path} is not in the build context`,
+        stops: true,
+        verdict: 'mistake',
+      });
+  }
+
+  private readDownload(host: string | undefined, lines: Lines): void {
+    if (host !== undefined && !this.isStarting)
+      this.tell(lines, { text: `cannot download from ${host}`, stops: true });
   }
 
   private readCopy(instruction: Extract<Instruction, { kind: 'add' | 'copy' }>): void {
@@ -133,6 +167,13 @@ class StageReader {
     const names = this.namesOf(path);
     const limit = ofProject && names.length === 0 ? npmLimit(name) : limitOfProgram(names);
     if (limit) return this.tell(at, { ...limit, text: `${name} ${limit.text}` });
+    this.readDownload(downloadIn(words.join(' ')), at);
+    if (this.service && name === 'go' && /^require/m.test(fileNamed('go.mod', this.files) ?? ''))
+      this.tell(at, {
+        text: 'go builds a placeholder if Drydock lacks one of the required modules',
+        stops: false,
+        verdict: 'offer',
+      });
     this.readInstall(
       words.map((word) => word ?? ''),
       lines,
@@ -162,7 +203,11 @@ class StageReader {
         stops: true,
       });
     if (named.length > 0)
-      this.tell(at(named), { text: `installed as placeholders: ${listed(named)}`, stops: false });
+      this.tell(at(named), {
+        text: `installed as placeholders: ${listed(named)}`,
+        stops: false,
+        verdict: 'offer',
+      });
   }
 
   /**
@@ -195,10 +240,14 @@ class StageReader {
   readStart(): void {
     this.isStarting = true;
     const { config } = this.image ?? {};
-    const preset = (words: readonly string[] | null | undefined): Start | undefined =>
-      words?.[0] === undefined
-        ? undefined
-        : { command: { words, shell: false }, lines: this.stage.lines };
+    const preset = (
+      words: readonly string[] | null | undefined,
+      lines = this.stage.lines,
+    ): Start | undefined =>
+      words?.[0] === undefined ? undefined : { command: { words, shell: false }, lines };
+    const override = preset(this.service?.entrypoint, NO_LINES);
+    this.entrypoint = override ?? this.entrypoint;
+    this.cmd = preset(this.service?.command, NO_LINES) ?? (override ? undefined : this.cmd);
     const entrypoint = this.entrypoint ?? preset(config?.Entrypoint);
     const cmd = this.cmd ?? (this.entrypoint ? undefined : preset(config?.Cmd));
     const starts =
@@ -222,7 +271,11 @@ function npmLimit(name: string): ProgramLimit | undefined {
   if (limit === undefined) return undefined;
   return limit === 'fails'
     ? { text: 'is not simulated', stops: true }
-    : { text: 'does not compile code: its output is a placeholder', stops: false };
+    : {
+        text: 'does not compile code: its output is a placeholder',
+        stops: false,
+        verdict: 'placeholder',
+      };
 }
 
 /** Strips leading wrappers such as `sudo` and `env A=b`, and their options. */

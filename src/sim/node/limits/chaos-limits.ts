@@ -4,9 +4,16 @@
  * include the run's notices, and `--used` prints only those. Every other `chaos`
  * command is passed on to its usual handler.
  */
-import { askBuildLimits, limitsText } from '../../../docker/cli';
-import { SysError, sys, type Program, type Sys } from '../../../linux/kernel';
+import {
+  askBuildLimits,
+  limitsText,
+  hasComposeFile,
+  reportProject,
+  reportText,
+} from '../../../docker/cli';
+import { SysError, sys, type Program, type Sys, type ProcessStart } from '../../../linux/kernel';
 import { LIMITS } from './list';
+import { joinPath } from '../../../lib/go-compat';
 
 const WIDTH_MAX = 100;
 const NARROWEST = 40;
@@ -21,10 +28,10 @@ export const withLimits = (chaos: Program): Program =>
       if (verb === 'help' && words.length === 0) yield* sys.write(1, `${HELP}\n`);
       return code;
     }
-    return yield* tellLimits(words);
+    return yield* tellLimits(words, start.env);
   };
 
-function* tellLimits(words: readonly string[]): Sys<number> {
+function* tellLimits(words: readonly string[], env: ProcessStart['env']): Sys<number> {
   const size = yield* sys.attempt(sys.winsize(1));
   const cols = size instanceof SysError || size.cols < NARROWEST ? WIDTH_MAX : size.cols;
   const width = Math.min(cols, WIDTH_MAX);
@@ -33,6 +40,16 @@ function* tellLimits(words: readonly string[]): Sys<number> {
   if (wanted === '' || wanted === '--used') {
     yield* sys.write(1, wanted ? used : paragraphs(subjects(width), notices(used, '', width)));
     return 0;
+  }
+  if (yield* hasComposeFile(wanted)) {
+    const services = yield* reportProject(
+      joinPath(wanted.startsWith('/') ? '/' : yield* sys.getcwd(), wanted),
+      env,
+    );
+    if (services.length > 0) {
+      yield* sys.write(1, reportText(services));
+      return 0;
+    }
   }
   const stat = yield* sys.attempt(sys.stat(wanted));
   if (!(stat instanceof SysError)) return yield* tellFile(wanted, stat.type === 'dir');

@@ -1,6 +1,12 @@
 /** The packages that a Dockerfile command installs, as far as the command line shows. */
 import { compareText } from '../../../lib/go-compat';
-import { isNodePackageByName, modulesIn, programsOf, pythonPackageAhead } from '../../../guests';
+import {
+  isNodePackageByName,
+  modulesIn,
+  programsOf,
+  pythonPackageAhead,
+  limitOfNpmProgram,
+} from '../../../guests';
 import { limitOfProgram } from './programs';
 
 export interface Installed {
@@ -96,7 +102,9 @@ function nodePackages(names: readonly string[], isGlobal: boolean, files: Texts)
   });
   const listed = names.length > 0 || isGlobal ? [] : Object.entries(projectOf(files).dependencies);
   const all = [...wanted, ...listed].filter(([name]) => /^(@[\w.-]+\/)?[\w.-]+$/.test(name));
-  const named = all.filter(([name, range]) => isNodePackageByName(name, range));
+  const named = all.filter(
+    ([name, range]) => isNodePackageByName(name, range) && limitOfNpmProgram(name) !== undefined,
+  );
   return { unknown: [], named: named.map(([name]) => name), programs: [] };
 }
 

@@ -1,4 +1,5 @@
 /** Limitations of simulated programs, looked up by the name of the program that an executable runs. */
+import type { Verdict } from '../../../api';
 import { ABSENT_TOOLS } from '../../../linux/tools';
 import { STAND_INS } from '../../../guests';
 import { programs } from '../programs';
@@ -8,6 +9,7 @@ export interface ProgramLimit {
   readonly text: string;
   /** True if running the program fails; false if a placeholder runs instead. */
   readonly stops: boolean;
+  readonly verdict?: Verdict;
 }
 
 const NOT_SIMULATED: ProgramLimit = Object.freeze({ text: 'is not simulated', stops: true });
@@ -22,5 +24,10 @@ export function limitOfProgram(names: readonly string[]): ProgramLimit | undefin
   const name = names.find((each) => programs.has(each));
   if (name === undefined || Object.hasOwn(ABSENT_TOOLS, name)) return NOT_SIMULATED;
   const text = Object.hasOwn(STAND_INS, name) ? STAND_INS[name] : undefined;
-  return text === undefined ? undefined : { text, stops: false };
+  return text === undefined ? undefined : { text, stops: false, verdict: verdictOf(name) };
+}
+
+function verdictOf(program: string): Verdict {
+  if (/^(mvn|gradle|java|dotnet|cargo|unsimulated-server)$/.test(program)) return 'placeholder';
+  return program === 'zsh' ? 'real' : 'offer';
 }

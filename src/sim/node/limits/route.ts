@@ -14,10 +14,12 @@ const isTexts = (value: unknown): value is Texts =>
 /** Validates the body, since anyone can send a request. */
 function questionOf(text: string): BuildLimitsQuestion | undefined {
   try {
-    const { dockerfile, files, args, target } = JSON.parse(text) as BuildLimitsQuestion;
+    const { dockerfile, files, args, target, service } = JSON.parse(text) as BuildLimitsQuestion;
     const isGood = typeof dockerfile === 'string' && typeof target === 'string';
+    const lists = service ? [service.entries, service.command, service.entrypoint] : [];
+    if (!lists.every((list) => Array.isArray(list) && isTexts(list))) return undefined;
     return isGood && isTexts(files) && isTexts(args)
-      ? { dockerfile, files, args, target }
+      ? { dockerfile, files, args, target, ...(service && { service }) }
       : undefined;
   } catch {
     return undefined;

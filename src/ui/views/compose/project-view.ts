@@ -1,11 +1,12 @@
 /** A Compose project's services, from its containers and, where they can be read, its files. */
-import type {
-  ContainerStateRecord,
-  ContainerSummary,
-  ProjectLocation,
-  ProjectXray,
-  ServiceNeed,
-  ServicePreview,
+import {
+  PLACEHOLDER_LABEL,
+  type ContainerStateRecord,
+  type ContainerSummary,
+  type ProjectLocation,
+  type ProjectXray,
+  type ServiceNeed,
+  type ServicePreview,
 } from '../../../api';
 import { containerName } from '../../state/words';
 import {
@@ -74,6 +75,7 @@ function memberOf(container: ContainerSummary, record: ContainerStateRecord | un
   const retries = record?.Config.Healthcheck?.Retries || DEFAULT_RETRIES;
   return {
     ...{ id, name: containerName(Names[0]) },
+    ...(PLACEHOLDER_LABEL in container.Labels && { isPlaceholder: true }),
     state: record?.State.Status ?? State,
     exitCode: record?.State.ExitCode ?? Number(/\((\d+)\)/.exec(Status)?.[1] ?? 0),
     health:

@@ -19,6 +19,7 @@ export interface Member {
   readonly state: string;
   readonly exitCode: number;
   readonly health: Health | undefined;
+  readonly isPlaceholder?: boolean;
 }
 
 export interface ServiceFacts {
@@ -128,7 +129,8 @@ function running(members: readonly Member[]): ServiceStatus {
   const starting = members.find(({ health }) => health?.status === 'starting');
   if (starting)
     return { tone: 'waiting', text: `is starting${many}: ${failedChecks(starting.health!)}` };
-  return { tone: 'running', text: `is ${members[0]!.health ? 'healthy' : 'running'}${many}` };
+  const as = members.some(({ isPlaceholder }) => isPlaceholder) ? ' as a placeholder' : '';
+  return { tone: 'running', text: `is ${members[0]!.health ? 'healthy' : 'running'}${as}${many}` };
 }
 
 function notStarted(

@@ -1,5 +1,10 @@
 /** Builds the model of the host scene from a node's state. */
-import type { ContainerSummary, ImageSummary, NodeScreen } from '../../../api';
+import {
+  PLACEHOLDER_LABEL,
+  type ContainerSummary,
+  type ImageSummary,
+  type NodeScreen,
+} from '../../../api';
 import { containerName, imageName, imageOf } from '../../state/words';
 import { PROJECT_LABEL, type ProjectView } from '../compose/project-view';
 import { withProjects } from './projects';
@@ -28,12 +33,13 @@ export const SECRETS_DIRECTORY = '/run/secrets/';
 export const containerKey = (id: string) => `container:${id}`;
 
 export function stateOf(
-  { State, Status }: ContainerSummary,
+  { State, Status, Labels }: ContainerSummary,
   isOomKilled = false,
 ): Pick<HostContainer, 'tone' | 'state'> {
   if (State === 'running') {
     if (Status.endsWith('(unhealthy)')) return { tone: 'broken', state: 'unhealthy' };
     if (Status.endsWith('starting)')) return { tone: 'waiting', state: 'starting' };
+    if (Labels[PLACEHOLDER_LABEL]) return { tone: 'running', state: 'placeholder' };
     return { tone: 'running', state: Status.endsWith('(healthy)') ? 'healthy' : 'running' };
   }
   if (State === 'created') return { tone: 'stopped', state: State };

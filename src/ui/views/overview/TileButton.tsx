@@ -35,6 +35,7 @@ export function TileButton({ tile, detail, place }: Props) {
       data-object={`${kind}:${name}`}
       data-detail={detail}
       data-disc={tile.disc}
+      data-placeholder={state === 'placeholder'}
       data-old={tile.isOld}
       data-highlight={highlight}
       aria-label={description}

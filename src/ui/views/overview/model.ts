@@ -1,5 +1,5 @@
 /** The model of the multi-node scene: everything that it draws, derived from the cluster's state. */
-import type { NodeScreen, Service, Task } from '../../../api';
+import { PLACEHOLDER_LABEL, type NodeScreen, type Service, type Task } from '../../../api';
 import type { ClusterState } from '../../state/cluster-store';
 import { clusterRecords } from '../../state/session';
 import { swarmNumber } from '../../state/swarms';
@@ -125,12 +125,19 @@ function sceneOf(state: ClusterState): SceneModel {
   const all = oldestFirst(records.services);
   const hues = huesOf(all.map(({ ID }) => ID));
   const tasks = groupBy(records.tasks, ({ ServiceID }) => ServiceID);
+  const placeholders = new Set(
+    Object.values(state.screens).flatMap(({ containers }) =>
+      containers.flatMap(({ Labels }) => (Labels[PLACEHOLDER_LABEL] ? [Labels[TASK_LABEL]] : [])),
+    ),
+  );
   const placed: [node: string, tile: Tile][] = [];
   const services = all.map((service, i) => {
     const hue = hues[i]!;
     const own = shownTasks(tasks.get(service.ID) ?? []).map((shown): [Task, Tile] => {
       const isLost = lost.has(shown[0].NodeID ?? '');
-      return [shown[0], taskTile(shown, { service, hue, isLost })];
+      const tile = taskTile(shown, { service, hue, isLost });
+      const isPlaceholder = tile.state === 'running' && placeholders.has(tile.id);
+      return [shown[0], isPlaceholder ? { ...tile, state: 'placeholder' } : tile];
     });
     for (const [{ NodeID }, tile] of own) if (NodeID) placed.push([NodeID, tile]);
     return serviceOf(service, hue, own);

@@ -1,5 +1,5 @@
 /** Tiles: the tasks and standalone containers that the scene draws. */
-import type { ContainerSummary, Service, Task } from '../../../api';
+import { PLACEHOLDER_LABEL, type ContainerSummary, type Service, type Task } from '../../../api';
 import type { Selection } from '../../state/page-store';
 import { containerName, imageOf } from '../../state/words';
 import { discOf, isWanted, type DiscState } from './facts';
@@ -115,9 +115,9 @@ export function containerTile(node: string, container: ContainerSummary): Tile {
   };
 }
 
-function containerState({ State, Status }: ContainerSummary): [string, DiscState] {
+function containerState({ State, Status, Labels }: ContainerSummary): [string, DiscState] {
   if (Status.includes('(unhealthy)')) return ['unhealthy', 'failed'];
   if (Status.includes('health: starting')) return ['starting', 'pending'];
-  if (State === 'running') return [State, 'running'];
+  if (State === 'running') return [Labels[PLACEHOLDER_LABEL] ? 'placeholder' : State, 'running'];
   return [State, State === 'paused' || State === 'restarting' ? 'pending' : 'stopped'];
 }
