@@ -60,6 +60,8 @@ export interface ApiReceiver {
 
 /** Runs the work that an API call triggers, and handles any internal simulator error that the work throws. */
 export interface CallGuard {
+  /** Called with each error response. */
+  failed?(error: ApiError): void;
   run(work: () => void): void;
 }
 
@@ -172,6 +174,7 @@ export class ApiCall {
   /** Sends a handler's error response. */
   fail(failure: ApiError): void {
     const error = withWording(releaseOf(this.engineVersion), failure);
+    this.guard?.failed?.(error);
     if (compareVersions(this.version, TEXT_ERRORS_UNTIL) > 0)
       return this.json(error.status, { message: error.message });
     const text = 'text/plain; charset=utf-8';

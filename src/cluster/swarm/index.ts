@@ -6,3 +6,4 @@ export * from './store';
 export * from './template';
 export { SWARM_ROUTES } from './api-routes';
 export { rejection, splitHostPort } from './rpc/rpc';
+export { NO_LIVE_RESTORE } from './cluster/texts';

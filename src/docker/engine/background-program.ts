@@ -16,13 +16,15 @@ export interface LastWords {
 }
 
 /** Waits forever. If the process was started with an error message, it prints the message and exits instead. */
-export function* background({ image }: ProcessStart): Sys<number> {
+export function* background({ image, argv }: ProcessStart): Sys<number> {
   if (image !== undefined) {
     yield* sys.write(2, (image as LastWords).lastWords);
     return 1;
   }
+  if (argv[0]?.endsWith('/dockerd')) yield* sys.sigaction('HUP', 'catch');
   for (;;) {
     const interrupted = yield* sys.attempt(sys.poll([]), 'EINTR');
-    if (interrupted instanceof SysError) yield* sys.sigpending();
+    if (interrupted instanceof SysError && (yield* sys.sigpending()).includes('HUP'))
+      yield* sys.attempt(sys.service({ action: 'reload' }), 'EINTR');
   }
 }

@@ -2,13 +2,7 @@
  * State shared by the engine's components: the host they run on, its disk contents, and references to each
  * other. There is one object per boot; the disk outlives it.
  */
-import {
-  encodeUtf8,
-  type RandomStream,
-  type Runtime,
-  decodeGoJson,
-  recordOf,
-} from '../../lib/base';
+import { encodeUtf8, type RandomStream, type Runtime } from '../../lib/base';
 import type { ApiCall, ApiError, SystemInfo } from '../../api';
 import { attempt, type Kernel, type NetworkNamespace } from '../../linux/kernel';
 import {
@@ -37,12 +31,12 @@ import type {
 } from './network/contract';
 import { NetworkDisk } from './network';
 import { HubContents, type HubRecord } from './registry/hub-contents';
-import { insecureOf } from './registry/endpoints';
-import { readHostFile } from './registry/host-file';
+import type { DaemonSettings } from './settings';
 import type { RegistryHost } from './registry/session';
 import type { Plugin } from './plugins/plugin';
 import type { Dialler } from './registry/http-exchange';
 import { VolumeStore, Volumes } from './volumes/volumes';
+import { DEFAULT_ROOT } from './disk-folders';
 
 /**
  * The engine state that survives a power loss: the records that Docker keeps in /var/lib/docker. Files that are
@@ -78,11 +72,13 @@ export class EngineDisk {
   readonly buildCache = new BuildCache();
   readonly buildMemory = new BuildMemory();
   engineId = '';
+  /** The `data-root` directory. */
+  root = DEFAULT_ROOT;
   /**
    * Docker Hub's contents, which are the same on all nodes. They are not really part of this node, but are
    * kept here so that they can be read without a network request.
    */
-  readonly hub = new HubContents();
+  hub = new HubContents();
 }
 
 /** The swarm status that the engine includes in its API responses. Implemented in sim/node. */
@@ -117,6 +113,7 @@ export interface EngineOptions {
   readonly makeNetworks: (directory: ContainerDirectory, events: NetworkEventSink) => Networks;
   readonly swarm: SwarmFace | undefined;
   readonly outside?: OutsideWorld;
+  readonly settings?: DaemonSettings;
   /** Warnings shown by `docker info`. */
   readonly warnings?: readonly string[];
 }
@@ -133,11 +130,9 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly name: string;
   readonly engineVersion: string;
   readonly stack: NamespaceFinder & Dialler;
-  readonly warnings: readonly string[];
-  /** The `insecure-registries` setting of daemon.json, as read at daemon startup. */
-  readonly insecureRegistries: readonly string[];
-  /** The default builder for clients that do not choose one; '' if daemon.json has no `features.buildkit`. */
-  readonly builderVersion: '' | '1' | '2';
+  warnings: readonly string[];
+  /** Replaced when the daemon reloads its configuration. */
+  settings: DaemonSettings;
   readonly swarm: SwarmFace | undefined;
   readonly hub: Hub;
   private readonly outside: OutsideWorld | undefined;
@@ -155,13 +150,10 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     this.swarm = options.swarm;
     this.ids = runtime.random('engine/ids');
     this.events = new Events(runtime, wallClock);
-    const settings = recordOf(decodeGoJson(readHostFile(kernel, '/etc/docker/daemon.json')));
-    this.insecureRegistries = insecureOf(settings);
-    const { buildkit, 'containerd-snapshotter': snapshotter } = recordOf(settings['features']);
+    this.settings = options.settings ?? {};
+    const snapshotter = this.settings.features?.['containerd-snapshotter'];
     disk.usesSnapshots = snapshotter === true && this.inRelease(HAS_SNAPSHOTTER);
     disk.images.release = releaseOf(options.engineVersion);
-    this.builderVersion =
-      buildkit === undefined ? this.inRelease(BUILDER_VERSION) : buildkit === true ? '2' : '1';
     this.hub = hubNamed(options.hub);
     this.outside = options.outside;
     this.warnings = options.warnings ?? [];
@@ -172,6 +164,18 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     this.networks = options.makeNetworks(this, this);
     if (disk.engineId === '')
       disk.engineId = newEngineId(this.ids, this.inRelease(ENGINE_ID) === 'uuid');
+  }
+
+  get insecureRegistries(): readonly string[] {
+    return (this.settings['insecure-registries'] ?? []).map((entry) =>
+      entry.replace(/^https?:\/\//, ''),
+    );
+  }
+
+  /** The default builder for clients that do not choose one. */
+  get builderVersion(): '' | '1' | '2' {
+    const buildkit = this.settings.features?.['buildkit'];
+    return buildkit === undefined ? this.inRelease(BUILDER_VERSION) : buildkit ? '2' : '1';
   }
 
   /** Picks the value for this engine's Docker release from a table of per-release values. */
@@ -228,8 +232,8 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     container.resolvConfText = resolvConf ?? container.resolvConfText;
     // Ignore a failed write, such as on a full disk. The real daemon only logs the error and continues.
     attempt(() => {
-      writeContainerFile(this.kernel, containerId, 'hosts', hosts);
-      writeContainerFile(this.kernel, containerId, 'resolv.conf', container.resolvConfText);
+      writeContainerFile(this, containerId, 'hosts', hosts);
+      writeContainerFile(this, containerId, 'resolv.conf', container.resolvConfText);
     });
   }
 
@@ -262,13 +266,13 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
 }
 
 /** The host directory for a container's own files. */
-export function containerFolder(id: string): string {
-  return `/var/lib/docker/containers/${id}`;
+export function containerFolder(root: string, id: string): string {
+  return `${root}/containers/${id}`;
 }
 
 /** Writes one of the files that a container sees in its /etc. */
-export function writeContainerFile(kernel: Kernel, id: string, name: string, text: string): void {
-  const folder = containerFolder(id);
+export function writeContainerFile({ kernel, disk }: EngineCore, id: string, name: string, text: string): void {
+  const folder = containerFolder(disk.root, id);
   kernel.makeDirectories(folder);
   const { inode: dir } = kernel.find(folder);
   const owner = { uid: 0, gid: 0 };

@@ -1,6 +1,11 @@
 /** The directories that the daemon creates in /var/lib/docker at startup (moby `daemon/daemon.go: NewDaemon`). */
 import type { Kernel } from '../../linux/kernel';
 
+export const DEFAULT_ROOT = '/var/lib/docker';
+
+/** Moves a path from the default `data-root` to another one. */
+export const inRoot = (root: string, path: string) => root + path.slice(DEFAULT_ROOT.length);
+
 const FOLDERS: readonly (readonly [string, number])[] = [
   ['', 0o710],
   ['buildkit', 0o711],
@@ -18,6 +23,6 @@ const FOLDERS: readonly (readonly [string, number])[] = [
   ['volumes', 0o701],
 ];
 
-export function makeEngineFolders(kernel: Kernel): void {
-  for (const [name, mode] of FOLDERS) kernel.makeDirectories(`/var/lib/docker/${name}`, mode);
+export function makeEngineFolders(kernel: Kernel, root: string): void {
+  for (const [name, mode] of FOLDERS) kernel.makeDirectories(`${root}/${name}`, mode);
 }

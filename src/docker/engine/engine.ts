@@ -155,13 +155,15 @@ export class Engine implements EngineParts, Wakeable {
     ];
   }
 
-  /** Starts the daemon from the state on its disk. */
-  boot(): void {
-    makeEngineFolders(this.core.kernel);
+  /** Starts the daemon from the state on its disk. Returns an error message if it can't start. */
+  boot(): string | undefined {
+    makeEngineFolders(this.core.kernel, this.core.disk.root);
     showOverlayTree(this.core.kernel, this.core.disk);
     this.forgetProcesses();
-    this.core.networks.boot();
-    this.lifecycle.boot();
+    const failure = this.core.networks.boot();
+    if (failure === undefined) this.lifecycle.boot();
+    else this.core.networks.shutdown();
+    return failure;
   }
 
   /**

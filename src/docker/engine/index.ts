@@ -27,3 +27,8 @@ export { ENGINE_ROUTES } from './api-routes';
 export { stagesAhead, type StageAhead } from './build/stages-ahead';
 export { basicAuth, decodeCredentials } from './registry/credentials';
 export { downloadIn, publicHost } from './placeholders/build-steps';
+export { logConfigOf, type DaemonSettings } from './settings';
+export { validateLogging } from './containers/log-drivers';
+export { DEFAULT_ROOT, makeEngineFolders } from './disk-folders';
+export { hideOverlayTree } from './overlay-tree';
+export { errnoWords } from './errno-words';

@@ -6,7 +6,7 @@
  */
 import { NO_BYTES, encodeUtf8 } from '../../lib/base';
 import {
-  GeneratedTree,
+  attempt, GeneratedTree,
   SysError,
   type DirEntry,
   type FileType,
@@ -22,7 +22,6 @@ import { chainsOf } from './images/store';
 import { shortLink } from './files/short-link';
 import { UnionInode, UpperNode } from './files/union-inode';
 
-const FOLDER = '/var/lib/docker/overlay2';
 const DIR_BYTES = 4096;
 
 /** An inode generated for this tree. */
@@ -173,7 +172,8 @@ const isSame = (a: Shown, b: Shown): boolean =>
 /** Mounts the tree after a node has booted. */
 export function showOverlayTree(kernel: Kernel, disk: EngineDisk): void {
   const { mnt } = kernel.namespaces;
-  if (mnt.isMountPoint(kernel.find(FOLDER))) return;
+  const path = `${disk.root}/overlay2`;
+  if (mnt.isMountPoint(kernel.find(path))) return;
   const source = new OverlaySource(disk);
   const tree = new GeneratedTree(
     source,
@@ -181,5 +181,13 @@ export function showOverlayTree(kernel: Kernel, disk: EngineDisk): void {
     kernel.wallClock,
     new Seen(folder(0o710)),
   );
-  kernel.mount(mnt, FOLDER, tree, { source: '/dev/sda1', isHidden: true });
+  kernel.mount(mnt, path, tree, { source: '/dev/sda1', isHidden: true });
+}
+
+/** Hides the generated files while the daemon is stopped, so that `data-root` can be moved or removed. */
+export function hideOverlayTree(kernel: Kernel, disk: EngineDisk): void {
+  attempt(() => {
+    const { mount, inode } = kernel.find(`${disk.root}/overlay2`);
+    if (inode.fs instanceof GeneratedTree) kernel.namespaces.mnt.unmount(mount);
+  });
 }

@@ -24,6 +24,7 @@ export interface ClockState {
  */
 export type ServiceRequest =
   | { readonly action: 'start' | 'stop' | 'restart' | 'reload-files' | 'show' | 'wait' }
+  | { readonly action: 'reload' | 'enable' | 'disable' | 'reset-failed' }
   | { readonly action: 'run'; readonly args: readonly string[] }
   | {
       readonly action: 'install';
@@ -42,6 +43,16 @@ export interface ServiceState {
   readonly version: string;
   /** True if unit files have changed and have not been reloaded. */
   readonly stale: boolean;
+  readonly enabled: boolean;
+  /** dockerd's process ID; 0 if it isn't running. */
+  readonly pid: number;
+  /** The unit file, followed by its drop-ins. */
+  readonly files: readonly string[];
+  /** The values of `ExecStart=`. A valid unit has exactly one. */
+  readonly commands: readonly string[];
+  readonly environment: readonly string[];
+  /** The output of a `dockerd` that exited without starting a daemon. */
+  readonly exitText?: string;
   readonly journal: readonly JournalLine[];
 }
 

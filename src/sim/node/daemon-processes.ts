@@ -35,7 +35,7 @@ export class DaemonProcesses implements ProcessListener, ProxyProcesses, Wakeabl
   onExit(pid: number): void {
     if (pid !== this.dockerd) return;
     this.dockerd = undefined;
-    this.service.stop();
+    this.service.stop(true);
     this.service.system.runtime.setTimer(RESTART_US, this, 'restart', undefined);
   }
 

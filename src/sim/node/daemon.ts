@@ -13,13 +13,16 @@ import {
 } from '../../api';
 import {
   Engine,
+  hideOverlayTree,
   NetworkController,
   type Completion,
   type ContainerDirectory,
+  type DaemonSettings,
   type NetworkEventSink,
   type SwarmFace,
 } from '../../docker/engine';
 import {
+  NO_LIVE_RESTORE,
   SwarmNode,
   type ExecutorEvent,
   type ExecutorListener,
@@ -36,17 +39,18 @@ import { RequestGuard } from './request-guard';
 import { takeSharedFiles } from './shared-files';
 import { leaveSwarmFolder, takeSwarmFolder, WAL_FILE } from './swarm-folder';
 import { ClusterNetworks } from './swarm-networks';
-import type { DaemonConfig } from './socket/daemon-config';
+import { socketConfig } from './socket/daemon-config';
 import { listenWarnings } from './socket/listeners';
 import { Metrics } from './socket/metrics';
 import type { System } from './system';
 import type { Writer } from './writes';
+import { markDataRoot } from './dockerd/data-root';
 
 /** Time from the last container's exit until the daemon process exits. */
 const EXIT_US = 1_500 * MILLISECOND_US;
 
 const WAL_FULL = Object.freeze({
-  error: `failed to save entries to storage: failed to save raft log entries: write ${WAL_FILE}: no space left on device`,
+  error: `failed to save entries to storage: failed to save raft log entries: write /var/lib/docker${WAL_FILE}: no space left on device`,
   module: 'node',
 });
 
@@ -64,7 +68,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
 
   constructor(
     private readonly system: System,
-    sockets: DaemonConfig,
+    settings: DaemonSettings,
   ) {
     const { runtime, kernel, stack, disk, lan } = system;
     const { config, engineVersion } = disk;
@@ -82,6 +86,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
           events,
           address,
           hostResolvConf,
+          settings,
           release: releaseOf(engineVersion),
           disk: disk.engine.networks,
           namespaceFiles: kernel.namespaceFiles,
@@ -98,7 +103,8 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
       swarm: this,
       makeNetworks,
       outside: this,
-      warnings: listenWarnings(sockets),
+      warnings: listenWarnings(socketConfig(settings)),
+      settings,
     };
     this.engine = new Engine(runtime, kernel, options, disk.engine);
     const networks = made[0]!;
@@ -106,7 +112,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.gossip = new GossipAgent(runtime, lan, networks, address, disk.gossipBaseline);
     const executor = new TaskExecutor(runtime, this.engine, name);
     executor.listener = this;
-    const host = new MachineForSwarm(system, networks, this.gossip, this.engine.core.events);
+    const host = new MachineForSwarm(system, networks, this.gossip, this.engine.core);
     this.host = host;
     this.consensus = new RaftConsensusFactory(runtime, this, disk.raft);
     this.swarm = new SwarmNode({
@@ -125,11 +131,47 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     networks.swarm = new ClusterNetworks(this.swarm, attachments);
   }
 
-  start(): void {
-    takeSwarmFolder(this.system.kernel, this.system.disk);
-    this.engine.boot();
+  /** Returns an error message if the daemon can't start. */
+  start(): string | undefined {
+    const { kernel, disk } = this.system;
+    markDataRoot(kernel, disk.engine);
+    takeSwarmFolder(kernel, disk);
+    const isRefused = this.host.hasLiveRestore && disk.swarm.identity;
+    const failure = isRefused ? NO_LIVE_RESTORE : this.engine.boot();
     this.system.stack.host.filterTable?.restoreDockerRules();
-    this.swarm.boot();
+    if (failure === undefined) this.swarm.boot();
+    else closeDataRoot(this.system);
+    return failure && `failed to start ${isRefused ? 'cluster component' : 'daemon'}: ${failure}`;
+  }
+
+  /** Stops supervising the containers but leaves them running, if `live-restore` applies. Returns whether it does. */
+  detach(): boolean {
+    const { core, lifecycle } = this.engine;
+    if (!core.settings['live-restore'] || this.swarm.life || lifecycle.stdios.size === 0)
+      return false;
+    lifecycle.shuttingDown = true;
+    core.events.shutdown();
+    return true;
+  }
+
+  canReattach(settings: DaemonSettings): boolean {
+    return (
+      settings['live-restore'] === true &&
+      this.engineVersion === this.system.disk.engineVersion &&
+      settings['data-root'] === this.engine.core.settings['data-root']
+    );
+  }
+
+  reattach(settings: DaemonSettings): void {
+    const { core, lifecycle } = this.engine;
+    core.settings = this.networks.settings = settings;
+    core.warnings = listenWarnings(socketConfig(settings));
+    core.runtime.log(
+      'info',
+      'there are running containers, updated network configuration will not take affect',
+    );
+    this.system.stack.host.filterTable?.restoreDockerRules();
+    lifecycle.boot();
   }
 
   /**
@@ -266,7 +308,12 @@ class Stopped implements Completion, Wakeable {
   }
 
   wake(): void {
-    leaveSwarmFolder(this.system.kernel, this.system.disk);
+    closeDataRoot(this.system);
     this.completion.done(undefined);
   }
+}
+
+function closeDataRoot({ kernel, disk }: System): void {
+ leaveSwarmFolder(kernel, disk);
+ hideOverlayTree(kernel, disk.engine);
 }

@@ -12,7 +12,9 @@ import { RaftDisk } from './consensus';
 export class Disk {
   /** The node's root filesystem. Undefined until the first boot creates it. */
   rootFs: FileSystem | undefined;
-  readonly engine = new EngineDisk();
+  engine = new EngineDisk();
+  /** The records of `data-root` directories that the daemon used earlier, by engine ID. */
+  readonly otherEngines = new Map<string, EngineDisk>();
   readonly swarm = new SwarmDisk();
   readonly raft = new RaftDisk();
   /**
@@ -27,6 +29,8 @@ export class Disk {
   /** The error of the hardware clock. */
   skewUs = 0;
   isNtpEnabled = false;
+  /** Whether docker.service starts at boot. */
+  isDockerEnabled = true;
 
   /** Version of the installed package; the running daemon may be older. */
   engineVersion: string;

@@ -1,33 +1,31 @@
 /**
  * The node's docker.service systemd unit: starts the daemon as the unit files specify, stops it gracefully,
  * and keeps its systemd journal. Models as much of systemd as an administrator of this one unit sees
- * (`src/core/service.c`). Differs: there are no other units, and the journal is lost on power-off.
+ * (`src/core/service.c`). Differs: there are no other units, and a failed start isn't retried.
  */
-import { readHostFile, type Completion } from '../../docker/engine';
-import {
-  attempt,
-  SysError,
-  type JournalLine,
-  type Kernel,
-  type ServiceRequest,
-  type ServiceState,
-} from '../../linux/kernel';
+import { readHostFile, type Completion, type DaemonSettings } from '../../docker/engine';
+import type { JournalLine, ServiceRequest, ServiceState } from '../../linux/kernel';
+import { openDataRoot } from './dockerd/data-root';
 import { Daemon } from './daemon';
 import { DaemonProcesses } from './daemon-processes';
 import { ApiListeners, openWarnings } from './socket/listeners';
+import { loadSettings, raiseNotices, reloadable } from './dockerd/load'; // deferred
 import {
-  CONFIG_FILE,
-  daemonConfig,
-  parseDaemonFlags,
-  type DaemonConfig,
-} from './socket/daemon-config';
+  argumentsOf,
+  assignmentsOf,
+  environmentOf,
+  ignoredDirectives,
+  readUnit,
+  valuesOf,
+  type Unit,
+} from './dockerd/unit';
+import { startErrors } from './dockerd/validate'; // deferred
+import { CONFIG_FILE, socketConfig } from './socket/daemon-config';
 import { installTool } from './host-files';
 import { clientTools } from './programs';
 import type { System } from './system';
 
-export const UNIT_FILE = '/usr/lib/systemd/system/docker.service';
-const DROP_INS = '/etc/systemd/system/docker.service.d';
-const ENVIRONMENT_FILE = '/etc/default/docker';
+const DEFAULT_ARGUMENTS = '--containerd=/run/containerd/containerd.sock';
 const DESCRIPTION = 'docker.service - Docker Application Container Engine';
 
 interface Waiting {
@@ -47,8 +45,11 @@ export class DockerService implements Completion {
   private stopping = false;
   /** A start was requested while the unit was still stopping. */
   private startAgain = false;
-  /** The dockerd command line, as of the last time that the systemd unit files were read. */
-  private command = '';
+  /** The unit files as of the last `systemctl daemon-reload`. */
+  private unit: Unit = { files: [], lines: [] };
+  private args: readonly string[] = [];
+  /** A stopped daemon whose containers keep running because of `live-restore`. */
+  private detached: Daemon | undefined;
   private waiting: Waiting[] = [];
 
   constructor(readonly system: System) {}
@@ -60,67 +61,131 @@ export class DockerService implements Completion {
 
   /** Called when the node boots. */
   boot(): void {
-    this.command = this.readCommand();
-    this.start(this.unitArguments());
+    this.loadUnit();
+    if (!this.system.disk.isDockerEnabled || !this.startUnit()) this.system.stopped();
+  }
+
+  private loadUnit(): void {
+    this.unit = readUnit(this.system.kernel);
+    for (const name of ignoredDirectives(this.unit))
+      this.system.runtime.notice(`docker.service ${name}`, 'This systemd directive has no effect.');
+    if (this.commands.length === 1) return;
+    const problem =
+      this.commands.length > 1
+        ? 'more than one ExecStart= setting, which is only allowed for Type=oneshot services'
+        : 'no ExecStart=, ExecStop=, or SuccessAction=';
+    this.log('systemd', `docker.service: Service has ${problem}. Refusing.`);
+  }
+
+  private get commands(): readonly string[] {
+    return valuesOf(this.unit, 'ExecStart');
   }
 
   /** `systemctl start`; a daemon that is still stopping restarts once it has stopped. */
   startUnit(): boolean {
-    if (!this.daemon) return this.start(this.unitArguments());
     this.startAgain = this.stopping;
-    return true;
+    if (this.daemon) return true;
+    const environment = environmentOf(this.system.kernel, this.unit);
+    const proxies: DaemonSettings = {};
+    for (const key of ['http-proxy', 'https-proxy', 'no-proxy'] as const) {
+      const name = key.replace('-', '_');
+      const value = environment.get(name.toUpperCase()) ?? environment.get(name);
+      if (value) proxies[key] = value;
+    }
+    return this.commands.length === 1 && this.start(argumentsOf(this.unit, environment), proxies);
   }
 
   /** Starts the daemon and returns whether it is now running. */
-  private start(args: readonly string[]): boolean {
+  private start(args: readonly string[], defaults: DaemonSettings = {}): boolean {
+    const { runtime, kernel, disk } = this.system;
     this.log('systemd', `Starting ${DESCRIPTION}...`);
-    const config = this.configure(args);
-    if ('failure' in config) return this.fail(config.failure);
-    this.system.runtime.log('info', 'Starting up');
+    this.args = args;
     this.processes.start(args);
-    const { kernel, stack } = this.system;
-    const daemon = new Daemon(this.system, config);
-    const listeners = new ApiListeners(kernel, stack, daemon);
-    let failure = listeners.loadCertificates(config);
-    if (failure !== undefined) return this.fail(failure);
-    for (const { host, text } of openWarnings(config))
-      this.system.runtime.log('warning', text, { host });
-    failure = listeners.open(config);
-    if (failure !== undefined) return this.fail(failure);
-    if (config.metrics !== '') {
-      this.metrics = new ApiListeners(kernel, stack, daemon.metrics());
-      failure = this.metrics.open({
-        ...config,
-        hosts: [`tcp://${config.metrics}`],
-        tls: undefined,
-      });
-      if (failure !== undefined) {
-        listeners.close();
-        return this.fail(failure.replace('failed to load listeners: ', ''));
-      }
+    const settings = this.configure(defaults);
+    if (typeof settings === 'string') return this.fail(settings);
+    this.configureLog(settings);
+    runtime.log('info', 'Starting up');
+    const { detached } = this;
+    if (detached && !detached.canReattach(settings)) {
+      // The containers that were left running have to stop first.
+      this.stop();
+      this.startAgain = true;
+      return true;
     }
+    const unusable = detached ? undefined : openDataRoot(kernel, disk, settings['data-root']);
+    if (unusable) return this.fail(unusable);
+    const daemon = detached ?? new Daemon(this.system, settings);
+    const failure = this.listen(daemon, settings) ?? (detached ? undefined : daemon.start());
+    if (failure !== undefined) return this.fail(failure);
+    detached?.reattach(settings);
+    this.detached = undefined;
     this.daemon = daemon;
-    this.listeners = listeners;
-    daemon.start();
-    this.system.runtime.log('info', 'Daemon has completed initialization');
-    for (const host of config.hosts)
-      this.system.runtime.log('info', `API listen on ${host.replace(/^\w+:\/\//, '')}`);
+    runtime.log('info', 'Daemon has completed initialization');
+    for (const host of socketConfig(settings).hosts)
+      runtime.log('info', `API listen on ${host.replace(/^\w+:\/\//, '') || '/run/docker.sock'}`);
     this.enter('active');
     this.log('systemd', `Started ${DESCRIPTION}.`);
     this.system.outbox.put({ kind: 'power', on: true });
     return true;
   }
 
-  private configure(args: readonly string[]): DaemonConfig | { readonly failure: string } {
-    const flags = parseDaemonFlags(args);
-    if ('failure' in flags) return flags as { readonly failure: string };
-    const { kernel } = this.system;
-    const there = hostNames(kernel, '/etc/docker').includes('daemon.json');
-    return daemonConfig(flags, there ? readHostFile(kernel, CONFIG_FILE) : undefined);
+  private configure(defaults: DaemonSettings): DaemonSettings | string {
+    const { kernel, runtime } = this.system;
+    // A node with the default configuration boots without deferred code.
+    const isPlain = this.args.join(' ') === DEFAULT_ARGUMENTS && Object.keys(defaults).length === 0;
+    if (isPlain && readHostFile(kernel, CONFIG_FILE) === '') return defaults;
+    const loaded = loadSettings(kernel, this.args);
+    if (typeof loaded === 'string') return loaded;
+    const settings = { ...defaults, ...loaded };
+    const [error] = startErrors(settings);
+    if (error) return `failed to start daemon: ${error}`;
+    raiseNotices(runtime, settings);
+    return settings;
+  }
+
+  private configureLog(settings: DaemonSettings): void {
+    const { journal } = this.system;
+    journal.level = settings.debug ? 'debug' : (settings['log-level'] ?? 'info').toLowerCase();
+    journal.isJson = settings['log-format'] === 'json';
+  }
+
+  /** Opens the API and metrics sockets. Returns an error message if that fails. */
+  private listen(daemon: Daemon, settings: DaemonSettings): string | undefined {
+    const { kernel, stack, runtime } = this.system;
+    const config = socketConfig(settings);
+    this.listeners = new ApiListeners(kernel, stack, daemon);
+    for (const { host, text } of openWarnings(config)) runtime.log('warning', text, { host });
+    const failure = this.listeners.loadCertificates(config) ?? this.listeners.open(config);
+    if (failure !== undefined || config.metrics === '') return failure;
+    this.metrics = new ApiListeners(kernel, stack, daemon.metrics());
+    return this.metrics
+      .open({ ...config, hosts: [`tcp://${config.metrics}`], tls: undefined })
+      ?.replace('failed to load listeners: ', '');
+  }
+
+  /** Handles SIGHUP. An invalid file is logged, and the daemon keeps its settings. */
+  private reload({ engine: { core } }: Daemon): void {
+    const { kernel, runtime } = this.system;
+    runtime.log('info', 'Got signal to reload configuration');
+    const loaded = loadSettings(kernel, this.args);
+    if (typeof loaded === 'string')
+      return runtime.log('error', 'Error reloading configuration', { error: loaded });
+    core.settings = { ...core.settings, ...reloadable(loaded) };
+    raiseNotices(runtime, core.settings);
+    this.configureLog(core.settings);
+    core.events.publish('daemon', 'reload', core.disk.engineId, { name: core.name });
+    runtime.log('info', 'Reloaded configuration');
+  }
+
+  private exit(): void {
+    this.processes.stop();
+    this.listeners?.close();
+    this.metrics?.close();
+    this.daemon = this.listeners = this.metrics = undefined;
   }
 
   private fail(why: string): false {
-    this.processes.stop();
+    this.exit();
     this.log('dockerd', why);
     this.log('systemd', 'docker.service: Main process exited, code=exited, status=1/FAILURE');
     this.log('systemd', "docker.service: Failed with result 'exit-code'.");
@@ -132,24 +197,22 @@ export class DockerService implements Completion {
 
   /**
    * Sends SIGTERM to dockerd: containers stop, and the managers are not notified (rule 2 in
-   * e2e/recordings/timing/README.md).
+   * e2e/recordings/timing/README.md). With `mayDetach`, `live-restore` leaves the containers running.
    */
-  stop(): void {
+  stop(mayDetach = false): void {
+    this.daemon ??= this.detached;
     if (!this.daemon || this.stopping) return;
     this.stopping = true;
     this.log('systemd', `Stopping ${DESCRIPTION}...`);
     this.system.runtime.log('info', "Processing signal 'terminated'");
-    this.daemon.stop(this);
+    this.detached = mayDetach && this.daemon.detach() ? this.daemon : undefined;
+    if (this.detached) this.done();
+    else this.daemon.stop(this);
   }
 
   /** Called when the daemon has stopped all containers and exited. */
   done(): void {
-    this.daemon = undefined;
-    this.processes.stop();
-    this.listeners?.close();
-    this.listeners = undefined;
-    this.metrics?.close();
-    this.metrics = undefined;
+    this.exit();
     this.stopping = false;
     this.log('systemd', 'docker.service: Deactivated successfully.');
     this.log('systemd', `Stopped ${DESCRIPTION}.`);
@@ -157,7 +220,8 @@ export class DockerService implements Completion {
     this.system.stopped();
     const again = this.startAgain || this.waiting.some(({ action }) => action === 'restart');
     this.startAgain = false;
-    const started = again ? this.start(this.unitArguments()) : true;
+    const started = again ? this.startUnit() : true;
+    if (this.stopping) return;
     for (const { token, action } of this.waiting.splice(0))
       this.answer(token, action !== 'restart' || started);
   }
@@ -171,29 +235,59 @@ export class DockerService implements Completion {
 
   request(request: ServiceRequest, token: number): void {
     const { action } = request;
-    if (action === 'reload-files') this.command = this.readCommand();
-    if (action === 'show' || action === 'reload-files') return this.answer(token, true);
-    if (action === 'run') return this.run(request.args, token);
-    if (action === 'install') return this.install(request.program, request.version, token);
-    if (action === 'start' || (action === 'restart' && !this.daemon)) {
-      if (!this.stopping) return this.answer(token, this.startUnit());
-    } else if (!this.daemon) return this.answer(token, true);
-    this.waiting.push({ token, action: action === 'start' ? 'restart' : action });
-    if (action !== 'wait') this.stop();
+    switch (action) {
+      case 'run':
+        return this.run(request.args, token);
+      case 'install':
+        return this.install(request.program, request.version, token);
+      case 'start':
+      case 'restart':
+      case 'stop':
+      case 'wait':
+        return this.change(action, token);
+      case 'reload':
+        if (this.daemon) this.reload(this.daemon);
+        return this.answer(token, this.daemon !== undefined);
+      case 'reload-files':
+        this.loadUnit();
+        break;
+      case 'enable':
+      case 'disable':
+        this.system.disk.isDockerEnabled = action === 'enable';
+        break;
+      case 'reset-failed':
+        if (this.active === 'failed') this.enter('inactive');
+        break;
+      case 'show':
+    }
+    this.answer(token, true);
   }
 
-  /** Runs `dockerd` by hand; the response contains only the journal lines from this run. */
+  private change(action: 'start' | 'restart' | 'stop' | 'wait', token: number): void {
+    if (action === 'start' || (action === 'restart' && !this.daemon)) {
+      const started = this.startUnit();
+      if (!this.stopping) return this.answer(token, started);
+    } else if (!this.daemon) return this.answer(token, true);
+    this.waiting.push({ token, action: action === 'start' ? 'restart' : action });
+    if (action !== 'wait') this.stop(true);
+  }
+
+  /** Runs `dockerd` by hand; the response contains only the output of this run. */
   private run(args: readonly string[], token: number): void {
-    const before = this.system.journal.last;
-    let done = false;
+    const { journal, kernel } = this.system;
+    const settings = loadSettings(kernel, args);
+    if (typeof settings === 'string') return this.answer(token, false, { exitText: settings });
+    if (settings.validate) return this.answer(token, true, { exitText: 'configuration OK' });
     if (this.daemon) {
-      this.system.runtime.log('info', 'Starting up');
-      const file = '/var/run/docker.pid';
-      const why = `pid file found, ensure docker is not running or delete ${file}`;
-      this.log('dockerd', `failed to start daemon: ${why}`);
-    } else done = this.start(args);
-    const own = this.system.journal.after(before).filter((l) => l.program === 'dockerd');
-    this.answer(token, done, own);
+      const exitText =
+        'failed to start daemon: pid file found, ensure docker is not running or delete /var/run/docker.pid';
+      return this.answer(token, false, { exitText });
+    }
+    const before = journal.last;
+    const done = this.start(args);
+    this.answer(token, done, {
+      journal: journal.after(before).filter(({ program }) => program === 'dockerd'),
+    });
   }
 
   /** Installs the package's files. A running daemon keeps its version until it is restarted. */
@@ -204,54 +298,22 @@ export class DockerService implements Completion {
     this.answer(token, true);
   }
 
-  private answer(
-    token: number,
-    done: boolean,
-    journal = this.system.disk.journal.slice(-10),
-  ): void {
+  private answer(token: number, done: boolean, more: Partial<ServiceState> = {}): void {
     const state: ServiceState = {
       done,
       active: this.active,
       sinceUs: this.sinceUs,
       version: this.system.disk.engineVersion,
-      stale: this.command !== this.readCommand(),
-      journal,
+      stale: JSON.stringify(this.unit) !== JSON.stringify(readUnit(this.system.kernel)),
+      enabled: this.system.disk.isDockerEnabled,
+      pid: this.daemon ? this.system.journal.pid : 0,
+      files: this.unit.files,
+      commands: this.commands,
+      environment: assignmentsOf(this.unit),
+      journal: this.system.disk.journal.slice(-10),
+      ...more,
     };
     this.system.kernel.answer(token, state);
-  }
-
-  // --- files
-
-  /** Reads dockerd's command line: the last `ExecStart=` in the unit file and its drop-ins. */
-  private readCommand(): string {
-    const { kernel } = this.system;
-    const texts = [readHostFile(kernel, UNIT_FILE), ...this.dropIns()];
-    let command = '';
-    for (const text of texts)
-      for (const [, value = ''] of text.replace(/\\\n/g, ' ').matchAll(/^ExecStart=(.*)$/gm))
-        command = value.trim();
-    return command;
-  }
-
-  private dropIns(): readonly string[] {
-    const { kernel } = this.system;
-    const names = hostNames(kernel, DROP_INS).filter((name) => name.endsWith('.conf'));
-    return names.sort().map((name) => readHostFile(kernel, `${DROP_INS}/${name}`));
-  }
-
-  /** The command-line arguments, with variables such as `$DOCKER_OPTS` expanded. */
-  private unitArguments(): readonly string[] {
-    const variables = new Map<string, string>();
-    const file = readHostFile(this.system.kernel, ENVIRONMENT_FILE);
-    for (const [, name, , value] of file.matchAll(/^\s*(\w+)=(["']?)(.*)\2\s*$/gm))
-      variables.set(name!, value!);
-    const words = this.command.split(/\s+/).slice(1);
-    return words
-      .flatMap((word) =>
-        /^\$\w+$/.test(word) ? (variables.get(word.slice(1)) ?? '').split(/\s+/) : [word],
-      )
-      .filter((word) => word !== '')
-      .map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
   }
 
   // --- the systemd journal
@@ -264,11 +326,4 @@ export class DockerService implements Completion {
   private log(program: JournalLine['program'], text: string): void {
     this.system.journal.write(program, text);
   }
-}
-
-/** The entries of a directory on the host; empty if the directory does not exist. */
-function hostNames(kernel: Kernel, path: string): string[] {
-  const found = attempt(() => kernel.find(path));
-  if (found instanceof SysError || found.inode.type !== 'dir') return [];
-  return found.inode.fs.entries(found.inode).map(({ name }) => name);
 }

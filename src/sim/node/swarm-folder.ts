@@ -12,7 +12,7 @@ import type { StoredLog } from './consensus';
 import type { Disk } from './disk';
 import { readHostBytes, removeHostTree, writeHostFile } from './host-files';
 
-const RAFT = '/var/lib/docker/swarm/raft';
+const RAFT = '/swarm/raft';
 export const WAL_FILE = `${RAFT}/wal-v3-encrypted/0000000000000000-0000000000000000.wal`;
 
 interface Kept {
@@ -30,7 +30,7 @@ export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
   const bytes = deflateSync(encodeUtf8(toJson(kept)));
   // If the disk is full and the write fails, the node falls back on the copy of the state that the simulator
   // keeps outside the file system.
-  const written = attempt(() => writeHostFile(kernel, WAL_FILE, bytes, 0o600));
+  const written = attempt(() => writeHostFile(kernel, disk.engine.root + WAL_FILE, bytes, 0o600));
   disk.leftSwarm = written instanceof SysError ? undefined : bytes;
 }
 
@@ -41,8 +41,8 @@ export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
 export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
   const { leftSwarm } = disk;
   disk.leftSwarm = undefined;
-  const found = readHostBytes(kernel, WAL_FILE);
-  attempt(() => removeHostTree(kernel, RAFT));
+  const found = readHostBytes(kernel, disk.engine.root + WAL_FILE);
+  attempt(() => removeHostTree(kernel, disk.engine.root + RAFT));
   if (!leftSwarm || isSame(found, leftSwarm)) return;
   disk.swarm.erase();
   disk.raft.erase();

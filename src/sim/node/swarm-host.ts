@@ -18,7 +18,6 @@ import { removeHostTree, writeHostFile } from './host-files';
 import type { GossipAgent } from './gossip-agent';
 import type { System } from './system';
 
-const SWARM_FOLDER = '/var/lib/docker/swarm';
 const PREDEFINED = ['bridge', 'host', 'none'];
 /** Plugins of a stock engine, as `docker info` and node inspect list them. */
 const PLUGINS: readonly (readonly [string, readonly string[]])[] = [
@@ -36,7 +35,7 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
     private readonly system: System,
     private readonly networks: NetworkController,
     private readonly gossip: GossipAgent,
-    private readonly events: Engine['core']['events'],
+    private readonly core: Engine['core'],
   ) {}
 
   /**
@@ -49,17 +48,31 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
   }
 
   clusterEvent({ type, action, id, attributes }: ClusterEvent): void {
-    this.events.publish(type, action, id, attributes, 'swarm');
+    this.core.events.publish(type, action, id, attributes, 'swarm');
+  }
+
+  get hasLiveRestore(): boolean {
+    return this.core.settings['live-restore'] ?? false;
+  }
+
+  get defaultAdvertise(): string {
+    return this.core.settings['swarm-default-advertise-addr'] ?? '';
   }
 
   describe(): NodeDescription {
+    const { labels, 'node-generic-resources': resources } = this.core.settings;
     const { config, engineVersion } = this.system.disk;
     return {
       Hostname: config.name,
       Platform: { Architecture: 'x86_64', OS: 'linux' },
-      Resources: { NanoCPUs: config.cpus * 1_000_000_000, MemoryBytes: config.memoryBytes },
+      Resources: {
+        NanoCPUs: config.cpus * 1_000_000_000,
+        MemoryBytes: config.memoryBytes,
+        ...(resources && { GenericResources: resources.map(genericResource) }),
+      },
       Engine: {
         EngineVersion: engineVersion,
+        ...(labels && { Labels: Object.fromEntries(labels.map(splitPair)) }),
         Plugins: [
           ['Log', valueIn(releaseOf(engineVersion), LOG_DRIVERS)] as const,
           ...PLUGINS,
@@ -117,13 +130,13 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
       const mode = name.endsWith('.key') ? 0o600 : 0o644;
       // If the disk is full, the node continues with its in-memory state.
       attempt(() =>
-        writeHostFile(kernel, `${SWARM_FOLDER}/certificates/${name}`, encodeUtf8(text), mode),
+        writeHostFile(kernel, `${this.core.disk.root}/swarm/certificates/${name}`, encodeUtf8(text), mode),
       );
     }
   }
 
   swarmLeft(): void {
-    removeHostTree(this.system.kernel, SWARM_FOLDER);
+    removeHostTree(this.system.kernel, `${this.core.disk.root}/swarm`);
     this.stop();
     this.gossip.stop();
     this.networks.leaveSwarm();
@@ -157,4 +170,16 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
     this.isIngressReady = true;
     this.networks.setNodeAttachments(this.attachments);
   }
+}
+
+function splitPair(text: string): [string, string] {
+  const [name = '', ...value] = text.split('=');
+  return [name, value.join('=')];
+}
+
+function genericResource(text: string) {
+  const [Kind, Value] = splitPair(text);
+  return /^\d+$/.test(Value)
+    ? { DiscreteResourceSpec: { Kind, Value: Number(Value) } }
+    : { NamedResourceSpec: { Kind, Value } };
 }

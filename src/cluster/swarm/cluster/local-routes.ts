@@ -63,13 +63,15 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   if (owner.life && !force) return call.fail(texts.ERR_SWARM_EXISTS);
   // This includes a manager that couldn't start because its certificate has expired.
   if (owner.life && !owner.life.manager) return call.fail(texts.ERR_NOT_MANAGER_WORKER);
+  if (owner.parts.host.hasLiveRestore)
+    return call.fail({ status: 500, message: texts.NO_LIVE_RESTORE });
   const listenAddr = body.ListenAddr ?? '';
   if (listenAddr === '') return call.fail(emptyListenAddress());
   if (!['', 'default'].includes(body.Spec?.Name ?? ''))
     return call.fail({ status: 400, message: 'swarm spec must be named "default"' });
   const addresses = resolveAddresses(
     listenAddr,
-    body.AdvertiseAddr ?? '',
+    body.AdvertiseAddr || (owner.parts.host.defaultAdvertise ?? ''),
     owner.parts.host.interfaces(),
   );
   if (isApiError(addresses)) return call.fail(addresses);
@@ -220,12 +222,18 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
   const body = readBody<JoinBody>(call, JOIN_REQUEST);
   if (!body) return;
   if (owner.life) return call.fail(texts.ERR_SWARM_EXISTS);
+  if (owner.parts.host.hasLiveRestore)
+    return call.fail({ status: 500, message: texts.NO_LIVE_RESTORE });
   const listenAddr = body.ListenAddr ?? '';
   if (listenAddr === '') return call.fail(emptyListenAddress());
   if ((body.RemoteAddrs ?? []).length === 0)
     return call.fail({ status: 400, message: 'at least 1 RemoteAddr is required to join' });
   const interfaces = owner.parts.host.interfaces();
-  const advertised = resolveAddresses(listenAddr, body.AdvertiseAddr ?? '', interfaces);
+  const advertised = resolveAddresses(
+    listenAddr,
+    body.AdvertiseAddr || (owner.parts.host.defaultAdvertise ?? ''),
+    interfaces,
+  );
   // Fall back to the first interface if the advertise address is invalid. That is harmless, because the
   // manager being joined sees the connection's source address.
   const addresses = isApiError(advertised)

@@ -47,6 +47,9 @@ const READY_TIMEOUT_US = 20_000_000;
 
 /** The interface that a node's swarm component needs from its host, in addition to time, disk and network. */
 export interface SwarmHost {
+  readonly hasLiveRestore?: boolean;
+  /** The address to advertise if `swarm init` or `swarm join` gives none. */
+  readonly defaultAdvertise?: string;
   /** Describes the node's hostname, platform, resources and plugins. The caller adds the certificate fields. */
   describe(): NodeDescription;
   interfaces(): readonly NetworkInterface[];

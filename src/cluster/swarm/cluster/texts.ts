@@ -6,6 +6,8 @@ function unavailable(message: string): ApiError {
   return Object.freeze({ status: 503, message });
 }
 
+export const NO_LIVE_RESTORE =
+  '--live-restore daemon configuration is incompatible with swarm mode';
 export const ERR_NO_SWARM = unavailable('This node is not part of a swarm');
 export const ERR_SWARM_EXISTS = unavailable(
   'This node is already part of a swarm. Use "docker swarm leave" to leave this swarm and join another one.',

@@ -76,7 +76,7 @@ function copyNamespace(core: EngineCore, container: Container): MountNamespace {
     readOnly: hostConfig.ReadonlyRootfs,
   });
   if (container.hasBeenStarted)
-    bindOwnFiles(kernel, namespace, container.id, hostConfig.ReadonlyRootfs);
+    bindOwnFiles(core, namespace, container.id, hostConfig.ReadonlyRootfs);
   for (const mount of mountsByDepth(container))
     if (mount.kind !== 'tmpfs' && !isRemote(core, mount))
       mountIfFits(kernel, container, namespace, { ...mount, copyUp: false });

@@ -50,6 +50,7 @@ import { validateConfig, validateHostConfig } from './validate';
 import { namespaceFlaw, validateModes } from './validate-modes';
 import { resourceWarnings } from './validate-resources';
 import type { ServiceBinding } from '../network/contract';
+import { logConfigOf, withCreateDefaults } from '../settings';
 
 export interface CreateOptions {
   /** The requested container name; '' for a random name. */
@@ -78,7 +79,9 @@ export function createContainer(
   const flaw =
     validateModes(request) ??
     validateConfig(request) ??
-    (given ? validateHostConfig(given, hardware) : undefined) ??
+    (given
+      ? validateHostConfig({ ...given, LogConfig: logConfigOf(core.settings, given) }, hardware)
+      : undefined) ??
     (given && core.inRelease(CHECKS_NAMESPACES_EARLY) ? namespaceFlaw(given) : undefined) ??
     (options.service || core.inRelease(FOLLOWS_CLIENT) ? undefined : checkEndpoints(request)) ??
     checkPlatform(options.platform);
@@ -92,7 +95,8 @@ export function createContainer(
   if (command.length === 0) return { status: 400, message: 'No command specified' };
   const name = chooseName(core, options.name);
   if (typeof name !== 'string') return name;
-  const hostConfig = withIds(core, fillHostConfig(given, core.inRelease(HOST_DEFAULTS)));
+  const filled = fillHostConfig(given, core.inRelease(HOST_DEFAULTS));
+  const hostConfig = withIds(core, withCreateDefaults(core.settings, filled, given));
   const references = checkReferences(core, hostConfig);
   if (references) return references;
   if (config.Hostname === '')
@@ -393,7 +397,7 @@ function makeMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiError
   const volume = core.volumes.create(spec.source, spec.driver, spec.driverOptions, spec.labels);
   if (isApiError(volume)) return volume;
   const { name } = volume;
-  const point = { ...pointOf(spec, name, mountpointOf(name)), Driver: volume.driver };
+  const point = { ...pointOf(spec, name, mountpointOf(core.disk.root, name)), Driver: volume.driver };
   const { subpath } = spec;
   return { ...base, source: name, subpath, anonymous, copyUp: !spec.noCopy, point };
 }

@@ -17,6 +17,7 @@ import { linkEnvironment } from './links';
 import { privilegesOf } from './privileges';
 import { Stdio, type StdioOwner } from './stdio';
 import { resolveUser } from './users';
+import { withStartDefaults } from '../settings';
 
 /** Time for runc exec to join the namespaces. */
 const EXEC_START_US = 60 * MILLISECOND_US;
@@ -214,7 +215,12 @@ export class Execs implements Wakeable {
         argv: [command, ...args],
         env,
         cwd,
-        ...privilegesOf(container.fs, container.hostConfig, user, privileged),
+        ...privilegesOf(
+          container.fs,
+          withStartDefaults(this.core.settings, container.hostConfig),
+          user,
+          privileged,
+        ),
         namespaces: running.namespaces,
         stdio: files,
         cgroup: running.cgroup,

@@ -170,11 +170,6 @@ export function fillHostConfig(
 ): HostConfig {
   const filled: HostConfig = { ...defaultHostConfig(defaults), ...given };
   if (!given) return filled;
-  filled.LogConfig = {
-    Type: given.LogConfig?.Type || 'json-file',
-    Config: given.LogConfig?.Config ?? {},
-  };
-  if (filled.LogConfig.Type === 'none') filled.LogConfig.Config = given.LogConfig?.Config ?? {};
   const policy = given.RestartPolicy;
   filled.RestartPolicy = {
     Name: policy?.Name || defaults.restartPolicy,

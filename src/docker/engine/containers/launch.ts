@@ -27,6 +27,7 @@ import { applySysctls, checkSysctls } from './sysctls';
 import { mountVolumes, unmountVolumes } from './volume-use';
 import { makeWorkingDir } from './working-dir';
 import { forMissingCommand } from '../placeholders/containers';
+import { withStartDefaults } from '../settings';
 
 /** The prefix that `--init` adds to the command. The binary is bind-mounted into the container. */
 const INIT_COMMAND: readonly string[] = [CONTAINER_INIT, '--'];
@@ -142,7 +143,7 @@ function writeFiles(
     'resolv.conf': container.resolvConfText,
   };
   for (const [file, text] of Object.entries(files)) {
-    const written = attempt(() => writeContainerFile(kernel, container.id, file, text));
+    const written = attempt(() => writeContainerFile(core, container.id, file, text));
     if (!(written instanceof SysError)) continue;
     const path = `/var/lib/docker/containers/${container.id}/${file}`;
     return { status: 500, message: `open ${path}: ${errnoWords(written.errno)}` };
@@ -189,7 +190,7 @@ function startProcess(
   const ipc = ipcNamespaceOf(core, container);
   if (isApiError(ipc)) return { error: ipc, exitCode: 128 };
   const cgroup = cgroupNames(container).reduce((at, name) => at.child(name), kernel.rootCgroup);
-  const { namespace, terminals } = mountContainer(kernel, container, { pid: pids, ipc, cgroup });
+  const { namespace, terminals } = mountContainer(core, container, { pid: pids, ipc, cgroup });
   const namespaces = namespacesOf(core, container, { mnt: namespace, pid: pids, ipc }, network);
   if (config.Hostname.length > HOSTNAME_MAX) return { error: LONG_HOSTNAME, exitCode: 128 };
   const unset = applySysctls(container, namespaces);
@@ -199,7 +200,7 @@ function startProcess(
   const env = containerEnvironment(container, user.home, linkEnvironment(core, container));
   container.hasRunLog = true;
   const command = [container.path, ...container.args];
-  if (hostConfig.Init === true) command.unshift(...INIT_COMMAND);
+  if (hostConfig.Init ?? core.settings.init) command.unshift(...INIT_COMMAND);
   const folderWords = core.inRelease(FOLDER_COMMAND);
   const path = findCommand(kernel, namespace, command[0]!, env, cwd, folderWords);
   const isMissing = typeof path !== 'string' && path.exitCode === 127;
@@ -221,7 +222,7 @@ function startProcess(
     argv: command,
     env,
     cwd,
-    ...privilegesOf(container.fs, hostConfig, user),
+    ...privilegesOf(container.fs, withStartDefaults(core.settings, hostConfig), user),
     namespaces,
     stdio: files,
     cgroup,

@@ -392,7 +392,7 @@ export class Lifecycle implements Wakeable {
     core.networks.removeContainer(container.id);
     container.fs.release();
     core.disk.containers.delete(container.id);
-    removeContainerFolder(core.kernel, container.id);
+    removeContainerFolder(core, container.id);
     if (container.removeVolumes || container.hostConfig.AutoRemove)
       for (const mount of container.mounts)
         if (mount.anonymous && volumeUsers(core, mount.source).length === 0)

@@ -8,7 +8,7 @@ import { isApiError, type ApiError, type Labels } from '../../../api';
 import type { Wakeable } from '../../../lib/base';
 import { power } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
-import { attempt, type Inode, type Kernel } from '../../../linux/kernel';
+import { attempt, type Inode,  } from '../../../linux/kernel';
 import { containerFolder, type EngineCore } from '../core';
 import type { Container } from './container';
 import { missingLines } from './log';
@@ -112,8 +112,8 @@ export function writeLogFile(core: EngineCore, container: Container): void {
   if (lines.count === 0 || Type !== 'json-file') return;
   const rotation = rotationOf(Config);
   if (isApiError(rotation)) return;
-  attempt(() => {
-    const { inode: folder } = core.kernel.find(containerFolder(container.id));
+  const failed = attempt(() => {
+    const { inode: folder } = core.kernel.find(containerFolder(core.disk.root, container.id));
     const room = fileQuota(core);
     const writer = new LogFileWriter(folder, container, rotation, room);
     // Skip the oldest lines if the log file has no room to keep them anyway.
@@ -122,6 +122,10 @@ export function writeLogFile(core: EngineCore, container: Container): void {
     lines.visit(writer, most);
     writer.flush();
   });
+  if (!failed || failed.errno !== 'ENOSPC') return;
+  const path = `${containerFolder(core.disk.root, container.id)}/${container.id}-json.log`;
+  const error = `error writing log entry: write ${path}: no space left on device`;
+  core.runtime.log('error', 'Error writing log message', { driver: Type, error });
 }
 
 /** The maximum time that a container's lines are buffered before being written as a batch. */
@@ -225,9 +229,9 @@ function rotate(folder: Inode, container: Container, name: string, maxFiles: num
 }
 
 /** Deletes a removed container's files from the node's disk. */
-export function removeContainerFolder(kernel: Kernel, id: string): void {
+export function removeContainerFolder({ kernel, disk }: EngineCore, id: string): void {
   attempt(() => {
-    const { inode: parent } = kernel.find('/var/lib/docker/containers');
+    const { inode: parent } = kernel.find(`${disk.root}/containers`);
     const folder = parent.fs.lookup(parent, id);
     if (!folder) return;
     for (const { name } of folder.fs.entries(folder)) folder.fs.unlink(folder, name);

@@ -102,7 +102,7 @@ export function checkPlaces(core: EngineCore, container: Container): ApiError | 
     if (!found || found.inode.type === 'dir') continue;
     const path = `${merged}${point.Destination}`;
     if (anonymous) return refuse(`cannot mount volume over existing file, file exists ${path}`);
-    const { inode } = core.kernel.find(mountpointOf(source));
+    const { inode } = core.kernel.find(mountpointOf(core.disk.root, source));
     if (copyUp && inode.fs.entries(inode).length === 0)
       return refuse(`source ${path} is not directory`);
   }

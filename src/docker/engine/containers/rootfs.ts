@@ -17,7 +17,7 @@ import {
 } from '../../../linux/kernel';
 import { LayerBuilder, type LayerNode } from '../../content';
 import { findIn } from '../build/dockerfile/source';
-import { containerFolder } from '../core';
+import { containerFolder, type EngineCore } from '../core';
 import { shortLink } from '../files/short-link';
 import type { UnionFs } from '../files/union-fs';
 import { SSHFS } from '../plugins/sshfs-files';
@@ -86,26 +86,26 @@ function lowerLinks({ layerId, lowerFolders }: Container): string {
   return folders.map((folder) => `/var/lib/docker/overlay2/l/${shortLink(folder)}`).join(':');
 }
 
-export function mountContainer(
-  kernel: Kernel,
+export function mountContainer(core: EngineCore,
   container: Container,
   seen: SeenNamespaces,
 ): ContainerMounts {
+const { kernel } = core;
   const { fs, hostConfig } = container;
-  const folder = `/var/lib/docker/overlay2/${container.layerId}`;
+  const folder = `${core.disk.root}/overlay2/${container.layerId}`;
   const namespace = kernel.newMountNamespace(fs, {
     source: 'overlay',
     options: `relatime,lowerdir=${lowerLinks(container)},upperdir=${folder}/diff,workdir=${folder}/work`,
     readOnly: hostConfig.ReadonlyRootfs,
   });
   const terminals = mountKernelFiles(kernel, namespace, seen, hostConfig);
-  bindOwnFiles(kernel, namespace, container.filesOf, hostConfig.ReadonlyRootfs);
-  if (hostConfig.Init === true) {
+  bindOwnFiles(core, namespace, container.filesOf, hostConfig.ReadonlyRootfs);
+  if (hostConfig.Init ?? core.settings.init) {
     makeMountPoint(fs, CONTAINER_INIT, 'file');
     const place = kernel.find(MACHINE_INIT);
     kernel.bindMount(namespace, place, CONTAINER_INIT, { source: '/dev/sda1', readOnly: true });
   }
-  for (const mount of mountsByDepth(container)) mountOne(kernel, container, namespace, mount);
+  for (const mount of mountsByDepth(container)) mountOne(core, container, namespace, mount);
   mountFiles(kernel, container, namespace);
   protectKernelFiles(kernel, namespace, hostConfig);
   return { namespace, terminals };
@@ -157,14 +157,14 @@ function makeFileIn(kernel: Kernel, namespace: MountNamespace, path: string): vo
  * Bind-mounts the container's /etc/resolv.conf, /etc/hostname and /etc/hosts. The daemon has not written
  * these files if the container's start failed early.
  */
-export function bindOwnFiles(
-  kernel: Kernel,
+export function bindOwnFiles(core: EngineCore,
   namespace: MountNamespace,
   id: string,
   readOnly: boolean,
 ): void {
+const { kernel } = core;
   for (const name of ['resolv.conf', 'hostname', 'hosts']) {
-    const from = `${containerFolder(id)}/${name}`;
+    const from = `${containerFolder(core.disk.root, id)}/${name}`;
     const options = { source: '/dev/sda1', readOnly, from };
     const place = attempt(() => kernel.find(from));
     if (!(place instanceof SysError)) kernel.bindMount(namespace, place, `/etc/${name}`, options);
@@ -217,12 +217,12 @@ function mountTmpfs(
   }
 }
 
-export function mountOne(
-  kernel: Kernel,
+export function mountOne(core: EngineCore,
   container: Container,
   namespace: MountNamespace,
   mount: MountOrder,
 ): void {
+const { kernel } = core;
   const target = cleanPath(`/${mount.point.Destination}`);
   if (mount.kind === 'tmpfs') {
     mountTmpfs(kernel, container, namespace, target, mount.source);
@@ -230,7 +230,7 @@ export function mountOne(
   }
   const { files, subpath = '' } = mount;
   if (files) return mountImage(kernel, container, namespace, { ...mount, files });
-  const whole = mount.kind === 'volume' ? mountpointOf(mount.source) : mount.source;
+  const whole = mount.kind === 'volume' ? mountpointOf(core.disk.root, mount.source) : mount.source;
   const path = subpath === '' ? whole : `${whole}/${cleanPath(subpath)}`;
   const place = subpath === '' ? kernel.find(path) : partOf(kernel, whole, cleanPath(subpath));
   const isDir = place.inode.type === 'dir';

@@ -30,6 +30,9 @@ import type { Container } from './container';
 import { namesOf } from './links';
 import { shownImage } from './create'; // deferred
 import { appArmorProfile } from './host-config';
+import { withStartDefaults } from '../settings';
+import { inRoot } from '../disk-folders';
+import { mountpointOf } from '../volumes/volumes';
 
 /** Returns a status such as "Up 5 minutes (healthy)", like moby's `State.String`. */
 export function statusText(core: EngineCore, container: Container): string {
@@ -289,10 +292,10 @@ export function inspectContainer(
   hasLegacyAliases: boolean,
 ): Record<string, unknown> {
   const { id } = container;
-  const folder = containerFolder(container.filesOf);
+  const folder = containerFolder(core.disk.root, container.filesOf);
   const own = (name: string) => (container.hasBeenStarted ? `${folder}/${name}` : '');
   const logged = container.hasRunLog && container.hostConfig.LogConfig.Type === 'json-file';
-  const top = `/var/lib/docker/overlay2/${container.layerId}`;
+  const top = `${core.disk.root}/overlay2/${container.layerId}`;
   const upper = size ? writtenBytes(core, container) : 0;
   return {
     Id: id,
@@ -304,7 +307,7 @@ export function inspectContainer(
     ResolvConfPath: own('resolv.conf'),
     HostnamePath: container.hasHostname ? own('hostname') : '',
     HostsPath: own('hosts'),
-    LogPath: logged ? `${containerFolder(id)}/${id}-json.log` : '',
+    LogPath: logged ? `${containerFolder(core.disk.root, id)}/${id}-json.log` : '',
     Name: `/${container.name}`,
     RestartCount: container.restartCount,
     Driver: core.disk.usesSnapshots ? 'overlayfs' : 'overlay2',
@@ -318,12 +321,12 @@ export function inspectContainer(
     GraphDriver: core.disk.usesSnapshots
       ? SNAPSHOT_DRIVER
       : graphDriver(
-          [`${top}-init`, ...container.lowerFolders],
+          [`${top}-init`, ...container.lowerFolders.map((path) => inRoot(core.disk.root, path))],
           top,
           core.inRelease(LAYER_OWNER)(id),
         ),
     ...(size ? { SizeRw: upper, SizeRootFs: rootBytes(core, container) + upper } : {}),
-    Mounts: mountPoints(container),
+    Mounts: mountPoints(container).map((point) => point.Driver === 'local' ? { ...point, Source: mountpointOf(core.disk.root, point.Name ?? '') } : point),
     Config: orderedConfig(container.config),
     NetworkSettings: shownNetworkSettings(core, container, hasLegacyAliases),
     ...platformManifest(core.disk.images, container.imageId),
@@ -338,7 +341,8 @@ function shownHostConfig(core: EngineCore, container: Container): Record<string,
   const links = container.links.map(
     ({ child, alias }) => `/${child.name}:/${container.name}/${alias}`,
   );
-  const all = { ...container.hostConfig, Links: links.length > 0 ? links : null };
+  const { Ulimits } = withStartDefaults(core.settings, container.hostConfig);
+  const all = { ...container.hostConfig, Ulimits, Links: links.length > 0 ? links : null };
   const shown = orderedHostConfig(all);
   for (const name of core.inRelease(HIDDEN_LIMITS)) delete shown[name];
   return withMovedFields(releaseOf(core.engineVersion), shown);

@@ -36,8 +36,8 @@ export function mountVolumes(core: EngineCore, container: Container): ApiError |
     const volume = volumes.get(name);
     const refused =
       volume === undefined || volume.driver === 'local'
-        ? volumes.mounts.mount(mountpointOf(name), volume?.options ?? null)
-        : volumes.overSsh.mount(name, mountpointOf(name));
+        ? volumes.mounts.mount(mountpointOf(volumes.root, name), volume?.options ?? null)
+        : volumes.overSsh.mount(name, mountpointOf(volumes.root, name));
     if (refused) {
       for (const mounted of done) unmount(core, mounted);
       return refused;
@@ -49,7 +49,7 @@ export function mountVolumes(core: EngineCore, container: Container): ApiError |
 }
 
 function unmount({ volumes }: EngineCore, name: string): void {
-  volumes.mounts.unmount(mountpointOf(name));
+  volumes.mounts.unmount(mountpointOf(volumes.root, name));
   volumes.overSsh.unmount(name);
 }
 

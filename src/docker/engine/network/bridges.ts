@@ -22,15 +22,6 @@ export interface BridgeMaker {
   readonly pools: PoolBook;
 }
 
-export const DEFAULT_BRIDGE_OPTIONS: Labels = Object.freeze({
-  'com.docker.network.bridge.default_bridge': 'true',
-  'com.docker.network.bridge.enable_icc': 'true',
-  'com.docker.network.bridge.enable_ip_masquerade': 'true',
-  'com.docker.network.bridge.host_binding_ipv4': '0.0.0.0',
-  'com.docker.network.bridge.name': 'docker0',
-  'com.docker.network.driver.mtu': '1500',
-});
-
 export const GWBRIDGE_OPTIONS: Labels = Object.freeze({
   'com.docker.network.bridge.enable_icc': 'false',
   'com.docker.network.bridge.enable_ip_masquerade': 'true',
@@ -41,7 +32,7 @@ export const GWBRIDGE_OPTIONS: Labels = Object.freeze({
 export function makeNetwork(
   maker: BridgeMaker,
   configuration: NetworkConfiguration,
-  saved?: SavedNetwork,
+  saved?: Partial<SavedNetwork>,
   /** Driver validation, called after the addresses are allocated. */
   flawOf?: (configuration: NetworkConfiguration) => ApiError | undefined,
 ): NetworkRecord | ApiError {

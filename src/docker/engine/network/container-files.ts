@@ -2,6 +2,7 @@
 import { IPV6_HOSTS, RESOLV_CONF_NOTES, valueIn, type Release } from '../../../api/versions';
 import type { ContainerDirectory } from './contract';
 import type { ContainerState } from './records';
+import type { DaemonSettings } from '../settings';
 
 const LOCALHOST = ['127.0.0.1\tlocalhost', '::1\tlocalhost ip6-localhost ip6-loopback'];
 const MULTICAST = ['ff02::1\tip6-allnodes', 'ff02::2\tip6-allrouters'];
@@ -38,10 +39,17 @@ export function hostsFile(
 export function resolvConf(
   container: ContainerState,
   embedded: boolean,
-  hostResolvConf: string,
-  release: Release,
+  {
+    hostResolvConf,
+    release,
+    settings,
+  }: { hostResolvConf: string; release: Release; settings: DaemonSettings },
 ): string {
-  const { dns, dnsSearch, dnsOptions } = container.config;
+  const orDefault = (given: readonly string[], preset: readonly string[] = []) =>
+    given.length > 0 ? given : preset;
+  const dns = orDefault(container.config.dns, settings.dns);
+  const dnsSearch = orDefault(container.config.dnsSearch, settings['dns-search']);
+  const dnsOptions = orDefault(container.config.dnsOptions, settings['dns-opts']);
   const host = hostResolvConf.split('\n').filter((line) => line !== '');
   const own = (word: string) => host.filter((line) => line.startsWith(`${word} `));
   const lines: string[] = [];

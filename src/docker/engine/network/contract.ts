@@ -219,7 +219,7 @@ export interface NodeAttachment {
 /** The interface of `NetworkController` (controller.ts). */
 export interface Networks {
   /** Creates bridge, host and none, or restores the networks from disk. Called once when the daemon starts. */
-  boot(): void;
+  boot(): string | undefined;
   /** Graceful daemon shutdown, after its containers have stopped: removes devices and rules from the host. */
   shutdown(): void;
 

@@ -21,7 +21,7 @@ import {
   dispatch,
   isApiError,
 } from '../../../api';
-import { type Runtime, assert } from '../../../lib/base';
+import { type Runtime } from '../../../lib/base';
 import {
   type NameAnswer,
   type NamespaceFiles,
@@ -30,13 +30,7 @@ import {
   type WallClock,
   parseCidr,
 } from '../../../linux/kernel';
-import {
-  type BridgeMaker,
-  DEFAULT_BRIDGE_OPTIONS,
-  GWBRIDGE_OPTIONS,
-  makeNetwork,
-  removeBridge,
-} from './bridges';
+import { type BridgeMaker, GWBRIDGE_OPTIONS, makeNetwork, removeBridge } from './bridges';
 import { connectContainer, disconnectContainer } from './connecting';
 import { hostsFile, linkLines, resolvConf } from './container-files';
 import type {
@@ -84,6 +78,8 @@ import {
   renameEndpoints,
 } from './sandboxes';
 import { networkView, portSummaries, settingsView } from './views';
+import type { DaemonSettings } from '../settings';
+import { bootNetworks } from './boot';
 
 export interface NetworkOptions {
   readonly runtime: Runtime;
@@ -98,6 +94,7 @@ export interface NetworkOptions {
   /** State that survives a power loss; defaults to an empty disk. */
   readonly disk?: NetworkDisk;
   readonly namespaceFiles?: NamespaceFiles;
+  readonly settings?: DaemonSettings;
   readonly proxies?: ProxyProcesses;
   /** The engine release; defaults to the oldest. */
   readonly release?: Release;
@@ -120,8 +117,9 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   readonly overlays: Overlays;
   readonly services: ServiceRegistry;
   private readonly events: NetworkEventSink;
-  private readonly hostResolvConf: string;
+  readonly hostResolvConf: string;
   readonly release: Release;
+  settings: DaemonSettings;
 
   constructor(options: NetworkOptions) {
     this.runtime = options.runtime;
@@ -138,25 +136,15 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
       .filter((device) => device.kind === 'ethernet')
       .map((device) => parseCidr(device.addresses[0] ?? '')?.prefix)
       .filter((prefix) => prefix !== undefined);
-    this.pools = new PoolBook(lan);
+    this.settings = options.settings ?? {};
+    this.pools = new PoolBook(lan, this.settings['default-address-pools']);
     this.ports = new PortBook(this.stack, options.proxies, this.release);
     this.services = new ServiceRegistry(this);
     this.overlays = new Overlays(this);
   }
 
-  boot(): void {
-    this.disk.forgetRuntime();
-    for (const saved of this.disk.networks.values())
-      this.keep(makeNetwork(this, saved.configuration, saved));
-    if (this.networks.size > 0) return;
-    const now = this.clock.now();
-    this.addNetwork(plainConfiguration('none', 'null', now));
-    this.addNetwork(plainConfiguration('host', 'host', now));
-    this.addNetwork({
-      ...plainConfiguration('bridge', 'bridge', now),
-      options: DEFAULT_BRIDGE_OPTIONS,
-      ipamConfig: [{ Subnet: '172.17.0.0/16' }],
-    });
+  boot(): string | undefined {
+    return bootNetworks(this);
   }
 
   shutdown(): void {
@@ -171,18 +159,15 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   }
 
   /** Creates a local network and persists it. */
-  addNetwork(configuration: NetworkConfiguration): NetworkRecord | ApiError {
-    const made = makeNetwork(this, configuration, undefined, (one) => driverFlaw(this, one));
+  addNetwork(configuration: NetworkConfiguration, oldId?: string): NetworkRecord | ApiError {
+    const made = makeNetwork(this, configuration, oldId ? { id: oldId } : {}, (one) =>
+      driverFlaw(this, one),
+    );
     if (isApiError(made)) return made;
     const { id, gateway } = made;
     this.disk.networks.set(id, { id, configuration, subnet: made.pool?.subnet ?? '', gateway });
-    return this.keep(made);
-  }
-
-  private keep(network: NetworkRecord | ApiError): NetworkRecord {
-    assert(!isApiError(network), 'what is on the disk can be made again');
-    this.networks.set(network.id, network);
-    return network;
+    this.networks.set(id, made);
+    return made;
   }
 
   get states(): Map<string, ContainerState> {
@@ -387,7 +372,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return {
       namespace: state.sandbox!.namespaceId,
       hosts: this.hostsText(state),
-      resolvConf: resolvConf(state, hasUserNetwork(this, state), this.hostResolvConf, this.release),
+      resolvConf: resolvConf(state, hasUserNetwork(this, state), this),
       ports,
     };
   }
@@ -398,9 +383,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
    */
   refreshFiles(state: ContainerState): void {
     const embedded = hasUserNetwork(this, state);
-    const resolv = embedded
-      ? resolvConf(state, true, this.hostResolvConf, this.release)
-      : undefined;
+    const resolv = embedded ? resolvConf(state, true, this) : undefined;
     this.directory.filesChanged(state.config.containerId, this.hostsText(state), resolv);
   }
 
@@ -408,7 +391,10 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return hostsFile(
       state,
       linkLines(state, this.directory, this.states),
-      this.networkNamed('bridge')?.gateway ?? '',
+      this.settings['host-gateway-ips']?.[0] ??
+        this.settings['host-gateway-ip'] ??
+        this.networkNamed('bridge')?.gateway ??
+        '',
       this.release,
     );
   }

@@ -127,7 +127,8 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
     return new PluginSearch(call, ipam).begin(on.runtime);
   const configuration = configurationOf(on, body, name, driver);
   if (isApiError(configuration)) return call.fail(configuration);
-  const made = on.addNetwork(configuration);
+  const options = { ...on.settings['default-network-opts']?.[driver], ...configuration.options };
+  const made = on.addNetwork({ ...configuration, options });
   if (isApiError(made)) return call.fail(made);
   on.event('create', made);
   const warning = known ? `Network with name ${name} (id : ${known.id}) already exists` : '';

@@ -15,14 +15,28 @@ import {
   type Prefix,
 } from '../../../linux/kernel';
 
-/** 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 in /20 blocks. */
-export function predefinedPools(): Prefix[] {
-  const pools: Prefix[] = [];
-  for (let second = 17; second <= 31; second++)
-    pools.push({ base: parseAddress(`172.${second}.0.0`)!, length: 16 });
-  for (let third = 0; third < 256; third += 16)
-    pools.push({ base: parseAddress(`192.168.${third}.0`)!, length: 20 });
-  return pools;
+type PoolSettings = readonly { readonly base: string; readonly size: number }[];
+
+const BUILT_IN_POOLS: PoolSettings = Object.freeze([
+  ...['17.0.0/16', '18.0.0/15', '20.0.0/14', '24.0.0/13'].map((rest) => ({
+    base: `172.${rest}`,
+    size: 16,
+  })),
+  { base: '192.168.0.0/16', size: 20 },
+]);
+/** The number of subnets that are used of each pool. */
+const SUBNETS_MAX = 4096;
+
+function subnetsOf(pools: PoolSettings): Prefix[] {
+  return pools.flatMap(({ base, size }) => {
+    const whole = parseCidr(base)?.prefix;
+    if (!whole) return [];
+    const length = Math.min(SUBNETS_MAX, prefixSize(whole.length) / prefixSize(size));
+    return Array.from({ length }, (_, i) => ({
+      base: whole.base + i * prefixSize(size),
+      length: size,
+    }));
+  });
 }
 
 const OVERLAP: ApiError = Object.freeze({
@@ -103,7 +117,10 @@ export class PoolBook {
   /**
    * `foreign` lists the subnets that exist outside Docker (the LAN), which predefined pools must not overlap.
    */
-  constructor(private readonly foreign: readonly Prefix[]) {}
+  constructor(
+    private readonly foreign: readonly Prefix[],
+    private readonly settings = BUILT_IN_POOLS,
+  ) {}
 
   /** Allocates a predefined pool, or the given subnet with an optional range. */
   request(subnet: string | undefined, range: string | undefined): AddressPool | ApiError {
@@ -122,7 +139,7 @@ export class PoolBook {
   }
 
   private requestPredefined(): AddressPool | ApiError {
-    const pools = predefinedPools();
+    const pools = subnetsOf(this.settings);
     for (let i = 0; i < pools.length; i++) {
       const at = (this.next + i) % pools.length;
       const prefix = pools[at]!;

@@ -16,6 +16,8 @@ export interface SavedNetwork {
 export class NetworkDisk {
   readonly networks = new Map<string, SavedNetwork>();
   readonly containers = new Map<string, ContainerState>();
+  /** The daemon settings that the default bridge was created with. */
+  bridgeSettings = '';
 
   /** Called after a reboot, when all kernel state is gone. */
   forgetRuntime(): void {

@@ -5,10 +5,12 @@ import type { ConnectHost } from './connecting';
 import type { NetworkConfiguration } from './network-configuration';
 import type { PruneHost } from './prune';
 import type { NetworkRecord } from './records';
+import type { DaemonSettings } from '../settings';
 
 export interface NetworkHost extends ConnectHost, PruneHost {
   /** The engine release. */
   readonly release: Release;
+  readonly settings: DaemonSettings;
   /** This node's LAN address. */
   readonly address: string;
   event(action: string, network: NetworkRecord, container?: string): void;

@@ -1,20 +1,13 @@
 /**
  * Registry endpoint selection (moby registry/config.go, service_v2.go): TLS first, then plain HTTP if that
  * fails and the registry is insecure. A registry counts as insecure if it is on a loopback address or the
- * nodes' LAN (192.168.0.0/24), or if daemon.json listed it when the daemon started.
+ * nodes' LAN (192.168.0.0/24), or if daemon.json lists it.
  */
 import type { Kernel } from '../../../linux/kernel';
 import { readHostFile } from './host-file';
 import { splitHost, type HttpTarget } from './http-exchange';
 
 const CIDRS: readonly string[] = ['192.168.0.0/24', '127.0.0.0/8'];
-
-/** `insecure-registries` of daemon.json. */
-export function insecureOf(settings: Readonly<Record<string, unknown>>): readonly string[] {
-  const list = settings['insecure-registries'];
-  if (!Array.isArray(list)) return [];
-  return (list as unknown[]).map((entry) => String(entry).replace(/^https?:\/\//, ''));
-}
 
 export function registryEndpoints(
   kernel: Kernel,

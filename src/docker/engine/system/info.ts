@@ -51,8 +51,35 @@ function runtimesOf(core: EngineCore): Record<string, unknown> {
   return Object.fromEntries(names.map((name) => [name, { path: 'runc', ...status }]));
 }
 
+const masked = (url = '') => url.replace(/\/\/[^/]*@/, '//xxxxx:xxxxx@');
+
+function registryConfig(core: EngineCore): Record<string, unknown> {
+  const config = core.inRelease(INFO_FIELDS).RegistryConfig;
+  const cidrs = core.insecureRegistries.filter((entry) => entry.includes('/'));
+  const hosts = core.insecureRegistries.filter((entry) => !entry.includes('/'));
+  const mirrors = core.settings['registry-mirrors']?.map((url) => url.replace(/\/?$/, '/'));
+  return {
+    ...config,
+    IndexConfigs: {
+      ...Object.fromEntries(
+        hosts.map((Name) => [Name, { Name, Mirrors: [], Secure: false, Official: false }]),
+      ),
+      ...(config['IndexConfigs'] as object),
+    },
+    InsecureRegistryCIDRs: [
+      ...new Set([...cidrs, ...(config['InsecureRegistryCIDRs'] as string[])]),
+    ],
+    Mirrors: mirrors ?? config['Mirrors'],
+  };
+}
+
 export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknown> {
   const { containerd, runc, initCommit } = core.inRelease(BUILDS);
+  const { settings } = core;
+  const pools = settings['default-address-pools']?.map(({ base, size }) => ({
+    Base: base,
+    Size: size,
+  }));
   const fields = core.inRelease(INFO_FIELDS);
   const containers = [...core.disk.containers.values()];
   const running = containers.filter((c) => c.isRunning && !c.paused).length;
@@ -73,12 +100,12 @@ export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknow
       Volume: [...PLUGINS.Volume, ...plugins.map(({ name }) => name)],
     },
     ...LIMITS,
-    Debug: false,
+    Debug: settings.debug ?? false,
     NFd: 25 + running * 6,
     OomKillDisable: true,
     NGoroutines: 39 + running * 9 + core.events.listeners,
     SystemTime: formatTime(core.unixUs),
-    LoggingDriver: 'json-file',
+    LoggingDriver: settings['log-driver'] || 'json-file',
     CgroupDriver: 'cgroupfs',
     CgroupVersion: '1',
     // Swarm adds one event listener for each task that is running on this node.
@@ -89,28 +116,32 @@ export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknow
     OSType: 'linux',
     Architecture: 'x86_64',
     IndexServerAddress: 'https://index.docker.io/v1/',
-    RegistryConfig: fields.RegistryConfig,
+    RegistryConfig: registryConfig(core),
     NCPU: core.kernel.cpus,
     MemTotal: core.kernel.memoryBytes,
     GenericResources: null,
-    DockerRootDir: '/var/lib/docker',
-    HttpProxy: '',
-    HttpsProxy: '',
-    NoProxy: '',
+    DockerRootDir: core.disk.root,
+    HttpProxy: masked(settings['http-proxy']),
+    HttpsProxy: masked(settings['https-proxy']),
+    NoProxy: settings['no-proxy'] ?? '',
     Name: core.name,
-    Labels: [],
+    Labels: [...(settings.labels ?? [])],
     ExperimentalBuild: false,
     ServerVersion: core.engineVersion,
     Runtimes: runtimesOf(core),
     DefaultRuntime: 'runc',
     Swarm: core.swarm?.status() ?? NO_SWARM,
-    LiveRestoreEnabled: false,
+    LiveRestoreEnabled: settings['live-restore'] ?? false,
     Isolation: '',
     InitBinary: 'docker-init',
     ContainerdCommit: { ID: containerd.commit, Expected: containerd.commit },
     RuncCommit: { ID: runc.commit, Expected: runc.commit },
     InitCommit: { ID: initCommit, Expected: initCommit },
-    SecurityOptions: fields.SecurityOptions,
+    SecurityOptions: [
+      ...fields.SecurityOptions,
+      ...(settings['no-new-privileges'] ? ['name=no-new-privileges'] : []),
+    ],
+    ...(pools && { DefaultAddressPools: pools }),
     ...fields.more,
     Warnings: core.warnings.length === 0 ? null : core.warnings,
   };
@@ -207,7 +238,7 @@ export function diskUsage(core: EngineCore): DiskUsage {
       .reverse()
       .map((container) => summarise(core, container, true)),
     Volumes: [...core.disk.volumes.volumes.values()].map((volume) => ({
-      ...describeVolume(volume),
+      ...describeVolume(core.disk.root, volume),
       UsageData: {
         RefCount: volumeUsers(core, volume.name).length,
         Size: core.volumes.bytes(volume.name),

@@ -68,14 +68,14 @@ function list(core: EngineCore, call: ApiCall): void {
   if ('status' in filters) return call.fail(filters);
   const volumes = core.volumes.list(filters, volumesInUse(core));
   if (isApiError(volumes)) return call.fail(volumes);
-  call.json(200, { Volumes: volumes.map(describeVolume), Warnings: null });
+  call.json(200, { Volumes: volumes.map((volume) => describeVolume(core.disk.root, volume)), Warnings: null });
 }
 
 function inspect(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
   const volume = core.volumes.get(name);
   const what = name === '' ? 'get' : `get ${name}`;
   if (!volume) return call.fail({ status: 404, message: `${what}: no such volume` });
-  call.json(200, describeVolume(volume));
+  call.json(200, describeVolume(core.disk.root, volume));
 }
 
 function create(core: EngineCore, call: ApiCall): void {
@@ -91,7 +91,7 @@ function create(core: EngineCore, call: ApiCall): void {
   if (body.ClusterVolumeSpec && call.speaks('1.42')) return call.fail(NO_CLUSTER_VOLUMES);
   const { Name: name = '', Driver: driver = '', DriverOpts: options, Labels: labels } = body;
   const volume = core.volumes.create(name, driver, options ?? null, labels ?? null);
-  if (!isApiError(volume)) return call.json(201, describeVolume(volume));
+  if (!isApiError(volume)) return call.json(201, describeVolume(core.disk.root, volume));
   if (!volume.message.endsWith('not found')) return call.fail(volume);
   core.runtime.setTimer(PLUGIN_SEARCH_US, new LateRefusal(call, volume), 'refuse');
 }

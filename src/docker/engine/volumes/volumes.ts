@@ -38,7 +38,6 @@ export interface Volume {
   readonly createdAt: number;
 }
 
-const ROOT = '/var/lib/docker/volumes';
 const OPTIONS = ['type', 'o', 'device', 'size'];
 
 /** The volumes stored on the node's disk. */
@@ -47,12 +46,13 @@ export class VolumeStore {
 }
 
 export interface VolumeDisk {
+  readonly root: string;
   readonly volumes: VolumeStore;
   readonly plugins: ReadonlyMap<string, Plugin>;
 }
 
-export function mountpointOf(name: string): string {
-  return `${ROOT}/${name}/_data`;
+export function mountpointOf(root: string, name: string): string {
+  return `${root}/volumes/${name}/_data`;
 }
 
 /** The error for a name that the local driver rejects. */
@@ -105,6 +105,10 @@ export class Volumes {
   private get store(): VolumeStore {
     return this.disk.volumes;
   }
+
+  get root(): string {
+ return this.disk.root;
+}
 
   get(name: string): Volume | undefined {
     return this.store.volumes.get(name);
@@ -175,8 +179,8 @@ export class Volumes {
   }
 
   private makeFolder(name: string): ApiError | undefined {
-    const root = `${ROOT}/${name}`;
-    const made = attempt(() => this.kernel.makeDirectories(mountpointOf(name)));
+    const root = `${this.root}/volumes/${name}`;
+    const made = attempt(() => this.kernel.makeDirectories(mountpointOf(this.root, name)));
     if (!(made instanceof SysError)) return undefined;
     const reason = `mkdir ${root}: ${errnoText(made.errno).toLowerCase()}`;
     const message = `create ${name}: error while creating volume root path '${root}': ${reason}`;
@@ -206,7 +210,7 @@ export class Volumes {
 
   private removeFiles(name: string): void {
     attempt(() => {
-      removeTree(this.kernel.find(ROOT).inode, name);
+      removeTree(this.kernel.find(`${this.root}/volumes`).inode, name);
     });
   }
 
@@ -249,7 +253,7 @@ export class Volumes {
 
   /** Total size of the files under the volume's mount point. */
   bytes(name: string): number {
-    const bytes = attempt(() => bytesBelow(this.kernel.find(mountpointOf(name)).inode));
+    const bytes = attempt(() => bytesBelow(this.kernel.find(mountpointOf(this.root, name)).inode));
     return bytes instanceof SysError ? 0 : bytes;
   }
 }
@@ -281,14 +285,14 @@ function readDangling(filters: Filters): boolean | undefined | ApiError {
 }
 
 /** The API representation of a volume, with timestamps in whole seconds. */
-export function describeVolume(volume: Volume): Record<string, unknown> {
+export function describeVolume(root: string, volume: Volume): Record<string, unknown> {
   const { driver, name } = volume;
   const isLocal = driver === 'local';
   return {
     CreatedAt: formatTime(Math.floor(volume.createdAt / 1_000_000) * 1_000_000),
     Driver: driver,
     Labels: volume.labels,
-    Mountpoint: isLocal ? mountpointOf(name) : pluginMountpoint(name),
+    Mountpoint: isLocal ? mountpointOf(root, name) : pluginMountpoint(name),
     Name: name,
     Options: volume.options && sorted(volume.options),
     Scope: 'local',

@@ -1,5 +1,5 @@
 /** journalctl, for a journal that has only the entries of docker.service. Models systemd 252. */
-import { wordTable } from '../../../lib/base';
+import { LinearRegExp, wordTable } from '../../../lib/base';
 import { formatFixedTime } from '../../../lib/go-compat';
 import { sys, type JournalLine, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
@@ -94,7 +94,7 @@ function filterOf(flag: string, value: string, nowUs: number, boot: number): Fil
       return ({ program }) => program === value;
     case 'g':
       try {
-        const pattern = new RegExp(value, /[A-Z]/.test(value) ? '' : 'i');
+        const pattern = new LinearRegExp(value, /[A-Z]/.test(value) ? '' : 'i');
         return (line) => pattern.test(messageOf(line));
       } catch {
         return `Bad pattern "${value}"`;

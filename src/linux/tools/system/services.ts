@@ -1,16 +1,20 @@
 /**
- * systemctl, service, journalctl and dockerd, for a node's only unit, docker.service. Models systemd 252's
+ * systemctl, service and dockerd, for a node's only unit, docker.service. Models systemd 252's
  * output for that unit; the unit itself is in sim/node/docker-service.ts.
  */
 import { sys, SysError, type ServiceRequest, type ServiceState, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
-import type { Context, Tool } from '../tool';
+import type { Context, Options, Tool } from '../tool';
 import { journalctl, journalText, messageOf } from './journalctl';
+import { BUILDS, releaseOf, valueIn } from '../../../api/versions';
+import { showProperties } from './systemd-properties';
+import { changeClock } from './time-sync';
 
 const UNIT = 'docker.service';
 const TITLE = `${UNIT} - Docker Application Container Engine`;
-const UNIT_FILE = `/lib/systemd/system/${UNIT}`;
+const WANTED = `/etc/systemd/system/multi-user.target.wants/${UNIT}`;
 const DROP_INS = `/etc/systemd/system/${UNIT}.d`;
+const BAD_SETTING = `Unit ${UNIT} has a bad unit file setting.`;
 
 const ask = (action: Exclude<ServiceRequest['action'], 'run' | 'install'>) =>
   sys.service({ action });
@@ -30,10 +34,19 @@ function* showStatus(tool: Context): Sys<number> {
   const reason = state.active === 'failed' ? ' (Result: exit-code)' : '';
   const since = formatTime('%a %Y-%m-%d %H:%M:%S UTC', state.sinceUs);
   const mark = { active: '●', inactive: '○', failed: '×' }[state.active];
+  const [file, ...dropIns] = state.files;
+  const names = dropIns.map((path) => path.slice(DROP_INS.length + 1)).join(', ');
+  const loaded =
+    state.commands.length === 1
+      ? `loaded (${file}; ${state.enabled ? 'enabled' : 'disabled'}; preset: enabled)`
+      : `bad-setting (Reason: ${BAD_SETTING})`;
+  const when = state.sinceUs === 0 ? '' : ` since ${since}; ${age(state.sinceUs, unixUs)}`;
   yield* tool.print(
-    `${mark} ${TITLE}\n     Loaded: loaded (${UNIT_FILE}; enabled; preset: enabled)\n` +
-      `     Active: ${words[state.active]}${reason} since ${since}; ${age(state.sinceUs, unixUs)}\n` +
-      `       Docs: https://docs.docker.com\n\n${yield* journalText(state.journal.slice(-10))}`,
+    `${mark} ${TITLE}\n     Loaded: ${loaded}\n` +
+      (names && `    Drop-In: ${DROP_INS}\n             └─${names}\n`) +
+      `     Active: ${words[state.active]}${reason}${when}\n       Docs: https://docs.docker.com\n` +
+      (state.pid === 0 ? '' : `   Main PID: ${state.pid} (dockerd)\n`) +
+      `\n${yield* journalText(state.journal)}`,
   );
   if (state.stale) yield* warnOfChange(tool);
   return state.active === 'active' ? 0 : 3;
@@ -47,8 +60,19 @@ function* warnOfChange(tool: Context): Sys<void> {
   );
 }
 
-function* act(tool: Context, action: 'start' | 'stop' | 'restart'): Sys<number> {
-  if (action !== 'stop' && (yield* ask('show')).stale) yield* warnOfChange(tool);
+function* act(tool: Context, action: 'start' | 'stop' | 'restart' | 'reload'): Sys<number> {
+  const { stale, commands, active } = yield* ask('show');
+  if (action !== 'stop' && stale) yield* warnOfChange(tool);
+  if (action !== 'stop' && commands.length !== 1) {
+    yield* tool.say(
+      `Failed to ${action} ${UNIT}: ${BAD_SETTING}\nSee system logs and 'systemctl status ${UNIT}' for details.\n`,
+    );
+    return 1;
+  }
+  if (action === 'reload' && active !== 'active') {
+    yield* tool.say(`${UNIT} is not active, cannot reload.\n`);
+    return 1;
+  }
   if ((yield* ask(action)).done) return 0;
   yield* tool.say(
     `Job for ${UNIT} failed because the control process exited with error code.\n` +
@@ -58,7 +82,9 @@ function* act(tool: Context, action: 'start' | 'stop' | 'restart'): Sys<number> 
 }
 
 function* showFiles(tool: Context): Sys<number> {
-  yield* tool.print(`# ${UNIT_FILE}\n${yield* sys.readText(UNIT_FILE)}`);
+  const [unit = ''] = (yield* ask('show')).files;
+  const text = yield* sys.attempt(sys.readText(unit));
+  yield* tool.print(`# ${unit}\n${text instanceof SysError ? '' : text}`);
   const entries = yield* sys.attempt(sys.readdir(DROP_INS));
   const names = entries instanceof SysError ? [] : entries.map(({ name }) => name).sort();
   for (const name of names.filter((file) => file.endsWith('.conf')))
@@ -68,50 +94,130 @@ function* showFiles(tool: Context): Sys<number> {
 
 const isDocker = (unit: string) => /^docker(\.service)?$/.test(unit);
 
-function* runSystemctl(tool: Context): Sys<number> {
-  const words = tool.args.filter((arg) => !/^(--no-pager|-q|--quiet|--now|-l|--full)$/.test(arg));
-  const [verb = '', ...units] = words;
-  if (verb === 'daemon-reload') {
-    yield* ask('reload-files');
-    return 0;
-  }
-  if (verb === '' || verb.startsWith('-'))
-    return yield* tool.notSimulated('without a unit name; specify docker.service');
-  const strange = units.find((unit) => !isDocker(unit));
-  const full = strange === undefined || strange.includes('.') ? strange : `${strange}.service`;
-  if (full !== undefined) {
-    const plain = verb === 'status' || verb.startsWith('is-');
-    const text = `Unit ${full} could not be found.\n`;
-    if (plain) yield* tool.say(text);
-    else yield* tool.say(`Failed to ${verb} ${full}: Unit ${full} not found.\n`);
-    return plain ? 4 : 5;
-  }
-  if (units.length === 0) {
-    yield* tool.say('Too few arguments.\n');
-    return 1;
-  }
+/** Answers `is-active` and similar commands. */
+function* report(tool: Context, { flags }: Options, state: string, status: number): Sys<number> {
+  if (!flags.has('q')) yield* tool.print(`${state}\n`);
+  return status;
+}
+
+function* controlDocker(tool: Context, verb: string, options: Options): Sys<number> {
+  const { active, enabled, pid, files, commands, environment, stale } = yield* ask('show');
+  const fileState = enabled ? 'enabled' : 'disabled';
   switch (verb) {
     case 'start':
     case 'stop':
     case 'restart':
+    case 'reload':
       return yield* act(tool, verb);
+    case 'reload-or-restart':
+      return yield* act(tool, pid ? 'reload' : 'restart');
     case 'status':
       return yield* showStatus(tool);
     case 'cat':
       return yield* showFiles(tool);
-    case 'is-active': {
-      const { active } = yield* ask('show');
-      yield* tool.print(`${active}\n`);
-      return active === 'active' ? 0 : 3;
-    }
+    case 'show':
+      return yield* showProperties(tool, options, {
+        MainPID: pid,
+        ExecStart: commands
+          .map((line) => `{ path=${line.split(' ')[0]} ; argv[]=${line} }`)
+          .join(' '),
+        Environment: environment.join(' '),
+        ActiveState: active,
+        FragmentPath: files[0]!,
+        DropInPaths: files.slice(1).join(' '),
+        UnitFileState: fileState,
+        NeedDaemonReload: stale ? 'yes' : 'no',
+      });
+    case 'is-active':
+      return yield* report(tool, options, active, active === 'active' ? 0 : 3);
+    case 'is-failed':
+      return yield* report(tool, options, active, active === 'failed' ? 0 : 1);
     case 'is-enabled':
-      yield* tool.print('enabled\n');
-      return 0;
+      return yield* report(tool, options, fileState, enabled ? 0 : 1);
     case 'enable':
-      return tool.args.includes('--now') ? yield* act(tool, 'start') : 0;
+    case 'disable':
+      if ((yield* ask(verb)).enabled !== enabled)
+        yield* tool.say(
+          enabled ? `Removed "${WANTED}".\n` : `Created symlink ${WANTED} → ${files[0]}.\n`,
+        );
+      return options.flags.has('now') ? yield* act(tool, verb === 'enable' ? 'start' : 'stop') : 0;
+    case 'kill':
+      if (pid)
+        yield* sys.kill(
+          pid,
+          /^((SIG)?HUP|1)$/.test(options.values.get('s') ?? '') ? 'HUP' : 'TERM',
+        );
+      return 0;
     default:
       return yield* tool.notSimulated(verb);
   }
+}
+
+function* controlNtp(tool: Context, verb: string, unit: string, options: Options): Sys<number> {
+  if (/^((re)?start|stop|(en|dis)able)$/.test(verb))
+    return yield* changeClock(
+      tool,
+      { ntp: /start|enable/.test(verb) },
+      `Failed to ${verb} ${unit}: Access denied`,
+    );
+  if (verb !== 'status' && verb !== 'is-active') return yield* tool.notSimulated(verb);
+  const { ntp } = yield* sys.adjustClock({});
+  const [mark, state, detail] = ntp ? ['●', 'active', 'running'] : ['○', 'inactive', 'dead'];
+  const status = `${mark} ${unit} - Network Time Synchronization\n     Active: ${state} (${detail})`;
+  return yield* report(tool, options, verb === 'status' ? status : state, ntp ? 0 : 3);
+}
+
+function* control(tool: Context, verb: string, unit: string, options: Options): Sys<number> {
+  if (unit === UNIT) return yield* controlDocker(tool, verb, options);
+  if (/^(systemd-timesyncd|chronyd?|ntpd?|ntpsec)\.service$/.test(unit))
+    return yield* controlNtp(tool, verb, unit, options);
+  const isQuery = verb === 'status' || verb.startsWith('is-');
+  if (unit === 'docker.socket' || unit === 'containerd.service') {
+    if (isQuery) return yield* tool.notSimulated(unit);
+    yield* sys.notice(unit, 'This unit is not simulated, so systemctl has no effect on it.');
+    return 0;
+  }
+  yield* tool.say(
+    isQuery
+      ? `Unit ${unit} could not be found.\n`
+      : `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`,
+  );
+  return isQuery ? 4 : 5;
+}
+
+function* runSystemctl(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: 'alqp:s:t:',
+    long: {
+      all: 'a',
+      full: 'l',
+      quiet: 'q',
+      property: '=p',
+      signal: '=s',
+      type: '=t',
+      failed: 'failed',
+      now: 'now',
+      value: 'value',
+      'no-pager': 'no-pager',
+    },
+  });
+  const [verb = '', ...units] = options.operands;
+  if (verb === 'daemon-reload' || verb === 'daemon-reexec' || verb === 'reset-failed') {
+    yield* ask(verb === 'reset-failed' ? verb : 'reload-files');
+    return 0;
+  }
+  if (verb === '' || verb.startsWith('list-'))
+    return yield* tool.notSimulated('without a unit name; specify docker.service');
+  if (units.length === 0) {
+    yield* tool.say('Too few arguments.\n');
+    return 1;
+  }
+  let status = 0;
+  for (const unit of units)
+    status =
+      (yield* control(tool, verb, unit.includes('.') ? unit : `${unit}.service`, options)) ||
+      status;
+  return status;
 }
 
 /** Debian's legacy service command, which delegates to systemctl. */
@@ -128,7 +234,7 @@ function* runService(tool: Context): Sys<number> {
     return 1;
   }
   if (verb === 'status') return yield* showStatus(tool);
-  if (verb !== 'start' && verb !== 'stop' && verb !== 'restart') {
+  if (verb !== 'start' && verb !== 'stop' && verb !== 'restart' && verb !== 'reload') {
     yield* tool.say('Usage: service docker {start|stop|restart|status}\n');
     return 1;
   }
@@ -143,11 +249,25 @@ function logOf({ journal }: ServiceState): string {
 function* runDockerd(tool: Context): Sys<number> {
   if (tool.args.includes('--help')) return yield* tool.notSimulated('--help');
   if (tool.args.includes('--version') || tool.args.includes('-v')) {
-    yield* tool.print('Docker version 20.10.24+dfsg1, build 5d6db84\n');
+    const { version } = yield* ask('show');
+    yield* tool.print(
+      `Docker version ${version}, build ${valueIn(releaseOf(version), BUILDS).commit}\n`,
+    );
     return 0;
   }
   for (const signal of ['INT', 'TERM', 'QUIT'] as const) yield* sys.sigaction(signal, 'catch');
-  const started = yield* sys.service({ action: 'run', args: tool.args });
+  const cwd = yield* sys.getcwd();
+  // The daemon resolves paths from the root directory.
+  const args = tool.args
+    .flatMap((arg) => (arg.startsWith('--config-file=') ? arg.split(/=(.*)/, 2) : arg))
+    .map((arg, i, all) =>
+      all[i - 1] === '--config-file' && !arg.startsWith('/') ? `${cwd}/${arg}` : arg,
+    );
+  const started = yield* sys.service({ action: 'run', args });
+  if (started.exitText !== undefined) {
+    yield* tool.say(`${started.exitText}\n`);
+    return started.done ? 0 : 1;
+  }
   yield* tool.say(logOf(started));
   if (!started.done) return 1;
   const error = yield* sys.attempt(ask('wait'), 'EINTR');

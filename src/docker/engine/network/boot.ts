@@ -1,0 +1,77 @@
+/**
+ * Network setup at daemon startup: restores the saved networks, and creates the default bridge from the daemon's
+ * settings (moby `daemon/daemon_unix.go`, configureNetworking).
+ */
+import { isApiError } from '../../../api';
+import { assert } from '../../../lib/base';
+import { formatPrefix, parseCidr, prefixHas } from '../../../linux/kernel';
+import type { DaemonSettings } from '../settings';
+import { makeNetwork } from './bridges';
+import type { NetworkController } from './controller';
+import { plainConfiguration, type IpamConfig } from './network-configuration';
+
+/** Returns an error message if the default bridge can't be created. */
+export function bootNetworks(on: NetworkController): string | undefined {
+  const { disk, settings } = on;
+  const options = {
+    'com.docker.network.bridge.default_bridge': 'true',
+    'com.docker.network.bridge.enable_icc': String(settings.icc ?? true),
+    'com.docker.network.bridge.enable_ip_masquerade': String(settings['ip-masq'] ?? true),
+    'com.docker.network.bridge.host_binding_ipv4': settings.ip || '0.0.0.0',
+    'com.docker.network.bridge.name': 'docker0',
+    'com.docker.network.driver.mtu': String(settings.mtu || 1500),
+  };
+  const pools = settings['default-address-pools'];
+  const wanted = JSON.stringify([
+    Object.values(options),
+    settings.bip,
+    settings['fixed-cidr'],
+    pools,
+  ]);
+  let oldId: string | undefined;
+  disk.forgetRuntime();
+  for (const saved of disk.networks.values()) {
+    if (saved.configuration.name === 'bridge' && disk.bridgeSettings !== wanted) {
+      oldId = saved.id;
+      continue;
+    }
+    const network = makeNetwork(on, saved.configuration, saved);
+    assert(!isApiError(network), 'a saved network can be restored');
+    on.networks.set(network.id, network);
+  }
+  if (disk.bridgeSettings === wanted) return undefined;
+  const now = on.clock.now();
+  const isFirst = on.networks.size === 0;
+  if (isFirst) {
+    on.addNetwork(plainConfiguration('none', 'null', now));
+    on.addNetwork(plainConfiguration('host', 'host', now));
+  }
+  const ipamConfig =
+    addressesOf(settings) ?? (isFirst && !pools ? [{ Subnet: '172.17.0.0/16' }] : []);
+  // The ID is kept, because stopped containers refer to it.
+  const made = on.addNetwork(
+    { ...plainConfiguration('bridge', 'bridge', now), options, ipamConfig },
+    oldId,
+  );
+  if (isApiError(made))
+    return `Error initializing network controller: error creating default "bridge" network: ${made.message}`;
+  disk.bridgeSettings = wanted;
+  return undefined;
+}
+
+function addressesOf({
+  bip = '',
+  'fixed-cidr': fixed = '',
+}: DaemonSettings): IpamConfig[] | undefined {
+  const range = parseCidr(fixed)?.prefix;
+  const subnet = parseCidr(bip)?.prefix ?? range;
+  if (!subnet) return undefined;
+  const isInside = range && range.length >= subnet.length && prefixHas(subnet, range.base);
+  return [
+    {
+      Subnet: formatPrefix(subnet),
+      ...(isInside && { IPRange: formatPrefix(range) }),
+      ...(bip !== '' && { Gateway: bip.split('/')[0]! }),
+    },
+  ];
+}

@@ -1,0 +1,102 @@
+/** The daemon's validated settings, under their names in daemon.json, and their effect on containers. */
+import type { Labels } from '../../api';
+import { parseRamSize } from '../../lib/go-compat';
+import type { HostConfig } from './containers/host-config';
+
+type TextKey =
+  | 'bip'
+  | 'data-root'
+  | 'default-cgroupns-mode'
+  | 'default-ipc-mode'
+  | 'default-shm-size'
+  | 'fixed-cidr'
+  | 'host-gateway-ip'
+  | 'http-proxy'
+  | 'https-proxy'
+  | 'ip'
+  | 'log-driver'
+  | 'log-format'
+  | 'log-level'
+  | 'metrics-addr'
+  | 'no-proxy'
+  | 'swarm-default-advertise-addr'
+  | 'tlscacert'
+  | 'tlscert'
+  | 'tlskey'
+  | 'bridge'
+  | 'default-runtime'
+  | 'storage-driver';
+type SwitchKey =
+  | 'debug'
+  | 'icc'
+  | 'init'
+  | 'ip-masq'
+  | 'iptables'
+  | 'live-restore'
+  | 'no-new-privileges'
+  | 'tls'
+  | 'tlsverify'
+  | 'validate';
+type ListKey =
+  | 'dns'
+  | 'dns-opts'
+  | 'dns-search'
+  | 'exec-opts'
+  | 'host-gateway-ips'
+  | 'hosts'
+  | 'insecure-registries'
+  | 'labels'
+  | 'node-generic-resources'
+  | 'registry-mirrors';
+
+export interface DaemonSettings extends Partial<
+  Record<TextKey, string> & Record<SwitchKey, boolean> & Record<ListKey, readonly string[]>
+> {
+  readonly 'default-address-pools'?: readonly { readonly base: string; readonly size: number }[];
+  readonly 'default-network-opts'?: Readonly<Record<string, Labels>>;
+  readonly 'default-ulimits'?: Readonly<Record<string, { Soft?: number; Hard?: number } | null>>;
+  readonly features?: Readonly<Record<string, boolean>>;
+  readonly 'log-opts'?: Labels;
+  readonly mtu?: number;
+  readonly runtimes?: Readonly<Record<string, unknown>>;
+}
+
+/** Adds the defaults that are stored in a container when it is created. Later changes don't affect it. */
+export function withCreateDefaults(
+  settings: DaemonSettings,
+  host: HostConfig,
+  given: Partial<HostConfig> = {},
+): HostConfig {
+  return {
+    ...host,
+    LogConfig: logConfigOf(settings, given),
+    ShmSize: given.ShmSize || parseRamSize(settings['default-shm-size'] ?? '') || host.ShmSize,
+    IpcMode: given.IpcMode || settings['default-ipc-mode'] || host.IpcMode,
+    CgroupnsMode: given.CgroupnsMode || settings['default-cgroupns-mode'] || host.CgroupnsMode,
+  };
+}
+
+/** `log-opts` apply only to containers that use the default driver (moby `mergeAndVerifyLogConfig`). */
+export function logConfigOf(
+  settings: DaemonSettings,
+  { LogConfig: own }: Partial<HostConfig>,
+): HostConfig['LogConfig'] {
+  const driver = settings['log-driver'] || 'json-file';
+  const Type = own?.Type || driver;
+  return { Type, Config: { ...(Type === driver ? settings['log-opts'] : {}), ...own?.Config } };
+}
+
+/** Adds the defaults that are looked up each time a container starts. */
+export function withStartDefaults(settings: DaemonSettings, host: HostConfig): HostConfig {
+  const limits = Object.entries(settings['default-ulimits'] ?? {})
+    .filter(([name]) => !host.Ulimits?.some(({ Name }) => Name === name))
+    .map(([Name, limit]) => ({ Name, Hard: limit?.Hard ?? 0, Soft: limit?.Soft ?? 0 }));
+  if (limits.length > 0) host = { ...host, Ulimits: [...(host.Ulimits ?? []), ...limits] };
+  const options = host.SecurityOpt ?? [];
+  if (
+    settings['no-new-privileges'] &&
+    !options.some((option) => option.startsWith('no-new-privileges'))
+  )
+    host = { ...host, SecurityOpt: [...options, 'no-new-privileges'] };
+  return host;
+}

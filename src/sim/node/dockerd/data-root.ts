@@ -1,0 +1,33 @@
+/**
+ * The `data-root` directory. The engine's records are kept outside the filesystem, so a file in the directory
+ * names them. An empty directory therefore gives an empty engine, and a moved one keeps its images and containers.
+ * Differs: a copy shares its records with the original.
+ */
+import { DEFAULT_ROOT, EngineDisk, errnoWords, makeEngineFolders, readHostFile } from '../../../docker/engine';
+import { encodeUtf8 } from '../../../lib/base';
+import { attempt, type Kernel } from '../../../linux/kernel';
+import type { Disk } from '../disk';
+import { writeHostFile } from '../host-files';
+
+const ID_FILE = '/network/files/local-kv.db';
+
+/** Selects the records that belong to the directory. Returns an error message if it can't be created. */
+export function openDataRoot(kernel: Kernel, disk: Disk, given = DEFAULT_ROOT): string | undefined {
+  const root = `/${given.split('/').filter(Boolean).join('/')}`;
+  const failure = attempt(() => makeEngineFolders(kernel, root));
+  if (failure) return `mkdir ${root}: ${errnoWords(failure.errno)}`;
+  const id = readHostFile(kernel, root + ID_FILE);
+  const { engine, otherEngines } = disk;
+  if (id !== engine.engineId) {
+    otherEngines.set(engine.engineId, engine);
+    disk.engine = otherEngines.get(id) ?? new EngineDisk();
+    disk.engine.hub = engine.hub;
+  }
+  disk.engine.root = root;
+  return undefined;
+}
+
+export function markDataRoot(kernel: Kernel, { root, engineId }: EngineDisk): void {
+  if (readHostFile(kernel, root + ID_FILE) !== engineId)
+    attempt(() => writeHostFile(kernel, root + ID_FILE, encodeUtf8(engineId), 0o644));
+}

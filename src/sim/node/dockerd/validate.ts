@@ -1,0 +1,66 @@
+/** Checks of the daemon's settings, with dockerd's error messages. */
+import { logConfigOf, validateLogging, type DaemonSettings } from '../../../docker/engine';
+import { parseRamSize } from '../../../lib/go-compat';
+import { parseCidr } from '../../../linux/kernel';
+import { LOG_LEVELS } from '../journal';
+
+/** The checks of `dockerd --validate` and of a reload (moby `config.Validate`). */
+export function* settingsErrors(settings: DaemonSettings): Generator<string, void> {
+  const { 'log-level': level, 'log-format': format, mtu = 0 } = settings;
+  if (level && !LOG_LEVELS.includes(level.toLowerCase())) yield `invalid logging level: ${level}`;
+  if (format && format !== 'text' && format !== 'json') yield `invalid log format: ${format}`;
+  for (const label of settings.labels ?? [])
+    if (!label.includes('=')) yield `bad attribute format: ${label}`;
+  if (mtu < 0) yield `invalid default MTU: ${mtu}`;
+  for (const mirror of settings['registry-mirrors'] ?? [])
+    if (!mirror.includes('://'))
+      yield `invalid mirror: no scheme specified for "${mirror}": must use either 'https://' or 'http://'`;
+  for (const option of settings['exec-opts'] ?? [])
+    if (!/.=./.test(option)) yield `invalid exec-opt (${option}): must be formatted 'opt=value'`;
+  const { 'default-ipc-mode': ipc, 'default-cgroupns-mode': cgroups } = settings;
+  if (ipc && ipc !== 'private' && ipc !== 'shareable')
+    yield `default IPC mode setting (${ipc}) is invalid; use "shareable" or "private"`;
+  if (cgroups && cgroups !== 'private' && cgroups !== 'host')
+    yield `invalid default cgroup namespace (${cgroups}): use "host" or "private"`;
+}
+
+/** Errors for values that have the right JSON type but can't be parsed. */
+export function* parseErrors(settings: DaemonSettings): Generator<string, void> {
+  const { dns = [], ip, 'host-gateway-ip': gateway, 'default-shm-size': shm } = settings;
+  for (const address of [...dns, ip, gateway, ...(settings['host-gateway-ips'] ?? [])])
+    if (address && !/:.*:/.test(address) && !parseCidr(`${address}/32`))
+      yield `invalid IP address: ${address}`;
+  for (const pool of settings['default-address-pools'] ?? []) {
+    const base = pool.base || '';
+    if (!base.includes(':') && !parseCidr(base))
+      yield `netip.ParsePrefix("${base}"): ${base.includes('/') ? 'unable to parse IP' : "no '/'"}`;
+  }
+  if (shm && parseRamSize(shm) === undefined) yield `invalid size: '${shm}'`;
+}
+
+/** Errors that dockerd finds only when it starts (moby `NewDaemon`). */
+export function* startErrors(settings: DaemonSettings): Generator<string, void> {
+  const { bridge, bip, 'default-runtime': runtime, 'storage-driver': driver = '' } = settings;
+  if (bridge && bip)
+    yield 'You specified -b & --bip, mutually exclusive options. Please specify only one';
+  if (settings.icc === false && settings.iptables === false)
+    yield 'You specified --iptables=false with --icc=false. ICC=false uses iptables to function. Please set --icc or --iptables to true';
+  if (runtime && runtime !== 'runc' && !runtime.includes('.') && !settings.runtimes?.[runtime])
+    yield `specified default runtime '${runtime}' does not exist`;
+  const log = settings['log-opts'] && validateLogging({ LogConfig: logConfigOf(settings, {}) });
+  if (log) yield `failed to set log opts: failed to set log opts: ${log.message}`;
+  if (!/^(|overlay(2|fs)?|fuse-overlayfs|vfs|btrfs|zfs|aufs|devicemapper)$/.test(driver))
+    yield `error initializing graphdriver: driver not supported: ${driver}`;
+  const network = 'Error initializing network controller:';
+  for (const [index, { base, size }] of (settings['default-address-pools'] ?? []).entries()) {
+    const length = parseCidr(base)?.prefix.length;
+    if (length !== undefined && !(size >= length && size <= 32))
+      yield (
+        `${network} error obtaining controller instance: could not construct local address space: ` +
+        `network at index ${index} (&{${base} ${size || 0}}) has a smaller prefix (/${length}) than the target size of that pool (/${size || 0})`
+      );
+  }
+  for (const key of ['bip', 'fixed-cidr'] as const)
+    if (settings[key] && !parseCidr(settings[key]))
+      yield `${network} parse ${key} failed: invalid CIDR address: ${settings[key]}`;
+}
