@@ -271,7 +271,12 @@ export function containerFolder(root: string, id: string): string {
 }
 
 /** Writes one of the files that a container sees in its /etc. */
-export function writeContainerFile({ kernel, disk }: EngineCore, id: string, name: string, text: string): void {
+export function writeContainerFile(
+  { kernel, disk }: EngineCore,
+  id: string,
+  name: string,
+  text: string,
+): void {
   const folder = containerFolder(disk.root, id);
   kernel.makeDirectories(folder);
   const { inode: dir } = kernel.find(folder);

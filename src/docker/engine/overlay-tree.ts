@@ -6,7 +6,8 @@
  */
 import { NO_BYTES, encodeUtf8 } from '../../lib/base';
 import {
-  attempt, GeneratedTree,
+  attempt,
+  GeneratedTree,
   SysError,
   type DirEntry,
   type FileType,

@@ -314,6 +314,6 @@ class Stopped implements Completion, Wakeable {
 }
 
 function closeDataRoot({ kernel, disk }: System): void {
- leaveSwarmFolder(kernel, disk);
- hideOverlayTree(kernel, disk.engine);
+  leaveSwarmFolder(kernel, disk);
+  hideOverlayTree(kernel, disk.engine);
 }

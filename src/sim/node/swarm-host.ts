@@ -130,7 +130,12 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
       const mode = name.endsWith('.key') ? 0o600 : 0o644;
       // If the disk is full, the node continues with its in-memory state.
       attempt(() =>
-        writeHostFile(kernel, `${this.core.disk.root}/swarm/certificates/${name}`, encodeUtf8(text), mode),
+        writeHostFile(
+          kernel,
+          `${this.core.disk.root}/swarm/certificates/${name}`,
+          encodeUtf8(text),
+          mode,
+        ),
       );
     }
   }

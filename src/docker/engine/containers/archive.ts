@@ -79,7 +79,7 @@ function copyNamespace(core: EngineCore, container: Container): MountNamespace {
     bindOwnFiles(core, namespace, container.id, hostConfig.ReadonlyRootfs);
   for (const mount of mountsByDepth(container))
     if (mount.kind !== 'tmpfs' && !isRemote(core, mount))
-      mountIfFits(kernel, container, namespace, { ...mount, copyUp: false });
+      mountIfFits(core, container, namespace, { ...mount, copyUp: false });
   return namespace;
 }
 

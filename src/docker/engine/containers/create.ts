@@ -397,7 +397,10 @@ function makeMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiError
   const volume = core.volumes.create(spec.source, spec.driver, spec.driverOptions, spec.labels);
   if (isApiError(volume)) return volume;
   const { name } = volume;
-  const point = { ...pointOf(spec, name, mountpointOf(core.disk.root, name)), Driver: volume.driver };
+  const point = {
+    ...pointOf(spec, name, mountpointOf(core.disk.root, name)),
+    Driver: volume.driver,
+  };
   const { subpath } = spec;
   return { ...base, source: name, subpath, anonymous, copyUp: !spec.noCopy, point };
 }

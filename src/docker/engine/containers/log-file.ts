@@ -8,7 +8,7 @@ import { isApiError, type ApiError, type Labels } from '../../../api';
 import type { Wakeable } from '../../../lib/base';
 import { power } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
-import { attempt, type Inode,  } from '../../../linux/kernel';
+import { attempt, type Inode } from '../../../linux/kernel';
 import { containerFolder, type EngineCore } from '../core';
 import type { Container } from './container';
 import { missingLines } from './log';

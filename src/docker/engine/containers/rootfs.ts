@@ -86,11 +86,12 @@ function lowerLinks({ layerId, lowerFolders }: Container): string {
   return folders.map((folder) => `/var/lib/docker/overlay2/l/${shortLink(folder)}`).join(':');
 }
 
-export function mountContainer(core: EngineCore,
+export function mountContainer(
+  core: EngineCore,
   container: Container,
   seen: SeenNamespaces,
 ): ContainerMounts {
-const { kernel } = core;
+  const { kernel } = core;
   const { fs, hostConfig } = container;
   const folder = `${core.disk.root}/overlay2/${container.layerId}`;
   const namespace = kernel.newMountNamespace(fs, {
@@ -157,12 +158,13 @@ function makeFileIn(kernel: Kernel, namespace: MountNamespace, path: string): vo
  * Bind-mounts the container's /etc/resolv.conf, /etc/hostname and /etc/hosts. The daemon has not written
  * these files if the container's start failed early.
  */
-export function bindOwnFiles(core: EngineCore,
+export function bindOwnFiles(
+  core: EngineCore,
   namespace: MountNamespace,
   id: string,
   readOnly: boolean,
 ): void {
-const { kernel } = core;
+  const { kernel } = core;
   for (const name of ['resolv.conf', 'hostname', 'hosts']) {
     const from = `${containerFolder(core.disk.root, id)}/${name}`;
     const options = { source: '/dev/sda1', readOnly, from };
@@ -217,12 +219,13 @@ function mountTmpfs(
   }
 }
 
-export function mountOne(core: EngineCore,
+export function mountOne(
+  core: EngineCore,
   container: Container,
   namespace: MountNamespace,
   mount: MountOrder,
 ): void {
-const { kernel } = core;
+  const { kernel } = core;
   const target = cleanPath(`/${mount.point.Destination}`);
   if (mount.kind === 'tmpfs') {
     mountTmpfs(kernel, container, namespace, target, mount.source);

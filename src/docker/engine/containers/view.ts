@@ -326,7 +326,11 @@ export function inspectContainer(
           core.inRelease(LAYER_OWNER)(id),
         ),
     ...(size ? { SizeRw: upper, SizeRootFs: rootBytes(core, container) + upper } : {}),
-    Mounts: mountPoints(container).map((point) => point.Driver === 'local' ? { ...point, Source: mountpointOf(core.disk.root, point.Name ?? '') } : point),
+    Mounts: mountPoints(container).map((point) =>
+      point.Driver === 'local'
+        ? { ...point, Source: mountpointOf(core.disk.root, point.Name ?? '') }
+        : point,
+    ),
     Config: orderedConfig(container.config),
     NetworkSettings: shownNetworkSettings(core, container, hasLegacyAliases),
     ...platformManifest(core.disk.images, container.imageId),

@@ -68,7 +68,10 @@ function list(core: EngineCore, call: ApiCall): void {
   if ('status' in filters) return call.fail(filters);
   const volumes = core.volumes.list(filters, volumesInUse(core));
   if (isApiError(volumes)) return call.fail(volumes);
-  call.json(200, { Volumes: volumes.map((volume) => describeVolume(core.disk.root, volume)), Warnings: null });
+  call.json(200, {
+    Volumes: volumes.map((volume) => describeVolume(core.disk.root, volume)),
+    Warnings: null,
+  });
 }
 
 function inspect(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {

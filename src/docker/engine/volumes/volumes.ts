@@ -107,8 +107,8 @@ export class Volumes {
   }
 
   get root(): string {
- return this.disk.root;
-}
+    return this.disk.root;
+  }
 
   get(name: string): Volume | undefined {
     return this.store.volumes.get(name);

@@ -1,6 +1,6 @@
 /** journalctl, for a journal that has only the entries of docker.service. Models systemd 252. */
 import { LinearRegExp, wordTable } from '../../../lib/base';
-import { formatFixedTime } from '../../../lib/go-compat';
+import { compareText, formatFixedTime } from '../../../lib/go-compat';
 import { sys, type JournalLine, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import type { Context, Options, Tool } from '../tool';
@@ -27,7 +27,7 @@ export function messageOf({ text, record, unixUs }: JournalLine): string {
   const head = { time: formatFixedTime(unixUs), level: record.level, msg: text };
   const fields = { ...record.fields, ...(record.nodeId ? { 'node.id': record.nodeId } : {}) };
   const sorted = (all: Record<string, string>) =>
-    Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1));
+    Object.entries(all).sort(([a], [b]) => compareText(a, b));
   if (record.isJson) return JSON.stringify(Object.fromEntries(sorted({ ...head, ...fields })));
   return [...Object.entries(head), ...sorted(fields)]
     .map(([key, value]) => `${key}=${/^[\w./@^+-]*$/.test(value) ? value : JSON.stringify(value)}`)

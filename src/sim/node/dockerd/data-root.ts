@@ -3,7 +3,13 @@
  * names them. An empty directory therefore gives an empty engine, and a moved one keeps its images and containers.
  * Differs: a copy shares its records with the original.
  */
-import { DEFAULT_ROOT, EngineDisk, errnoWords, makeEngineFolders, readHostFile } from '../../../docker/engine';
+import {
+  DEFAULT_ROOT,
+  EngineDisk,
+  errnoWords,
+  makeEngineFolders,
+  readHostFile,
+} from '../../../docker/engine';
 import { encodeUtf8 } from '../../../lib/base';
 import { attempt, type Kernel } from '../../../linux/kernel';
 import type { Disk } from '../disk';

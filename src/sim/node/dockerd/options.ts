@@ -102,7 +102,12 @@ export const DAEMON_OPTIONS: Readonly<Record<string, DaemonOption>> = wordTable(
   'default-runtime': { type: 'string', reloads: true, notice: RUNC, preset: 'runc' },
   'default-shm-size': { type: 'string', reloads: true, test: CONTAINERS },
   'default-ulimits': { type: 'ulimits', flag: 'default-ulimit', test: CONTAINERS },
-  dns: { type: 'ips', test: NETWORK, notice: 'The servers are written to resolv.conf, but every DNS server is reachable and gives the same answers.' },
+  dns: {
+    type: 'ips',
+    test: NETWORK,
+    notice:
+      'The servers are written to resolv.conf, but every DNS server is reachable and gives the same answers.',
+  },
   'dns-opts': { type: 'list', flag: 'dns-opt', test: NETWORK },
   'dns-search': { type: 'list', test: NETWORK },
   'exec-opts': { type: 'list', flag: 'exec-opt', notice: 'The cgroup driver is always cgroupfs.' },
