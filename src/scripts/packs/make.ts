@@ -61,6 +61,8 @@ function needsOf(lock: Lock, first: string): Set<string> {
   for (const path of found) {
     const { dependencies, optionalDependencies, peerDependencies } = lock[path]!;
     const needs = { ...dependencies, ...optionalDependencies, ...peerDependencies };
+    // MongoDB's optional AWS login is large, and of no use in the simulator.
+    delete needs['@aws-sdk/credential-providers'];
     for (const [name, range] of Object.entries(needs))
       for (const next of [resolve(lock, path, name), newestOf(lock, name, range)])
         if (next !== undefined && !lock[next]!.os && !lock[next]!.cpu) found.add(next);

@@ -17,8 +17,15 @@ const HELD: readonly string[] = [
   ...['method-override', 'debug', 'async', 'uuid', 'dotenv-16', 'dotenv', 'ejs', 'pg', 'redis-4'],
   ...['redis-3', 'socket.io', 'stoppable', 'mysql2', 'wait-port'],
 ];
+/** Archived last, in this order. Append new packages, so that releases can still share the earlier archives. */
+const APPENDED: readonly string[] = [
+  ...['react-18', 'react-dom-18', 'react-17', 'react-dom-17', 'react-16', 'react-dom-16'],
+  ...['react-router-dom-5', 'react-router-dom-7', 'react-query-4', 'react-bootstrap'],
+  ...['bootstrap-4', 'web-vitals-2', 'sequelize', 'sequelize-5', 'knex-0', 'mongoose-6'],
+  ...['express-handlebars-5', 'simple-node-logger', 'colors', 'errorhandler'],
+];
 export const heldFirst = (wanted: readonly string[]): readonly string[] => [
-  ...new Set([...HELD, ...wanted]),
+  ...new Set([...HELD, ...wanted.filter((name) => !APPENDED.includes(name)), ...APPENDED]),
 ];
 
 /** The file name prefix for a pack (an archive of npm packages). The pack's digest follows the prefix. */
