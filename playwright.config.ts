@@ -12,7 +12,7 @@ const LONG = [
   ['big-image', 'gossip', 'hash', 'written-site'],
   ['examples', 'memory', 'packs', 'saved-by-tests'],
   ['beyond', 'image-lab', 'offline'],
-  ['class', 'scorm'],
+  ['class', 'front-end', 'scorm'],
   ['large'],
   ['compose', 'lab', 'own-labs', 'real-guide'],
   ['rescue', 'school', 'sequels', 'step-screen'],

@@ -2,29 +2,23 @@
 import { wordTable } from '../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { onDemand } from '../on-demand';
-import { busyboxHttpd } from '../servers/busybox-httpd';
 import { which } from '../servers/which';
 import { buildPage, PAGE_TOOLS } from './pages';
 import { isRerun, rerun, type Rerun } from './rerun';
-import { err, optionsOf, out, readIfThere, refuse } from './stand-in';
+import { err, optionsOf, out, readIfThere, refuse, runBuilt } from './stand-in';
 
-const FILE_SERVERS: Readonly<Record<string, string>> = wordTable({
-  serve: '3000',
-  'http-server': '8080',
-  'live-server': '8080',
-  'local-web-server': '8000',
-});
+const FRONT_END = /^(vite|react-scripts|serve|http-server|live-server|local-web-server)$/;
+const frontEnd = onDemand('javascript', 'front-end');
 
 export function* npmProgram(start: ProcessStart): Sys<number> {
   const name = start.argv[0]!.replace(/.*\//, '').replace(/^\.npx-/, '');
   const args = start.argv.slice(1);
   if (isRerun(start.resume)) return yield* rerun(start.resume, start);
-  if (start.resume !== undefined) return yield* busyboxHttpd(start);
   if (/^(-v|-V|--version)$/.test(args[0] ?? '')) return yield* refuse(name, 'its version');
   const pages = Object.hasOwn(PAGE_TOOLS, name) ? PAGE_TOOLS[name] : undefined;
   if (pages) {
-    const command =
-      args.find((arg) => !arg.startsWith('-')) ?? (name === 'vite' ? 'serve' : 'build');
+    const { values, words } = optionsOf(args, /^-[pHc]$|^--(port|host|hostname|mode|config)$/);
+    const command = words[0] ?? 'build';
     if (!/^(start|serve|dev|preview|develop|s)$/.test(command)) {
       if (
         !/^(build|export|generate|b)$/.test(command) &&
@@ -33,21 +27,13 @@ export function* npmProgram(start: ProcessStart): Sys<number> {
         return yield* refuse(name, `${name} ${command}`);
       return yield* buildPage(name, pages);
     }
-    const folder = `/tmp/${name}`;
-    const code = yield* buildPage(name, pages, folder);
-    const port = start.env['PORT'] ?? String(pages.port);
-    return code === 0 ? yield* serveFiles(start, folder, port) : code;
+    const port = values.get('--port') ?? values.get('-p') ?? start.env['PORT'] ?? pages.port;
+    const standard = /^(ng|astro|gatsby|nuxt)$/.test(name) ? 'localhost' : '';
+    const host = values.get('--host') ?? values.get('--hostname') ?? values.get('-H') ?? standard;
+    const address = /^(localhost|127\.)/.test(host) ? `127.0.0.1:${port}` : String(port);
+    return yield* runBuilt(start, { name: `${name} ${command}`, ports: [address] });
   }
-  if (Object.hasOwn(FILE_SERVERS, name)) {
-    const { values, words } = optionsOf(
-      args,
-      /^(-l|-p|-c|-a)$|^--(listen|port|cors|ssl-cert|ssl-key)$/,
-    );
-    const port =
-      values.get('-l') ?? values.get('-p') ?? values.get('--listen') ?? values.get('--port');
-    const standard = start.env['PORT'] ?? FILE_SERVERS[name]!;
-    return yield* serveFiles(start, words[0] ?? '.', port?.replace(/.*:/, '') ?? standard);
-  }
+  if (FRONT_END.test(name)) return yield* frontEnd(start);
   if (Object.hasOwn(STARTERS, name)) return yield* STARTERS[name]!(start);
   return yield* refuse(name, 'this program of an npm package');
 }
@@ -72,7 +58,7 @@ const STARTERS: Readonly<Record<string, (start: ProcessStart) => Sys<number>>> =
 /** What such a program does not do; undefined where it does what it should. */
 export function limitOfNpmProgram(name: string): 'compiles nothing' | 'fails' | undefined {
   if (Object.hasOwn(PAGE_TOOLS, name)) return 'compiles nothing';
-  return Object.hasOwn(FILE_SERVERS, name) || Object.hasOwn(STARTERS, name) ? undefined : 'fails';
+  return FRONT_END.test(name) || Object.hasOwn(STARTERS, name) ? undefined : 'fails';
 }
 
 const TYPED = ['node', '-r', 'ts-node/register'];
@@ -113,13 +99,6 @@ function* withSettings(start: ProcessStart): Sys<number> {
     ...Object.fromEntries(settings.map(([key, value]) => [key!, value ?? ''])),
   };
   return at < 0 ? 0 : yield* runAs(args.slice(at), { ...start, env });
-}
-
-function* serveFiles(start: ProcessStart, folder: string, port: string): Sys<number> {
-  const root = folder.startsWith('/') ? folder : `${yield* sys.getcwd()}/${folder}`;
-  yield* out(`Serving ${folder} at port ${port}`);
-  const argv = ['httpd', '-f', '-p', port, '-h', root.replace(/\/\.$/, '')];
-  return yield* busyboxHttpd({ ...start, argv });
 }
 
 function* runAs(argv: readonly string[], { env }: ProcessStart): Sys<number> {

@@ -1,15 +1,11 @@
-/**
- * What bundlers make of a page's sources: its HTML with the names of scripts that stand for the bundled ones,
- * and the files that are taken over as they are.
- */
+/** Placeholder output for the bundlers that aren't simulated: a labeled page and the project's static files. */
 import { wordTable } from '../../lib/base';
 import { sha256Hex } from '../../docker/content';
-import type { Sys } from '../../linux/kernel';
-import { copyFolder, err, filesBelow, note, readIfThere, writeText } from './stand-in';
+import { sys, type Sys } from '../../linux/kernel';
+import { copyFolder, err, filesBelow, readIfThere, writeText } from './stand-in';
 
 export interface PageTool {
-  /** Where its HTML lies, and the files to take over. */
-  readonly page: string;
+  /** The folder of static files. */
   readonly files: string;
   /** Where the result goes, if no settings say so. */
   readonly output: string;
@@ -19,52 +15,43 @@ export interface PageTool {
 }
 
 export const PAGE_TOOLS: Readonly<Record<string, PageTool>> = wordTable({
-  'react-scripts': tool('public/index.html', 'public', 'build', 'static/js/main.', 3000),
-  vite: tool('index.html', 'public', 'dist', 'assets/index-', 5173),
-  'vue-cli-service': tool('public/index.html', 'public', 'dist', 'js/app.', 8080),
-  ng: tool('src/index.html', 'src/assets', 'dist', 'main.', 4200),
-  parcel: tool('src/index.html', 'public', 'dist', 'index.', 1234),
-  astro: tool('index.html', 'public', 'dist', '_astro/page.', 4321),
-  gatsby: tool('index.html', 'static', 'public', 'app-', 8000),
-  next: tool('index.html', 'public', '.next', 'static/chunks/main-', 3000),
-  nuxt: tool('index.html', 'public', '.output', 'public/_nuxt/entry.', 3000),
-  webpack: tool('src/index.html', 'public', 'dist', 'main.', 8080),
-  rollup: tool('src/index.html', 'public', 'dist', 'bundle.', 8080),
-  esbuild: tool('src/index.html', 'public', 'dist', 'bundle.', 8080),
+  'vue-cli-service': tool('public', 'dist', 'js/app.', 8080),
+  ng: tool('src/assets', 'dist', 'main.', 4200),
+  parcel: tool('public', 'dist', 'index.', 1234),
+  astro: tool('public', 'dist', '_astro/page.', 4321),
+  gatsby: tool('static', 'public', 'app-', 8000),
+  next: tool('public', '.next', 'static/chunks/main-', 3000),
+  nuxt: tool('public', '.output', 'public/_nuxt/entry.', 3000),
+  webpack: tool('public', 'dist', 'main.', 8080),
+  rollup: tool('public', 'dist', 'bundle.', 8080),
+  esbuild: tool('public', 'dist', 'bundle.', 8080),
 });
 
-function tool(
-  page: string,
-  files: string,
-  output: string,
-  scripts: string,
-  port: number,
-): PageTool {
-  return { page, files, output, scripts, port };
+function tool(files: string, output: string, scripts: string, port: number): PageTool {
+  return { files, output, scripts, port };
 }
 
-const BARE = '<!doctype html>\n<html>\n  <head></head>\n  <body></body>\n</html>\n';
+/** Reports that `missing` isn't simulated, and returns a page that says so. */
+export function* placeholderPage(name: string, missing: string): Sys<string> {
+  const why = `Drydock doesn't simulate ${missing}, so a placeholder page replaces the output of ${name}.`;
+  yield* err(`placeholder: ${why}`);
+  yield* sys.notice(name, why);
+  return `<!doctype html>
+<html><head><meta name="drydock-placeholder" content="${name}"><title>Placeholder</title></head>
+<body><h1>Placeholder for your front end</h1><p>${why.replaceAll('<', '&lt;')}</p></body></html>\n`;
+}
 
-export function* buildPage(name: string, made: PageTool, target?: string): Sys<number> {
-  const { page, files, scripts } = made;
-  const html = yield* readIfThere(page);
-  if (html === undefined && name === 'react-scripts') {
-    yield* err('Could not find a required file.\n  Name: index.html\n  Searched in: public');
-    return 1;
-  }
-  const output = target ?? (yield* outputOf(name)) ?? made.output;
+export function* buildPage(name: string, { files, scripts, ...made }: PageTool): Sys<number> {
+  // Angular's application builder writes to a subfolder.
+  const isNested = (yield* readIfThere('angular.json'))?.includes(':application"');
+  const output = ((yield* outputOf(name)) ?? made.output) + (isNested ? '/browser' : '');
   yield* copyFolder(files, files === 'src/assets' ? `${output}/assets` : output);
   const sources = yield* filesBelow('src', /\.[jt]sx?$|\.vue$|\.svelte$/);
   const script = `${scripts}${sha256Hex(sources.join(' ')).slice(0, 8)}.js`;
-  const own = /<script type="module"[^>]*src="\/src\/[^"]*"[^>]*><\/script>\s*/g;
-  const text = (html ?? BARE)
-    .replace(own, '')
-    .replace(/%PUBLIC_URL%|<%= BASE_URL %>\/?/g, '')
-    .replace('</head>', `<script defer="defer" src="/${script}"></script></head>`);
-  yield* writeText(`${output}/index.html`, text);
-  const says = JSON.stringify(`not simulated: the build output of ${name}`);
-  yield* writeText(`${output}/${script}`, `throw new Error(${says});\n`);
-  yield* note(name, `${output}/${script}`);
+  yield* writeText(`${output}/index.html`, yield* placeholderPage(name, 'this bundler'));
+  const code = `console.error('${name}: not simulated: its build output');\nglobalThis.process?.exit(125);\n`;
+  const server = { next: 'standalone/server.js', nuxt: 'server/index.mjs' }[name];
+  for (const file of [script, server]) if (file) yield* writeText(`${output}/${file}`, code);
   return 0;
 }
 
@@ -72,7 +59,6 @@ export function* buildPage(name: string, made: PageTool, target?: string): Sys<n
 function* outputOf(name: string): Sys<string | undefined> {
   const settings: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
     ng: [/^angular\.json$/, /"outputPath":\s*"([^"]+)"/],
-    vite: [/^vite\.config\.\w+$/, /outDir:\s*['"]([^'"]+)/],
     'vue-cli-service': [/^vue\.config\.js$/, /outputDir:\s*['"]([^'"]+)/],
     webpack: [/^webpack\.config\.\w+$/, /path:.*['"]\.?\/?([\w/-]+)['"]\)/],
   };

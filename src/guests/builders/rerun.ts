@@ -32,7 +32,8 @@ interface Watching extends Rerun {
 export const isRerun = (state: unknown): state is Watching =>
   (state as { kind?: unknown } | undefined)?.kind === 'rerun';
 
-function* lookOf({ folders, endings, ignored }: Rerun): Sys<string> {
+/** A digest that changes when a watched file does. */
+export function* lookOf({ folders, endings, ignored }: Omit<Rerun, 'name' | 'argv'>): Sys<string> {
   const parts: string[] = [];
   for (const folder of folders) {
     const files = yield* filesBelow(folder, /./);

@@ -1,4 +1,5 @@
 /** The programs in Node images. */
+export { frontEnd } from './bundler';
 export { node } from './node';
 export { npm, npxProgram } from './npm';
 export { packedNode, pkg, pkgFetch } from './pkg';

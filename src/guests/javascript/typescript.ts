@@ -15,6 +15,8 @@ export interface TypeScriptOptions {
   readonly jsx?: 'automatic' | 'classic' | undefined;
   /** `import x from` reads `default` only of modules that have one. */
   readonly interop?: boolean;
+  /** The file is JavaScript that may contain JSX. */
+  readonly isJavaScript?: boolean;
 }
 export class TypeScriptError extends Error {
   constructor(
@@ -43,8 +45,8 @@ const PATTERNS: readonly (readonly [RegExp, string])[] = [
 
 export function withoutTypes(text: string, file: string, options: TypeScriptOptions): string {
   refuseDeep(text);
-  const isJsx = file.endsWith('x');
-  const transforms: Transform[] = ['typescript'];
+  const isJsx = options.isJavaScript || file.endsWith('x');
+  const transforms: Transform[] = options.isJavaScript ? [] : ['typescript'];
   if (options.isCommon) transforms.push('imports');
   if (isJsx && options.jsx !== undefined) transforms.push('jsx');
   for (const [pattern, what] of PATTERNS) {

@@ -1,6 +1,16 @@
 /** The programs in Node images. */
 import type { Program, ProgramTable } from '../../linux/kernel';
-import { node, npm, npxProgram, packedNode, pkg, pkgFetch, tsc, yarn } from '../javascript';
+import {
+  frontEnd,
+  node,
+  npm,
+  npxProgram,
+  packedNode,
+  pkg,
+  pkgFetch,
+  tsc,
+  yarn,
+} from '../javascript';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['node', node],
@@ -9,6 +19,7 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['yarn', yarn],
   ['yarnpkg', yarn],
   ['pnpm', yarn],
+  ['front-end', frontEnd],
   ['tsc', tsc],
   ['pkg', pkg],
   ['pkg-fetch', pkgFetch],

@@ -3,6 +3,7 @@ import { ExternalLink, RotateCw, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { opensPalette } from '../state/page-keys';
 import { openWeb, setPalette } from '../state/page-store';
+import { fetchFor } from './request';
 import { visit, type Visit, type WebAnswer } from './visit';
 import './web.css';
 
@@ -22,6 +23,8 @@ export function WebPage({ opened }: { readonly opened: string }) {
   const [target, go] = useState<Visit>({ address: opened });
   const [answer, setAnswer] = useState<WebAnswer>();
   const [typed, setTyped] = useState(opened);
+  const [problem, setProblem] = useState('');
+  const [loads, setLoads] = useState(0);
   const frame = useRef<HTMLIFrameElement>(null);
 
   useEffect(() => {
@@ -31,6 +34,8 @@ export function WebPage({ opened }: { readonly opened: string }) {
       .then((got) => {
         if (isStale) return;
         setAnswer(got);
+        setProblem('');
+        setLoads((count) => count + 1);
         setTyped(got.address);
       });
     return () => {
@@ -38,12 +43,21 @@ export function WebPage({ opened }: { readonly opened: string }) {
     };
   }, [target]);
   useEffect(() => {
-    const onMessage = ({ source, data }: MessageEvent<unknown>) => {
+    const onMessage = ({ source, data, ports: [port] }: MessageEvent<unknown>) => {
       if (source !== frame.current?.contentWindow) return;
       // A page can forge this message, so accept it only while the frame has the focus.
       if (isKey(data) && document.activeElement === frame.current && opensPalette(data.key)) {
         setPalette(true);
       }
+      if (port && answer) {
+        void fetchFor(new URL(answer.address), data)
+          .catch((error: Error) => setProblem(error.message))
+          .then((response) => port.postMessage(response));
+      }
+      const reported = Object(data) as Record<string, unknown>;
+      if (typeof reported['shown'] === 'string') setTyped(reported['shown']);
+      if (typeof reported['problem'] === 'string')
+        setProblem(`Script error: ${reported['problem']}`);
       if (!isMessage(data) || !answer) return;
       const form = typeof data.form === 'string' ? data.form : undefined;
       go({ address: new URL(data.to, answer.address).href, form });
@@ -78,7 +92,12 @@ export function WebPage({ opened }: { readonly opened: string }) {
           <X size={15} aria-hidden />
         </button>
       </form>
-      {answer && <Content answer={answer} frame={frame} />}
+      {answer && <Content key={loads} answer={answer} frame={frame} />}
+      {problem !== '' && (
+        <p className="web-note" role="status">
+          {problem.slice(0, 300)}
+        </p>
+      )}
       {answer?.isIncomplete && (
         <p className="web-note">
           The security policy of this Drydock site blocks some of the page’s scripts or images.

@@ -3,8 +3,7 @@ import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { aboutCluster } from '../state/mode';
 import { openWeb, showCard } from '../state/page-store';
-
-const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\])$/;
+import { LOOPBACK } from './request';
 
 export function openLink(node: string, address: string): void {
   if (!/^https?:\/\//i.test(address) || !URL.canParse(address)) return;

@@ -3,11 +3,11 @@
  * panel. The frame has no network access, so the site's styles, scripts and images are inlined.
  */
 import { readContentPolicy } from '../../host';
-import { simulated } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
+import { decodeUtf8, encodeUtf8, toBase64 } from '../../lib/base';
+import appScript from './frame-app.js?raw';
 import scriptText from './frame-script.js?raw';
 import scriptUrl from './frame-script.js?url';
+import { headerOf, request, requestText } from './request';
 
 /** A URL in the cluster, such as `http://node1:8080/path`. */
 export interface Visit {
@@ -30,65 +30,23 @@ export interface WebAnswer extends Framed {
   readonly error: string;
 }
 
-const REDIRECTS_MAX = 5;
 const PARTS_MAX = 20;
 const POLICY = "default-src 'unsafe-inline' data:; connect-src 'none'";
 const INLINE = "'unsafe-inline'";
 const SHEET = 'data-drydock-sheet';
-/** Cookies by host. */
-const jar = new Map<string, Map<string, string>>();
-
-const quoted = (text: string) => `'${text.replaceAll("'", `'\\''`)}'`;
-
-interface Answer {
-  readonly status: number;
-  readonly type: string;
-  readonly location: string | undefined;
-  readonly body: string;
-  readonly error: string;
-}
-
-async function curl(url: URL, form?: string, encode = false): Promise<Answer> {
-  const cookies = [...(jar.get(url.host) ?? [])].map(([name, value]) => `${name}=${value}`);
-  const given = cookies.length > 0 ? `-b ${quoted(cookies.join('; '))} ` : '';
-  const sent = form === undefined ? '' : `--data-raw ${quoted(form)} `;
-  const line = `curl -sS ${given}${sent}${encode ? '' : '-i '}${quoted(url.href)}${encode ? ' | base64 -w0' : ''}`;
-  const { stdout, stderr } = await simulated().exec({ node: clientNodeFor(url), command: line });
-  const end = encode ? 0 : stdout.indexOf('\r\n\r\n');
-  const head = stdout.slice(0, Math.max(0, end)).split('\r\n');
-  const headers = head.slice(1).map((one) => /^([^:]+): *(.*)$/.exec(one) ?? ['', '', '']);
-  const header = (name: string) => headers.find(([, n]) => n!.toLowerCase() === name)?.[2];
-  for (const [, name, value] of headers) {
-    const cookie = name!.toLowerCase() === 'set-cookie' && /^([^=;]+)=([^;]*)/.exec(value!);
-    if (!cookie) continue;
-    const known = jar.get(url.host) ?? new Map<string, string>();
-    jar.set(url.host, known.set(cookie[1]!, cookie[2]!));
-  }
-  return {
-    status: Number(head[0]?.split(' ')[1] ?? 0),
-    type: header('content-type') ?? '',
-    location: header('location'),
-    body: end < 0 ? '' : stdout.slice(encode ? 0 : end + 4),
-    error: stdout === '' ? stderr.trim() : '',
-  };
-}
-
-/** The node that runs curl: the visited node itself, or for other hosts, the node of the active terminal. */
-function clientNodeFor({ hostname }: URL): string {
-  const isNode = useCluster.getState().nodes.some(({ name }) => name === hostname);
-  return isNode ? hostname : usePage.getState().terminal;
-}
+/** Uses of `location`, which can't be redefined. frame-app.js provides a replacement under another name. */
+const LOCATION =
+  /(?<=\b(?:window\d*|document|globalThis|self)\.)location\b|(?<![\w$.])location(?=\.(?:hostname|origin|protocol|reload)\b)/g;
 
 export async function visit({ address, form }: Visit): Promise<WebAnswer> {
-  let url = new URL(address);
-  let answer = await curl(url, form);
-  for (let i = 0; i < REDIRECTS_MAX && answer.status >= 300 && answer.location; i++) {
-    url = new URL(answer.location, url);
-    answer = await curl(url);
-  }
-  const { body, type, error } = answer;
-  if (error !== '') return { address: url.href, page: '', error };
-  return { address: url.href, ...(await framed(body, type, url)), error: '' };
+  const answer = await request(new URL(address), {
+    headers: [['Accept', 'text/html,*/*']],
+    ...(form !== undefined && { method: 'POST', body: encodeUtf8(form) }),
+  });
+  const { url, body, error } = answer;
+  if (error !== '') return { address: url, page: '', error };
+  const type = headerOf(answer, 'content-type') ?? '';
+  return { address: url, ...(await framed(decodeUtf8(body), type, new URL(url))), error };
 }
 
 /** Returns the page with its same-site resources inlined. The frame inherits this page's security policy. */
@@ -107,10 +65,15 @@ async function framed(body: string, type: string, url: URL): Promise<Framed> {
   for (const part of blocked) part.replaceWith(part.getAttribute('alt') ?? '');
   const parts = [...page.querySelectorAll('link[rel~="stylesheet"], script[src], img[src]')];
   for (const part of parts.slice(0, PARTS_MAX)) await embed(part, url, isStrict);
+  for (const each of page.querySelectorAll('script'))
+    each.text = each.text
+      .replace(LOCATION, 'drydockLocation')
+      .replace(/<(?=\/script|script)/gi, '\\u003c');
+  page.documentElement.dataset['drydockAddress'] = url.href;
   // The script comes first, because the frame's own policy blocks every URL.
   const script = isStrict
     ? `<script src="${new URL(scriptUrl, location.href).href}"></script>`
-    : `<script>${scriptText}</script>`;
+    : `<script>${scriptText}${appScript}</script>`;
   const head = page.createElement('template');
   head.innerHTML = `${script}<meta http-equiv="Content-Security-Policy" content="${POLICY}">`;
   page.head.prepend(head.content);
@@ -134,14 +97,25 @@ async function embed(part: Element, site: URL, isStrict: boolean): Promise<void>
   const url = new URL(part.getAttribute(name) ?? '', site);
   if (url.protocol === 'data:') return;
   if (url.host !== site.host) return part.remove();
-  if (part.localName === 'img') {
-    const type = url.pathname.endsWith('.svg') ? 'image/svg+xml' : 'image/png';
-    part.setAttribute('src', `data:${type};base64,${(await curl(url, undefined, true)).body}`);
+  if (part.localName === 'img') return part.setAttribute('src', await dataUrl(url));
+  let text = await requestText(url);
+  if (part.localName === 'script') {
+    part.removeAttribute('src');
+    part.textContent = text;
+    // Inline scripts ignore `defer`.
+    if (part.hasAttribute('defer')) part.ownerDocument.body.append(part);
     return;
   }
-  const sheet = isStrict ? 'noframes' : 'style';
-  const own = part.ownerDocument.createElement(part.localName === 'link' ? sheet : 'script');
+  const assets = isStrict ? [] : [...text.matchAll(/url\(["']?(?!\/\/|#)([^"'():]+)["']?\)/g)];
+  for (const [all, path] of assets.slice(0, PARTS_MAX))
+    text = text.replace(all, `url("${await dataUrl(new URL(path!, url))}")`);
+  const own = part.ownerDocument.createElement(isStrict ? 'noframes' : 'style');
   own.toggleAttribute(SHEET, isStrict);
-  own.textContent = (await curl(url)).body;
+  own.textContent = text;
   part.replaceWith(own);
+}
+
+async function dataUrl(url: URL): Promise<string> {
+  const type = url.pathname.endsWith('.svg') ? 'image/svg+xml' : 'image/png';
+  return `data:${type};base64,${toBase64((await request(url)).body)}`;
 }

@@ -36,7 +36,7 @@ export function programsOf(name: string): readonly string[] {
 
 /** Packages that are nothing but a program, which runs here. */
 const RUNS = new Set(
-  'cross-env http-server live-server local-web-server mkdirp nodemon pkg pkg-fetch rimraf serve supervisor'.split(
+  'cross-env http-server live-server local-web-server mkdirp nodemon pkg pkg-fetch react-scripts rimraf serve supervisor vite'.split(
     ' ',
   ),
 );

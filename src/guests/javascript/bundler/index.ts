@@ -1,0 +1,96 @@
+/** The commands `vite` and `react-scripts`, and static file servers such as `serve`. */
+import { baseOf, dirOf } from '../../../lib/go-compat';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { copyFolder, err, optionsOf, out, refuse } from '../../builders/stand-in';
+import { NotSimulated } from '../fault';
+import { readProject, type Project } from './project';
+import { compile, listen } from './server';
+import { BuildError } from './transform';
+
+export function* frontEnd({ argv, env }: ProcessStart): Sys<number> {
+  const tool = baseOf(argv[0]!).replace('.npx-', '');
+  // The value of --host is optional.
+  const args = argv.map((arg, i) =>
+    arg === '--host' && /^-/.test(argv[i + 1] ?? '-') ? '--host=0.0.0.0' : arg,
+  );
+  const options = optionsOf(
+    args.slice(1),
+    /^-[lpacm]$|^--(listen|port|host|mode|config|base|outDir)$/,
+  );
+  const ignored = options.flags.filter(
+    (flag) => !/^-[sn]$|^--(single|strictPort|no-clipboard)$/.test(flag),
+  );
+  if (ignored.length > 0)
+    yield* sys.notice(tool, `These flags have no effect: ${ignored.join(', ')}.`);
+  try {
+    return yield* (/^(vite|react-scripts)$/.test(tool) ? bundler : fileServer)(tool, options, env);
+  } catch (error) {
+    if (error instanceof NotSimulated) return yield* refuse(tool, error.message);
+    if (!(error instanceof BuildError || error instanceof SysError)) throw error;
+    yield* err(error.message);
+    return 1;
+  }
+}
+
+type Options = ReturnType<typeof optionsOf>;
+
+function* fileServer(
+  tool: string,
+  { values, words, flags }: Options,
+  env: ProcessStart['env'],
+): Sys<number> {
+  const given = ['-l', '-p', '--listen', '--port'].map((flag) => values.get(flag)).find(Boolean);
+  const standard = tool === 'serve' ? '3000' : tool === 'local-web-server' ? '8000' : '8080';
+  const [port, host] = (given ?? env['PORT'] ?? standard).split(/:\/*/).reverse();
+  const isSinglePage = tool === 'serve' && flags.some((flag) => /^(-s|--single)$/.test(flag));
+  const site = { folder: words[0] ?? '.', isSinglePage };
+  const address = host ?? values.get('-a') ?? values.get('--host') ?? '0.0.0.0';
+  return yield* listen(site, address, Number(port), `Serving ${site.folder} at port ${port}`);
+}
+
+function* bundler(tool: string, { values, words }: Options, env: ProcessStart['env']): Sys<number> {
+  const command = (words[0] ?? 'serve').replace(/^(dev|start)$/, 'serve');
+  if (!/^(serve|build|preview)$/.test(command)) throw new NotSimulated(`${tool} ${command}`);
+  if (tool === 'vite' && words[1]) yield* sys.chdir(words[1]);
+  const project = yield* readProject(tool, command, values, env);
+  if (!project.isVite && (yield* sys.exists('tsconfig.json')))
+    yield* err(`${tool}: not simulated: type checking. Only the syntax is checked`);
+  if (command === 'build') return yield* build(project);
+  const { server, output, publicDir, base } = project;
+  const isDev = command === 'serve';
+  if (!isDev && !(yield* sys.exists(output)))
+    throw new BuildError(
+      `The directory "${baseOf(output)}" does not exist. Did you build your project?`,
+    );
+  if (isDev)
+    yield* sys.notice(
+      tool,
+      'Hot reloading and the allowed-hosts check are not simulated. Reload the page to see a change.',
+    );
+  const given = values.get('--host') ?? server['host'];
+  const host = typeof given === 'string' ? given : given ? '0.0.0.0' : 'localhost';
+  const port = Number(values.get('--port') ?? server['port']);
+  const banner = `  ➜  Local:   http://localhost:${port}${base}${given ? '' : '\n  ➜  Network: use --host to expose'}`;
+  return yield* listen(
+    { folder: isDev ? publicDir : output, isSinglePage: true, project, isDev },
+    host,
+    port,
+    banner,
+  );
+}
+
+function* build(project: Project): Sys<number> {
+  const { isVite, mode, root, output, publicDir, emptiesOutput } = project;
+  yield* out(isVite ? `vite building for ${mode}...` : 'Creating an optimized production build...');
+  const files = yield* compile(project);
+  yield* sys.makeDirectories(output);
+  for (const { name } of emptiesOutput && output !== root ? yield* sys.readdir(output) : [])
+    yield* sys.removeAll(`${output}/${name}`);
+  if (publicDir) yield* copyFolder(publicDir, output);
+  for (const [path, data] of files) {
+    yield* sys.makeDirectories(dirOf(`${output}/${path}`));
+    yield* sys.writeFile(`${output}/${path}`, data, 0o644);
+    yield* out(`${baseOf(output)}/${path}  ${(data.length / 1000).toFixed(2)} kB`);
+  }
+  return 0;
+}
