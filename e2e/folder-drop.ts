@@ -36,10 +36,12 @@ export async function drop(
   const data = { items: [], files: [join(folder, file)], dragOperationsMask: 1 };
   const send = (type: 'dragEnter' | 'dragOver' | 'drop') =>
     client.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
-  await send('dragEnter');
-  await send('dragOver');
   // Like a real pointer, keep moving until the page has reacted.
-  await expect(page.locator('.drop-over')).toBeVisible();
+  await expect(async () => {
+    await send('dragEnter');
+    await send('dragOver');
+    await expect(page.locator('.drop-over')).toBeVisible({ timeout: 1000 });
+  }).toPass({ timeout: 30_000 });
   await send('dragOver');
   await send('drop');
   // Clean up at exit: the browser reads the folder only when the page asks for it, which may be much later.
