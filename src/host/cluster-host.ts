@@ -10,6 +10,7 @@ import type {
   MemberEntry,
   MessageKind,
   NodeScreen,
+  RaisedNotice,
   RequestReport,
   ScreenPart,
   XrayRecord,
@@ -159,6 +160,8 @@ export interface ClusterUpdate {
   readonly traffic: Readonly<Record<Channel, number>>;
   /** The results of `chaos traffic` so far. Undefined if there are none, as in runs of older releases. */
   readonly requests?: RequestReport | undefined;
+  /** The settings that this run has used, but whose effect isn't simulated. */
+  readonly notices?: readonly RaisedNotice[] | undefined;
   readonly outline?: Outline | undefined;
   /** The progress of a swarm that forms at the start of the run. */
   readonly forming?: { readonly done: number; readonly total: number } | undefined;

@@ -79,7 +79,7 @@ export type ToCluster =
 /** An update that carries patches to the nodes' displayed state, before the page has applied them. */
 export interface RawUpdate extends Omit<
   ClusterUpdate,
-  'screens' | 'links' | 'requests' | 'outline'
+  'screens' | 'links' | 'requests' | 'outline' | 'notices'
 > {
   readonly patches: readonly ScreenPatch[];
   /** The topics that were read for this update; by default, all. */
@@ -87,6 +87,7 @@ export interface RawUpdate extends Omit<
   /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
   readonly requests?: ClusterUpdate['requests'] | 'unchanged';
+  readonly notices?: ClusterUpdate['notices'] | 'unchanged';
   /**
    * The changes to a large cluster's summary. If this is set, the summary lists the nodes and the `nodes`
    * field is empty.

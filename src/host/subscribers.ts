@@ -52,6 +52,7 @@ export class Subscribers {
       outline,
       screens,
       requests,
+      notices: rest.notices === 'unchanged' ? this.last?.notices : rest.notices,
       links: links ?? this.last?.links ?? [],
     };
     this.last = update;

@@ -32,6 +32,7 @@ export class UpdateMaker {
   private inputsSent = 0;
   private linksSent = -1;
   private requestsSent: RequestReport | undefined;
+  private noticesSent: RawUpdate['notices'];
   private lastMs = -Infinity;
   private stateSent = '';
   private whole = true;
@@ -104,6 +105,8 @@ export class UpdateMaker {
     const links = this.takeLinks(whole || entries.length !== this.entries.length, feed && entries);
     this.entries = entries;
     const requests = this.takeRequests(whole);
+    const notices = whole || this.noticesSent !== loop.notices.all ? loop.notices.all : 'unchanged';
+    this.noticesSent = loop.notices.all;
     const { flights: sent, counts } = loop.lan.traffic.take();
     loop.lan.traffic.only = feed?.detailed;
     const flights = this.wants('events') ? sent : [];
@@ -122,6 +125,7 @@ export class UpdateMaker {
       xray,
       inputs,
       requests,
+      notices,
       traffic: counts,
       topics,
     };
@@ -134,6 +138,7 @@ export class UpdateMaker {
       this.xray.length > 0 ||
       this.inputsSent < loop.inputs().length ||
       this.requestsSent !== loop.clients.report() ||
+      this.noticesSent !== loop.notices.all ||
       this.stateSent !== stateOf(clock, loop) ||
       this.screens.hasNews(this.entries)
     );

@@ -66,6 +66,7 @@ export interface ClusterState {
   readonly traffic: ClusterUpdate['traffic'];
   /** The results of `chaos traffic`, if there are any. */
   readonly requests: ClusterUpdate['requests'];
+  readonly notices: ClusterUpdate['notices'];
   /** After a return to the past: how far the run is known, in virtual microseconds. */
   readonly knownUntil: number | undefined;
   readonly ready: boolean;
@@ -101,6 +102,7 @@ export const useCluster = create<ClusterState>(() => ({
   heartbeats: {},
   traffic: NO_TRAFFIC,
   requests: undefined,
+  notices: undefined,
   knownUntil: undefined,
   ready: false,
   failure: undefined,
@@ -136,6 +138,7 @@ export function applyUpdate(update: ClusterUpdate): void {
     heartbeats: mergeHeartbeats(state.heartbeats, update.flights),
     traffic: perSecond(state, update),
     requests: update.requests,
+    notices: update.notices,
     knownUntil: update.knownUntil,
     ready: true,
   }));

@@ -10,6 +10,7 @@ import { useCluster } from '../state/cluster-store';
 import { setShells, usePage } from '../state/page-store';
 import { addShell, frontShell, shellsOn } from '../state/shells';
 import { FindBar } from './FindBar';
+import { Notices } from './Notices';
 import { Panes } from './Panes';
 import { hasTouch } from './TerminalScreen';
 import { TerminalTabs } from './TerminalTabs';
@@ -55,15 +56,18 @@ export function TerminalPanel() {
         <span className="terminal-space" />
         <Tools {...{ node: front.node, finding, editing }} find={() => setFinding(!finding)} />
       </div>
-      {finding && (
-        <FindBar
-          find={(text, way) => frontTerminal().find(text, way)}
-          close={() => {
-            setFinding(false);
-            frontTerminal().terminal.focus();
-          }}
-        />
-      )}
+      <div>
+        <Notices />
+        {finding && (
+          <FindBar
+            find={(text, way) => frontTerminal().find(text, way)}
+            close={() => {
+              setFinding(false);
+              frontTerminal().terminal.focus();
+            }}
+          />
+        )}
+      </div>
       <div className="terminal-panes">
         <Panes shells={shells} />
         {editing && (

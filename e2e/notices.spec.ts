@@ -1,0 +1,39 @@
+/** Browser tests for the notices about settings whose effect isn't simulated. */
+import { expect, test } from '@playwright/test';
+import { accessible } from './accessible';
+import { embed } from './cluster';
+import { enter, openPage, prompt, shows } from './terminal';
+
+const NOTICE = { name: 'Simulation notice' };
+const CREATE = 'docker create --cgroupns private --cpu-shares 512 alpine';
+
+test('a notice appears once, and chaos limits still lists it after it is dismissed', async ({
+  page,
+}) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  await enter(page, CREATE);
+  const notice = page.getByRole('note', NOTICE);
+  await expect(notice).toContainText('--cgroupns');
+  await notice.getByRole('button', { name: 'Next (1/2)' }).click();
+  await expect(notice).toContainText('--cpu-shares');
+  await accessible(page);
+  await notice.getByRole('button', { name: 'Dismiss notices' }).click();
+  // Dismissing returns the focus to the terminal.
+  await page.keyboard.type(`${CREATE}; chaos limits --used\n`);
+  await shows(page, '--cgroupns private: ');
+  await expect(notice).toBeHidden();
+});
+
+test('a large embedded cluster shows the notice of any node, until it is rewound', async ({
+  page,
+}) => {
+  const { cluster } = await embed(page, { nodes: '51' });
+  await cluster.run('node40', 'sleep 1');
+  const { time } = await cluster.state();
+  await cluster.run('node40', `sleep 1; ${CREATE}`);
+  const notice = page.frameLocator('iframe').getByRole('note', NOTICE);
+  await expect(notice).toContainText('--cgroupns');
+  await cluster.seek(time);
+  await expect(notice).toBeHidden();
+});
