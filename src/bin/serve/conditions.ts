@@ -63,16 +63,31 @@ function* settledTasks(service: string): Asking<number> {
   return running;
 }
 
+function* isListed(service: string, replicas: string): Asking<boolean> {
+  const rows = yield* lines("docker service ls --format '{{.Name}} {{.Replicas}}'");
+  return rows.some((row) => `${row} `.startsWith(`${service} ${replicas} `));
+}
+
+const UPDATE_STATE = '{{if .UpdateStatus}}{{.UpdateStatus.State}}{{end}}';
+
 function* updateState(service: string): Asking<string> {
-  const format = "'{{if .UpdateStatus}}{{.UpdateStatus.State}}{{end}}'";
-  const command = `docker service inspect ${service} -f ${format}`;
+  const command = `docker service inspect ${service} -f '${UPDATE_STATE}'`;
   return (yield* ask(command)).stdout.trim();
 }
 
 const CONDITIONS = wordTable<Readonly<Record<string, Condition>>>({
   *service([name, want]) {
-    if ((yield* settledTasks(name!)) !== Number(want!.split('/')[0])) return false;
-    return !/updating|rollback_started/.test(yield* updateState(name!));
+    const [running, desired = NaN] = want!.split('/').map(Number);
+    if ((yield* settledTasks(name!)) !== running) return false;
+    // Both values come from one command, because each command takes time that the recordings depend on.
+    const format = `'${UPDATE_STATE}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'`;
+    const [row = ''] = yield* lines(`docker service inspect ${name} -f ${format}`);
+    if (/updating|rollback_started/.test(row)) return false;
+    if (!want!.includes('/')) return true;
+    const replicas = row.split('|')[1];
+    return replicas
+      ? Number(replicas) === desired
+      : running === desired || (yield* isListed(name!, want!));
   },
   *tasks([name, state, count]) {
     const rows = yield* lines(`docker service ps ${name} --format '{{.CurrentState}}'`);

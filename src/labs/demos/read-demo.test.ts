@@ -64,6 +64,25 @@ test.each([
   expect(problems).toMatchObject([{ line, text: expect.stringContaining(text) as string }]);
 });
 
+test.each([
+  ['service:web', 'service:typo'],
+  ['service:shop_db', 'service:shop_typo'],
+  ['port:node1:8088', 'port:node1:8089'],
+  ['port:node3:8088', 'port:node4:8088'],
+  ['registry:hub', 'registry:typo'],
+  ['wall:1', 'wall:typo'],
+])('a beat can highlight %s, but not %s', (known, unknown) => {
+  const setup = `docker service create --name web -p 8088:80 nginx
+node1$ echo 'services: {db: {image: redis}}' | docker stack deploy -c - shop`;
+  const problemsWith = (object: string) =>
+    readDemo(
+      'x',
+      TEXT.replace('docker node ls', setup).replace('node:node1', `${object}\nview: Overview`),
+    )!.problems;
+  expect(problemsWith(known)).toEqual([]);
+  expect(problemsWith(unknown)).toMatchObject([{ text: `this beat's picture has no ${unknown}` }]);
+});
+
 test('whatever a damaged file compiles to, the simulator accepts', () => {
   const random = new RandomStream(1, 'demo');
   let compiled = 0;

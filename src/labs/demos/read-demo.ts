@@ -12,6 +12,7 @@ import { piecesOf, type Block } from '../format/pieces';
 import { plainText } from '../format/plain-text';
 import { LAB_FILE, Problems, type LabProblem } from '../format/problems';
 import { readShow } from '../format/show';
+import { isDrawn } from './highlights';
 import { readWhatIf } from './what-if';
 
 export interface DemoReading {
@@ -35,14 +36,6 @@ const MAX_BEATS = 50;
 const MAX_LENGTH = 50_000;
 /** The word limit for a caption. A demo shows at most 40 words at once, and its diagram's labels need the rest. */
 const CAPTION_WORDS = 14;
-
-/** Patterns for the objects that a demo can highlight in each view. */
-const DRAWN = {
-  racks: /^(rack:rack\d+|service:.+)$/,
-  raft: /^((node|entry|partition):(node\d+|leader)|(wall|link):.+)$/,
-  overview:
-    /^((node|link):(node\d+|leader)|(wall|service|registry|port):.+|task:(running|starting|pending|failed|lost|stale))$/,
-};
 
 const draftOf = (caption: string): Draft => ({
   ...{ caption, notes: [], actions: [], facts: [] },
@@ -95,19 +88,25 @@ export function readDemo(name: string, source: string): DemoReading | undefined 
     ...{ name, title: title ?? heading ?? name, summary: settings.summary ?? '' },
     ...{ group: settings.path ?? '', seed: settings.seed, ...swarm, setup: start.actions },
     whatIf: start.whatIf,
-    beats: steps.map((step) => beatOf(step, view, nodes, problems)),
+    beats: steps.map((step, i) => beatOf(step, drafts.slice(0, i + 1), view, nodes, problems)),
   };
   const isValid = !problems.all.some(({ isError }) => isError);
   const sorted = problems.all.toSorted((a, b) => a.line - b.line);
   return { demo: isValid ? demo : undefined, problems: sorted };
 }
 
-function beatOf(draft: Draft, usual: Beat['view'], nodes: number, problems: Problems): Beat {
+function beatOf(
+  draft: Draft,
+  before: readonly Draft[],
+  usual: Beat['view'],
+  nodes: number,
+  problems: Problems,
+): Beat {
   const { caption, notes, highlight, showLine, actions, facts, view = usual } = draft;
-  const node = Number(/^\w+:node(\d+)$/.exec(highlight)?.[1] ?? 1);
+  const played = [...before, draft].flatMap((each) => [...each.actions, ...each.facts]);
   if (
     highlight !== '' &&
-    (!DRAWN[isLarge(nodes) ? 'racks' : view].test(highlight) || node < 1 || node > nodes)
+    !isDrawn(highlight, view, nodes, played.map(({ text }) => text).join('\n'))
   )
     problems.error(showLine, `this beat's picture has no ${highlight}`);
   if (isLarge(nodes) && view === 'raft')

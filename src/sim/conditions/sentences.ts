@@ -305,8 +305,9 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   ],
   [
     'node1 runs 2 containers of redis',
-    /^(\w+) (?:runs|has) (no|\d+) (running |stopped )?containers?(?: of (\S+))?$/,
-    ([node, n, state, image], view) => {
+    /^(\w+) (runs|has) (no|\d+) (running |stopped )?containers?(?: of (\S+))?$/,
+    ([node, verb, n, adjective, image], view) => {
+      const state = adjective ?? (verb === 'runs' ? 'running ' : undefined);
       const all = view.screens[node!]?.containers;
       if (!all) return yes(false);
       const wanted = all.filter(

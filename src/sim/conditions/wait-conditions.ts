@@ -31,15 +31,20 @@ const updateOf = (view: LabView, name: string) => serviceNamed(view, name)?.Upda
 export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'service web 3/3',
-    /^service (\S+) (\d+)(?:\/\d+)?$/,
-    ([name, wanted], view) => {
+    /^service (\S+) (\d+)(?:\/(\d+))?$/,
+    ([name, wanted, desired], view) => {
       const down = clusterOf(view)?.nodes.filter(({ Status }) => Status.State === 'down') ?? [];
       const lost = new Set(down.map(({ ID }) => ID));
       const tasks = tasksOf(view, name!).filter(({ NodeID = '' }) => !lost.has(NodeID));
       const result = count(tasks.filter(isRunning).length, Number(wanted));
       const isUpdating = ['updating', 'rollback_started'].includes(updateOf(view, name!) ?? '');
       const isSettled = serviceNamed(view, name!) && !isUpdating && !tasks.some(isChanging);
-      return isSettled ? result : { ...result, done: false };
+      const replicas =
+        serviceNamed(view, name!)?.Spec.Mode?.Replicated?.Replicas ??
+        tasks.filter(({ DesiredState }) => DesiredState === 'running').length;
+      return isSettled && Number(desired ?? replicas) === replicas
+        ? result
+        : { ...result, done: false };
     },
   ],
   [
