@@ -30,10 +30,10 @@ test('a large embedded cluster shows the notice of any node, until it is rewound
 }) => {
   const { cluster } = await embed(page, { nodes: '51' });
   await cluster.run('node40', 'sleep 1');
-  const { time } = await cluster.state();
+  const { seconds } = await cluster.state();
   await cluster.run('node40', `sleep 1; ${CREATE}`);
   const notice = page.frameLocator('iframe').getByRole('note', NOTICE);
   await expect(notice).toContainText('--cgroupns');
-  await cluster.seek(time);
+  await cluster.seek(seconds);
   await expect(notice).toBeHidden();
 });

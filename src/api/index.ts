@@ -25,6 +25,7 @@ export * from './swarm-wire';
 export * from './api-version';
 export * from './build-xray';
 export * from './buildkit';
+export * from './notices';
 export * from './xray';
 export * from './grpc';
 export * from './topology';

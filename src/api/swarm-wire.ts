@@ -73,6 +73,7 @@ export interface Mount {
     Propagation?: string;
     NonRecursive?: boolean;
     CreateMountpoint?: boolean;
+    ReadOnlyNonRecursive?: boolean;
     ReadOnlyForceRecursive?: boolean;
   };
   VolumeOptions?: {

@@ -125,5 +125,8 @@ export const BAD_TYPE: ByRelease<(type: string, known: readonly string[]) => str
 export const REFUSES_EMPTY_TYPE: ByRelease<boolean> = { '20.10': false, '28': true };
 export const INSPECTS_CONFIGS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether `--mount` supports a subpath of a volume or an image. */
+/** Whether `deploy.mode` in a stack file can be `replicated-job` or `global-job`. */
+export const STACKS_HAVE_JOBS: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** Whether `--mount` supports `bind-recursive`, and a subpath of a volume or an image. */
 export const MOUNTS_PARTS: ByRelease<boolean> = { '20.10': false, '28': true };

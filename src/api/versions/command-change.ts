@@ -7,8 +7,8 @@ export interface AddedFlag {
   readonly type: 'bool' | 'int' | 'string' | 'strings' | 'map' | 'duration' | 'bytes' | 'list';
   readonly help: string;
   readonly check?: 'not-negative';
-  /** The flag is accepted but has no effect in the simulator. */
-  readonly accepted?: true;
+  /** The flag raises this notice (api/notices.ts). */
+  readonly notice?: 'apiSocket' | 'platformVariant';
   /** The help lists the flag only on a swarm manager. */
   readonly onManagers?: true;
   /** The deprecation advice, if the flag is deprecated but still accepted. */

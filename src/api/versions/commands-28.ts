@@ -33,7 +33,6 @@ const RUN_FLAGS: readonly AddedFlag[] = [
     name: 'annotation',
     type: 'map',
     help: 'Add an annotation to the container (passed through to the OCI runtime) (default map[])',
-    accepted: true,
   },
   {
     name: 'health-start-interval',
@@ -45,7 +44,7 @@ const RUN_FLAGS: readonly AddedFlag[] = [
     name: 'use-api-socket',
     type: 'bool',
     help: 'Bind mount Docker API socket and required auth',
-    accepted: true,
+    notice: 'apiSocket',
   },
 ];
 
@@ -92,7 +91,7 @@ const platform = (what: string, type: 'string' | 'strings' = 'string'): AddedFla
   name: 'platform',
   type,
   help: `${what} Formatted as "os[/arch[/variant]]" (e.g., "linux/amd64")`,
-  accepted: true,
+  notice: 'platformVariant',
 });
 
 export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
@@ -119,7 +118,6 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         short: 'q',
         type: 'bool',
         help: 'Suppress progress output during copy. Progress output is automatically suppressed if no terminal is attached',
-        accepted: true,
       },
     ],
   },
@@ -205,7 +203,7 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         name: 'platform',
         type: 'string',
         help: "Inspect a specific platform of the multi-platform image.\nIf the image or the server is not multi-platform capable, the command will error out if the platform does not match.\n'os[/arch[/variant]]': Explicit platform (eg. linux/amd64)",
-        accepted: true,
+        notice: 'platformVariant',
       },
     ],
   },
@@ -219,7 +217,6 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         name: 'tree',
         type: 'bool',
         help: 'List multi-platform images as a tree (EXPERIMENTAL)',
-        accepted: true,
       },
     ],
   },
@@ -233,7 +230,7 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         name: 'platform',
         type: 'string',
         help: "Push a platform-specific manifest as a single-platform image to the registry. Image index won't be pushed, meaning that other manifests, including attestations won't be preserved.\n'os[/arch[/variant]]': Explicit platform (eg. linux/amd64)",
-        accepted: true,
+        notice: 'platformVariant',
       },
     ],
   },
@@ -250,7 +247,6 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         name: 'gw-priority',
         type: 'int',
         help: 'Highest gw-priority provides the default gateway. Accepts positive and negative values.',
-        accepted: true,
       },
     ],
   },
@@ -261,7 +257,6 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         name: 'ipv4',
         type: 'bool',
         help: 'Enable or disable IPv4 address assignment (default true)',
-        accepted: true,
       },
     ],
   },
@@ -396,7 +391,6 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
         short: 'd',
         type: 'bool',
         help: 'Do not wait for stack removal (default true)',
-        accepted: true,
       },
     ],
   },

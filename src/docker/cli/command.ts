@@ -2,6 +2,7 @@
  * Command declarations. Parsing, help, completion and the table of supported flags are all derived from one
  * declaration per command (the subset of cobra and pflag that docker/cli uses).
  */
+import type { NoticeName } from '../../api';
 import type { Sys } from '../../linux/kernel';
 import type { CheckName } from './flag-checks';
 import type { FlagType } from './flag-values';
@@ -31,8 +32,8 @@ export interface Flag {
   readonly deprecated?: string;
   /** The value name shown by `--help`, if it differs from the flag's type. */
   readonly takes?: string;
-  /** The flag is accepted, but has no effect in the simulator. */
-  readonly accepted?: true;
+  /** The notice that using the flag raises, because the client doesn't simulate all of its effect. */
+  readonly notice?: NoticeName;
   /** The flag is rejected, because no simulated engine has experimental features enabled. */
   readonly isExperiment?: true;
 }

@@ -12,7 +12,6 @@ export function globalFlags(home: string): readonly Flag[] {
       name: 'config',
       type: 'string',
       help: `Location of client config files (default "${directory}")`,
-      accepted: true,
     },
     {
       name: 'context',
@@ -22,14 +21,14 @@ export function globalFlags(home: string): readonly Flag[] {
         'Name of the context to use to connect to the daemon (overrides DOCKER_HOST env var and ' +
         'default context set with "docker context use")',
     },
-    { name: 'debug', short: 'D', type: 'bool', help: 'Enable debug mode', accepted: true },
+    { name: 'debug', short: 'D', type: 'bool', help: 'Enable debug mode', notice: 'clientLog' },
     { name: 'host', short: 'H', type: 'list', help: 'Daemon socket(s) to connect to' },
     {
       name: 'log-level',
       short: 'l',
       type: 'string',
       help: 'Set the logging level ("debug"|"info"|"warn"|"error"|"fatal") (default "info")',
-      accepted: true,
+      notice: 'clientLog',
     },
     { name: 'tls', type: 'bool', help: 'Use TLS; implied by --tlsverify' },
     {

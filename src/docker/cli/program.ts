@@ -3,6 +3,7 @@
  * (docker/cli: cmd/docker/docker.go and cli/cobra.go over spf13/cobra). Errors are caught here and turned
  * into a message and an exit code.
  */
+import { NOTICES } from '../../api';
 import { pingDaemon } from './client';
 import {
   HELP_LAYOUT,
@@ -320,6 +321,9 @@ class Run {
     groups: readonly FlagSet[],
   ): Sys<number> {
     checkArguments(path, command, line.args);
+    for (const set of [this.globals, ...groups, line.flags])
+      for (const { name, notice } of set.flags)
+        if (notice && set.changed(name)) yield* sys.notice(`--${name}`, NOTICES[notice]);
     const { context, host } = this.connection!;
     const client = { flags: this.globals, context, host };
     const c = new Invocation(path, command, line.flags, line.args, this.env, client, groups);

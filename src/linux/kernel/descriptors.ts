@@ -1,8 +1,9 @@
 /** A process's file descriptor table, and open file descriptions (`struct files_struct`). */
+import { limitOf, type Confinement } from './confinement';
 import type { OpenFile } from './open-file';
 import { SysError } from './syscalls';
 
-/** RLIMIT_NOFILE for Docker and login sessions. */
+/** The size of the table, even if RLIMIT_NOFILE is higher. */
 export const DESCRIPTORS_MAX = 1024;
 
 /** An open file description, with the count of descriptors that share it across all processes. */
@@ -27,6 +28,8 @@ export class Description {
 export class DescriptorTable {
   private readonly table = new Map<number, Description>();
 
+  constructor(private readonly owner: { readonly confinement: Confinement }) {}
+
   get(fd: number): Description {
     const description = this.table.get(fd);
     if (!description) throw new SysError('EBADF');
@@ -45,7 +48,8 @@ export class DescriptorTable {
   lowestFree(min: number): number {
     let fd = min;
     while (this.table.has(fd)) fd++;
-    if (fd >= DESCRIPTORS_MAX) throw new SysError('EMFILE');
+    const [limit] = limitOf(this.owner.confinement, 'nofile');
+    if (fd >= Math.min(limit, DESCRIPTORS_MAX)) throw new SysError('EMFILE');
     return fd;
   }
 

@@ -294,8 +294,11 @@ export class Kernel {
     for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
       const limit = at.limits.memoryBytes ?? (at.parent ? undefined : this.memoryBytes);
       if (limit === undefined || limit <= 0 || at.memoryBytes <= limit) continue;
-      // Kill the process that uses the most memory, like Linux's `oom_badness` (mm/oom_kill.c).
-      const victim = this.biggestIn(at, 'memoryBytes');
+      // Kill the process that has the highest score, like Linux's `oom_badness` (mm/oom_kill.c).
+      const victim = this.biggestIn(
+        at,
+        (each) => each.memoryBytes + (each.confinement.oomScoreAdjust * limit) / 1000,
+      );
       if (victim) this.oomKill(victim);
       return;
     }
@@ -303,7 +306,7 @@ export class Kernel {
     for (const each of this.namespaces.pid.processes.values())
       if (each.isAlive) hostBytes += each.hostBytes;
     if (hostBytes <= HOST_BYTES_MAX) return;
-    const victim = this.biggestIn(this.rootCgroup, 'hostBytes')!;
+    const victim = this.biggestIn(this.rootCgroup, (each) => each.hostBytes)!;
     const limit = 'not simulated: more than 512 MiB of program data on one node';
     this.complain(victim, `${victim.comm}: ${limit}\n`);
     this.oomKill(victim);
@@ -321,11 +324,11 @@ export class Kernel {
     this.lifecycle.exit(process, { exitCode: 125 });
   }
 
-  private biggestIn(cgroup: Cgroup, size: 'memoryBytes' | 'hostBytes'): Process | undefined {
+  private biggestIn(cgroup: Cgroup, size: (process: Process) => number): Process | undefined {
     let biggest: Process | undefined;
     for (const process of this.namespaces.pid.processes.values()) {
       if (!process.isAlive || !isWithin(process.cgroup, cgroup)) continue;
-      if (!biggest || process[size] > biggest[size]) biggest = process;
+      if (!biggest || size(process) > size(biggest)) biggest = process;
     }
     return biggest;
   }

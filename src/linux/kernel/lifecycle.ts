@@ -155,9 +155,12 @@ export class Lifecycle {
       if (interpreter === 'drydock') {
         const name = argument ?? '';
         const program = this.kernel.programs.get(name) ?? unknownProgram;
-        const { mode, uid } = this.statOf(walker, file);
+        const { inode, mount } = find(walker, file);
+        const { mode, uid } = inode.fs.stat(inode);
         const loaded = { program, name, comm: baseName(path), exe: file, argv: args };
-        return mode & SET_UID ? { ...loaded, setUid: uid } : loaded;
+        return mode & SET_UID && !mount.options.includes('nosuid')
+          ? { ...loaded, setUid: uid }
+          : loaded;
       }
       if (interpreter === '') throw new SysError('ENOEXEC');
       const rest = args.slice(1);
@@ -167,16 +170,11 @@ export class Lifecycle {
     throw new SysError('ELOOP');
   }
 
-  private statOf(walker: ReturnType<typeof walkerOf>, path: string) {
-    const { inode } = find(walker, path);
-    return inode.fs.stat(inode);
-  }
-
   /** The text after `#!` on an executable's first line; undefined if there is no `#!`. */
   private firstLine(walker: ReturnType<typeof walkerOf>, path: string): string | undefined {
-    const { inode } = find(walker, path);
+    const { inode, mount } = find(walker, path);
     const stat = inode.fs.stat(inode);
-    if (stat.type !== 'file') throw new SysError('EACCES');
+    if (stat.type !== 'file' || mount.options.includes('noexec')) throw new SysError('EACCES');
     if (!permits(stat, walker.credentials, EXECUTE)) throw new SysError('EACCES');
     const data = inode.fs.openInode(inode, false);
     const bytes = data.fs.read(data, 0, HEAD_BYTES);
@@ -236,7 +234,7 @@ export class Lifecycle {
     process.cgroup = birth.cgroup;
     process.cgroup.members.add(process);
     process.listener = birth.listener;
-    process.descriptors = new DescriptorTable();
+    process.descriptors = new DescriptorTable(process);
     const session = birth.session ?? new Session(pid);
     process.group = birth.group ?? new ProcessGroup(pid, session);
     session.groups.add(process.group);

@@ -83,6 +83,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
     Ulimits: (spec.Ulimits ?? []).map((limit) => ({ ...limit })),
     ...(spec.Init === undefined ? {} : { Init: spec.Init }),
     Isolation: spec.Isolation ?? '',
+    ...(spec.Privileges?.['NoNewPrivileges'] ? { SecurityOpt: ['no-new-privileges'] } : {}),
     ...(spec.Sysctls ? { Sysctls: spec.Sysctls } : {}),
     ...(spec.CapabilityAdd ? { CapAdd: spec.CapabilityAdd } : {}),
     ...(spec.CapabilityDrop ? { CapDrop: spec.CapabilityDrop } : {}),
@@ -138,7 +139,12 @@ function taskEndpoints(task: StoredTask): Record<string, Record<string, unknown>
   for (const { Network: network, Addresses: addresses } of task.NetworksAttachments ?? []) {
     const address = addresses?.[0]?.replace(/\/\d+$/, '');
     const ipam = address === undefined ? {} : { IPAMConfig: { IPv4Address: address } };
-    endpoints[network.Spec.Name] = { NetworkID: network.ID, ...ipam };
+    const options = task.Spec.Networks?.find(({ Target }) => Target === network.ID)?.DriverOpts;
+    endpoints[network.Spec.Name] = {
+      NetworkID: network.ID,
+      ...ipam,
+      ...(options && { DriverOpts: options }),
+    };
   }
   return endpoints;
 }

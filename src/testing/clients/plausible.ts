@@ -111,7 +111,7 @@ export function plausibleLine(random: RandomStream): readonly string[] {
   const { never, ...operands } = operandsOf(random, words.join(' '), command);
   const flags = command.flags.filter(
     (flag) =>
-      !flag.accepted &&
+      !flag.notice &&
       !flag.onManagers &&
       !/^(follow|watch|help)$/.test(flag.name) &&
       !never?.test(flag.name),

@@ -3,6 +3,7 @@
  * `daemon/cluster/swarm.go`).
  */
 import {
+  NOTICES,
   isApiError,
   queryBool,
   route,
@@ -32,6 +33,7 @@ import { NodeLife, type ReadyWaiter } from './node-life'; // deferred
 import { checkPools } from './pools';
 import type { LocalNode } from './local-node';
 import * as texts from './texts';
+import { noticeSwarmSpec } from '../control/notices';
 
 interface InitBody {
   readonly ListenAddr?: string;
@@ -106,6 +108,8 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   const life = new NodeLife(owner.parts);
   owner.life = life;
   const spec = initSpec(body);
+  noticeSwarmSpec(owner.parts.runtime, spec);
+  if (body.DataPathAddr) owner.parts.runtime.notice('--data-path-addr', NOTICES.dataPath);
   life.initialise(identity, settings);
   life.waitReady(new InitWaiter(owner, call, life, spec));
 }

@@ -2,6 +2,7 @@
  * The daemon's side of the control API: the work that every handler does before and after calling the leader
  * (moby `api/server/router/swarm`, `daemon/cluster`).
  */
+import type { Runtime } from '../../../lib/base';
 import {
   isFilters,
   queryFilters,
@@ -18,6 +19,7 @@ import type { LogRequest, LogSink } from '../leader';
 
 /** The interface that the control API's handlers use to access their own node. */
 export interface ControlFrontend {
+  readonly parts: { readonly runtime: Runtime };
   /** Returns a 503 error if this node isn't an active manager, and undefined if it is. */
   managerRefusal(): ApiError | undefined;
   controlCall(request: ControlRequest, reply: RpcReply): void;

@@ -23,6 +23,7 @@ import {
 } from './frontend';
 import { AVAILABILITIES, type NodeFilters } from './nodes';
 import { NODE_SPEC, SWARM_SPEC } from './shapes';
+import { noticeSwarmSpec } from './notices';
 
 function inspectSwarm(owner: ControlFrontend, call: ApiCall): void {
   ask(owner, call, 'swarm.inspect', {}, answerJson);
@@ -52,6 +53,7 @@ function updateSwarm(owner: ControlFrontend, call: ApiCall): void {
   if (sent.Name !== 'default' && sent.Name !== '' && sent.Name !== undefined)
     return call.fail({ status: 400, message: 'swarm spec must be named "default"' });
   const spec = fullSwarmSpec(sent);
+  noticeSwarmSpec(owner.parts.runtime, spec);
   ask(owner, call, 'swarm.update', { version, spec, ...flags }, answerEmpty);
 }
 

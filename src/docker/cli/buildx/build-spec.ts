@@ -2,7 +2,7 @@
  * The build spec, whether it comes from flags, a bake file or a Compose file, and its translation to a
  * BuildKit request (docker/buildx `build/opt.go`).
  */
-import { isReferenceError, parseReference } from '../../../api';
+import { NOTICES, isReferenceError, parseReference } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { cleanPath, goQuote, joinPath, splitCsv } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -86,6 +86,9 @@ export function* prepareBuild(
   yield* checkSsh(spec.ssh, env, '');
   const output = yield* openOutput(spec.outputs);
   refuse(spec);
+  for (const key of spec.outputs.flatMap(({ attributes }) => [...attributes.keys()]))
+    if (!['name', 'push', 'dest'].includes(key))
+      yield* sys.notice(`--output ${key}`, NOTICES.option);
   const names = spec.tags.map(nameOf);
   const exporters = exportersOf(spec, names);
   const attributes = new Map<string, string>();
@@ -154,6 +157,8 @@ function exportersOf({ outputs, call }: BuildSpec, names: readonly string[]): Ex
 
 function* describe(spec: BuildSpec, attributes: Map<string, string>): Sys<void> {
   for (const [key, value] of spec.args) attributes.set(`build-arg:${key}`, value);
+  // `refuse` has ruled out every other kind of cache export.
+  if (spec.cacheTo.length > 0) attributes.set('build-arg:BUILDKIT_INLINE_CACHE', '1');
   for (const [key, value] of spec.labels) attributes.set(`label:${key}`, value);
   const set = (key: string, value: string) => {
     if (value !== '') attributes.set(key, value);

@@ -117,9 +117,13 @@ const healthcheck = struct({
   test: COMMAND,
   timeout: DURATION,
   start_period: since(34, DURATION),
+  start_interval: since(42, DURATION),
 });
 const build = one(S, map(any));
-const attachment = struct({ aliases: LIST, ipv4_address: S, ipv6_address: S }, 'null');
+const attachment = struct(
+  { aliases: LIST, driver_opts: since(43, map(SI)), ipv4_address: S, ipv6_address: S },
+  'null',
+);
 
 const service = struct({
   build,
@@ -155,6 +159,7 @@ const service = struct({
   mac_address: S,
   network_mode: S,
   networks: one(LIST, map(attachment)),
+  oom_score_adj: since(43, I),
   pid: of('string', 'null'),
   ports,
   privileged: B,
@@ -204,10 +209,9 @@ const file = struct({
   file: S,
   external,
   labels: LIST_OR_DICT,
-  driver: since(38, S),
-  driver_opts: since(38, options),
   template_driver: since(38, S),
 });
+const secret = struct({ ...file.fields, driver: since(38, S), driver_opts: since(38, options) });
 
 const named = (items: Rule): Rule => ({ ...map(items), named: true });
 
@@ -217,6 +221,6 @@ export const COMPOSE: Rule = struct({
   services: named(service),
   networks: named(network),
   volumes: named(volume),
-  secrets: since(31, named(file)),
+  secrets: since(31, named(secret)),
   configs: since(33, named(file)),
 });

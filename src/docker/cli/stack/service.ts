@@ -1,4 +1,5 @@
 /** Conversion of a Compose service to a service spec (docker/cli: cli/compose/convert/service.go). */
+import { STACKS_HAVE_JOBS } from '../../../api/versions';
 import {
   type ContainerSpec,
   type FileReference,
@@ -14,6 +15,7 @@ import {
 import { compareText, parseDuration, parseRamSize, goQuote } from '../../../lib/go-compat';
 import { valueOf } from '../env-file';
 import { CliError } from '../errors';
+import { inRelease } from '../release';
 import { ValueError } from '../value-error';
 import { parsePortSpec } from '../values/port';
 import { changeCapabilities } from '../values/capabilities';
@@ -175,10 +177,18 @@ function environmentOf(service: Dict, context: ServiceContext): string[] {
 function serviceMode(deploy: Dict): ServiceMode {
   const mode = text(deploy['mode']);
   const replicas = deploy['replicas'] as number | undefined;
-  if (mode === 'global') {
+  const hasJobs = inRelease(STACKS_HAVE_JOBS);
+  if (hasJobs && mode === 'replicated-job')
+    return {
+      ReplicatedJob:
+        replicas === undefined ? {} : { MaxConcurrent: replicas, TotalCompletions: replicas },
+    };
+  if (mode === 'global' || (hasJobs && mode === 'global-job')) {
     if (replicas !== undefined)
-      throw new CliError('replicas can only be used with replicated mode');
-    return { Global: {} };
+      throw new CliError(
+        `replicas can only be used with replicated ${hasJobs ? 'or replicated-job ' : ''}mode`,
+      );
+    return mode === 'global' ? { Global: {} } : { GlobalJob: {} };
   }
   if (mode !== '' && mode !== 'replicated') throw new CliError(`Unknown mode: ${mode}`);
   return { Replicated: replicas === undefined ? {} : { Replicas: replicas } };
@@ -219,6 +229,10 @@ function resources(given: Dict): TaskSpec['Resources'] {
       NanoCPUs: cpus === undefined ? undefined : parseCpus(text(cpus)),
       MemoryBytes: typeof bytes === 'number' ? bytes : undefined,
       Pids: value['pids'] as number | undefined,
+      GenericResources: (value['generic_resources'] as Dict[] | undefined)?.map((item) => {
+        const { kind, value: count = 0 } = dict(item['discrete_resource_spec']);
+        return { DiscreteResourceSpec: { Kind: text(kind), Value: Number(count) } };
+      }),
     });
   };
   return defined({
@@ -245,6 +259,7 @@ function healthcheck(value: unknown): HealthConfig | undefined {
     Interval: duration(value['interval']),
     Timeout: duration(value['timeout']),
     StartPeriod: duration(value['start_period']),
+    StartInterval: duration(value['start_interval']),
     Retries: value['retries'] === undefined ? undefined : Math.trunc(Number(value['retries'])),
   } as HealthConfig);
 }
@@ -296,7 +311,12 @@ function networksOf(
       throw new CliError(`undefined network ${goQuote(network)}`);
     const target = namespace.nameOf(network, entry);
     const aliases = [...strings(dict(settings)['aliases']), name];
-    return { Target: target, Aliases: aliases };
+    const options = dict(settings)['driver_opts'];
+    return {
+      Target: target,
+      Aliases: aliases,
+      ...(options ? { DriverOpts: labelsOf(options) } : {}),
+    };
   });
   return attached.toSorted((a, b) => compareText(a.Target, b.Target));
 }

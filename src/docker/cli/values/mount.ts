@@ -2,6 +2,7 @@
  * `--mount type=bind,source=/a,target=/b,ro` (docker/cli: opts/mount.go) for both containers and services,
  * parsed into the API's Mount record.
  */
+import { wordTable } from '../../../lib/base';
 import { type Mount } from '../../../api';
 import { joinPath, parseRamSize } from '../../../lib/go-compat';
 import { sys, type Sys } from '../../../linux/kernel';
@@ -12,6 +13,22 @@ import { ValueError } from '../value-error';
 import { csvFields } from './words';
 
 export type MountFlag = Mount;
+
+/** The mount that `--use-api-socket` adds. */
+export const API_SOCKET = {
+  Type: 'bind',
+  Source: '/var/run/docker.sock',
+  Target: '/var/run/docker.sock',
+  BindOptions: {},
+} as const;
+
+/** The bind options for each value of `bind-recursive`. */
+export const RECURSIVE: Readonly<Record<string, object>> = wordTable({
+  enabled: {},
+  disabled: { NonRecursive: true },
+  writable: { ReadOnlyNonRecursive: true },
+  readonly: { ReadOnlyForceRecursive: true },
+});
 
 function asBool(text: string, key: string): boolean {
   if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
@@ -116,10 +133,18 @@ function setPart(
   key: string,
   value: string,
 ): void {
-  if (!inRelease(MOUNTS_PARTS) || !['volume-subpath', 'image-subpath'].includes(key))
+  if (
+    !inRelease(MOUNTS_PARTS) ||
+    !['volume-subpath', 'image-subpath', 'bind-recursive'].includes(key)
+  )
     throw new ValueError(`unexpected key '${key}' in '${field}'`);
   if (key === 'volume-subpath') volume().Subpath = value;
-  else mount.ImageOptions = { Subpath: value };
+  else if (key === 'image-subpath') mount.ImageOptions = { Subpath: value };
+  else if (!RECURSIVE[value])
+    throw new ValueError(
+      `invalid value for ${key}: ${value} (must be "enabled", "disabled", "writable", or "readonly")`,
+    );
+  else if (value !== 'enabled') mount.BindOptions = { ...mount.BindOptions, ...RECURSIVE[value] };
 }
 
 function setDriver(mount: Mount, key: string, value: string): void {

@@ -58,7 +58,9 @@ function probe(
   if (place instanceof SysError) return place.errno;
   const { inode } = place;
   if (inode.type === 'dir') return 'folder';
-  return (inode.fs.stat(inode).mode & 0o111) === 0 ? 'denied' : 'ok';
+  return (inode.fs.stat(inode).mode & 0o111) === 0 || place.mount.options.includes('noexec')
+    ? 'denied'
+    : 'ok';
 }
 
 /** The error that `start` returns when runc cannot start the command. */

@@ -13,6 +13,7 @@ import {
   WARNS_OF_KERNEL_MEMORY,
 } from '../../../api/versions';
 import {
+  NOTICES,
   familiarString,
   isApiError,
   isReferenceError,
@@ -45,6 +46,8 @@ import {
   type MountSpec,
 } from './mount-specs';
 import { checkPlaces, mergedFolder } from './mount-points';
+import { noticeHostConfig } from './notices';
+import { noticeEndpoint } from '../network/notices';
 import { initLayer } from './rootfs';
 import { validateConfig, validateHostConfig } from './validate';
 import { namespaceFlaw, validateModes } from './validate-modes';
@@ -115,6 +118,10 @@ export function createContainer(
   }
   core.disk.containers.set(id, container);
   core.containerEvent(container, 'create');
+  noticeHostConfig(core.runtime, { ...given, LogConfig: hostConfig.LogConfig });
+  for (const endpoint of Object.values(request.NetworkingConfig?.EndpointsConfig ?? {}))
+    noticeEndpoint(core.runtime, endpoint);
+  if (request.NetworkDisabled) core.runtime.notice('NetworkDisabled', NOTICES.option);
   return { container, warnings: warningsOf(core, hostConfig) };
 }
 

@@ -24,6 +24,7 @@ import type { EngineParts } from '../parts';
 import { untilFilter } from '../system/time-filter';
 import type { Container } from './container';
 import { chooseName, createContainer } from './create'; // deferred
+import { noticeHostConfig } from './notices'; // deferred
 import {
   CREATE_SHAPE,
   RESOURCE_FIELDS,
@@ -257,6 +258,7 @@ function update(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams):
   if ('status' in host) return call.fail(host);
   const warnings = resourceWarnings(host, core.inRelease(WARNS_OF_KERNEL_MEMORY), change);
   container.hostConfig = host;
+  noticeHostConfig(core.runtime, { ...change, Memory: host.Memory });
   if (container.running) setLimits(container, container.running.cgroup);
   core.containerEvent(container, 'update');
   call.json(200, { Warnings: warnings.length > 0 ? warnings : null });

@@ -143,7 +143,7 @@ export function mtuOf({ options }: Pick<NetworkRecord, 'options'>): number {
 function buildBridge(maker: BridgeMaker, network: NetworkRecord): void {
   const { stack } = maker;
   const random = maker.runtime.random('networks').uint32();
-  const icc = network.options['com.docker.network.bridge.enable_icc'] !== 'false';
+  const icc = !/^[0fF]/.test(network.options['com.docker.network.bridge.enable_icc'] ?? '');
   const bridge = stack.addBridge(
     stack.host,
     network.bridgeName,

@@ -14,6 +14,7 @@ import { ipamFlaw } from './ipam-flaws';
 import { isIPv6 } from './ipam6';
 import type { IpamConfig, NetworkConfiguration } from './network-configuration';
 import type { NetworkHost } from './network-host';
+import { noticeNetwork } from './notices';
 import type { NetworkRecord } from './records';
 
 const CREATE: Shape = {
@@ -101,6 +102,7 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
   const badIpam =
     checksIpam && !inSwarmOnly && ipamFlaw(body.IPAM?.Config ?? [], body.EnableIPv6 ?? false);
   if (badIpam) return call.fail({ status: 400, message: badIpam });
+  noticeNetwork(on.runtime, body.Options ?? {}, body.IPAM?.Options ?? {});
   if (driver === 'overlay' || !['', 'local'].includes(body.Scope ?? '')) {
     const flaw = role === 'manager' ? overlayFlaw(body) : undefined;
     const isBridge = driver !== 'overlay' && body.Scope === 'swarm';

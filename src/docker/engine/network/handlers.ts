@@ -31,6 +31,7 @@ import { untilFilter } from '../system/time-filter';
 import { attachContainer, connectContainer, disconnectContainer } from './connecting';
 import type { AttachEnd, RemovalEnd } from './contract';
 import { createNetwork } from './create'; // deferred
+import { noticeEndpoint } from './notices'; // deferred
 import { isPredefined } from './endpoint-rules';
 import { isChosen, pruneNetworks, removeNetwork } from './prune';
 import type { NetworkHost } from './network-host';
@@ -47,12 +48,13 @@ const ENDPOINT: Shape = {
   fields: {
     IPAMConfig: {
       struct: 'network.EndpointIPAMConfig',
-      fields: { IPv4Address: 'string', IPv6Address: 'string' },
+      fields: { IPv4Address: 'string', IPv6Address: 'string', LinkLocalIPs: { list: 'string' } },
     },
     Links: { list: 'string' },
     Aliases: { list: 'string' },
     MacAddress: 'string',
     DriverOpts: { map: 'string' },
+    GwPriority: 'int',
   },
 };
 const CONNECT: Shape = {
@@ -226,6 +228,7 @@ function connect(on: NetworkHost, call: ApiCall, params: RouteParams): void {
   };
   const { Container = '', EndpointConfig = null } = body;
   const reference = params['id']!;
+  noticeEndpoint(on.runtime, EndpointConfig);
   if (attachContainer(on, reference, Container, EndpointConfig, new Answer(call))) return;
   const refused = connectContainer(on, reference, Container, EndpointConfig);
   if (refused) call.fail(refused);

@@ -1,6 +1,6 @@
 /** `docker buildx build`, of which `docker build` is an alias (docker/buildx `commands/build.go`). */
 import { encodeUtf8 } from '../../../../lib/base';
-import { isReferenceError, parseReference } from '../../../../api';
+import { NOTICES, isReferenceError, parseReference } from '../../../../api';
 import { goQuote } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import {
@@ -38,7 +38,12 @@ const FLAGS: readonly Flag[] = [
     type: 'stringArray',
     help: 'Allow extra privileged entitlement (e.g., "network.host", "security.insecure", "device")',
   },
-  { name: 'annotation', type: 'stringArray', help: 'Add annotation to the image' },
+  {
+    name: 'annotation',
+    type: 'stringArray',
+    help: 'Add annotation to the image',
+    notice: 'annotations',
+  },
   {
     name: 'attest',
     type: 'stringArray',
@@ -135,6 +140,8 @@ export const buildxBuild = buildxCommand({
     for (const [name, words] of Object.entries(FLAG_WARNINGS))
       if (flags.changed(name)) yield* warn(words);
     const spec = specOf(c);
+    if (flags.list('allow').some((name) => name !== 'network.host'))
+      yield* sys.notice('--allow', NOTICES.entitlements);
     const idFile = flags.text('iidfile');
     if (idFile !== '' && spec.outputs.some(({ type }) => type === 'local' || type === 'tar'))
       throw new CliError('local and tar exporters are incompatible with image ID file');

@@ -42,7 +42,7 @@ export const BUILD_COMMON: readonly Flag[] = [
   },
 ];
 
-/** Legacy builder flags. They are accepted and have no effect except a warning. */
+/** Legacy builder flags. As in buildx, they have no effect except a warning. */
 export const IGNORED: readonly Flag[] = [
   { name: 'print', type: 'string', help: 'Print result of information request' },
   { name: 'compress', type: 'bool', help: 'Compress the build context using gzip' },
@@ -58,7 +58,7 @@ export const IGNORED: readonly Flag[] = [
   { name: 'cpuset-mems', type: 'string', help: 'MEMs in which to allow execution' },
   { name: 'rm', type: 'bool', help: 'Remove intermediate containers', preset: 'true' },
   { name: 'force-rm', type: 'bool', help: 'Always remove intermediate containers' },
-].map((flag) => ({ ...flag, hidden: true, accepted: true }) as Flag);
+].map((flag) => ({ ...flag, hidden: true }) as Flag);
 
 export const FLAG_WARNINGS: Readonly<Record<string, string>> = wordTable({
   isolation: 'isolation flag is deprecated with BuildKit.',

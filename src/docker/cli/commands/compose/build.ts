@@ -45,7 +45,6 @@ export const composeBuild = composeCommand({
       help: 'Build images in parallel. DEPRECATED',
       preset: 'true',
       hidden: true,
-      accepted: true,
     },
     {
       name: 'compress',
@@ -53,7 +52,6 @@ export const composeBuild = composeCommand({
       help: 'Compress the build context using gzip. DEPRECATED',
       preset: 'true',
       hidden: true,
-      accepted: true,
     },
     {
       name: 'force-rm',
@@ -61,14 +59,12 @@ export const composeBuild = composeCommand({
       help: 'Always remove intermediate containers. DEPRECATED',
       preset: 'true',
       hidden: true,
-      accepted: true,
     },
     {
       name: 'no-rm',
       type: 'bool',
       help: 'Do not remove intermediate containers after a successful build. DEPRECATED',
       hidden: true,
-      accepted: true,
     },
   ],
   *run(session) {

@@ -58,7 +58,7 @@ const FLAGS: readonly Flag[] = [
     type: 'int',
     help: 'Control max parallelism, -1 for unlimited',
     preset: '-1',
-    accepted: true,
+    notice: 'parallel',
   },
   { name: 'profile', type: 'stringArray', help: 'Specify a profile to enable' },
   {
@@ -77,7 +77,7 @@ const FLAGS: readonly Flag[] = [
   { name: 'workdir', type: 'string', help: 'DEPRECATED', hidden: true },
   { name: 'version', short: 'v', type: 'bool', help: 'Show the version', hidden: true },
   { name: 'no-ansi', type: 'bool', help: 'DEPRECATED', hidden: true },
-  { name: 'verbose', type: 'bool', help: 'Show more output', hidden: true, accepted: true },
+  { name: 'verbose', type: 'bool', help: 'Show more output', hidden: true, notice: 'clientLog' },
 ];
 
 export const composeGroup: Group = {

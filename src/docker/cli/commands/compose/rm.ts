@@ -27,7 +27,6 @@ Any data which is not in a volume will be lost.`,
       type: 'bool',
       help: 'Deprecated - no effect',
       hidden: true,
-      accepted: true,
     },
     { name: 'force', short: 'f', type: 'bool', help: "Don't ask to confirm removal" },
     {

@@ -278,7 +278,7 @@ function endpoints(flags: FlagSet): Record<string, object> {
     const mac = tellsMac ? request('mac-address') : '';
     if (mac !== '' && !isMac(mac)) throw new CliError(`${mac} is not a valid mac address`);
     const hasSettings =
-      Object.keys(settings).length > 0 || Object.keys(address).length > 0 || mac !== '';
+      Object.keys({ ...settings, ...address, ...network.driverOpts }).length > 0 || mac !== '';
     const special = all.length > 0 || hasSettings || (first && links.length > 0);
     const isRequested = own(network.target) ? special : hasSettings;
     if (!isRequested && asked.length === 1) return;

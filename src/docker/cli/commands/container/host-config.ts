@@ -9,6 +9,7 @@ import {
   parseDeviceOperations,
   parseDeviceWeight,
 } from '../../values/device-rate';
+import { API_SOCKET } from '../../values/mount';
 import type { NetworkFlag } from '../../values/network';
 import type { UlimitFlag } from '../../values/ulimit';
 import { parseDevice, type SecurityOptions } from './checks';
@@ -51,7 +52,10 @@ export function hostConfig(
   const networks = [...flags.list<NetworkFlag>('network'), ...flags.list<NetworkFlag>('net')];
   const storage = flags.map('storage-opt');
   const sysctls = flags.map('sysctl');
-  const mounts = flags.list<Mount>('mount');
+  const mounts = [
+    ...flags.list<Mount>('mount'),
+    ...(flags.bool('use-api-socket') ? [API_SOCKET] : []),
+  ];
   const temporary = tmpfs(flags);
   return {
     Binds: listOrNull(volumes.binds),
@@ -88,6 +92,7 @@ export function hostConfig(
     ...(some(sysctls) ? { Sysctls: sysctls } : {}),
     ...(flags.text('runtime') ? { Runtime: flags.text('runtime') } : {}),
     ConsoleSize: [0, 0],
+    ...(flags.changed('annotation') ? { Annotations: flags.map('annotation') } : {}),
     Isolation: flags.text('isolation'),
     ...limits(flags),
     ...(mounts.length > 0 ? { Mounts: mounts } : {}),

@@ -5,7 +5,7 @@
 import { isArchive, withoutEnd } from '../../archive';
 import { gzipSync } from 'fflate';
 import { NO_BYTES, concatBytes, encodeUtf8, toBase64, toHex } from '../../../../lib/base';
-import { NOTES_HEADER, refuseGitFetch } from '../../../../api';
+import { NOTES_HEADER, refuseGitFetch, NOTICES } from '../../../../api';
 import {
   type TarEntry,
   goQuote,
@@ -18,6 +18,7 @@ import { runBuildKit } from '../../buildkit';
 import { open, pingDaemon, type Query } from '../../client';
 import { exactly, type Command } from '../../command';
 import { CliError } from '../../errors';
+import { isTrustAsked } from '../../content-trust';
 import { fetchUrl, type Fetched } from '../../remote/fetch';
 import { errnoText } from '../../files';
 import type { FlagSet } from '../../flags';
@@ -47,6 +48,7 @@ export const imageBuild: Command = {
       yield* runBuildKit(c, (dockerfile) => buildQuery(flags, dockerfile, c.env));
       return;
     }
+    if (isTrustAsked(c.env, flags)) yield* sys.notice('Content trust', NOTICES.contentTrust);
     if (flags.bool('stream')) yield* err(STREAM_IS_GONE);
     const file = flags.text('iidfile');
     if (file !== '') yield* removeImageIdFile(file, 'Removing');

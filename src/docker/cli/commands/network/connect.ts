@@ -50,6 +50,7 @@ export const networkConnect: Command = {
           GlobalIPv6PrefixLen: 0,
           MacAddress: '',
           DriverOpts: driverOpts,
+          ...(flags.changed('gw-priority') ? { GwPriority: flags.number('gw-priority') } : {}),
         },
       },
     });

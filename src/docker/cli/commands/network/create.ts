@@ -1,5 +1,6 @@
 /** `docker network create`. */
-import { cidrHas, subnetOf } from '../../../../linux/kernel';
+import { NOTICES } from '../../../../api';
+import { sys, cidrHas, subnetOf } from '../../../../linux/kernel';
 import { RANGE_HAS_LENGTH } from '../../../../api/versions';
 import type { Command } from '../../command';
 import { exactly } from '../../command';
@@ -141,6 +142,8 @@ export const networkCreate: Command = {
         Name: name,
       },
     });
+    if (flags.changed('ipv4') && !flags.bool('ipv4'))
+      yield* sys.notice('--ipv4=false', NOTICES.ipv4);
     yield* line(created.Id);
   },
 };

@@ -113,7 +113,7 @@ function updateConfig(
 }
 
 function applyHealth(task: TaskSpec, flags: FlagSet, isNew: boolean): void {
-  // `service update` accepts --health-start-interval but ignores it.
+  // As in docker/cli, `service update` accepts --health-start-interval but ignores it.
   const first = isNew ? ['start-interval'] : [];
   const parts = ['cmd', 'interval', 'timeout', 'start-period', ...first, 'retries'];
   const names = parts.map((part) => `health-${part}`);

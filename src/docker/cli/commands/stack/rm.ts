@@ -1,12 +1,20 @@
 /** `docker stack rm`. */
+import type { Task } from '../../../../api';
 import { compareText } from '../../../../lib/go-compat';
-import type { Sys } from '../../../../linux/kernel';
+import { sys, type Sys } from '../../../../linux/kernel';
 import type { Command } from '../../command';
 import { atLeast } from '../../command';
-import { remove } from '../../client';
+import { encodeFilters, get, remove } from '../../client';
 import { CliError, failAll } from '../../errors';
 import { err, line } from '../../invocation';
-import { checkStackName, stackConfigs, stackNetworks, stackSecrets, stackServices } from './find';
+import {
+  checkStackName,
+  stackConfigs,
+  stackFilter,
+  stackNetworks,
+  stackSecrets,
+  stackServices,
+} from './find';
 
 interface Part {
   readonly kind: string;
@@ -25,7 +33,7 @@ export const stackRm: Command = {
   ],
   args: atLeast(1),
   completes: ['stack'],
-  *run({ args }) {
+  *run({ args, flags }) {
     for (const name of args) yield* checkStackName(name);
     const failures: string[] = [];
     for (const name of args) {
@@ -37,10 +45,24 @@ export const stackRm: Command = {
       let failed = false;
       for (const part of parts) failed = (yield* removePart(part)) || failed;
       if (failed) failures.push(`Failed to remove some resources from stack: ${name}`);
+      else if (flags.changed('detach') && !flags.bool('detach')) yield* waitForTasks(name);
     }
     failAll(failures);
   },
 };
+
+const POLL_US = 200_000;
+const ENDED = ['complete', 'shutdown', 'failed', 'rejected'];
+
+function* waitForTasks(stack: string): Sys<void> {
+  const query = { filters: encodeFilters([stackFilter(stack)]) };
+  for (;;) {
+    yield* sys.turn(`stack rm ${stack}`, 0);
+    const tasks = yield* get<Task[]>('/tasks', { query });
+    if (tasks.every(({ Status }) => ENDED.includes(Status.State))) return;
+    yield* sys.sleep(POLL_US);
+  }
+}
 
 function* partsOf(name: string): Sys<Part[]> {
   const services = yield* stackServices(name);

@@ -1,6 +1,6 @@
 /** Builds the images of services as `buildx bake` does (docker/compose: pkg/compose/build.go, build_bake.go). */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { showLocation } from '../../../../api';
+import { NOTICES, showLocation } from '../../../../api';
 import { encodeUtf8, toHex } from '../../../../lib/base';
 import { sys, type Sys } from '../../../../linux/kernel';
 import {
@@ -126,6 +126,14 @@ function* bake(
       const target = targets.get(name)!;
       while (buildsBefore(target).some((other) => built.includes(other) && !finished.has(other)))
         yield* sys.poll([]);
+      const { entitlements = [], privileged, provenance, sbom } = target.service.build;
+      if (privileged || entitlements.some((each) => each !== 'network.host'))
+        yield* sys.notice(
+          privileged ? 'build.privileged' : 'build.entitlements',
+          NOTICES.entitlements,
+        );
+      for (const [key, value] of Object.entries({ provenance, sbom }))
+        if (value && value !== 'false') yield* sys.notice(`build.${key}`, NOTICES.attestations);
       const spec = specOfTarget(session, project, target);
       const one = yield* tryToBuild(spec, env, display.of(target.name), false);
       if (one.failure) {

@@ -1,9 +1,10 @@
 /** Mounts of a service's container (docker/compose: pkg/compose/create.go, buildContainerVolumes). */
-import { wordTable } from '../../../../lib/base';
+import { NOTICES } from '../../../../api';
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { FileObjectConfig, Project, ServiceConfig, ServiceVolumeConfig } from '..';
 import { get } from '../../client';
 import { CliError } from '../../errors';
+import { API_SOCKET, RECURSIVE } from '../../values/mount';
 import { warn } from '../../invocation';
 import type { Container } from './containers';
 import { imageOf } from './names';
@@ -58,6 +59,10 @@ export function* containerMounts(
     if (isPlain) binds.push(bindText(mount.Source ?? '', volume));
     else mounts.push(mount);
   }
+  if (service.use_api_socket) {
+    mounts.push(API_SOCKET);
+    yield* sys.notice('use_api_socket', NOTICES.apiSocket);
+  }
   return { binds, mounts };
 }
 
@@ -104,12 +109,6 @@ function bindText(
   if (volume?.nocopy) options.push('nocopy');
   return `${source}:${target}:${options.join(',')}`;
 }
-
-const RECURSIVE: Readonly<Record<string, object>> = wordTable({
-  disabled: { NonRecursive: true },
-  writable: { ReadOnlyNonRecursive: true },
-  readonly: { ReadOnlyForceRecursive: true },
-});
 
 function mountOf(project: Project, config: ServiceVolumeConfig): Mount {
   const { type, source = '', target, read_only = false, consistency } = config;

@@ -3,7 +3,7 @@
  * pkg/compose/watch.go). Its state is plain data, so that simulation snapshots can copy it. Directories are
  * polled twice a second, without using change notifications.
  */
-import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
+import { NOTICES, ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { joinPath } from '../../../../lib/go-compat';
 import type { Project, ServiceConfig, Trigger } from '..';
@@ -70,6 +70,7 @@ export class Watcher {
         yield* warn(
           `path '${trigger.path}' also declared by a bind mount volume, this path won't be monitored!\n`,
         );
+      if (trigger.initial_sync) yield* sys.notice('initial_sync', NOTICES.initialSync);
       ignored[service] ??= yield* dockerIgnore(config);
     }
     this.ignored = ignored;

@@ -2,7 +2,8 @@
  * The BuildKit instance inside the daemon (moby `builder/builder-next`), with its running builds, build
  * cache and client sessions.
  */
-import { isApiError, type ApiCall } from '../../../../api';
+import { noticeHostConfig } from '../../containers/notices';
+import { NOTICES, isApiError, type ApiCall } from '../../../../api';
 import type { BuildOptions } from '../dockerfile/options';
 import { refusePlatform } from '../dockerfile/platform';
 import type { EngineCore } from '../../core';
@@ -47,6 +48,9 @@ export class BuildKit implements BuildBeginner {
   }
 
   build(call: ApiCall, options: BuildOptions): void {
+    const { runtime } = this.solver.core;
+    noticeHostConfig(runtime, { Ulimits: options.limits.Ulimits ?? null });
+    if (options.limits.CgroupParent) runtime.notice('build --cgroup-parent', NOTICES.option);
     const id = call.query.get('buildid') ?? '';
     if (id.startsWith(`${UPLOAD_REQUEST}:`)) return this.upload(call, id.slice(15));
     if (options.remote === UPLOAD_REQUEST && !this.uploads.has(id)) {

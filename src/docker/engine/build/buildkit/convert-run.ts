@@ -42,6 +42,7 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
       user,
       network: instruction.network || options.network,
       extraHosts: options.extraHosts,
+      ...(options.resources && { resources: options.resources }),
       mounts,
       ...foreignPlatform(options.platform),
       proxy: proxyVariables(options.buildArgs),

@@ -4,7 +4,7 @@ import { expandWord, expandWords } from '../dockerfile/expansion';
 import type { IgnoreRules } from '../../../../api';
 import type { ByRelease } from '../../../../api/versions';
 import type { Linter } from '../lint/linter';
-import type { LlbNode } from './llb';
+import type { LlbNode, StepResources } from './llb';
 import type { NamedContext, StagePlan, StagesPlan } from './stages';
 
 const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);
@@ -20,6 +20,7 @@ export interface ConvertOptions {
   readonly network: string;
   /** Extra /etc/hosts entries, each as "name:address". */
   readonly extraHosts: readonly string[];
+  readonly resources?: StepResources | undefined;
   readonly plan: StagesPlan;
   /**
    * The build graph node for the build context. The final node is created once all paths needed from the

@@ -42,7 +42,7 @@ import {
   type RequestName,
 } from './requests';
 import { planStages, type StagesPlan } from './stages';
-import { CLIENT_SESSION } from './request';
+import { CLIENT_SESSION, stepResources } from './request';
 import type { Definition, RunningBuild } from './running-build';
 import type { Vertex } from './vertex';
 
@@ -448,6 +448,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
       forcePull: options.pull,
       network: ['', 'default'].includes(options.networkMode) ? '' : options.networkMode,
       extraHosts: options.extraHosts,
+      resources: stepResources(options),
       plan,
       context,
       folder: ({ name, folder = '' }) =>

@@ -18,7 +18,18 @@ export function operationKey({ op }: LlbNode): string {
     });
     const machine = op.platform === undefined ? [] : [op.platform];
     return digestOf(
-      JSON.stringify(['exec', args, env, cwd, user, network, hosts, counted, ...machine]),
+      JSON.stringify([
+        'exec',
+        args,
+        env,
+        cwd,
+        user,
+        network,
+        hosts,
+        counted,
+        ...machine,
+        ...(op.resources ? [op.resources] : []),
+      ]),
     );
   }
   if (op.kind !== 'file') return digestOf(JSON.stringify(op));

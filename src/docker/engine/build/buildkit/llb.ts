@@ -2,6 +2,7 @@
  * LLB, BuildKit's low-level build definition (moby/buildkit `solver/pb/ops.proto`): a graph of operations and
  * their inputs. A node's digest covers all its inputs recursively, so identical subgraphs become one step.
  */
+import type { HostConfig } from '../../containers/host-config';
 import { descend, down, type Descent } from '../../../../lib/base';
 import { digestOf } from '../../../content';
 import type { LineRange } from '../dockerfile/failure';
@@ -89,6 +90,7 @@ export type Operation =
       readonly network: string;
       /** Extra /etc/hosts entries, each as "name:address". */
       readonly extraHosts: readonly string[];
+      readonly resources?: StepResources;
       readonly mounts: readonly ExecMount[];
       /** The platform to run on; set only if it differs from the host's platform. */
       readonly platform?: string;
@@ -154,3 +156,6 @@ export function nodesOf(...tops: readonly LlbNode[]): LlbNode[] {
   for (const top of tops) if (!visited.has(top)) descend(visit(top));
   return [...nodes.values()];
 }
+
+/** The values of `--shm-size` and `--ulimit` for a RUN step. */
+export type StepResources = Partial<Pick<HostConfig, 'ShmSize' | 'Ulimits'>>;

@@ -52,7 +52,7 @@ export class Mounter {
       kernel,
       namespace,
       { pid: this.pids, ipc: kernel.newIpcNamespace(), cgroup: this.exec.cgroup },
-      defaultHostConfig(),
+      { ...defaultHostConfig(), ...this.exec.op.resources },
     );
     this.mountText(namespace, '/etc/hosts', this.hosts);
     this.mountText(namespace, '/etc/resolv.conf', this.resolvConf);
@@ -90,7 +90,7 @@ export class Mounter {
     const { kernel } = this.exec.solver.core;
     if (mount.kind === 'tmpfs') {
       makeMountPoint(this.fs, mount.target, 'dir');
-      const options = { source: 'tmpfs', options: 'nosuid,nodev,noexec,relatime' };
+      const options = { source: 'tmpfs', options: 'nosuid,relatime' };
       kernel.mount(namespace, mount.target, kernel.newTmpfs(), options);
       return;
     }

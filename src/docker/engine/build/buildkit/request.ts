@@ -1,4 +1,5 @@
 /** The parameters that `POST /build?version=2` adds to the classic builder's request. */
+import type { StepResources } from './llb';
 import type { ApiCall, ApiError } from '../../../../api';
 import type { Shape } from '../../../../lib/go-compat';
 import { queryJson, type BuildOptions } from '../dockerfile/options';
@@ -51,4 +52,14 @@ function readOutputs(call: ApiCall): { readonly list: BuildKitExport[] } | ApiEr
   if ('flaw' in read) return { status: 400, message: read.flaw };
   const outputs = (read.value ?? []) as { Type?: string; Attrs?: Record<string, string> }[];
   return { list: outputs.map(({ Type = '', Attrs = {} }) => ({ type: Type, attributes: Attrs })) };
+}
+
+/** Only buildx can set these. The `/build` endpoint of Docker 20.10 doesn't pass them on to BuildKit. */
+export function stepResources({
+  frontend,
+  shmSize,
+  limits,
+}: BuildOptions): StepResources | undefined {
+  if (!frontend || !(shmSize > 0 || limits.Ulimits?.length)) return undefined;
+  return { Ulimits: limits.Ulimits ?? null, ...(shmSize > 0 && { ShmSize: shmSize }) };
 }

@@ -1,0 +1,12 @@
+/** Notices for swarm settings whose effect isn't simulated. */
+import { NOTICES, type SwarmSpec } from '../../../api';
+import type { Runtime } from '../../../lib/base';
+
+const DEFAULT_SNAPSHOT_INTERVAL = 10_000;
+
+export function noticeSwarmSpec(runtime: Runtime, { Raft, CAConfig }: Partial<SwarmSpec>): void {
+  if (Raft?.KeepOldSnapshots) runtime.notice('--max-snapshots', NOTICES.snapshots);
+  if (Raft?.SnapshotInterval && Raft.SnapshotInterval !== DEFAULT_SNAPSHOT_INTERVAL)
+    runtime.notice('--snapshot-interval', NOTICES.snapshots);
+  if (CAConfig?.ExternalCAs?.length) runtime.notice('--external-ca', NOTICES.externalCa);
+}
