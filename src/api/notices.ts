@@ -4,6 +4,7 @@ export const NOTICES = {
   apiSocket:
     "The socket is mounted, but your registry credentials aren't copied into the container.",
   attestations: 'The build creates no attestations.',
+  cacheImport: "The cache isn't read from a registry. Pull the image first to use it as a cache.",
   capability: 'The simulated kernel never checks this capability.',
   cgroupNamespace: "The container always shares the host's cgroup namespace.",
   clientLog: "The client's own log messages don't change.",

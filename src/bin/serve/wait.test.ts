@@ -66,6 +66,7 @@ test('a check accepts wait conditions, with the same result', async () => {
   await host.chaos('crash node3');
   await expectBoth('node node3 Down', true);
   await expectBoth('service web 3/3', true);
+  await expectBoth('service web 3/4', false);
   await host.chaos('crash node2');
   await expectBoth('lost', true);
   await expectBoth('leader', false);

@@ -2,7 +2,14 @@
  * `POST /networks/create` for local networks (moby `daemon/network.go` createNetwork, libnetwork
  * `controller.go` NewNetwork).
  */
-import { type ApiCall, type ApiError, type Labels, decodeBody, isApiError } from '../../../api';
+import {
+  type ApiCall,
+  type ApiError,
+  type Labels,
+  decodeBody,
+  isApiError,
+  NOTICES,
+} from '../../../api';
 import type { Shape } from '../../../lib/go-compat';
 import { SECOND_US, type Runtime, type Wakeable } from '../../../lib/base';
 import { sha256Hex } from '../../content';
@@ -105,6 +112,8 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
   noticeNetwork(on.runtime, body.Options ?? {}, body.IPAM?.Options ?? {});
   if (driver === 'overlay' || !['', 'local'].includes(body.Scope ?? '')) {
     const flaw = role === 'manager' ? overlayFlaw(body) : undefined;
+    if ((body.IPAM?.Driver || 'default') !== 'default')
+      on.runtime.notice('--ipam-driver', NOTICES.option);
     const isBridge = driver !== 'overlay' && body.Scope === 'swarm';
     return flaw ? call.fail(flaw) : createInSwarm(on, call, isBridge, role);
   }

@@ -47,6 +47,12 @@ export function parseMountOptions(text: string): MountOptions {
   return { flags, data: data.join(',') };
 }
 
+/** The flags that restrict a mount's files, as /proc/mounts lists them: "nosuid,noexec,". */
+export const restrictions = (flags: number): string =>
+  ['suid', 'dev', 'exec']
+    .map((word) => (flags & BITS[`${word} no${word}`]! ? `no${word},` : ''))
+    .join('');
+
 /** The text of Go's `mountError.Error()`, without the underlying error at the end. */
 export function mountText(device: string, path: string, { flags, data }: MountOptions): string {
   const shownFlags = flags === 0 ? '' : `, flags: 0x${flags.toString(16)}`;

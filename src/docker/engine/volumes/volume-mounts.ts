@@ -7,7 +7,14 @@ import type { ApiError, Labels } from '../../../api';
 import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';
 import { newTmpfs } from '../containers/tmpfs';
 import { readHostFile } from '../registry/host-file';
-import { BIND, READ_ONLY, mountText, parseMountOptions, type MountOptions } from './mount-options';
+import {
+  BIND,
+  READ_ONLY,
+  mountText,
+  parseMountOptions,
+  restrictions,
+  type MountOptions,
+} from './mount-options';
 
 interface Mounted {
   readonly mount: Mount;
@@ -83,17 +90,21 @@ export class VolumeMounts {
     const readOnly = (options.flags & READ_ONLY) !== 0;
     if ((options.flags & BIND) !== 0)
       return kernel.bindMount(kernel.namespaces.mnt, kernel.find(device), path, { readOnly });
-    if (type === 'tmpfs') return this.tmpfs(path, options.data, readOnly);
+    if (type === 'tmpfs') return this.tmpfs(path, options, readOnly);
     if (!ON_DISKS.includes(type)) throw new SysError('ENODEV');
     const { inode } = kernel.find(device);
     // Mounting a block device always fails, because the node's only disk is already in use.
     throw new SysError(inode.type === 'block' ? 'EBUSY' : 'ENOTBLK');
   }
 
-  private tmpfs(path: string, data: string, readOnly: boolean): Mount {
+  private tmpfs(path: string, { data, flags }: MountOptions, readOnly: boolean): Mount {
     const { kernel } = this;
     const { fs, shown } = newTmpfs(kernel, data);
-    const options = { source: 'tmpfs', options: `relatime${shown}`, readOnly };
+    const options = {
+      source: 'tmpfs',
+      options: `${restrictions(flags)}relatime${shown}`,
+      readOnly,
+    };
     return kernel.mount(kernel.namespaces.mnt, path, fs, options);
   }
 }

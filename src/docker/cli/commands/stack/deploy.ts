@@ -264,7 +264,10 @@ class Deployment {
       bodies.push({
         Name: namespace.nameOf(key, entry),
         Labels: namespace.labels(labelsOf(entry['labels'])),
-        ...(data ? { Data: toBase64(data) } : {}),
+        ...(data
+          ? { Data: toBase64(data) }
+          : { Driver: { Name: entry['driver'], Options: labelsOf(entry['driver_opts']) } }),
+        ...(entry['template_driver'] ? { Templating: { Name: entry['template_driver'] } } : {}),
       });
     }
     if (bodies.length === 0) return;

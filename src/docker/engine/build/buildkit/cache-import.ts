@@ -1,4 +1,5 @@
 /** `--cache-from`: imports the step cache recorded in earlier images, one image at a time. */
+import { NOTICES } from '../../../../api';
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import { BuildFailure } from '../dockerfile/failure';
 import { findImage } from './image-source';
@@ -30,8 +31,10 @@ export class CacheImport implements Wakeable {
     const { job } = this;
     if (job.isOver) return;
     const found = findImage(job.core, job.options.cacheFrom[this.index++]!, false);
-    if (found instanceof BuildFailure) job.endPseudo(data as Pseudo, found.message);
-    else {
+    if (found instanceof BuildFailure) {
+      job.core.runtime.notice('--cache-from', NOTICES.cacheImport);
+      job.endPseudo(data as Pseudo, found.message);
+    } else {
       importInlineCache(job.solver, found.image);
       job.endPseudo(data as Pseudo);
     }

@@ -1,0 +1,29 @@
+/** Tests that the support table is complete and current. `npx vitest run support/table -u` regenerates it. */
+import { expect, test } from 'vitest';
+import { NOTICES } from '../../api';
+import { readSuites } from './cases';
+import { entriesOf, missingFrom, supportPage } from './table';
+
+const entries = entriesOf(readSuites().flatMap(({ cases }) => cases));
+
+test('every flag and key has a case in e2e/support', () => {
+  expect(missingFrom(entries)).toEqual([]);
+});
+
+test('a flag or a nested key without a case is reported', () => {
+  const gone = ['--cidfile', 'services.*.volumes.tmpfs.mode'];
+  expect(missingFrom(entries.filter(({ name }) => !gone.includes(name)))).toEqual([
+    `docker run: ${gone[0]}`,
+    `Compose file: ${gone[1]}`,
+  ]);
+});
+
+test('every notice has a case', () => {
+  expect(new Set(entries.flatMap(({ notice }) => notice ?? []))).toEqual(
+    new Set(Object.keys(NOTICES)),
+  );
+});
+
+test('docs/support.md is up to date', async () => {
+  await expect(supportPage(entries)).toMatchFileSnapshot('../../../docs/support.md');
+});

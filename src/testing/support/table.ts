@@ -1,0 +1,107 @@
+/** The support table (docs/support.md). Each entry comes from a test case, so none is without a test. */
+import { NOTICES, type NoticeName } from '../../api';
+import type { Case, Option, Status } from './cases';
+import { DECLARED, declaredName } from './declared';
+
+export type Entry = Case & Option;
+
+const STATUSES: Readonly<Record<Status, readonly [label: string, meaning: string]>> = {
+  simulated: ['Simulated', 'A test observes the effect'],
+  passed: [
+    'Same as the flag',
+    'The key sets the same API field as the matching command-line flag. See that flag for the effect',
+  ],
+  stored: ['Metadata', 'The value is stored and shown. Docker does nothing else with it'],
+  notice: [
+    'Notice',
+    "Drydock accepts the option, and [reports](limits.md#notices) what it doesn't simulate",
+  ],
+  refused: ['Not simulated', 'The command fails with "not simulated"'],
+  fails: [
+    'Fails',
+    "The command fails with Docker's error, as on a Linux host without the required hardware, plugin or feature",
+  ],
+  warns: ['Ignored with a warning', 'Docker ignores the option too, and prints the warning'],
+  ignored: ['No effect', 'Docker ignores the option too, on a host like the simulated one'],
+};
+
+export const entriesOf = (cases: readonly Case[]): Entry[] =>
+  cases.flatMap((each) =>
+    each.options.map((option) => {
+      const name = declaredName(each.scope, option.name);
+      if (name === undefined) throw new Error(`${each.scope} has no option ${option.name}`);
+      return { ...each, ...option, name };
+    }),
+  );
+
+/** The declared options without an entry. A key that has no effect also stands for the keys below it. */
+export function missingFrom(entries: readonly Entry[]): string[] {
+  const covers = ({ name, status }: Entry, option: string) =>
+    name === option ||
+    name.startsWith(`${option}.`) ||
+    (option.startsWith(`${name}.`) && !['simulated', 'passed', 'stored'].includes(status));
+  return [...DECLARED].flatMap(([scope, options]) => {
+    const own = entries.filter((entry) => entry.scope === scope);
+    return [...options].flatMap((option) =>
+      own.some((entry) => covers(entry, option)) ? [] : `${scope}: ${option}`,
+    );
+  });
+}
+
+function supportOf({ status, notice, expected }: Entry): string {
+  if (notice)
+    return `${expected ? 'Partly simulated. ' : ''}Notice: ${NOTICES[notice as NoticeName]}`;
+  return STATUSES[status][0] + (status === 'ignored' ? `: ${expected}` : '');
+}
+
+/** One row per kind of support. An option whose support depends on its value is shown with the tested values. */
+function tableOf(entries: readonly Entry[]): string {
+  const order = Object.keys(STATUSES);
+  const sorted = entries.toSorted((a, b) => order.indexOf(a.status) - order.indexOf(b.status));
+  return table(
+    sorted.map((entry) => {
+      const { name, text } = entry;
+      const varies = entries.some(
+        (other) => other.name === name && supportOf(other) !== supportOf(entry),
+      );
+      return [varies ? name.replace(/[\w-]+$/, () => text) : name, supportOf(entry)];
+    }),
+  );
+}
+
+function table(rows: readonly (readonly [option: string, support: string])[]): string {
+  const lines = [...new Set(rows.map(([, support]) => support))].map((support) => {
+    const names = rows.flatMap(([name, own]) =>
+      own === support ? `\`${name.replace('services.*.', '.')}\`` : [],
+    );
+    return `| ${[...new Set(names)].sort().join(', ')} | ${support} |\n`;
+  });
+  return `| Options | Support |\n|---|---|\n${lines.join('')}`;
+}
+
+export function supportPage(entries: readonly Entry[]): string {
+  const sections = [...DECLARED.keys()].map(
+    (scope) => `## ${scope}\n\n${tableOf(entries.filter((entry) => entry.scope === scope))}`,
+  );
+  const others = entries.filter(({ scope }) => !DECLARED.has(scope));
+  return `# Supported options
+
+This page says what each flag and key does in Drydock. \`npx vitest run support/table -u\` generates it from the
+[option tests](../e2e/support/README.md).
+
+| Support | Meaning |
+|---|---|
+${Object.values(STATUSES)
+  .map((row) => `| ${row.join(' | ')} |`)
+  .join('\n')}
+
+- \`docker create\` shares its flags with \`docker run\`.
+- \`docker image build\` here means the classic builder, and BuildKit in Docker 20.10. In Docker 28, \`docker build\` runs \`docker buildx build\`.
+- A key that starts with a dot belongs to a service: \`.image\` is \`services.*.image\`.
+- If support depends on the value, the option is listed with example values.
+
+${sections.join('\n')}
+## Selected flags of other commands
+
+${table(others.map((entry) => [`${entry.scope} ${entry.name}`, supportOf(entry)]))}`;
+}
