@@ -54,15 +54,15 @@ export function alarm(
 
 export function work(kernel: Kernel, process: Process, call: Call<'work'>): boolean {
   process.memoryBytes = call.memoryBytes;
+  let isOverLimit = false;
   for (let group: Cgroup | undefined = process.cgroup; group; group = group.parent) {
     const limit = group.limits.memoryBytes;
     if (limit === undefined || limit <= 0 || group.memoryBytes <= limit) continue;
-    kernel.killForMemory(group);
-    break;
+    isOverLimit = true;
   }
   const hasGrown = call.hostBytes > process.hostBytes;
   process.hostBytes = call.hostBytes;
-  if (hasGrown && !process.oomKilled) kernel.checkMemory(process);
+  if ((hasGrown || isOverLimit) && !process.oomKilled) kernel.checkMemory(process);
   process.interrupt = undefined;
   return process.caught.length > 0;
 }
