@@ -7,6 +7,7 @@ export const NOTICES = {
   cacheImport: "The cache isn't read from a registry. Pull the image first to use it as a cache.",
   capability: 'The simulated kernel never checks this capability.',
   cgroupNamespace: "The container always shares the host's cgroup namespace.",
+  classicPlatform: "The classic builder uses the local base image's architecture, or the node's.",
   clientLog: "The client's own log messages don't change.",
   contentTrust: "The signatures of base images aren't checked.",
   cpuContention:

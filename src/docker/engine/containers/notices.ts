@@ -25,7 +25,7 @@ const FIELDS: readonly (readonly [keyof HostConfig, string, NoticeName])[] = [
 const ULIMITS = /^(cpu|fsize|nofile|nproc)$/;
 const SYSCTLS = /^net\.ipv4\.tcp_keepalive_/;
 const CAPABILITIES =
-  /^(CAP_)?(ALL|CHOWN|DAC_OVERRIDE|FOWNER|KILL|MKNOD|NET_(ADMIN|RAW)|SET[GU]ID|SYS_(ADMIN|CHROOT|PTRACE|RESOURCE))$/i;
+  /^(CAP_)?(ALL|CHOWN|DAC_OVERRIDE|FOWNER|KILL|MKNOD|NET_(ADMIN|RAW)|SET[GU]ID|SYS_(ADMIN|CHROOT|PTRACE|RESOURCE|TIME))$/i;
 const TMPFS_OPTIONS = /^(|r[ow]|(no)?(exec|suid)|dev|(size|mode|uid|gid)=.*)$/;
 
 /** `host` has the settings as the client sent them, without defaults. */

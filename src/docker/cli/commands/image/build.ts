@@ -49,6 +49,8 @@ export const imageBuild: Command = {
       return;
     }
     if (isTrustAsked(c.env, flags)) yield* sys.notice('Content trust', NOTICES.contentTrust);
+    if (!/^(linux)?\/?(amd64)?$/.test(flags.text('platform')))
+      yield* sys.notice('build --platform', NOTICES.classicPlatform);
     if (flags.bool('stream')) yield* err(STREAM_IS_GONE);
     const file = flags.text('iidfile');
     if (file !== '') yield* removeImageIdFile(file, 'Removing');
