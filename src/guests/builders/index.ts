@@ -2,7 +2,7 @@
 import { wordTable } from '../../lib/base';
 import type { Program } from '../../linux/kernel';
 import { dotnet } from './dotnet';
-import { gradle, jar, java, javac, mvn } from './java';
+import { gradle, jar, java, javac, mvn, mvnw } from './java';
 import { cargo, cc } from './native';
 import { npmProgram } from './npm-programs';
 import { INSTALLERS } from './installers';
@@ -11,6 +11,7 @@ import { builtProgram } from './stand-in';
 export const BUILDERS: readonly (readonly [name: string, program: Program])[] = [
   ['built-program', builtProgram],
   ['mvn', mvn],
+  ['script:mvnw', mvnw],
   ['gradle', gradle],
   ['java', java],
   ['javac', javac],

@@ -22,6 +22,7 @@ import {
   writeText,
   type Built,
 } from './stand-in';
+import { which } from '../servers/which';
 
 const ARCHIVE = 'drydock-archive';
 
@@ -226,6 +227,15 @@ export function* gradle(start: ProcessStart): Sys<number> {
   return 0;
 }
 
+/** Maven's wrapper script. If Java or the wrapper's settings are missing, the script itself reports that. */
+export function* mvnw(start: ProcessStart): Sys<number> {
+  const { argv, env } = start;
+  const settings = argv[0]!.replace(/mvnw$/, '.mvn/wrapper/maven-wrapper.properties');
+  if ((yield* sys.exists(settings)) && (yield* which('java', env['PATH'] ?? '')))
+    return yield* mvn(start);
+  return yield* sys.exec('/bin/sh', ['/bin/sh', ...argv], env);
+}
+
 /** The scripts `mvnw` and `gradlew` start these classes. */
 const WRAPPERS: Readonly<Record<string, typeof mvn>> = wordTable({
   'org.apache.maven.wrapper.MavenWrapperMain': mvn,
@@ -250,6 +260,8 @@ export function* java(start: ProcessStart): Sys<number> {
       yield* err(`Error: Unable to access jarfile ${jar}`);
       return 1;
     }
+    if (jar.endsWith('gradle-wrapper.jar'))
+      return yield* gradle({ ...start, argv: start.argv.slice(start.argv.indexOf(jar)) });
     // Spring Boot's layered images unpack the archive with a tool that it contains.
     if (flags.some((flag) => flag.startsWith('-Djarmode='))) {
       const folder = values.get('--destination') ?? '.';

@@ -1,9 +1,10 @@
 /** The programs in PHP images. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { apacheForeground, php, phpFpm } from '../php';
+import { withOffer } from '../php/composer-apps';
 
 export const programs: ProgramTable = new Map<string, Program>([
-  ['php', php],
-  ['php-fpm', phpFpm],
-  ['apache2-foreground', apacheForeground],
+  ['php', withOffer(php)],
+  ['php-fpm', withOffer(phpFpm)],
+  ['apache2-foreground', withOffer(apacheForeground)],
 ]);

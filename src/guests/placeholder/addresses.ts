@@ -25,6 +25,8 @@ const SERVERS: readonly (readonly [
     /\b(gunicorn|daphne|hypercorn|runserver|artisan serve|fastapi dev|mkdocs serve)\b/,
     'localhost:8000',
   ],
+  [/\bapache2/, '80'],
+  [/\bphp-fpm/, '9000'],
   [/\bfastapi run\b/, '8000'],
   [/\bflask .*\brun\b/, 'localhost:5000', 'FLASK_RUN_PORT', 'FLASK_RUN_HOST'],
   [/\bstreamlit run\b/, '8501', 'STREAMLIT_SERVER_PORT', 'STREAMLIT_SERVER_ADDRESS'],
@@ -144,7 +146,11 @@ export function addressesOf(
       : exposed.length > 0
         ? exposed
         : expected;
-  return [main, ...others, ...guesses.map((port) => ({ ...main, ...parse(port) }))]
+  const options = [...argv, settings.get('JAVA_TOOL_OPTIONS'), settings.get('NODE_OPTIONS')].join(
+    ' ',
+  );
+  const debug = /(?:jdwp\S*address|--inspect)=([\w.*:]+)/.exec(options)?.[1];
+  return [main, ...others, parse(debug), ...guesses.map((port) => ({ ...main, ...parse(port) }))]
     .map(({ host = ANY, port = 0 }) => ({ host, port }))
     .filter(
       ({ port }, i, all) =>

@@ -12,12 +12,15 @@ import { resultOf, visitDatabase, visitVolume, type Counter } from './counters';
 import { findDatabases, type Candidates } from './find-databases';
 import { render, type Page } from './page';
 import { readSettings, readSources } from './settings';
+import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
+
+type Request = Pick<HttpRequest, 'method' | 'target' | 'headers'>;
 
 interface Client extends Peer {
   readonly fd: number;
   readonly received: Uint8Array;
   /** A complete request, and the time at which to respond. */
-  readonly due?: { readonly request: HttpRequest; readonly atUs: number };
+  readonly due?: { readonly request: Request; readonly atUs: number };
 }
 
 interface State {
@@ -146,7 +149,9 @@ function* advance(state: State, ready: readonly number[]): Sys<Client[]> {
     if (client && (!client.due || client.due.atUs > nowUs)) clients.push(client);
     else {
       if (client?.due)
-        yield* sys.attempt(sys.write(client.fd, yield* respond(state, client.due.request)));
+        yield* sys.attempt(
+          sys.write(client.fd, encode(client, yield* respond(state, client.due.request))),
+        );
       yield* sys.close(before.fd);
     }
   }
@@ -156,26 +161,49 @@ function* advance(state: State, ready: readonly number[]): Sys<Client[]> {
   return clients;
 }
 
+/** FastCGI, with which a web server calls php-fpm, starts with its version and BEGIN_REQUEST. */
+const isFastcgi = (bytes: Uint8Array) => bytes[0] === 1 && bytes[1] === 1;
+
+function parseFastcgi(bytes: Uint8Array): { readonly request: Request } | number {
+  const params = readFastcgiRequest(bytes)?.params;
+  if (!params) return 0;
+  const {
+    REQUEST_METHOD: method = 'GET',
+    REQUEST_URI: target = '/',
+    HTTP_ACCEPT: accept = '',
+  } = params;
+  return { request: { method, target, headers: { accept } } };
+}
+
+const encode = ({ received }: Client, response: string) =>
+  isFastcgi(received)
+    ? fastcgiResponse(encodeUtf8(response.replace('HTTP/1.1', 'Status:')))
+    : response;
+
 function* receive(state: State, client: Client, nowUs: number): Sys<Client | undefined> {
   const bytes = yield* sys.attempt(sys.read(client.fd));
   if (bytes instanceof SysError || bytes.length === 0) return undefined;
   const received = concatBytes([client.received, bytes]);
-  if (!/^[A-Z]+( |$)/.test(String.fromCharCode(...received.subarray(0, 8)))) {
+  if (
+    !isFastcgi(received) &&
+    !/^[A-Z]+( |$)/.test(String.fromCharCode(...received.subarray(0, 8)))
+  ) {
     yield* log(
       `closed a connection to port ${client.local.port}: not simulated: protocols other than HTTP`,
     );
     return undefined;
   }
-  const parsed = parseRequest(received, client);
+  const parsed = isFastcgi(received) ? parseFastcgi(received) : parseRequest(received, client);
   if (typeof parsed === 'number')
     return received.length > MAX_REQUEST_BYTES ? undefined : { ...client, received };
   return {
     ...client,
+    received,
     due: { request: parsed.request, atUs: nowUs + ((yield* faultOf(state))?.delayUs ?? 0) },
   };
 }
 
-function* respond(state: State, { method, target, headers }: HttpRequest): Sys<string> {
+function* respond(state: State, { method, target, headers }: Request): Sys<string> {
   const { app, details } = state;
   const fails = (yield* faultOf(state))?.fails === true;
   const isProbe = PROBE.test(target) || method === 'HEAD' || method === 'OPTIONS';

@@ -152,8 +152,10 @@ export class Lifecycle {
       const line = this.firstLine(walker, file);
       if (line === undefined) throw new SysError('ENOEXEC');
       const [interpreter, argument] = splitLine(line);
-      if (interpreter === 'drydock') {
-        const name = argument ?? '';
+      // The program `script:NAME` replaces a well-known shell script that would download a tool.
+      const script = interpreter === '/bin/sh' && `script:${baseName(file)}`;
+      if (interpreter === 'drydock' || (script && this.kernel.programs.has(script))) {
+        const name = script || (argument ?? '');
         const program = this.kernel.programs.get(name) ?? unknownProgram;
         const { inode, mount } = find(walker, file);
         const { mode, uid } = inode.fs.stat(inode);

@@ -58,6 +58,7 @@ const FIRST_FD = 3;
 
 class Reader {
   private readonly files = new Map<number, Uint8Array>();
+  private cwd = '/';
 
   constructor(private readonly system: System) {}
 
@@ -87,7 +88,10 @@ class Reader {
       case 'close':
         return void this.files.delete(call.fd);
       case 'getcwd':
-        return '/';
+        return this.cwd;
+      case 'chdir':
+        this.cwd = call.path;
+        return undefined;
       case 'memory':
         return undefined;
       case 'api':
@@ -98,7 +102,11 @@ class Reader {
   }
 
   private find(path: string, follow = true) {
-    return find(this.system.kernel.walker(), path, follow);
+    return find(
+      this.system.kernel.walker(),
+      path.startsWith('/') ? path : `${this.cwd}/${path}`,
+      follow,
+    );
   }
 
   private keep(bytes: Uint8Array): number {

@@ -88,6 +88,8 @@ export function* reportProject(
 ): Sys<ServiceReport[]> {
   let services: ServiceConfig[] = [];
   if (yield* hasComposeFile(folder)) {
+    // COMPOSE_FILE in .env is relative to the working directory.
+    yield* sys.chdir(folder);
     const options = {
       files: [],
       envFiles: [],

@@ -17,7 +17,10 @@ const MISSING_FILE =
   /not found|No such file|Cannot find module|No module named|Unable to access|Could not open input|does not exist/i;
 const SHELL = /^(ba|da|a|z)?sh$/;
 const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|built-program|go)/;
-const SERVER = /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|(run)?server?|start)\b/;
+/** Simulated servers that refuse some settings. Their ports aren't in any source code. */
+const PROXY = /^(traefik|nginx|httpd|registry)$/;
+const SERVER =
+  /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|php-fpm|apache2|(run)?server?|start)\b/;
 /** Commands that prepare an app and exit. They are skipped, so that the server after them starts. */
 const SETUP =
   /migrat|collectstatic|superuser|loaddata|alembic|\b(db|assets|config|cache|key|route|view|storage):|\b(manage\.py|artisan) (?!run|serve|queue)|(\b|_)(seeds?|init|initial|setup|wait|generate|build|install|upgrade|prisma|create|pre_?start)(\b|_)(?!\/)|^python\S*( -c |( -)?$)/;
@@ -89,14 +92,18 @@ export function rescue(
   const name = words
     .slice(0, /^[\w./:-]{1,40}$/.test(words[1] ?? '') && !words[1]!.startsWith('-') ? 2 : 1)
     .join(' ');
+  const isProxy = PROXY.test(process.program);
   const missing =
-    exitCode === NOT_SIMULATED ? /not simulated: (.{1,200})/.exec(error)?.[1] : undefined;
+    exitCode === NOT_SIMULATED || isProxy
+      ? /not simulated: (.{1,200})/.exec(error)?.[1]
+      : undefined;
   const reason = `Not simulated: ${missing?.replace(/\.$/, '')}.`;
   if (isBuilding || !container)
     return missing && offerPlaceholder(core.kernel, name, reason) ? 'skip' : undefined;
-  if (TEST.test(command)) return undefined;
+  if (isProxy ? words.includes('-t') : TEST.test(command) && !SERVER.test(command))
+    return undefined;
   const isMain = process.globalPid === container.running?.pid;
-  const isApp = isMain || RUNTIME.test(process.program) || SERVER.test(command);
+  const isApp = isMain || isProxy || RUNTIME.test(process.program) || SERVER.test(command);
   let app: ReplacedApp | undefined;
   if (missing)
     app = offerPlaceholder(core.kernel, name, reason)
@@ -105,8 +112,8 @@ export function rescue(
   else if (isApp && (exitCode === NOT_FOUND || MISSING_FILE.test(error)))
     app = forMissingCommand(core, container, name);
   if (!app) return undefined;
-  const isServer = isApp && (SERVER.test(command) || !SETUP.test(command));
-  if (isServer) return app;
+  const isServer = isApp && (isProxy || SERVER.test(command) || !SETUP.test(command));
+  if (isServer) return isProxy ? { ...app, kind: 'image' } : app;
   core.runtime.notice(name, `The command was skipped. ${app.reason}`);
   return 'skip';
 }

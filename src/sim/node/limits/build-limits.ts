@@ -164,7 +164,7 @@ class StageReader {
     if (path === '' || BUILT_IN.test(path)) return;
     const name = path.slice(path.lastIndexOf('/') + 1);
     const at = this.lineWith(name, lines);
-    const names = this.namesOf(path);
+    const names = /^(mvn|gradle)w$/.test(name) ? [name.slice(0, -1)] : this.namesOf(path);
     const limit = ofProject && names.length === 0 ? npmLimit(name) : limitOfProgram(names);
     if (limit) return this.tell(at, { ...limit, text: `${name} ${limit.text}` });
     this.readDownload(downloadIn(words.join(' ')), at);

@@ -80,7 +80,9 @@ function pythonPackages(args: readonly string[], files: Texts): Installed {
     (text) => /^\s*([A-Za-z0-9][\w.-]*)(?=\s*(?:$|[[<>=!~;#]))/.exec(text)?.[1] ?? [],
   );
   const found = names.map((name) => ({ name, ...pythonPackageAhead(name) }));
-  const named = found.filter(({ isByName }) => isByName);
+  const named = found.filter(
+    ({ name, isByName }) => isByName && !/^(pip|setuptools|wheel)$/.test(name),
+  );
   return {
     unknown: [],
     named: named.map(({ name }) => name),
