@@ -21,6 +21,13 @@ const HOST_FIELDS =
   'DeviceRequests KernelMemory KernelMemoryTCP MemoryReservation MemorySwap MemorySwappiness ' +
   'OomKillDisable PidsLimit Ulimits CpuCount CpuPercent IOMaximumIOps IOMaximumBandwidth Mounts? ' +
   'MaskedPaths ReadonlyPaths Init?';
+/** Nested structs, whose fields API clients can send in any order. */
+const NESTED_FIELDS: Readonly<Record<string, string>> = {
+  Healthcheck: 'Test Interval Timeout StartPeriod StartInterval Retries',
+  Ulimits: 'Name Hard Soft',
+  Devices: 'PathOnHost PathInContainer CgroupPermissions',
+  Mounts: 'Type Source Target ReadOnly Consistency',
+};
 /** Fields whose values are Go maps. */
 const MAPS = [
   'Labels',
@@ -58,6 +65,14 @@ function isEmpty(value: unknown): boolean {
   return typeof value === 'object' && Object.keys(value).length === 0;
 }
 
+function orderedField(name: string, value: unknown): unknown {
+  if (MAPS.includes(name)) return sorted(value);
+  const fields = NESTED_FIELDS[name];
+  if (fields === undefined || typeof value !== 'object' || value === null) return value;
+  const reorder = (struct: Data | null) => struct && { ...ordered(struct, fields, []), ...struct };
+  return Array.isArray(value) ? value.map(reorder) : reorder(value as Data);
+}
+
 function ordered(data: Data, fields: string, keep: readonly string[]): Record<string, unknown> {
   const result: Record<string, unknown> = {};
   for (const field of fields.split(' ')) {
@@ -65,7 +80,7 @@ function ordered(data: Data, fields: string, keep: readonly string[]): Record<st
     const value = data[name];
     if (value === undefined) continue;
     if (field.endsWith('?') && isEmpty(value) && !keep.includes(name)) continue;
-    result[name] = MAPS.includes(name) ? sorted(value) : value;
+    result[name] = orderedField(name, value);
   }
   return result;
 }
@@ -86,7 +101,7 @@ const OCI_FIELDS =
 export function sortedConfig(config: ContainerConfig, defaults: Data): Record<string, unknown> {
   const told = OCI_FIELDS.split(' ').flatMap((name): [string, unknown][] => {
     const value = (config as unknown as Data)[name];
-    return isEmpty(value) ? [] : [[name, MAPS.includes(name) ? sorted(value) : value]];
+    return isEmpty(value) ? [] : [[name, orderedField(name, value)]];
   });
   return sorted({ ...defaults, ...Object.fromEntries(told) });
 }

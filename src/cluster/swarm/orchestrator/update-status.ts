@@ -36,10 +36,10 @@ export function writeStatus(tx: WriteView, change: StatusChange): RpcError | und
     return tx.update('service', {
       ...service,
       UpdateStatus: {
-        ...status,
         State: rollingBack ? 'rollback_completed' : 'completed',
-        Message: rollingBack ? 'rollback completed' : 'update completed',
+        ...(status.StartedAt === undefined ? {} : { StartedAt: status.StartedAt }),
         CompletedAt: change.at,
+        Message: rollingBack ? 'rollback completed' : 'update completed',
       },
     });
   }
