@@ -2,16 +2,29 @@
  * Network setup at daemon startup: restores the saved networks, and creates the default bridge from the daemon's
  * settings (moby `daemon/daemon_unix.go`, configureNetworking).
  */
-import { isApiError } from '../../../api';
+import { isApiError, type ApiError } from '../../../api';
 import { assert } from '../../../lib/base';
-import { formatPrefix, parseCidr, prefixHas } from '../../../linux/kernel';
+import { formatPrefix, parseCidr, prefixHas, type WallClock } from '../../../linux/kernel';
 import type { DaemonSettings } from '../settings';
-import { makeNetwork } from './bridges';
-import type { NetworkController } from './controller';
-import { plainConfiguration, type IpamConfig } from './network-configuration';
+import { makeNetwork, type BridgeMaker } from './bridges';
+import {
+  plainConfiguration,
+  type IpamConfig,
+  type NetworkConfiguration,
+} from './network-configuration';
+import type { NetworkDisk } from './network-disk';
+import type { NetworkRecord } from './records';
+
+interface BootHost extends BridgeMaker {
+  readonly clock: WallClock;
+  readonly disk: NetworkDisk;
+  readonly settings: DaemonSettings;
+  readonly networks: Map<string, NetworkRecord>;
+  addNetwork(configuration: NetworkConfiguration, oldId?: string): NetworkRecord | ApiError;
+}
 
 /** Returns an error message if the default bridge can't be created. */
-export function bootNetworks(on: NetworkController): string | undefined {
+export function bootNetworks(on: BootHost): string | undefined {
   const { disk, settings } = on;
   const options = {
     'com.docker.network.bridge.default_bridge': 'true',
