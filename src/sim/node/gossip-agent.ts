@@ -15,6 +15,9 @@ import {
   type GossipTransport,
 } from '../../cluster/gossip'; // deferred
 
+/** memberlist's `TCPTimeout`. */
+const DIAL_TIMEOUT_US = 10_000_000;
+
 /** The LAN interface that gossip needs (sim/node/lan.ts). */
 export interface GossipLan {
   post(to: string, channel: Channel, label: string, bytes: number, payload: unknown): void;
@@ -53,6 +56,29 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     this.db.start();
     this.networks.connectTables(this);
     this.join(remotes);
+    if (!this.baseline) runtime.setTimer(DIAL_TIMEOUT_US, this, 'first', this.db);
+  }
+
+  /** Logs an error for as long as no manager has answered. */
+  wake(tag: string, db: unknown): void {
+    const peers = this.remotes.filter((address) => address !== this.address);
+    if (db !== this.db || this.db?.memberlist.members.size !== 1 || peers.length === 0) return;
+    const causes = peers.map(
+      (peer) => `\t* Failed to join ${peer}:7946: dial tcp ${peer}:7946: i/o timeout\n`,
+    );
+    const errors = `${peers.length} ${peers.length > 1 ? 'errors' : 'error'} occurred:\n${causes.join('')}\n`;
+    if (tag === 'first')
+      this.runtime.log(
+        'error',
+        'Error in joining gossip cluster: join will be retried in background',
+        { error: `could not join node to memberlist: ${errors}` },
+      );
+    else
+      this.runtime.log(
+        'error',
+        `Failed to join memberlist [${peers.join(' ')}] on retry: ${errors}`,
+      );
+    this.runtime.setTimer(DIAL_TIMEOUT_US, this, 'retry', db);
   }
 
   /** Sets the managers to contact; they are retried every second until one responds. */
