@@ -139,7 +139,10 @@ function* runNode(name: string, args: readonly string[], start: ProcessStart): S
   if (words.length === 0 && exec === undefined) words.push(yield* mainFile());
   const file = words.find((word) => !word.startsWith('-')) ?? '';
   const runs = exec?.split(/\s+/) ?? (/\.tsx?$/.test(file) ? ['ts-node'] : ['node']);
-  const argv = [...runs, ...words];
+  const inspect = args
+    .slice(0, args.includes(file) ? args.indexOf(file) : undefined)
+    .filter((arg) => arg.startsWith('--inspect'));
+  const argv = [...runs, ...inspect, ...words];
   const extensions =
     values.get('--ext') ??
     values.get('-e') ??

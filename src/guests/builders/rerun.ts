@@ -59,6 +59,12 @@ const TEXTS = {
     };
   },
   air: { starting: undefined, restarting: 'has changed', clean: undefined, crashed: undefined },
+  tsc: {
+    starting: undefined,
+    restarting: 'File change detected. Starting incremental compilation...',
+    clean: 'Watching for file changes.',
+    crashed: 'Found errors. Watching for file changes.',
+  },
   other: (argv: readonly string[], name: string) => ({
     starting: `[${name}] starting \`${argv.join(' ')}\``,
     restarting: `[${name}] restarting due to changes...`,
@@ -67,7 +73,11 @@ const TEXTS = {
   }),
 };
 const textsOf = ({ name, argv }: Rerun) =>
-  name === 'air' ? TEXTS.air : name === 'node' ? TEXTS.node(argv) : TEXTS.other(argv, name);
+  name === 'air' || name === 'tsc'
+    ? TEXTS[name]
+    : name === 'node'
+      ? TEXTS.node(argv)
+      : TEXTS.other(argv, name);
 
 function* begin(plan: Rerun, env: ProcessStart['env']): Sys<number | undefined> {
   const { starting } = textsOf(plan);

@@ -136,6 +136,8 @@ function* begin(vm: Vm, options: Options, env: ProcessStart['env'], version: str
   const parts = yield* boot(vm, options, env, version);
   const run = get(vm, parts, 'run') as JsObject;
   const { kind, text } = options;
+  if (options.inspector !== undefined)
+    yield* vm.call(get(vm, run, 'inspect'), undefined, [options.inspector]);
   if (options.required.length + options.envFiles.length > 0)
     yield* vm.call(get(vm, run, 'prepare'), undefined, []);
   if (kind === 'file') yield* vm.start(get(vm, run, 'main'), run, [text], { below: [] });

@@ -3,6 +3,7 @@
  * checked, and no declarations are written.
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { rerun } from '../builders/rerun';
 import { err, filesBelow, out, readIfThere } from '../builders/stand-in';
 import { NotSimulated } from './fault';
 import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript';
@@ -98,9 +99,12 @@ export function* tsc(start: ProcessStart): Sys<number> {
     yield* out(`Version ${VERSION}`);
     return 0;
   }
-  if (flags['w'] ?? flags['watch']) {
-    yield* err('tsc: not simulated: --watch');
-    return 125;
+  if (start.argv.includes('-w') || start.argv.includes('--watch')) {
+    const argv = start.argv.filter((arg) => arg !== '-w' && arg !== '--watch');
+    return yield* rerun(
+      { name: 'tsc', argv, folders: ['.'], endings: ['ts', 'tsx'], ignored: [] },
+      start,
+    );
   }
   let settings: Settings = { compilerOptions: {} };
   const project = flags['project'];

@@ -134,6 +134,8 @@ export function addressesOf(
     ...(words.includes('runserver') ? words.filter((word) => /(^|:)\d+$/.test(word)) : []),
   ];
   const [first, ...others] = configured(app, argv.join(' '), settings, sources);
+  // Proxies name each of their listeners, as in `--entrypoints.web.address=:80`.
+  others.push(...args.map((arg) => parse(/^--[\w.-]+\.address=(:\d+)/.exec(arg)?.[1])));
   let main = { ...first };
   for (const flag of flags) main = { ...main, ...parse(flag.split(';')[0]) };
   const { exposed = [], expected = [] } = container ?? {};

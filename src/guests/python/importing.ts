@@ -40,6 +40,7 @@ export function* importModule(vm: Vm, name: string): Sys<PyModule> {
     if (!found) {
       if (!isAbsent && UNKNOWN_MODULES.has(parts[0]!)) throw notSimulated(full);
       const parent = parts.slice(0, i - 1).join('.');
+      if (yield* isLookAlike(vm, parent)) throw notSimulated(full);
       const reason = parent === '' ? '' : `; '${parent}' is not a package`;
       const error = makeException(
         exceptionType('ModuleNotFoundError'),
@@ -50,6 +51,15 @@ export function* importModule(vm: Vm, name: string): Sys<PyModule> {
     }
   }
   return found!;
+}
+
+/** Whether the user's code imports from one of Drydock's partial packages, whose original may have the module. */
+function* isLookAlike(vm: Vm, name: string): Sys<boolean> {
+  const file = vm.modules.get(name)?.names.get('__file__');
+  const isInstalled = (path: string) => path.includes('/lib/python');
+  if (typeof file !== 'string' || !isInstalled(file) || isInstalled(vm.frame.code.file))
+    return false;
+  return isPackageSource((yield* readIfThere(file)) ?? '');
 }
 
 /** Ends the program: a module of the real library that we do not have. */

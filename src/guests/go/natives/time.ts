@@ -28,7 +28,7 @@ function secondsOf(...[year, month, day, hour, minute, second]: readonly number[
 
 /** What layouts call the parts of a time. */
 const PARTS =
-  /2006|January|Jan|Monday|Mon|MST|Z07:00:00|Z0700|Z07:00|-07:00:00|-07:00|-0700|-07|002|01|02|03|04|05|06|15|__2|_2|PM|pm|[.,](?:0+|9+)(?!\d)|[1-5]/g;
+  /2006|January|Jan|Monday|Mon|MST|Z07:00:00|Z0700|Z07:00|Z07|-07:00:00|-07:00|-0700|-07|002|01|02|03|04|05|06|15|__2|_2|PM|pm|[.,](?:0+|9+)(?!\d)|[1-5]/g;
 
 const two = (value: number) => String(value).padStart(2, '0');
 

@@ -342,7 +342,7 @@ function linked(url) {
   const before = loaded.get(url);
   if (before) return before;
   let record;
-  if (url.startsWith('node:')) record = wrap($.load(url.slice(5)));
+  if (url.startsWith('node:')) record = wrap(core(url).exports);
   else {
     const file = fileURLToPath(url);
     if (!isModule(file)) {
@@ -439,6 +439,18 @@ $.setImporter(
     url,
   }),
 );
+/** Opens the port of `--inspect`, which answers HTTP as Node does. No debugger can attach. */
+function inspect(address) {
+  const [, host, port = 9229] = /^(.*?)(?:(?:^|:)(\d+))?$/.exec(address);
+  const head = 'HTTP/1.0 400 Bad Request\r\nDrydock-Placeholder: node --inspect\r\n\r\n';
+  const answer = (socket) =>
+    socket
+      .on('error', () => {})
+      .once('data', () => socket.end(head + 'WebSockets request was expected\r\n'));
+  const server = require('net').createServer(answer).unref();
+  server.on('error', ({ code }) => $.print(2, `Starting inspector failed: ${code}\n`));
+  server.listen(Number(port), host || '127.0.0.1');
+}
 // What the command line asks for before the program: variables from files, and modules.
 function prepare() {
   const { envFiles, required } = $.start;
@@ -460,6 +472,7 @@ function check(file) {
   else $.compile($.readText(file), file, ['exports', 'require', 'module'], false, 'main');
 }
 module.exports = {
+  inspect,
   prepare,
   main(name) {
     if ($.start.task === 'test') return require('_test_runner')(process.argv.slice(1));

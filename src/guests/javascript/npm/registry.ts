@@ -66,7 +66,7 @@ export const newestOf = (name: string): string | undefined =>
 /** Major versions whose programs a later one serves, too. */
 const SERVED: ReadonlySet<string> = new Set(
   (
-    'async@2 bcryptjs@1 concurrently@4 concurrently@5 concurrently@6 concurrently@7 concurrently@8 debug@3 ' +
+    'async@2 bcryptjs@1 concurrently@4 concurrently@6 concurrently@7 concurrently@8 debug@3 ' +
     'dotenv@4 dotenv@5 dotenv@6 dotenv@7 dotenv@8 dotenv@10 dotenv@14 dotenv@15 ejs@2 express-handlebars@6 ' +
     'express-handlebars@7 method-override@2 mysql2@1 mysql2@2 pg@7 redis@2 socket.io@2 socket.io@3 uuid@7 uuid@8 uuid@10 ' +
     'react-router-dom@4 web-vitals@0 web-vitals@1 web-vitals@4 web-vitals@5'
@@ -101,7 +101,8 @@ export function choose(name: string, range: string): Package | undefined {
   if (!isRange(wanted)) return packageAt(name, last ?? '1.0.0');
   if (last !== undefined && satisfies(last, wanted)) return packageAt(name, last);
   const least = leastOf(wanted) ?? last ?? '1.0.0';
-  if (last !== undefined && majorOf(least) > majorOf(last)) return undefined;
+  // A package that is bundled only as a dependency may have newer major versions.
+  if (newest.has(name) && majorOf(least) > majorOf(last!)) return undefined;
   return packageAt(name, least);
 }
 

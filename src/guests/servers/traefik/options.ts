@@ -26,7 +26,7 @@ export function optionsOf(args: readonly string[]): Options | string {
   const entries: { name: string; port: number }[] = [];
   const known = ['api.insecure', 'ping', 'accesslog', 'providers.docker', 'providers.swarm'];
   for (const [name, value] of flags) {
-    const entry = /^entrypoints\.(\w+)\.address$/.exec(name)?.[1];
+    const entry = /^entrypoints\.([\w-]+)\.address$/.exec(name)?.[1];
     const port = Number(/:(\d+)(?:\/tcp)?$/.exec(value)?.[1]);
     if (entry !== undefined && port > 0) entries.push({ name: entry, port });
     else if (

@@ -28,7 +28,7 @@ export function* traefik(start: ProcessStart): Sys<number> {
   const options = optionsOf(args);
   if (typeof options === 'string') {
     yield* sys.write(2, `traefik: not simulated: ${options}\n`);
-    return 1;
+    return 125;
   }
   let state = start.resume as ServerState | undefined;
   if (!state) {
