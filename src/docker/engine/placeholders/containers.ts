@@ -20,7 +20,7 @@ const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|bui
 /** Simulated servers that refuse some settings. Their ports aren't in any source code. */
 const PROXY = /^(traefik|nginx|httpd|registry)$/;
 const SERVER =
-  /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|php-fpm|apache2|(run)?server?|start)\b/;
+  /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|php-fpm|apache2|(run)?server?|start)\b|^init$/;
 /** Commands that prepare an app and exit. They are skipped, so that the server after them starts. */
 const SETUP =
   /migrat|collectstatic|superuser|loaddata|alembic|\b(db|assets|config|cache|key|route|view|storage):|\b(manage\.py|artisan) (?!run|serve|queue)|(\b|_)(seeds?|init|initial|setup|wait|generate|build|install|upgrade|prisma|create|pre_?start)(\b|_)(?!\/)|^python\S*( -c |( -)?$)/;
@@ -100,10 +100,13 @@ export function rescue(
   const reason = `Not simulated: ${missing?.replace(/\.$/, '')}.`;
   if (isBuilding || !container)
     return missing && offerPlaceholder(core.kernel, name, reason) ? 'skip' : undefined;
-  if (isProxy ? words.includes('-t') : TEST.test(command) && !SERVER.test(command))
+  // A test runner in watch mode never exits, so its placeholder can't be taken for a pass.
+  const isWatching = /--watch(All)?( |$)/.test(command) || missing?.endsWith('in watch mode');
+  if (!isWatching && (isProxy ? words.includes('-t') : TEST.test(command) && !SERVER.test(command)))
     return undefined;
   const isMain = process.globalPid === container.running?.pid;
-  const isApp = isMain || isProxy || RUNTIME.test(process.program) || SERVER.test(command);
+  const isApp =
+    isMain || isWatching || isProxy || RUNTIME.test(process.program) || SERVER.test(command);
   let app: ReplacedApp | undefined;
   if (missing)
     app = offerPlaceholder(core.kernel, name, reason)

@@ -90,9 +90,8 @@ export class Bundle {
         for (const [name, used] of [...imports].reverse()) {
           const found = yield* this.find(name, file);
           // Packages import Node's modules and optional packages that they don't use in a browser.
-          if (found === undefined && file.includes('/node_modules/')) continue;
-          if (found === undefined)
-            throw new BuildError(`Could not resolve "${name}" from "${file}"`);
+          if (!found && file.includes('/node_modules/')) continue;
+          if (!found) throw new BuildError(`Could not resolve "${name}" from "${file}"`);
           needs.set(name, found);
           stack.push({ file: found, importer: file, names: used });
         }

@@ -3,7 +3,7 @@ import { baseOf, dirOf } from '../../../lib/go-compat';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { copyFolder, err, optionsOf, out, refuse } from '../../builders/stand-in';
 import { NotSimulated } from '../fault';
-import { readProject, type Project } from './project';
+import { readProject, type Env, type Project } from './project';
 import { compile, listen } from './server';
 import { BuildError } from './transform';
 
@@ -34,11 +34,7 @@ export function* frontEnd({ argv, env }: ProcessStart): Sys<number> {
 
 type Options = ReturnType<typeof optionsOf>;
 
-function* fileServer(
-  tool: string,
-  { values, words, flags }: Options,
-  env: ProcessStart['env'],
-): Sys<number> {
+function* fileServer(tool: string, { values, words, flags }: Options, env: Env): Sys<number> {
   const given = ['-l', '-p', '--listen', '--port'].map((flag) => values.get(flag)).find(Boolean);
   const standard = tool === 'serve' ? '3000' : tool === 'local-web-server' ? '8000' : '8080';
   const [port, host] = (given ?? env['PORT'] ?? standard).split(/:\/*/).reverse();
@@ -48,8 +44,10 @@ function* fileServer(
   return yield* listen(site, address, Number(port), `Serving ${site.folder} at port ${port}`);
 }
 
-function* bundler(tool: string, { values, words }: Options, env: ProcessStart['env']): Sys<number> {
+function* bundler(tool: string, { values, words, flags }: Options, env: Env): Sys<number> {
   const command = (words[0] ?? 'serve').replace(/^(dev|start)$/, 'serve');
+  const isOnce = env['CI'] || flags.some((flag) => /^--(watchAll=false|coverage)$/.test(flag));
+  if (command === 'test' && !isOnce) throw new NotSimulated('running tests in watch mode');
   if (!/^(serve|build|preview)$/.test(command)) throw new NotSimulated(`${tool} ${command}`);
   if (tool === 'vite' && words[1]) yield* sys.chdir(words[1]);
   const project = yield* readProject(tool, command, values, env);

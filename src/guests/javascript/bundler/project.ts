@@ -9,7 +9,7 @@ import { SOURCES } from '../library';
 import { findSource, readJson } from './resolve';
 import { BuildError, toCommonJs } from './transform';
 
-type Env = ProcessStart['env'];
+export type Env = ProcessStart['env'];
 type Settings = Readonly<Record<string, unknown>>;
 export type Project = ReturnType<typeof readProject> extends Sys<infer T> ? T : never;
 

@@ -33,8 +33,8 @@ function exported(entry: unknown, subpath: string, format: string, depth = 0): s
     const isPattern = after !== undefined && subpath.startsWith(before) && subpath.endsWith(after);
     if (!isPattern && ![subpath, 'browser', format, 'default', '0'].includes(key)) continue;
     const found = exported(value, subpath, format, depth + 1);
-    if (found)
-      return found.replace('*', subpath.slice(before.length, -(after?.length ?? 0) || undefined));
+    const part = isPattern ? subpath.slice(before.length, subpath.length - after.length) : '*';
+    if (found) return found.replace('*', part);
   }
   return undefined;
 }

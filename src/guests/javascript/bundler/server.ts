@@ -5,6 +5,7 @@ import { placeholderPage } from '../../builders/pages';
 import { lookOf } from '../../builders/rerun';
 import { err, out } from '../../builders/stand-in';
 import * as http from '../../servers/http-server';
+import type { HttpRequest, HttpResponse } from '../../servers/http-server';
 import { ask, UpstreamFault, type Exchange } from '../../servers/upstream';
 import { NotSimulated } from '../fault';
 import { Bundle } from './bundle';
@@ -72,7 +73,7 @@ function* currentBundle(project: Project, memory: http.Memory) {
 }
 
 function reply(
-  { method }: http.HttpRequest,
+  { method }: HttpRequest,
   status: string,
   headers: readonly string[],
   body: Uint8Array,
@@ -86,11 +87,7 @@ function reply(
   return { head: head.join('\r\n'), body: method === 'HEAD' ? NO_BYTES : body, close: true };
 }
 
-function* answer(
-  request: http.HttpRequest,
-  site: Site,
-  memory: http.Memory,
-): Sys<http.HttpResponse> {
+function* answer(request: HttpRequest, site: Site, memory: http.Memory): Sys<HttpResponse> {
   const { folder, project, isSinglePage, isDev } = site;
   const { target, method, headers } = request;
   try {
@@ -137,11 +134,7 @@ const EXCHANGE = { protocol: 'http', connectTimeoutUs: 60e6, readTimeoutUs: 120e
 const isEndToEnd = (line: string) =>
   !/^(host|connection|keep-alive|content-length|transfer-encoding):/i.test(line);
 
-function* forward(
-  request: http.HttpRequest,
-  url: string,
-  changesOrigin: boolean,
-): Sys<http.HttpResponse> {
+function* forward(request: HttpRequest, url: string, changesOrigin: boolean): Sys<HttpResponse> {
   const [, origin, host, port = '80', prefix] =
     /^http:\/\/(([^:/]+)(?::(\d+))?)(.*?)\/?$/.exec(url) ?? [];
   if (host === undefined) throw new NotSimulated(`not simulated: a proxy to ${url}`);

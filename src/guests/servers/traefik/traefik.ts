@@ -67,6 +67,10 @@ const plain = (status: string, text: string): Answer => ({
   body: encodeUtf8(text),
 });
 const NOT_FOUND = plain('404 Not Found', '404 page not found\n');
+const DASHBOARD: Answer = {
+  ...plain('200 OK', 'Placeholder: the dashboard is not simulated; see /api/rawdata\n'),
+  lines: [...NOT_FOUND.lines, 'Drydock-Placeholder: Traefik dashboard'],
+};
 
 function* answer(request: HttpRequest, options: Options, memory: Memory): Sys<HttpResponse> {
   const { unixUs } = yield* sys.clock();
@@ -177,8 +181,7 @@ function* forward(
 
 function apiAnswer(target: string, { hasPing, entries }: Options, routes: Routes): Answer {
   if (target === '/ping' && hasPing) return plain('200 OK', 'OK');
-  if (target === '/' || target.startsWith('/dashboard'))
-    return plain('501 Not Implemented', 'The dashboard is not simulated; see /api/rawdata\n');
+  if (target === '/' || target.startsWith('/dashboard')) return DASHBOARD;
   const using = entries.map(({ name }) => name);
   const routers = routes.routers.map(({ name, rule, service, entries: own }) => [
     `${name}@docker`,
