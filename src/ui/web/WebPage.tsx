@@ -19,7 +19,8 @@ const isKey = (data: unknown): data is { readonly key: Key } =>
 const isMessage = (data: unknown): data is Message =>
   typeof data === 'object' && data !== null && 'to' in data && typeof data.to === 'string';
 
-export function WebPage({ opened }: { readonly opened: string }) {
+/** Loads pages, and handles the messages from their frame. */
+function useBrowser(opened: string) {
   const [target, go] = useState<Visit>({ address: opened });
   const [answer, setAnswer] = useState<WebAnswer>();
   const [typed, setTyped] = useState(opened);
@@ -65,7 +66,11 @@ export function WebPage({ opened }: { readonly opened: string }) {
     addEventListener('message', onMessage);
     return () => removeEventListener('message', onMessage);
   }, [answer]);
+  return { go, answer, typed, setTyped, problem, loads, frame };
+}
 
+export function WebPage({ opened }: { readonly opened: string }) {
+  const { go, answer, typed, setTyped, problem, loads, frame } = useBrowser(opened);
   return (
     <section
       className="web"

@@ -140,5 +140,5 @@
     reader.onload = () => (target.src = reader.result);
     if (image?.ok) reader.readAsDataURL(await image.blob());
   }
-  addEventListener('error', onError, true);
+  addEventListener('error', (event) => void onError(event), true);
 })();

@@ -36,7 +36,7 @@ const INLINE = "'unsafe-inline'";
 const SHEET = 'data-drydock-sheet';
 /** Uses of `location`, which can't be redefined. frame-app.js provides a replacement under another name. */
 const LOCATION =
-  /(?<=\b(?:window\d*|document|globalThis|self)\.)location\b|(?<![\w$.])location(?=\.(?:hostname|origin|protocol|reload)\b)/g;
+  /(?<=\b(?:window\w*|\w+Window|document|globalThis|self)\.)location\b|(?<![\w$.])location(?=\.(?:hostname|origin|protocol|reload)\b)/g;
 
 export async function visit({ address, form }: Visit): Promise<WebAnswer> {
   const answer = await request(new URL(address), {

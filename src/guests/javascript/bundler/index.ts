@@ -11,7 +11,7 @@ export function* frontEnd({ argv, env }: ProcessStart): Sys<number> {
   const tool = baseOf(argv[0]!).replace('.npx-', '');
   // The value of --host is optional.
   const args = argv.map((arg, i) =>
-    arg === '--host' && /^-/.test(argv[i + 1] ?? '-') ? '--host=0.0.0.0' : arg,
+    arg === '--host' && (argv[i + 1] ?? '-').startsWith('-') ? '--host=0.0.0.0' : arg,
   );
   const options = optionsOf(
     args.slice(1),
@@ -23,10 +23,13 @@ export function* frontEnd({ argv, env }: ProcessStart): Sys<number> {
   if (ignored.length > 0)
     yield* sys.notice(tool, `These flags have no effect: ${ignored.join(', ')}.`);
   try {
-    return yield* (/^(vite|react-scripts)$/.test(tool) ? bundler : fileServer)(tool, options, env);
+    const run = /^(vite|react-scripts)$/.test(tool) ? bundler : fileServer;
+    const code = yield* sys.attempt(run(tool, options, env));
+    if (code instanceof SysError) throw new BuildError(code.message);
+    return code;
   } catch (error) {
     if (error instanceof NotSimulated) return yield* refuse(tool, error.message);
-    if (!(error instanceof BuildError || error instanceof SysError)) throw error;
+    if (!(error instanceof BuildError)) throw error;
     yield* err(error.message);
     return 1;
   }

@@ -81,6 +81,19 @@ function* readAliases(root: string, alias: unknown) {
   return { aliases, baseUrl };
 }
 
+function* reportIgnored(tool: string, config: Settings): Sys<void> {
+  const ignored = Object.entries(config)
+    .flatMap(([key, value]) =>
+      /^(server|preview|build|resolve)$/.test(key)
+        ? Object.keys(settings(value)).map((each) => `${key}.${each}`)
+        : key,
+    )
+    .concat([config['plugins']].flat(3).flatMap((each) => text(settings(each)['name']) ?? []))
+    .filter((key) => !IMPLEMENTED.test(key));
+  if (ignored.length > 0)
+    yield* sys.notice(tool, `These settings and plugins have no effect: ${ignored.join(', ')}.`);
+}
+
 export function* readProject(
   tool: string,
   command: string,
@@ -101,16 +114,7 @@ export function* readProject(
   if (named && !file) throw new BuildError(`failed to load config from ${below(cwd, named)}`);
   const job = { file: file ?? '', command: command === 'build' ? command : 'serve', mode, env };
   const config = settings(file ? yield* evaluate(job, isVite ? given : env) : {});
-  const ignored = Object.entries(config)
-    .flatMap(([key, value]) =>
-      /^(server|preview|build|resolve)$/.test(key)
-        ? Object.keys(settings(value)).map((each) => `${key}.${each}`)
-        : key,
-    )
-    .concat([config['plugins']].flat(3).flatMap((each) => text(settings(each)['name']) ?? []))
-    .filter((key) => !IMPLEMENTED.test(key));
-  if (ignored.length > 0)
-    yield* sys.notice(tool, `These settings and plugins have no effect: ${ignored.join(', ')}.`);
+  yield* reportIgnored(tool, config);
 
   const root = below(cwd, text(config['root']));
   const { homepage, proxy } = isVite ? settings({}) : yield* readJson('package.json');
@@ -133,14 +137,9 @@ export function* readProject(
       : { NODE_ENV: nodeEnv, PUBLIC_URL: base.slice(0, -1) }),
   };
   const prefix = isVite ? 'import.meta.env' : 'process.env';
-  const defines = new Map(
-    Object.entries({
-      'import.meta': '{ url: document.baseURI }',
-      'process.env': '{}',
-      'process.env.NODE_ENV': `"${nodeEnv}"`,
-      global: 'globalThis',
-    }),
-  );
+  const defines = new Map([['import.meta', '{ url: document.baseURI }']]);
+  defines.set('process.env', '{}').set('process.env.NODE_ENV', `"${nodeEnv}"`);
+  defines.set('global', 'globalThis');
   defines.set(prefix, JSON.stringify(variables));
   for (const [name, value] of Object.entries(variables))
     defines.set(`${prefix}.${name}`, JSON.stringify(value));

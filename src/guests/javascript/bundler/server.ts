@@ -140,23 +140,17 @@ function* forward(request: HttpRequest, url: string, changesOrigin: boolean): Sy
   if (host === undefined) throw new NotSimulated(`not simulated: a proxy to ${url}`);
   const { method, target, lines, headers, body } = request;
   const first = `${method} ${prefix}${target.replace(/^\/?/, '/')} HTTP/1.1\r\nHost: ${changesOrigin ? origin : headers['host']}`;
-  const head = [first, ...lines.filter(isEndToEnd), `Content-Length: ${body.length}\r\n\r\n`].join(
-    '\r\n',
-  );
+  const head = [first, ...lines.filter(isEndToEnd), `Content-Length: ${body.length}\r\n\r\n`];
+  const bytes = concatBytes([encodeUtf8(head.join('\r\n')), body]);
+  const failure = (errno = 'ECONNRESET') =>
+    new BuildError(`http proxy error: ${target}\nError: ${errno} ${origin}`);
+  const address = yield* sys.attempt(addressOf(host));
+  if (address instanceof SysError) throw failure(address.errno);
   try {
-    const peer = { address: yield* addressOf(host), port: Number(port) };
-    const got = yield* ask(
-      peer,
-      EXCHANGE,
-      concatBytes([encodeUtf8(head), body]),
-      method === 'HEAD',
-      undefined,
-    );
+    const peer = { address, port: Number(port) };
+    const got = yield* ask(peer, EXCHANGE, bytes, method === 'HEAD', undefined);
     return reply(request, got.first.replace(/^\S+ /, ''), got.lines.filter(isEndToEnd), got.body);
   } catch (error) {
-    if (!(error instanceof UpstreamFault || error instanceof SysError)) throw error;
-    throw new BuildError(
-      `http proxy error: ${target}\nError: ${error.errno ?? 'ECONNRESET'} ${origin}`,
-    );
+    throw error instanceof UpstreamFault ? failure(error.errno) : error;
   }
 }
