@@ -15,6 +15,7 @@ export type Project = ReturnType<typeof readProject> extends Sys<infer T> ? T : 
 
 /** Configuration is the user's code, so any value can have any type. */
 export const settings = (value: unknown) => Object(value) as Settings;
+const below = (folder: string, path = '') => joinPath(path.startsWith('/') ? '' : folder, path);
 const text = (...values: unknown[]) => values.find((each) => typeof each === 'string');
 
 const IMPLEMENTED =
@@ -102,7 +103,6 @@ export function* readProject(
 ) {
   const isVite = tool === 'vite';
   const cwd = yield* sys.getcwd();
-  const below = (folder: string, path = '') => joinPath(path.startsWith('/') ? '' : folder, path);
   const nodeEnv = command === 'serve' ? 'development' : 'production';
   const mode = flags.get('--mode') ?? flags.get('-m') ?? nodeEnv;
   const middle = isVite ? ['.local', `.${mode}`] : [`.${mode}`, '.local'];
@@ -147,10 +147,8 @@ export function* readProject(
     defines.set(name, text(value) ?? JSON.stringify(value));
 
   const { outDir, emptyOutDir } = settings(config['build']);
-  const output = below(
-    root,
-    isVite ? text(flags.get('--outDir'), outDir, 'dist') : (env['BUILD_PATH'] ?? 'build'),
-  );
+  const folder = isVite ? text(flags.get('--outDir'), outDir, 'dist') : env['BUILD_PATH'];
+  const output = below(root, folder ?? 'build');
   const server = settings({
     ...(isVite
       ? { host: false, port: 5173 }
