@@ -31,11 +31,16 @@ export function endBackground(kernel: Kernel, pid: number | undefined): void {
   if (pid !== undefined) kernel.signal(pid, 'KILL');
 }
 
+interface RuncOptions extends StartOptions {
+  /** The command was built for another CPU architecture. */
+  readonly isForeign?: boolean;
+}
+
 /** Starts a container's main process under its containerd-shim, which is reparented to PID 1. */
 export function startWithShim(
   kernel: Kernel,
   containerId: string,
-  options: StartOptions,
+  options: RuncOptions,
 ): { readonly pid: number; readonly shimPid: number } {
   const argv = ['/usr/bin/containerd-shim-runc-v2', '-namespace', 'moby', '-id', containerId];
   argv.push('-address', '/run/containerd/containerd.sock');
@@ -56,12 +61,17 @@ const EXEC_REFUSALS: readonly Errno[] = ['ENOENT', 'ENOEXEC', 'ELOOP', 'E2BIG'];
  * missing interpreter), the container counts as started and exits with runc's error in its log
  * (`standard_init_linux.go`).
  */
-export function startAsRunc(kernel: Kernel, options: StartOptions): number {
+export function startAsRunc(kernel: Kernel, { isForeign, ...options }: RuncOptions): number {
   const { path = '', ...others } = options;
   const refusal = options.confinement?.refused?.exec;
-  const pid = refusal ? new SysError('EPERM') : attempt(() => kernel.startProcess(options));
+  const pid = refusal
+    ? new SysError('EPERM')
+    : isForeign
+      ? new SysError('ENOEXEC')
+      : attempt(() => kernel.startProcess(options));
   if (!(pid instanceof SysError)) return pid;
   if (!refusal && !EXEC_REFUSALS.includes(pid.errno)) throw pid;
-  const image: LastWords = { lastWords: `exec ${path}: ${errnoWords(pid.errno)}\n` };
+  const shown = options.argv[0]?.includes('/') ? options.argv[0] : path;
+  const image: LastWords = { lastWords: `exec ${shown}: ${errnoWords(pid.errno)}\n` };
   return kernel.startProcess({ ...others, program: BACKGROUND_PROGRAM, image });
 }

@@ -4,6 +4,7 @@
  */
 import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
 import { err, out, readIfThere, refuse, writeText } from './stand-in';
+import { compileError } from './native-dependencies';
 
 const wordsOf = ({ argv }: ProcessStart) => argv.slice(1).filter((arg) => !arg.startsWith('-'));
 
@@ -16,6 +17,15 @@ function* phpExtension(start: ProcessStart): Sys<number> {
   if (tool === 'pecl' && names.shift() !== 'install') return 0;
   for (const name of names) {
     const bare = name.replace(/-[\d.]+\w*$/, '');
+    // Before 7.4, PHP bundled some of the libraries.
+    const isBundled =
+      /^(5|7\.[0-3])\./.test(start.env['PHP_VERSION'] ?? '') && /zip|mbstring/.test(bare);
+    const error =
+      tool.endsWith('-install') && !isBundled ? yield* compileError('php', bare) : undefined;
+    if (error !== undefined) {
+      yield* err(`configure: error: ${error}`);
+      return 1;
+    }
     if (tool === 'pecl') yield* out(`install ok: channel://pecl.php.net/${name}`);
     else yield* writeText(`${folder}/docker-php-ext-${bare}.ini`, `extension=${bare}\n`);
   }

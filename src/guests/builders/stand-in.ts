@@ -10,6 +10,7 @@ import {
   SysError,
   elfHeader,
   sys,
+  type Linkage,
   type ProcessStart,
   type Sys,
 } from '../../linux/kernel';
@@ -30,14 +31,18 @@ export function* refuse(tool: string, what: string): Sys<number> {
 export const note = (tool: string, name: string) =>
   err(`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`);
 
-export type Built = Pick<ReplacedApp, 'name' | 'ports' | 'files'>;
+export type Built = Pick<ReplacedApp, 'name' | 'ports' | 'files'> & { readonly linkage?: Linkage };
 
 /** A program with the looks of machine code. */
-export function* writeProgram(path: string, { name, ports }: Built, bytes: number): Sys<void> {
+export function* writeProgram(
+  path: string,
+  { name, ports, linkage }: Built,
+  bytes: number,
+): Sys<void> {
   const kind = ports.length > 0 ? 'unsimulated-server' : 'built-program';
   const text = encodeUtf8(`#!drydock ${kind}\n${[name, ...ports].join(' ')}\n`);
   const data = new Uint8Array(bytes);
-  data.set(elfHeader());
+  data.set(elfHeader(linkage));
   data.set(text, ELF_HEADER_BYTES);
   yield* sys.makeDirectories(path.slice(0, path.lastIndexOf('/')));
   yield* sys.writeFile(path, data, 0o755);

@@ -3,7 +3,7 @@
  * made of, and the machine compiles that when it is started.
  */
 import { decodeUtf8, encodeUtf8 } from '../../lib/base';
-import { ELF_HEADER_BYTES, elfHeader, sys, type Sys } from '../../linux/kernel';
+import { ELF_HEADER_BYTES, elfHeader, sys, type Linkage, type Sys } from '../../linux/kernel';
 import type { Build } from './compile';
 
 /** e_machine of other processors. */
@@ -20,12 +20,18 @@ export const isProcessor = (name: string): boolean => Object.hasOwn(MACHINES, na
 
 const HEADER = '#!drydock go-program\n';
 
-export function binaryOf(build: Build, os: string, processor: string, bytes: number): Uint8Array {
+export function binaryOf(
+  build: Build,
+  os: string,
+  processor: string,
+  bytes: number,
+  linkage?: Linkage,
+): Uint8Array {
   const text = encodeUtf8(JSON.stringify(build));
   const head = encodeUtf8(`${HEADER}${text.length}\n`);
   const size = ELF_HEADER_BYTES + head.length + text.length;
   const data = new Uint8Array(Math.max(bytes, size));
-  const elf = elfHeader();
+  const elf = elfHeader(linkage);
   elf[18] = MACHINES[processor]!;
   if (os !== 'linux') elf.set(encodeUtf8(os === 'windows' ? 'MZ\x90\0' : '\xcf\xfa\xed\xfe'));
   data.set(elf);

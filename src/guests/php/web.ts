@@ -18,6 +18,8 @@ import {
 import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
 import { converse, type Client, type SocketServer } from '../servers/socket-server';
 import { runScript, type Page } from './script';
+import { setUpProcess } from '../servers/apache/process-setup';
+import { errorOf, isRoot, switchUser } from '../servers/privileges';
 
 const TYPES: Readonly<Record<string, string>> = wordTable({
   html: 'text/html', htm: 'text/html', css: 'text/css', js: 'text/javascript', json: 'application/json', png: 'image/png', jpg: 'image/jpeg', jpeg: 'image/jpeg', gif: 'image/gif',
@@ -124,6 +126,8 @@ function* answer(request: HttpRequest, site: Site): Sys<HttpResponse> {
     const file = yield* front(site);
     if (file !== undefined) found = { file, more: '' };
   }
+  const wanted = typeof found === 'object' ? found.file : site.root + path;
+  if ((yield* errorOf(sys.access(wanted, { read: true })))?.errno === 'EACCES') found = 'closed';
   if (found === 'folder')
     page = {
       status: 301,
@@ -240,6 +244,9 @@ function* listen(site: Site, address: string, port: number): Sys<number> {
     );
     return 1;
   }
+  const { APACHE_RUN_USER: user = 'www-data', APACHE_RUN_GROUP: group = 'www-data' } = site.env;
+  const setup = { name: 'apache2', pidFile: '/var/run/apache2/apache2.pid', user, group };
+  if (site.kind === 'apache' && !(yield* setUpProcess(setup, 2))) return 1;
   const state: ServerState = { listener, connections: [], accepted: 0, memory: site };
   yield* sys.checkpoint(state, serveSite);
   return yield* serveSite({ resume: state });
@@ -308,6 +315,17 @@ export function* apacheForeground(start: ProcessStart): Sys<number> {
 
 const FPM_PORT = 9000;
 
+/** The `user:group` that php-fpm's pool runs as. */
+function* poolUser(): Sys<string> {
+  const folder = '/usr/local/etc/php-fpm.d';
+  const entries = yield* sys.attempt(sys.readdir(folder));
+  let text = '';
+  for (const name of entries instanceof SysError ? [] : entries.map((entry) => entry.name).sort())
+    if (name.endsWith('.conf')) text += `${yield* sys.readText(`${folder}/${name}`)}\n`;
+  const last = (setting: RegExp) => [...text.matchAll(setting)].at(-1)?.[1] ?? 'www-data';
+  return `${last(/^user\s*=\s*([\w-]+)/gm)}:${last(/^group\s*=\s*([\w-]+)/gm)}`;
+}
+
 /** php-fpm: pages for nginx and Apache, which ask by FastCGI. */
 export function* phpFpm(start: ProcessStart): Sys<number> {
   let server = start.resume as SocketServer<ProcessStart['env']> | undefined;
@@ -322,6 +340,7 @@ export function* phpFpm(start: ProcessStart): Sys<number> {
       2,
       `[${day}-${month}-${year} ${time}] NOTICE: fpm is running, pid 1\n[${day}-${month}-${year} ${time}] NOTICE: ready to handle connections\n`,
     );
+    if ((yield* isRoot()) && !(yield* switchUser(yield* poolUser()))) return 78;
     server = { listener, clients: [], world: start.env };
     yield* sys.checkpoint(server, phpFpm);
   }

@@ -12,8 +12,8 @@ export interface Indexes {
   readonly extras: readonly string[];
 }
 
-/** `index-url` and `extra-index-url` from files and variables; later ones win. */
-function* defaultsOf(env: Env): Sys<ReadonlyMap<string, string>> {
+/** Settings from files and variables; later ones win. */
+export function* defaultsOf(env: Env): Sys<ReadonlyMap<string, string>> {
   const settings = new Map<string, string>();
   const files = [
     '/etc/pip.conf',
@@ -26,7 +26,8 @@ function* defaultsOf(env: Env): Sys<ReadonlyMap<string, string>> {
     const text = yield* sys.attemptExcept(sys.readText(file), 'EINTR');
     if (text instanceof SysError) continue;
     // A value may go on in indented lines.
-    const lines = /^[ \t]*((?:extra[-_])?index[-_]url)[ \t]*[=:](.*(?:\r?\n[ \t]+https?:.*)*)/gim;
+    const lines =
+      /^[ \t]*((?:extra[-_])?index[-_]url|break-system-packages)[ \t]*[=:](.*(?:\r?\n[ \t]+https?:.*)*)/gim;
     for (const [, key = '', value = ''] of text.matchAll(lines))
       settings.set(key.toLowerCase().replaceAll('_', '-'), value.trim());
   }

@@ -13,6 +13,7 @@ import { parseWish, readOrder, type Wish } from './requirements';
 import { NotInstallable } from './wheels';
 import { SimpleIndex, noDistribution } from './simple-index';
 import { siteOf } from './sites';
+import { checkBuildable, checkUnmanaged } from './install-checks';
 
 const NEWEST = '22.1.2';
 const BAR = '━'.repeat(40);
@@ -65,10 +66,10 @@ export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<numb
       return 0;
     }
     case 'install':
-      return yield* warned(place, silent, yield* installOrSay(place, rest));
+      return yield* warned(place, silent, yield* reported(install(place, rest)));
     case 'wheel':
     case 'download':
-      return yield* keepWheels(rest, short);
+      return yield* reported(keepWheels(rest, short));
     case 'config':
       yield* configure(rest, start.env);
       return 0;
@@ -135,9 +136,9 @@ function* find(place: Place, name: string): Sys<Installed | undefined> {
   return (yield* installed(place)).find((each) => canonical(each.name) === canonical(name));
 }
 
-function* installOrSay(place: Place, args: readonly string[]): Sys<number> {
+function* reported(command: Sys<number>): Sys<number> {
   try {
-    return yield* install(place, args);
+    return yield* command;
   } catch (error) {
     if (!(error instanceof NotInstallable)) throw error;
     yield* err(`${error.message}\n`);
@@ -146,6 +147,7 @@ function* installOrSay(place: Place, args: readonly string[]): Sys<number> {
 }
 
 function* install(place: Place, args: readonly string[]): Sys<number> {
+  if (!place.isVirtual) yield* checkUnmanaged(args, place.env);
   const order = yield* readOrder(args, place.short);
   if (typeof order === 'number') return order;
   const { wishes, upgrade, quiet, target } = order;
@@ -160,7 +162,9 @@ function* install(place: Place, args: readonly string[]): Sys<number> {
   const index = new SimpleIndex(indexes, place.short, order.requiresHashes);
   const chosen = yield* placeFor(place, order.user, target, quiet);
   if (index.urls.length > 0 && !quiet) yield* out(`Looking in indexes: ${index.urls.join(', ')}\n`);
-  return yield* satisfy(chosen, wishes, { upgrade, quiet, index });
+  const hasWheels =
+    'PIP_FIND_LINKS' in place.env || args.some((arg) => /^(-f|--find-links)|\.whl$/.test(arg));
+  return yield* satisfy(chosen, wishes, { upgrade, quiet, index, hasWheels });
 }
 
 /** Packages that a distribution brings; without a word. */
@@ -217,6 +221,7 @@ function* keepWheels(args: readonly string[], short: string): Sys<number> {
     0o755,
   );
   for (const wish of order.wishes) {
+    yield* checkBuildable(canonical(wish.name));
     const { name, wheel } = packageAt(wish.name, versionFor(wish.name, wish.range));
     yield* out(`Collecting ${wish.text}\n  Saved ${folder}/${wheel}\n`);
     yield* sys.writeFile(`${folder}/${wheel}`, `${name}\n`, 0o644);
@@ -230,12 +235,18 @@ function* isOffline(): Sys<boolean> {
 }
 
 interface Manner {
+  /** Prebuilt wheels were supplied, so nothing needs compiling. */
+  readonly hasWheels: boolean;
   readonly upgrade: boolean;
   readonly quiet: boolean;
   readonly index: SimpleIndex;
 }
 
-function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manner): Sys<number> {
+function* satisfy(
+  place: Place,
+  wishes: Wish[],
+  { upgrade, quiet, index, hasWheels }: Manner,
+): Sys<number> {
   const say = (text: string): Sys<unknown> => (quiet ? nothing() : out(text));
   const chosen: Package[] = [];
   const unchecked: string[] = [];
@@ -276,6 +287,7 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
     const found = self ?? remote ?? packageAt(wish.name, versionFor(wish.name, range));
     if (index.requiresHashes && !remote) unchecked.push(found.name);
     yield* say(`Collecting ${wish.text}\n`);
+    if (!hasWheels) yield* checkBuildable(key);
     yield* download(found, say);
     chosen.push(found);
     queue.unshift(...wishesOf(found, place.short), ...extrasOf(wish));

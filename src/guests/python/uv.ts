@@ -74,7 +74,9 @@ function* inEnvironment(
   const { env } = start;
   const isShared =
     tool === 'poetry' ? env['POETRY_VIRTUALENVS_CREATE'] !== 'true' : args.includes('--system');
-  if (isShared && tool !== 'uv') return { ...start, argv: ['pip'] };
+  // Poetry's own environment is simulated by the shared one, so PEP 668 doesn't apply.
+  if (isShared && tool !== 'uv')
+    return { ...start, argv: ['pip'], env: { ...env, PIP_BREAK_SYSTEM_PACKAGES: '1' } };
   const cwd = yield* sys.getcwd();
   const folder =
     env['UV_PROJECT_ENVIRONMENT'] ?? env['VIRTUAL_ENV'] ?? `${cwd === '/' ? '' : cwd}/.venv`;

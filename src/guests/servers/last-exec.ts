@@ -1,6 +1,8 @@
-/** The `exec "$@"` with which the entry script of an image ends, and what its shell says if that fails. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+/** Commands of entrypoint scripts, including the final `exec "$@"` and its error messages. */
+import { SysError, signalNumber, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { which } from './which';
+
+type Argv = readonly string[];
 
 export interface LastLine {
   readonly script: string;
@@ -31,4 +33,24 @@ export function* lastExec(
   else text += 'No such file or directory';
   yield* sys.write(2, `${script}: ${shell === 'ash' ? 'exec: ' : ''}${text}\n`);
   return errno === 'ENOENT' ? 127 : 126;
+}
+
+export function* spawn(start: ProcessStart, argv: Argv, isLoud = true, input = 0): Sys<number> {
+  const path = yield* which(argv[0]!, start.env['PATH'] ?? '');
+  const silent = isLoud ? undefined : yield* sys.open('/dev/null', { write: true });
+  const fds = [0, 1, 2].map((fd) => [fd, fd === 0 ? input : (silent ?? fd)] as const);
+  try {
+    return yield* sys.spawn({ path: path ?? argv[0]!, argv, env: start.env, fds });
+  } finally {
+    if (silent !== undefined) yield* sys.close(silent);
+  }
+}
+
+export function* run(start: ProcessStart, argv: Argv, isLoud = true, input = 0): Sys<number> {
+  const status = yield* sys.attempt(function* () {
+    return yield* sys.waitpid(yield* spawn(start, argv, isLoud, input));
+  });
+  return status instanceof SysError
+    ? 127
+    : (status.exitCode ?? 128 + signalNumber(status.termSignal!));
 }

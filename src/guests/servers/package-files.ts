@@ -7,6 +7,7 @@
 import { wordTable } from '../../lib/base';
 import { initScript, zoneFiles } from '../../docker/content';
 import { welcomePage } from '../../docker/hub';
+import { LOADERS } from '../../linux/kernel';
 
 export type Manager = 'apk' | 'apt' | 'yum';
 
@@ -138,6 +139,15 @@ const onDebian = (manager: Manager, files: Files): Files => (manager === 'apt' ?
 const FILES: readonly (readonly [names: RegExp, files: (manager: Manager) => Files])[] = [
   [/^nginx(-light|-core|-full|-extras)?$/, nginx],
   [/^supervisor$/, supervisor],
+  [/^(gcompat|libc6-compat)$/, () => ({ [LOADERS.glibc]: '' })],
+  [/^musl(-dev|-tools)?$/, () => ({ [LOADERS.musl]: '' })],
+  // Header directories, which builders/native-dependencies.ts looks for.
+  [/^(libpq|postgresql.*)-dev/, () => ({ '/usr/include/postgresql/': '' })],
+  [/(mysql|mariadb).*-dev/, () => ({ '/usr/include/mariadb/': '' })],
+  [/^libzip-dev/, () => ({ '/usr/include/zip.h': '' })],
+  [/(png|freetype|gd|magick).*-dev/, () => ({ '/usr/include/libpng/': '' })],
+  [/(icu|xml2|xslt|magick|postgresql).*-dev/, () => ({ '/usr/include/unicode/': '' })],
+  [/onig.*-dev/, () => ({ '/usr/include/oniguruma.h': '' })],
   [/^tzdata$/, () => Object.fromEntries(zoneFiles())],
   [
     /^apache2$/,

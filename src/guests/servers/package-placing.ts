@@ -46,6 +46,26 @@ function* addSystemUser(name: string): Sys<void> {
   yield* sys.writeFile('/etc/group', `${groups}${name}:x:${id}:\n`);
 }
 
+/** The distributions that follow PEP 668, matched against /etc/os-release, and their Python versions. */
+const MANAGED_PYTHONS = [
+  [/bookworm|lunar|mantic|Linux v3\.19/, '3.11'],
+  [/noble|oracular|Linux v3\.2\d/, '3.12'],
+  [/trixie|forky|plucky|questing|resolute/, '3.13'],
+] as const;
+
+function* markPythonManaged(manager: Manager): Sys<void> {
+  const release = yield* sys.attempt(sys.readText('/etc/os-release'));
+  const found = MANAGED_PYTHONS.find(
+    ([names]) => typeof release === 'string' && names.test(release),
+  );
+  if (!found) return;
+  const command = manager === 'apk' ? 'apk add py3-xyz' : 'apt install python3-xyz';
+  const advice = `To install Python packages system-wide, try ${command}.\n Otherwise, create a virtual environment with python3 -m venv.`;
+  yield* writeFiles({
+    [`/usr/lib/python${found[1]}/EXTERNALLY-MANAGED`]: `[externally-managed]\nError=${advice}\n`,
+  });
+}
+
 /** Apache has one name in Debian and another elsewhere. */
 const isForeign = (file: string, manager: Manager) =>
   manager === 'apt' ? file === 'httpd' : /^a(pache)?2/.test(file);
@@ -57,6 +77,7 @@ function* placeOne(name: string, manager: Manager): Sys<string[]> {
   if (programs[0] === 'apache2') yield* placeApache(manager);
   if (manager !== 'apt' && /^(nginx|apache2)$/.test(programs[0] ?? ''))
     yield* addSystemUser(programs[0]!.replace('2', ''));
+  if (programs[0] === 'python3') yield* markPythonManaged(manager);
   yield* writeFiles(filesOfPackage(bareName(name), manager));
   const own: string[] = [];
   for (const word of programs) {

@@ -31,6 +31,7 @@ const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
   copy: loops.copy,
   readto: loops.readto,
   lseek: files.lseek,
+  fallocate: files.fallocate,
   ftruncate: files.ftruncate,
   flock: files.flock,
   pipe: files.pipe,

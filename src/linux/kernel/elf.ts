@@ -20,10 +20,25 @@ export function elfKind(head: Uint8Array): 'native' | 'foreign' | 'other' {
   return head[4] === CLASS_64 && head[18] === X86_64 ? 'native' : 'foreign';
 }
 
+/** The dynamic loader that an executable needs (PT_INTERP), by C library. */
+export const LOADERS = {
+  glibc: '/lib64/ld-linux-x86-64.so.2',
+  musl: '/lib/ld-musl-x86_64.so.1',
+} as const;
+export type Linkage = 'static' | keyof typeof LOADERS;
+const LINKAGES = [undefined, 'static', 'glibc', 'musl'] as const;
+/** Simulated executables have no program headers, so a padding byte of e_ident records their linkage. */
+const LINKAGE_OFFSET = 15;
+
+export function linkageOf(head: Uint8Array): Linkage | undefined {
+  return elfKind(head) === 'other' ? undefined : LINKAGES[head[LINKAGE_OFFSET]!];
+}
+
 /** The header of a 64-bit executable. */
-export function elfHeader(): Uint8Array {
+export function elfHeader(linkage?: Linkage): Uint8Array {
   const head = new Uint8Array(ELF_HEADER_BYTES);
   head.set([...MAGIC, CLASS_64, 1, 1]);
+  head[LINKAGE_OFFSET] = LINKAGES.indexOf(linkage);
   head.set([2, 0, X86_64, 0, 1], 16);
   head.set([ELF_HEADER_BYTES, 0, 56, 0, 1], 52);
   return head;

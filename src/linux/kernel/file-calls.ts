@@ -265,6 +265,13 @@ export function ftruncate(_kernel: Kernel, process: Process, call: Call<'ftrunca
   file.truncate(call.size);
 }
 
+export function fallocate(_kernel: Kernel, process: Process, call: Call<'fallocate'>): void {
+  const { file, writable } = process.descriptors.get(call.fd);
+  if (!writable) throw new SysError('EBADF');
+  if (!file.allocate) throw new SysError('ENODEV');
+  file.allocate(call.size);
+}
+
 export function flock(
   kernel: Kernel,
   process: Process,

@@ -8,7 +8,15 @@ export { computeOutside, type Computed } from './computation';
 export { Cgroup, CPU_PERIOD_US } from './cgroup';
 export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement';
 export { rehearseReplays } from './continuation';
-export { ELF_HEADER_BYTES, elfHeader, elfKind, programNames } from './elf';
+export {
+  ELF_HEADER_BYTES,
+  LOADERS,
+  elfHeader,
+  elfKind,
+  linkageOf,
+  programNames,
+  type Linkage,
+} from './elf';
 export { errnoText } from './errno-text';
 export { FileContent } from './files/content';
 export { atDepth, deeper, onDeepStack } from './deep-stack';

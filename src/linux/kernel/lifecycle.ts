@@ -9,7 +9,7 @@ import { checkArguments } from './exec-limits';
 import { Continuation } from './continuation';
 import { SMALL_MEMORY_BYTES, startCost } from './costs';
 import { DescriptorTable } from './descriptors';
-import { ELF_HEADER_BYTES, elfKind, programNames } from './elf';
+import { ELF_HEADER_BYTES, LOADERS, elfKind, linkageOf, programNames } from './elf';
 import { EXECUTE, behindLinks, find, permits } from './files/walk';
 import type { VfsPath } from './files/mounts';
 import type { Kernel } from './kernel';
@@ -182,6 +182,10 @@ export class Lifecycle {
     const bytes = data.fs.read(data, 0, HEAD_BYTES);
     const kind = elfKind(bytes);
     if (kind === 'foreign') return undefined;
+    const linkage = linkageOf(bytes) ?? 'static';
+    // A missing loader gives ENOENT, although the executable exists. The host always has glibc.
+    const usesHostLibc = linkage === 'glibc' && walker.namespace === this.kernel.namespaces.mnt;
+    if (linkage !== 'static' && !usesHostLibc) find(walker, LOADERS[linkage]);
     const head = decodeUtf8(kind === 'native' ? bytes.subarray(ELF_HEADER_BYTES) : bytes);
     if (!head.startsWith('#!'))
       return kind === 'native' ? this.nativeLine(walker, path) : undefined;
@@ -267,9 +271,14 @@ export class Lifecycle {
     const { setUid: uid = credentials.uid } = loaded;
     if (uid !== credentials.uid && !confinement.noNewPrivileges)
       process.credentials = Object.freeze({ ...credentials, uid, realUid: credentials.uid });
+    // execve(2) resets the saved user ID.
+    if (credentials.savedUid !== undefined)
+      process.credentials = Object.freeze({ ...process.credentials, savedUid: undefined });
     process.program = loaded.name;
     process.comm = loaded.comm.slice(0, COMM_LENGTH);
-    process.exe = loaded.exe;
+    process.exe = /^[^/]/.test(loaded.exe)
+      ? this.kernel.pathIn(process, process.cwd, loaded.exe.replace(/^\.\//, ''))
+      : loaded.exe;
     process.argv = Object.freeze([...loaded.argv]);
     process.env = Object.freeze({ ...env });
     process.programBytes = loaded.program.size?.memoryBytes ?? SMALL_MEMORY_BYTES;

@@ -34,6 +34,7 @@ export interface OpenFile {
   seek?(offset: number, whence: 'set' | 'cur' | 'end'): number;
   /** Sets the file's size. Without this method, truncating fails with EINVAL. */
   truncate?(size: number): void;
+  allocate?(size: number): void;
   /**
    * Reopens the file through /proc/PID/fd. Without this method, the new descriptor is a duplicate (dup) of
    * the old one.

@@ -82,6 +82,8 @@ export const writeParts = (fd: number, parts: readonly Uint8Array[], us = 0) =>
   call<number>({ call: 'write', fd, data: concatBytes(parts), parts, us });
 export const lseek = (fd: number, offset: number, whence: 'set' | 'cur' | 'end') =>
   call<number>({ call: 'lseek', fd, offset, whence });
+/** Reserves disk space for a file's first `size` bytes. */
+export const fallocate = (fd: number, size: number) => call<void>({ call: 'fallocate', fd, size });
 export const ftruncate = (fd: number, size: number) => call<void>({ call: 'ftruncate', fd, size });
 /**
  * Locks a file, or releases the lock if `kind` is omitted. Throws EAGAIN if a nonblocking call would have to

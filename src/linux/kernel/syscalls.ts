@@ -289,6 +289,7 @@ export type Syscall =
   | { call: 'copy'; from: number; to: number; size: number; count: number }
   | { call: 'readto'; fd: number; last: number }
   | { call: 'lseek'; fd: number; offset: number; whence: 'set' | 'cur' | 'end' }
+  | { call: 'fallocate'; fd: number; size: number }
   | { call: 'ftruncate'; fd: number; size: number }
   | { call: 'flock'; fd: number; kind?: 'shared' | 'exclusive'; nonblocking: boolean }
   | { call: 'pipe' }

@@ -272,7 +272,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   }
 
   persist(bytes: number, token: number): void {
-    if (this.system.kernel.disk.full)
+    if (this.system.kernel.disk.freeBytes === 0)
       this.system.runtime.log('error', 'raft node stopped', WAL_FULL);
     this.system.writes.persist(this, bytes, token);
   }

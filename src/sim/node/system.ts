@@ -52,7 +52,7 @@ export class System implements KernelOutside, CallTaker {
   ) {
     const { config, rootFs } = disk;
     this.lan = new Lan(outbox, this);
-    this.writes = new Writes(outbox);
+    this.writes = new Writes(outbox, this);
     this.stack = new NetworkStack({
       runtime,
       lan: this.lan,
@@ -203,7 +203,7 @@ export class System implements KernelOutside, CallTaker {
     switch (fault.kind) {
       case 'disk-full':
         this.kernel.disk.full = fault.on;
-        this.writes.setFull(fault.on);
+        this.writes.wake();
         return;
       case 'blocked-ports':
         this.stack.startFilter().blocked = fault.traffic;

@@ -6,6 +6,8 @@
  * Both look the same to the other managers: they hear nothing from it and, if it was the leader, elect a new
  * one.
  */
+import { SECOND_US, type Wakeable } from '../../lib/base';
+import type { Kernel } from '../../linux/kernel';
 import type { Outbox } from './outbox';
 
 /** A component that is notified when one of its writes is durable. */
@@ -13,25 +15,28 @@ export interface Writer {
   persisted(token: number): void;
 }
 
-export class Writes {
+export class Writes implements Wakeable {
   private readonly pending = new Map<number, { readonly writer: Writer; readonly token: number }>();
   private held: { readonly writer: Writer; readonly bytes: number; readonly token: number }[] = [];
-  private full = false;
   private last = 0;
 
-  constructor(private readonly outbox: Outbox) {}
+  constructor(
+    private readonly outbox: Outbox,
+    private readonly node: { readonly kernel: Kernel },
+  ) {}
 
-  /** Marks the disk as full, or as having space again. */
-  setFull(full: boolean): void {
-    this.full = full;
-    if (full) return;
+  /** Retries the writes that wait for disk space. */
+  wake(): void {
     const { held } = this;
     this.held = [];
     for (const { writer, bytes, token } of held) this.persist(writer, bytes, token);
   }
 
   persist(writer: Writer, bytes: number, token: number): void {
-    if (this.full) {
+    const { disk, runtime } = this.node.kernel;
+    if (disk.freeBytes === 0 || this.held.length > 0) {
+      // The end of the disk-full fault triggers a retry, but deleting a file doesn't.
+      if (!disk.full && this.held.length === 0) runtime.setTimer(SECOND_US, this, 'retry');
       this.held.push({ writer, bytes, token });
       return;
     }

@@ -41,6 +41,7 @@ function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilde
   layer.dir('/tmp', 0o1777).dir('/var/tmp', 0o1777).dir('/root', 0o700).dir('/run/lock', 0o1777);
   layer.symlink('/bin', 'usr/bin').symlink('/sbin', 'usr/sbin').symlink('/lib', 'usr/lib');
   layer.symlink('/lib64', 'usr/lib64').dir('/usr/lib64').symlink('/var/run', '/run');
+  layer.file('/usr/lib64/ld-linux-x86-64.so.2', '', 0o755);
   layer.symlink('/var/lock', '/run/lock');
   for (const tool of `${TOOLS} ${tools}`.split(' ')) layer.program(`/usr/bin/${tool}`);
   layer.program('/usr/bin/[').program('/usr/sbin/nologin').program('/usr/bin/su', 'su', 0o4755);
@@ -56,6 +57,7 @@ function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilde
 /** Adds the root filesystem of a Debian or Ubuntu image to the layer. */
 export function debianRoot(layer: LayerBuilder, osRelease: string, version: string): LayerBuilder {
   gnuRoot(layer, PATHS_DEBIAN, TOOLS_DEBIAN).symlink('/usr/bin/sh', 'dash');
+  layer.file('/usr/lib/x86_64-linux-gnu/libc.so.6', '', 0o755);
   for (const name of ['apt', 'apt-get', 'apt-cache'])
     layer.program(`/usr/bin/${name}`, 'apt-in-image');
   if (/^12(\.|$)/.test(version) && osRelease.includes('ID=debian')) {

@@ -24,6 +24,7 @@ import { exportArchive } from './export';
 import { CREATE_SHAPE } from './host-config';
 import { queryList } from './query-list';
 import { resolveUser } from './users';
+import { layerLimitError } from '../files/upper-tree';
 
 const NO_PATH: ApiError = { status: 400, message: 'bad parameter: pathcannot be empty' };
 const COPY: Shape = { struct: 'types.CopyConfig', fields: { Resource: 'string' } };
@@ -129,6 +130,8 @@ function commit(core: EngineCore, call: ApiCall): void {
   if (isApiError(config)) return call.fail(config);
   // Config from the request overrides the container's.
   if (own) mergeSettings(config, container.config);
+  const tooLarge = layerLimitError(container.fs.root.upper);
+  if (tooLarge !== undefined) return call.fail({ status: 501, message: tooLarge });
   // The container is paused during the commit unless the client opts out.
   const asked = text('pause') === '' || queryBool(call, 'pause');
   const pauses = asked && container.isRunning && !container.paused;

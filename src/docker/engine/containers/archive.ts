@@ -10,6 +10,7 @@ import {
   attempt,
   SysError,
   find,
+  pathOf,
   walk,
   type FileStat,
   type Inode,
@@ -98,6 +99,19 @@ function mountIfFits(...args: Parameters<typeof mountOne>): void {
   }
 }
 
+const REMOTE_VOLUME: ApiError = {
+  status: 501,
+  message: 'not simulated: copying files to or from a plugin volume',
+};
+
+function isInRemoteVolume(core: EngineCore, container: Container, path: string): boolean {
+  return container.mounts.some(
+    (mount) =>
+      isRemote(core, mount) &&
+      `${cleanPath(`/${path}`)}/`.startsWith(`${mount.point.Destination}/`),
+  );
+}
+
 function notFound(path: string, reference: string): ApiError {
   return { status: 404, message: `Could not find the file ${path} in container ${reference}` };
 }
@@ -108,10 +122,7 @@ export function findPath(
   path: string,
   reference: string,
 ): FoundPath | ApiError {
-  const isBelow = ({ point }: ContainerMount) =>
-    `${cleanPath(`/${path}`)}/`.startsWith(`${point.Destination}/`);
-  if (container.mounts.some((mount) => isRemote(core, mount) && isBelow(mount)))
-    return { status: 501, message: 'not simulated: copying files to or from a plugin volume' };
+  if (isInRemoteVolume(core, container, path)) return REMOTE_VOLUME;
   const walker = walkerIn(core, container);
   const follow = /(^|\/)\.?$/.test(path);
   const found = attempt((): FoundPath => {
@@ -202,6 +213,7 @@ export function extractArchive(
   archive: Uint8Array,
   options: ExtractOptions,
 ): ApiError | undefined {
+  if (isInRemoteVolume(core, container, path)) return REMOTE_VOLUME;
   const walker = walkerIn(core, container);
   const target = attempt(() => find(walker, `/${path}`));
   if (target instanceof SysError) return notFound(path, reference);
@@ -215,6 +227,9 @@ export function extractArchive(
   try {
     const entries = archive.length === 0 ? [] : readTar(plainArchive(archive));
     entries.forEach(checkEntry);
+    const resolved = pathOf(walker.namespace, walker.root, target) ?? path;
+    if (entries.some(({ name }) => isInRemoteVolume(core, container, `${resolved}/${name}`)))
+      return REMOTE_VOLUME;
     const extraction = new Extraction({ ...walker, cwd: target }, path, options);
     for (const entry of entries) extraction.put(entry);
     extraction.finish();

@@ -54,6 +54,7 @@ import { namespaceFlaw, validateModes } from './validate-modes';
 import { resourceWarnings } from './validate-resources';
 import type { ServiceBinding } from '../network/contract';
 import { logConfigOf, withCreateDefaults } from '../settings';
+import { platformWarnings } from './architecture';
 
 export interface CreateOptions {
   /** The requested container name; '' for a random name. */
@@ -122,7 +123,10 @@ export function createContainer(
   for (const endpoint of Object.values(request.NetworkingConfig?.EndpointsConfig ?? {}))
     noticeEndpoint(core.runtime, endpoint);
   if (request.NetworkDisabled) core.runtime.notice('NetworkDisabled', NOTICES.option);
-  return { container, warnings: warningsOf(core, hostConfig) };
+  return {
+    container,
+    warnings: [...platformWarnings(image, options.platform), ...warningsOf(core, hostConfig)],
+  };
 }
 
 function warningsOf(core: EngineCore, host: HostConfig): string[] {

@@ -28,6 +28,7 @@ import { mountVolumes, unmountVolumes } from './volume-use';
 import { makeWorkingDir } from './working-dir';
 import { forMissingCommand } from '../placeholders/containers';
 import { withStartDefaults } from '../settings';
+import { isForeignProgram } from './architecture';
 
 /** The prefix that `--init` adds to the command. The binary is bind-mounted into the container. */
 const INIT_COMMAND: readonly string[] = [CONTAINER_INIT, '--'];
@@ -68,6 +69,7 @@ export function launch(
   owner: StdioOwner,
 ): Launched | LaunchFailure {
   container.hasBeenStarted = true;
+  container.log.reopen();
   const flaw = logFlaw(container) ?? logDriverFlaw(core, container) ?? linkFlaw(container);
   if (flaw) return { error: flaw, exitCode: 128 };
   const { networks } = core;
@@ -220,6 +222,8 @@ function startProcess(
   const { pid, shimPid } = startWithShim(kernel, container.id, {
     ...(typeof path === 'string' ? { path } : { program: 'placeholder', image: app }),
     argv: command,
+    isForeign:
+      typeof path === 'string' && isForeignProgram(core, container.imageId, namespace, path),
     env,
     cwd,
     ...privilegesOf(container.fs, withStartDefaults(core.settings, hostConfig), user),

@@ -110,6 +110,12 @@ export function writeLogFile(core: EngineCore, container: Container): void {
   const lines = container.log.takeNew();
   const { Type, Config } = container.hostConfig.LogConfig;
   if (lines.count === 0 || Type !== 'json-file') return;
+  if (container.log.isFileDeleted) {
+    const text =
+      'Real Docker keeps a deleted log file open, so its disk space stays in use until the container stops. Here, the space is freed at once.';
+    core.runtime.notice('json-file', text);
+    return;
+  }
   const rotation = rotationOf(Config);
   if (isApiError(rotation)) return;
   const failed = attempt(() => {
@@ -214,6 +220,7 @@ class LogFileWriter implements LineVisitor {
     const bytes = json.take();
     fs.write(file, this.size, bytes);
     this.size += bytes.length;
+    this.container.log.file = { inode: file, size: this.size };
   }
 }
 

@@ -15,7 +15,7 @@ import {
   type ApiCall,
   type ApiReceiver,
 } from '../../../api';
-import type { EngineCore } from '../core';
+import { containerFolder, type EngineCore } from '../core';
 import { formatFixedTime, parseUnixTime } from '../../../lib/go-compat';
 import type { Container } from './container';
 import {
@@ -112,6 +112,12 @@ export function openLogs(core: EngineCore, call: ApiCall, name: string): void {
   };
   const isFramed = !container.config.Tty && call.speaks('1.42');
   call.begin(200, call.inRelease(LOG_HEADERS)(streamType(isFramed)));
+  if (container.isRunning && container.log.isFileDeleted) {
+    const path = `${containerFolder(core.disk.root, container.id)}/${container.id}-json.log`;
+    const error = encodeUtf8(`Error grabbing logs: open ${path}: no such file or directory\n`);
+    call.write(format.raw ? error : streamFrame(3, error));
+    return call.end();
+  }
   for (const entry of selectEntries(container.log, want)) call.write(formatEntry(entry, format));
   const live = container.isRunning || container.restarting;
   if (!queryBool(call, 'follow') || !live) return call.end();

@@ -5,6 +5,7 @@
  */
 import { concatBytes, encodeUtf8 } from '../../../lib/base';
 import { LAG_US_MAX, LogLines, PIECE_BYTES, type LogEntry } from './log-lines';
+import type { Inode } from '../../../linux/kernel';
 
 export type { LogEntry } from './log-lines';
 
@@ -52,6 +53,8 @@ export class ContainerLog {
   private linesByFile: number[] = [0];
   /** Lines added since the last call to `takeNew`. */
   private added = new LogLines();
+  /** The newest log file, and its size after the last write. */
+  file: { readonly inode: Inode; readonly size: number } | undefined;
 
   constructor(
     /** The logging driver. With `none`, no lines are kept. */
@@ -65,9 +68,32 @@ export class ContainerLog {
 
   /** Returns the last `count` lines. */
   last(count: number): readonly LogEntry[] {
+    this.checkFile();
     const entries = this.lines.entries(count);
     if (!this.cut || count <= entries.length) return entries;
     return [missingLines(entries[0]?.at ?? 0), ...entries];
+  }
+
+  get isFileDeleted(): boolean {
+    return this.file?.inode.fs.stat(this.file.inode).nlink === 0;
+  }
+
+  /** Drops the written lines if the log file was truncated or deleted, because Docker reads them from it. */
+  private checkFile(): void {
+    if (!this.file) return;
+    const { inode } = this.file;
+    const { size, nlink } = inode.fs.stat(inode);
+    if (nlink > 0 && size >= this.file.size) return;
+    this.lines.forget(Math.max(0, this.lines.count - this.added.count));
+    this.linesByFile = [0];
+    this.cut = false;
+    this.file = { inode, size };
+  }
+
+  /** Called when the container starts, which is when the driver opens the file. */
+  reopen(): void {
+    this.checkFile();
+    if (this.isFileDeleted) this.file = undefined;
   }
 
   /** Whether `docker logs` works. It does for every driver but `none`, because the daemon keeps a copy. */
@@ -106,6 +132,7 @@ export class ContainerLog {
 
   /** Returns the lines added since the last call, for the log file. */
   takeNew(): LogLines {
+    this.checkFile();
     const { added } = this;
     this.added = new LogLines();
     return added;
@@ -118,6 +145,7 @@ export class ContainerLog {
 
   /** Records a rotation. Beyond `maxFiles`, the oldest file is dropped and its lines can no longer be read. */
   rotate(maxFiles: number): void {
+    this.file = undefined;
     this.linesByFile.push(0);
     while (this.linesByFile.length > maxFiles) this.lines.forget(this.linesByFile.shift()!);
   }

@@ -207,9 +207,12 @@ function mountTmpfs(
   const { flags: shownFlags, readOnly, data } = parsed;
   const flags = readOnly ? MS_TMPFS | MS_RDONLY : MS_TMPFS;
   const place = { id: container.layerId, path: target };
+  // runc gives a tmpfs the mode of the directory that it covers, but not the owner.
+  const below = attempt(() => kernel.find(target, namespace).inode);
+  const mode = below instanceof SysError ? 0o1777 : below.fs.stat(below).mode & 0o7777;
   makePointIn(kernel, namespace, place, { source: 'tmpfs', type: 'dir', flags });
   const failed = attempt(() => {
-    const { fs, shown } = newTmpfs(kernel, data);
+    const { fs, shown } = newTmpfs(kernel, `mode=${mode.toString(8)},${data}`);
     const mounting = { source: 'tmpfs', options: `${shownFlags}${shown}`, readOnly };
     kernel.mount(namespace, target, fs, mounting);
   });

@@ -238,7 +238,8 @@ export class UnionFs implements FileSystem {
       parent.children!.delete(name);
       upper.nlink--;
       upper.ctimeUs = this.clock.now();
-      if (upper.nlink === 0 && upper.content) this.disk.store(-upper.content.stored());
+      if (upper.nlink === 0 && upper.content)
+        this.disk.store(-upper.content.stored(), -upper.content.reserved());
     }
     // A deleted file from a lower layer stays unchanged for processes that still have it open.
     if (inode.type === 'dir' || !upper) inode.parent = undefined;
@@ -319,7 +320,11 @@ export class UnionFs implements FileSystem {
 
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = this.copyUp(inode as UnionInode);
-    this.chargeDisk(node, node.content!.spaceToWrite(offset, data.length));
+    this.chargeDisk(
+      node,
+      node.content!.spaceToWrite(offset, data.length),
+      -node.content!.reserved(offset, offset + data.length),
+    );
     node.content!.write(offset, data);
     this.touch(node);
     this.watches.written(node, inode);
@@ -327,15 +332,22 @@ export class UnionFs implements FileSystem {
 
   truncate(inode: Inode, size: number): void {
     const node = this.copyUp(inode as UnionInode);
-    this.chargeDisk(node, node.content!.spaceToTruncate(size));
+    this.chargeDisk(node, node.content!.spaceToTruncate(size), -node.content!.reserved(size));
     node.content!.truncate(size);
     this.touch(node);
     this.watches.written(node, inode);
   }
 
+  allocate(inode: Inode, size: number): void {
+    const node = this.copyUp(inode as UnionInode);
+    this.chargeDisk(node, 0, node.content!.spaceToAllocate(size));
+    node.content!.allocate(size);
+    this.touch(node);
+  }
+
   /** Charges disk space, except for an unlinked file, whose space was already released. */
-  private chargeDisk(node: UpperNode, bytes: number): void {
-    if (node.nlink > 0) this.disk.store(bytes);
+  private chargeDisk(node: UpperNode, bytes: number, reserved: number): void {
+    if (node.nlink > 0) this.disk.store(bytes, reserved);
   }
 
   private touch(node: UpperNode): void {
@@ -359,7 +371,11 @@ export class UnionFs implements FileSystem {
 
   /** Releases the upper layer's disk space. The filesystem must not be used afterward. */
   release(): void {
-    this.disk.store(-bytesBelow(this.root.upper!, false));
+    const top = this.root.upper!;
+    this.disk.store(
+      -bytesBelow(top, ({ content }) => content?.stored()),
+      -bytesBelow(top, ({ content }) => content?.reserved()),
+    );
   }
 
   /** Returns the inode's upper-layer node, copying it up if needed. */

@@ -4,7 +4,10 @@ import type { LayerNode } from '../../content';
 import type { UpperNode } from './union-inode';
 
 /** Total size of regular files and symbolic links, counting hard links once (moby `directory.Size`). */
-export function bytesBelow(top: UpperNode, withHoles = true): number {
+export function bytesBelow(
+  top: UpperNode,
+  sizeOf = ({ content, target }: UpperNode) => content?.size ?? target?.length,
+): number {
   const seen = new Set<UpperNode>();
   let bytes = 0;
   const pending = [top];
@@ -14,9 +17,7 @@ export function bytesBelow(top: UpperNode, withHoles = true): number {
       if (seen.has(node)) continue;
       seen.add(node);
     }
-    const { content, target } = node;
-    bytes += (withHoles ? content?.size : content?.stored()) ?? 0;
-    bytes += target?.length ?? 0;
+    bytes += sizeOf(node) ?? 0;
   }
   return bytes;
 }
@@ -58,4 +59,11 @@ function* freezeOne(
     ...(node.whiteout ? ({ whiteout: true } as const) : {}),
     ...(node.opaque ? ({ opaque: true } as const) : {}),
   });
+}
+
+/** The error for changes that can't become a layer. Layers are held in memory, including sparse files. */
+export function layerLimitError(top: UpperNode | undefined): string | undefined {
+  const oversized =
+    top && bytesBelow(top, ({ content }) => (content && content.size > 2 ** 29 ? content.size : 0));
+  return oversized ? 'not simulated: image layers with a file larger than 512 MiB' : undefined;
 }

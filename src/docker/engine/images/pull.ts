@@ -218,6 +218,11 @@ export class Puller implements Wakeable {
       const message = `failed to register layer: ${TOO_MANY_LAYERS}`;
       return this.fail(pull, { status: 500, message });
     }
+    const bytes = Math.max(0, ...plan.layers.map(({ size }) => size));
+    if (!this.store.images.has(plan.imageId) && bytes > this.host.kernel.disk.freeBytes) {
+      const file = `/var/lib/docker/tmp/GetImageBlob${this.now % 2 ** 32}`;
+      return this.fail(pull, { status: 500, message: `write ${file}: no space left on device` });
+    }
     pull.begin(plan, this.store);
     this.step(pull, SMALLEST_STEP_US);
   }

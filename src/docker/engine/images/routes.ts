@@ -104,6 +104,11 @@ function pull(core: EngineCore, call: ApiCall): void {
   if (image === '') return importFromRequest(core, call);
   const reference = pullReference(image, call.query.get('tag') ?? '', call);
   if ('status' in reference) return call.fail(reference);
+  if (/arm|aarch|ppc|s390|riscv/.test(platform) || /(^|\/)(arm\d\dv\d|ppc64le|s390x)\//.test(image))
+    core.runtime.notice(
+      'pull --platform',
+      'The simulated Docker Hub has only amd64 variants of its images. To get an image for another architecture, use docker build --platform.',
+    );
   const auth = basicAuth(credentialsOf(call));
   if (call.query.has(BUILDABLE)) core.puller.buildable.add(familiarName(reference));
   if (reference.tag === undefined && reference.digest === undefined)

@@ -1,7 +1,6 @@
 /**
  * Volumes with `type`, `device` and `o` options. The local driver mounts them while a container uses them, as
- * mount(2) would (moby `volume/local/local_unix.go`). As on the real hosts that we recorded, the kernel has
- * no network filesystems (nfs, cifs) and reports "no such device".
+ * mount(2) would (moby `volume/local/local_unix.go`). Network filesystems are not simulated.
  */
 import type { ApiError, Labels } from '../../../api';
 import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';
@@ -53,6 +52,12 @@ export class VolumeMounts {
     const unknown = type === 'nfs' || type === 'cifs' ? this.unknownHost(o) : undefined;
     if (unknown !== undefined)
       return refuse(`error resolving passed in network volume address: ${unknown}`);
+    if (/^(nfs4?|cifs|smb3|ceph)$/.test(type))
+      return {
+        status: 501,
+        message:
+          'not simulated: NFS, CIFS and Ceph volumes; to share files between nodes, use the vieux/sshfs plugin',
+      };
     const parsed = parseMountOptions(o);
     const mount = attempt(() => this.mountIt(type, device, path, parsed));
     if (mount instanceof SysError) {

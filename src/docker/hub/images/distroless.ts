@@ -33,10 +33,11 @@ const PROGRAMS: Readonly<Record<string, string>> = wordTable({
 
 function distroless(name: string, adds: string, size: string): Family {
   const program = PROGRAMS[adds];
+  const loader = name.startsWith('static') ? '' : '/lib64/ld-linux-x86-64.so.2=true';
   const recipe = (isDebug: boolean, user: string) => `
 = bazel build ...
   rest /home/nonroot/:65532 /tmp/:0:1777 user:nonroot:65532:/home/nonroot:/sbin/nologin \
-/etc/ssl/certs/:0 ${program ?? ''} ${isDebug ? '/busybox/sh /busybox/busybox' : ''}
+/etc/ssl/certs/:0 ${loader} ${program ?? ''} ${isDebug ? '/busybox/sh /busybox/busybox' : ''}
 ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${isDebug ? ':/busybox' : ''}
 ENV SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt
 USER ${user}

@@ -130,7 +130,7 @@ const phpOn = (
   recipe: `
 ENV PHP_INI_DIR=/usr/local/etc/php
 RUN set -eux; \tmkdir -p "$PHP_INI_DIR/conf.d"; \tmkdir -p /var/www/html; \tchmod 1777 /var/www/html
-  0 180 /usr/local/etc/php/conf.d/:0 /var/www/html/:33:1777
+  0 180 /usr/local/etc/php/conf.d/:0 ${base.startsWith('alpine') ? 'user:www-data:82 /var/www/html/:82' : '/var/www/html/:33'}:1777
 ENV PHP_VERSION=%V%
 RUN set -eux; \t./configure --with-config-file-path="$PHP_INI_DIR"; \tmake install; \tphp --version
   rest /usr/local/bin/php ${program}
@@ -199,6 +199,7 @@ const php: Family = {
       for (const name of 'a2enmod a2dismod a2ensite a2dissite a2enconf'.split(' '))
         layer.program(`/usr/sbin/${name}`);
       layer
+        .dir('/run/apache2', 0o1777, 33, 33)
         .file('/etc/apache2/ports.conf', 'Listen 80\n')
         .file('/etc/apache2/apache2.conf', 'IncludeOptional sites-enabled/*.conf\n')
         .file('/etc/apache2/sites-available/000-default.conf', PHP_SITE);

@@ -36,7 +36,8 @@ RUN set -ex; \tapt-get update; \tapt-get install -y --no-install-recommends \t\t
 \t\tautomake \t\tbzip2 \t\tdefault-libmysqlclient-dev \t\tdpkg-dev \t\tfile \t\tg++ \t\tgcc \
 \t\timagemagick \t\tmake \t\tpatch \t\tunzip \t\txz-utils
   rest /usr/bin/autoconf /usr/bin/automake /usr/bin/bzip2 /usr/bin/file /usr/bin/g++ /usr/bin/gcc=cc \
-/usr/bin/make /usr/bin/patch /usr/bin/unzip /usr/bin/xz /usr/bin/unxz /usr/bin/xzcat /usr/bin/bunzip2 /usr/bin/bzcat`,
+/usr/bin/make /usr/bin/patch /usr/bin/unzip /usr/bin/xz /usr/bin/unxz /usr/bin/xzcat /usr/bin/bunzip2 /usr/bin/bzcat \
+/usr/include/postgresql/:0 /usr/include/mariadb/:0`,
     ),
   },
   builder: '20.10.23',

@@ -28,7 +28,7 @@ const httpd: Family = {
   name: 'httpd',
   flavours: {
     debian: onDebian(HTTPD.replace('%LIBRARIES%', '11313120 4197802')),
-    alpine: onAlpine(HTTPD.replace('%LIBRARIES%', '4180000 1690000')),
+    alpine: onAlpine(HTTPD.replace('%LIBRARIES%', '4180000 1690000 user:www-data:82')),
   },
   fills: {
     site: (layer) => {
@@ -63,7 +63,7 @@ case "$1" in
 esac
 
 if [ "$1" = redis-server ] && [ "$(id -u)" = 0 ]; then
-	chown -R redis .
+	find . ! -user redis -exec chown redis '{}' +
 	exec gosu redis "$@"
 fi
 

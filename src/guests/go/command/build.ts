@@ -1,6 +1,6 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
 import { compareText } from '../../../lib/go-compat';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type Linkage, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, optionsOf, refuse } from '../../builders/stand-in';
 import { binaryOf, isProcessor } from '../binary';
 import { checkPackage, makeProgram, type Build } from '../compile';
@@ -20,6 +20,7 @@ import {
 } from './project';
 import { isTooNew, releaseOf, noModule, sourcesOf } from './release';
 import { standIn } from './stand-in';
+import { linkageFor } from './linkage';
 
 /** Flags that take a word. */
 export const VALUED =
@@ -217,12 +218,17 @@ const PRINTING = 2_397_166;
 const SERVING = 8_612_721;
 const STRIPPED = 0.68;
 
-export function binaryFor(build: Build, { env }: ProcessStart, flags: string): Uint8Array {
+export function binaryFor(
+  build: Build,
+  { env }: ProcessStart,
+  flags: string,
+  linkage?: Linkage,
+): Uint8Array {
   const serves = build.packages.some(({ files }) =>
     files.some(({ text }) => /"net\/http"/.test(text)),
   );
   const size = Math.round((serves ? SERVING : PRINTING) * (/-s\b/.test(flags) ? STRIPPED : 1));
-  return binaryOf(build, env['GOOS'] ?? 'linux', env['GOARCH'] ?? 'amd64', size);
+  return binaryOf(build, env['GOOS'] ?? 'linux', env['GOARCH'] ?? 'amd64', size, linkage);
 }
 
 function* outputPath(output: string | undefined, name: string, count: number): Sys<string> {
@@ -267,8 +273,10 @@ export function* build(command: string, args: readonly string[], start: ProcessS
         ? `${folder}/${name}`
         : yield* outputPath(values.get('-o'), name, targets.length);
     yield* sys.makeDirectories(path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '');
+    const sources = made.packages.flatMap(({ files }) => files.map(({ text }) => text));
+    const linkage = yield* linkageFor(sources, start);
     const written = yield* sys.attemptExcept(
-      sys.writeFile(path, binaryFor(made, start, flags), 0o755),
+      sys.writeFile(path, binaryFor(made, start, flags, linkage), 0o755),
       'EINTR',
     );
     if (written instanceof SysError) {

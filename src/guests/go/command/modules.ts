@@ -4,11 +4,12 @@ import { err, out, refuse, writeText } from '../../builders/stand-in';
 import { moduleOf, readIfThere } from './project';
 import { isTooNew, noModule, releaseOf } from './release';
 import { tidy } from './requirements';
+import { isCgoEnabled, settingsFile } from './linkage';
 
 export function* environment({ env }: ProcessStart, names: readonly string[]): Sys<number> {
   const gopath = env['GOPATH'] ?? `${env['HOME'] ?? '/root'}/go`;
   const known: Readonly<Record<string, string>> = {
-    CGO_ENABLED: '1',
+    CGO_ENABLED: (yield* isCgoEnabled(env)) ? '1' : '0',
     GOARCH: 'amd64',
     GOOS: 'linux',
     GOPATH: gopath,
@@ -19,6 +20,8 @@ export function* environment({ env }: ProcessStart, names: readonly string[]): S
     GOVERSION: `go${releaseOf(env)}`,
   };
   const wanted = names.filter((name) => !name.startsWith('-') && !name.includes('='));
+  const cgo = names.find((name) => name.startsWith('CGO_ENABLED='));
+  if (cgo !== undefined && names.includes('-w')) yield* writeText(settingsFile(env), `${cgo}\n`);
   if (names.includes('-w')) return 0;
   if (wanted.length > 0) for (const name of wanted) yield* out(env[name] ?? known[name] ?? '');
   else

@@ -16,6 +16,7 @@ import {
   type Built,
 } from '../../builders/stand-in';
 import { needsModule, noModule } from './release';
+import { linkageFor } from './linkage';
 
 /** Flags of `go build` that take a word. */
 const VALUED =
@@ -75,7 +76,7 @@ export function* standIn(
   if (command === 'run' && files.length === 0) words.splice(1);
   const targets = files.length > 0 ? ['.'] : words.length > 0 ? words : ['.'];
   for (const target of targets) {
-    const made = yield* packageOf(target, files, needsModule(start.env));
+    const made = yield* packageOf(target, files, start);
     if (typeof made === 'number') return made;
     if (made === undefined) continue;
     if (command === 'run') return yield* runBuilt(start, made);
@@ -102,11 +103,12 @@ function* outputPath(output: string | undefined, name: string, count: number): S
 function* packageOf(
   target: string,
   files: readonly string[],
-  isStrict: boolean,
+  start: ProcessStart,
 ): Sys<(Built & { readonly name: string }) | number | undefined> {
   const all = target.endsWith('...');
   const module = yield* moduleOf(target.replace(/\/?\.\.\.$/, '') || '.');
-  if (module === undefined && files.length === 0 && isStrict) return yield* noModule();
+  if (module === undefined && files.length === 0 && needsModule(start.env))
+    return yield* noModule();
   const given = target
     .replace(/\/?\.\.\.$/, '')
     .replace(/\/+$/, '')
@@ -142,7 +144,10 @@ function* packageOf(
       : depth > 0
         ? baseOf(folder)
         : nameOf(module?.path ?? (yield* sys.getcwd()));
-  return { name, ports: yield* portsIn(below.length > 0 ? below : own) };
+  const texts: string[] = [];
+  for (const path of all ? below : own) texts.push(yield* sys.readText(path));
+  const linkage = yield* linkageFor(texts, start);
+  return { name, linkage, ports: yield* portsIn(below.length > 0 ? below : own) };
 }
 
 function* portsIn(files: readonly string[]): Sys<string[]> {

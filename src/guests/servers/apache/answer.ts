@@ -3,7 +3,7 @@
  * meant, sections say who may have it, and then a file, a folder or another server answers.
  */
 import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import {
   findFile,
   targetPath,
@@ -274,7 +274,8 @@ function* folder(visit: Visit): Sys<Page | 'again'> {
   }
   for (const name of local.index) {
     const path = name.startsWith('/') ? visit.server.root + name : `${file}/${name}`;
-    if ((yield* findFile(path)).kind !== 'file') continue;
+    const { kind } = yield* findFile(path);
+    if (kind !== 'file' && kind !== 'denied') continue;
     visit.uri = name.startsWith('/') ? name : uri + name;
     if (!visit.isSentOn) visit.loggedUri = visit.uri;
     return 'again';
@@ -282,7 +283,10 @@ function* folder(visit: Visit): Sys<Page | 'again'> {
   const next = fallback(visit);
   if (next) return next;
   const hasListing = visit.running.settings.modules.includes('autoindex');
-  if (hasListing && local.options.includes('Indexes')) return yield* folderPage(visit);
+  if (hasListing && local.options.includes('Indexes')) {
+    const page = yield* sys.attempt(folderPage(visit), 'EACCES');
+    return page instanceof SysError ? errorPage(visit, 403) : page;
+  }
   const names = local.index.join(',');
   const why = `AH01276: Cannot serve directory ${file}: No matching DirectoryIndex (${names}) found, and server-generated directory index forbidden by Options directive`;
   if (hasListing) yield* logError(visit, 'autoindex', why);

@@ -13,6 +13,7 @@ import type { Settings } from './settings';
 import { ConfigFault, ConfigReader } from './syntax';
 import { USAGE } from './usage';
 import type { Running } from './visit';
+import { setUpProcess } from './process-setup';
 
 interface Options {
   readonly version: string;
@@ -161,7 +162,7 @@ function* signalServer(options: Options, order: string): Sys<number> {
   }
   const settings = yield* load(options);
   if (typeof settings === 'number') return settings;
-  const text = yield* sys.attempt(sys.readText(options.pidFile));
+  const text = yield* sys.attempt(sys.readText(settings.pidFile ?? options.pidFile));
   if (text instanceof SysError) {
     yield* sys.write(1, `${options.name} (no pid file) not running\n`);
     return order === 'stop' ? 0 : 1;
@@ -207,6 +208,8 @@ function* keepServing({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
       resumed,
     );
     const { signal } = ended;
+    // Signals are the parent's job, and the parent is root if the server started as root.
+    yield* sys.attempt(sys.setuid({ uid: 0, gid: 0, groups: [0] }));
     const say = (text: string) => remark(state.running, 'mpm_event', text);
     if (signal !== 'HUP' && signal !== 'USR1') {
       const isGraceful = signal === 'WINCH';
@@ -215,7 +218,7 @@ function* keepServing({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
           ? 'AH00492: caught SIGWINCH, shutting down gracefully'
           : 'AH00491: caught SIGTERM, shutting down',
       );
-      yield* sys.attempt(sys.unlink(options.pidFile));
+      yield* sys.attempt(sys.unlink(state.running.settings.pidFile ?? options.pidFile));
       return 0;
     }
     yield* say(
@@ -244,7 +247,8 @@ function* begin(options: Options, before: State | undefined): Sys<State | number
     return 1;
   }
   const pid = yield* sys.getpid();
-  yield* sys.attempt(sys.writeFile(options.pidFile, `${pid}\n`, 0o644));
+  const setup = { ...settings, name: options.name, pidFile: settings.pidFile ?? options.pidFile };
+  if (!(yield* setUpProcess(setup, logs[settings.main.errorLog] ?? 2))) return 1;
   const { nodename } = yield* sys.uname();
   const { version, system } = options;
   const running: Running = { settings, version, system, hostname: nodename, pid, logs };

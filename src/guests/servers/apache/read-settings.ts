@@ -31,7 +31,12 @@ export function* readSettings(reading: Reading): Sys<Read> {
   for (const directive of later) common.hosts.push(yield* readHost(directive, main, common));
   const { ports, hosts, overrideFiles, tokens, keepsAlive, balancers } = common;
   for (const server of [main, ...hosts]) yield* checkLogs(server);
+  const last = (wanted: string) =>
+    reading.directives.findLast(({ name }) => name.toLowerCase() === wanted)?.args[0];
   const settings: Settings = {
+    user: last('user'),
+    group: last('group'),
+    pidFile: last('pidfile')?.replace(/^(?!\/)/, `${prefix}/`),
     ...{ prefix, modules: reading.modules, ports: [...ports], main, hosts, overrideFiles },
     ...{ tokens, keepsAlive, balancers, tls: yield* readServerTls(reading, hosts, main) },
   };

@@ -101,6 +101,9 @@ export interface Server {
 }
 
 export interface Settings {
+  readonly user: string | undefined;
+  readonly group: string | undefined;
+  readonly pidFile: string | undefined;
   readonly prefix: string;
   readonly modules: readonly string[];
   readonly ports: readonly number[];

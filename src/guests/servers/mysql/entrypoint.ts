@@ -3,13 +3,12 @@
  * lies in /docker-entrypoint-initdb.d by a server that only the container reaches, then starts the real one.
  */
 import { toRadix } from '../../../lib/base';
-import { SysError, signalNumber, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { fileEnv } from '../file-env';
 import { isRoot, scriptStep, switchUser, takeOwnership } from '../privileges';
 import { timeText } from '../time-text';
 import { loadCluster, saveCluster } from '../sql/data-files';
-import { inBash, lastExec } from '../last-exec';
-import { which } from '../which';
+import { inBash, lastExec, run, spawn } from '../last-exec';
 import { readServerOptions } from './startup';
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
@@ -158,29 +157,4 @@ function* runScripts(start: ProcessStart, client: readonly string[]): Sys<number
     if (code !== 0) return code;
   }
   return 0;
-}
-
-function* spawn(
-  start: ProcessStart,
-  argv: readonly string[],
-  isLoud = true,
-  input = 0,
-): Sys<number> {
-  const path = yield* which(argv[0]!, start.env['PATH'] ?? '');
-  const silent = isLoud ? undefined : yield* sys.open('/dev/null', { write: true });
-  const fds = [0, 1, 2].map((fd) => [fd, fd === 0 ? input : (silent ?? fd)] as const);
-  try {
-    return yield* sys.spawn({ path: path ?? argv[0]!, argv, env: start.env, fds });
-  } finally {
-    if (silent !== undefined) yield* sys.close(silent);
-  }
-}
-
-function* run(start: ProcessStart, argv: readonly string[], isLoud = true, input = 0): Sys<number> {
-  const status = yield* sys.attempt(function* () {
-    return yield* sys.waitpid(yield* spawn(start, argv, isLoud, input));
-  });
-  return status instanceof SysError
-    ? 127
-    : (status.exitCode ?? 128 + signalNumber(status.termSignal!));
 }

@@ -26,18 +26,44 @@ export const log = (flavour: Flavour, moment: string, fact = ''): Sys<void> =>
   writeLines(flavour, (flavour.isMaria ? maria : mysql)(flavour.version, fact)[moment] ?? []);
 
 /** Logs an error. Only MySQL 8 and later print the error's number and subsystem. */
-export function logError(flavour: Flavour, code: number, text: string): Sys<void> {
+export function logError(flavour: Flavour, code: number, text: string): Sys<unknown> {
+  // MySQL's file library prints its errors directly. Number 1 is EE_CANTCREATEFILE.
+  if (code === 1 && !flavour.isMaria) return sys.write(2, `mysqld: ${text}\n`);
   const tagged = `[Server] ${text}`.replace('[Server] InnoDB:', '[InnoDB]');
   const isPlain = flavour.isMaria || flavour.version.startsWith('5.');
   const line = isPlain ? text : `[MY-${String(code).padStart(6, '0')}] ${tagged}`;
   return writeLines(flavour, [`0 [ERROR] ${line}`]);
 }
 
+/** Startup errors: the number, MySQL's text and MariaDB's text. */
+export const FAILURES = {
+  root: [
+    10123,
+    'Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!',
+    'mariadbd: Please consult the Knowledge Base to find out how to run mysqld as root!',
+  ],
+  empty: [
+    11011,
+    'Failed to find valid data directory.',
+    `Could not open mysql.plugin table: "Table 'mysql.plugin' doesn't exist"`,
+  ],
+  port: [
+    10262,
+    "Can't start server: Bind on TCP/IP port: Address already in use",
+    "Can't start server: Bind on TCP/IP port. Got error: 98: Address already in use",
+  ],
+} as const;
+
+export function* abort(flavour: Flavour, code: number, text: string, other = text): Sys<number> {
+  yield* logError(flavour, code, flavour.isMaria ? other : text);
+  yield* logError(flavour, 10119, 'Aborting');
+  return 1;
+}
+
 type Moments = Readonly<Record<string, readonly string[] & string[]>>;
 
 function mysql(version: string, fact: string): Moments {
   const system = (code: string, text: string) => `0 [System] [${code}] [Server] ${text}`;
-  const failed = (code: string, text: string) => `0 [ERROR] [${code}] [Server] ${text}`;
   const edition = 'MySQL Community Server - GPL.';
   return {
     start: [
@@ -60,21 +86,6 @@ function mysql(version: string, fact: string): Moments {
         `Received SHUTDOWN from user <via user signal>. Shutting down mysqld (Version: ${version}).`,
       ),
       system('MY-010910', `/usr/sbin/mysqld: Shutdown complete (mysqld ${version})  ${edition}`),
-    ],
-    root: [
-      failed(
-        'MY-010123',
-        'Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!',
-      ),
-      failed('MY-010119', 'Aborting'),
-    ],
-    empty: [
-      failed('MY-011011', 'Failed to find valid data directory.'),
-      failed('MY-010119', 'Aborting'),
-    ],
-    port: [
-      failed('MY-010262', "Can't start server: Bind on TCP/IP port: Address already in use"),
-      failed('MY-010119', 'Aborting'),
     ],
   };
 }
@@ -99,18 +110,6 @@ function maria(version: string, fact: string): Moments {
       note('mariadbd (initiated by: unknown): Normal shutdown'),
       note('InnoDB: Starting shutdown...'),
       note('mariadbd: Shutdown complete'),
-    ],
-    root: [
-      '0 [ERROR] mariadbd: Please consult the Knowledge Base to find out how to run mysqld as root!',
-      '0 [ERROR] Aborting',
-    ],
-    empty: [
-      "0 [ERROR] Could not open mysql.plugin table: \"Table 'mysql.plugin' doesn't exist\"",
-      '0 [ERROR] Aborting',
-    ],
-    port: [
-      "0 [ERROR] Can't start server: Bind on TCP/IP port. Got error: 98: Address already in use",
-      '0 [ERROR] Aborting',
     ],
   };
 }

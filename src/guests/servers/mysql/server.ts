@@ -19,7 +19,7 @@ import type { Of, SqlValue, Statement } from '../sql/statements';
 import { currentIn, transact, type Transaction } from '../sql/transaction';
 import { Work, type Surroundings } from '../sql/work';
 import { explained } from './explain';
-import { flavourOf, log, logError, type Flavour } from './flavour';
+import { flavourOf, log, abort, FAILURES, type Flavour } from './flavour';
 import { ENOUGH, greeting, readLogin, secretOf, switchTo, type Login, type Method } from './login';
 import { numbered, packet, readInt, takePacket } from './packets';
 import { filled, inBytes, preparedReply, type Prepared } from './prepared';
@@ -107,8 +107,8 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   const folder = options.get('datadir')!;
   if (yield* isRoot()) {
     const user = options.get('user');
-    if (user === undefined) yield* log(flavour, 'root');
-    if (user === undefined || !(yield* switchUser(user))) return 1;
+    if (user === undefined) return yield* abort(flavour, ...FAILURES.root);
+    if (!(yield* switchUser(user))) return 1;
   }
   yield* sys.memory(idleBytes(flavour, options), 0);
   let error = yield* environmentError(flavour, options);
@@ -118,33 +118,17 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   } else yield* log(flavour, 'start', String(pid));
   error ??= yield* openData(flavour, folder);
   error ??= yield* socketError(flavour, options.get('socket')!);
-  if (error) {
-    yield* logError(flavour, ...error);
-    yield* logError(flavour, 10119, 'Aborting');
-    return 1;
-  }
+  if (error) return yield* abort(flavour, ...error);
   const cluster = yield* loadCluster(folder);
-  if (!cluster) {
-    yield* log(flavour, 'empty');
-    return 1;
-  }
+  if (!cluster) return yield* abort(flavour, ...FAILURES.empty);
   const isPrivate = start.argv.includes('--skip-networking');
   yield* catchSignals(['TERM', 'INT']);
   yield* log(flavour, 'opened');
   const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '0.0.0.0', 3306));
-  if (listener instanceof SysError) {
-    yield* log(flavour, 'port');
-    return 1;
-  }
+  if (listener instanceof SysError) return yield* abort(flavour, ...FAILURES.port);
   yield* log(flavour, 'ready', isPrivate ? '0' : '3306');
-  const world = {
-    folder,
-    cluster,
-    flavour,
-    isStopping: false,
-    method: methodOf(start, flavour),
-    threads: 8,
-  };
+  const method = methodOf(start, flavour);
+  const world = { folder, cluster, flavour, isStopping: false, method, threads: 8 };
   return { listener, clients: [], world, greets: true };
 }
 

@@ -9,6 +9,7 @@ import { logError, type Flavour } from './flavour';
 export type ServerOptions = ReadonlyMap<string, string>;
 /** An error's number in MySQL 8, and its text. */
 export type StartError = readonly [code: number, text: string];
+type Check = Sys<StartError | undefined>;
 
 const INITIALIZE_US = 4 * SECOND_US;
 const INCLUDED = '/etc/mysql/conf.d';
@@ -44,7 +45,7 @@ export function idleBytes({ isMaria, version }: Flavour, options: ServerOptions)
   return (isOff || options.has('skip-performance-schema') ? base : base + schema) << 20;
 }
 
-function* writeError({ isMaria }: Flavour, path: string): Sys<StartError | undefined> {
+function* writeError({ isMaria }: Flavour, path: string): Check {
   const error = yield* tryCreate(path);
   if (!error) return undefined;
   const reason = isMaria
@@ -54,10 +55,7 @@ function* writeError({ isMaria }: Flavour, path: string): Sys<StartError | undef
 }
 
 /** Errors that stop both initialization and a normal start. */
-export function* environmentError(
-  flavour: Flavour,
-  options: ServerOptions,
-): Sys<StartError | undefined> {
+export function* environmentError(flavour: Flavour, options: ServerOptions): Check {
   const removed = 'default-authentication-plugin';
   if (!flavour.isMaria && versionId(flavour.version) >= 80400 && options.has(removed))
     return [67, `unknown variable '${removed}=${options.get(removed)}'.`];
@@ -69,10 +67,7 @@ export function* environmentError(
 }
 
 /** `mysqld --initialize-insecure`. */
-export function* initializeData(
-  flavour: Flavour,
-  options: ServerOptions,
-): Sys<StartError | undefined> {
+export function* initializeData(flavour: Flavour, options: ServerOptions): Check {
   const folder = options.get('datadir')!;
   const id = versionId(flavour.version);
   const ignored = id >= 80000 ? 'lost+found' : options.get('ignore-db-dir');
@@ -90,7 +85,7 @@ export function* initializeData(
 }
 
 /** Locks the system tablespace until the process exits. Here, that file holds only the server's version. */
-export function* openData(flavour: Flavour, folder: string): Sys<StartError | undefined> {
+export function* openData(flavour: Flavour, folder: string): Check {
   const path = `${folder}/ibdata1`;
   const fd = yield* sys.attempt(sys.open(path, { write: true, create: true }, 0o640));
   if (fd instanceof SysError)
@@ -109,10 +104,7 @@ export function* openData(flavour: Flavour, folder: string): Sys<StartError | un
   return error;
 }
 
-function* versionError(
-  { isMaria, version }: Flavour,
-  previous: string,
-): Sys<StartError | undefined> {
+function* versionError({ isMaria, version }: Flavour, previous: string): Check {
   const [from, to] = [versionId(previous), versionId(version)];
   const [fromSeries, toSeries] = [Math.floor(from / 100), Math.floor(to / 100)];
   if (previous.includes('MariaDB')) {
@@ -147,7 +139,7 @@ function* versionError(
   ];
 }
 
-export function* socketError({ isMaria }: Flavour, socket: string): Sys<StartError | undefined> {
+export function* socketError({ isMaria }: Flavour, socket: string): Check {
   const error = yield* tryCreate(`${socket}.lock`);
   if (!error) return undefined;
   if (isMaria) return [0, `Can't start server : Bind on unix socket: ${errnoText(error.errno)}`];

@@ -26,10 +26,6 @@ const CONFIG = '/etc/nginx/nginx.conf';
 const USAGE =
   'Usage: nginx [-?hvVtTq] [-s signal] [-p prefix]\n             [-e filename] [-c filename] [-g directives]\n';
 
-function versionOf(start: ProcessStart): string {
-  return (start.env['NGINX_VERSION'] ?? '1.25.3').replace(/-.*$/, '');
-}
-
 /** The program `nginx`. */
 export function* nginx(start: ProcessStart): Sys<number> {
   // Letters without a value may stand together: `-tq`.
@@ -41,7 +37,7 @@ export function* nginx(start: ProcessStart): Sys<number> {
           .map((letter) => `-${letter}`)
       : arg,
   );
-  const version = versionOf(start);
+  const version = (start.env['NGINX_VERSION'] ?? '1.25.3').replace(/-.*$/, '');
   if (args.includes('-v') || args.includes('-V')) {
     yield* sys.write(2, `nginx version: nginx/${version}\n`);
     return 0;

@@ -9,8 +9,7 @@ import { scriptStep } from '../privileges';
 import { initdbError, majorOf, oldDatabases, prepareDirectories } from './data-directory';
 import { newCluster } from '../sql/cluster';
 import { saveCluster } from '../sql/data-files';
-import { inBash, lastExec } from '../last-exec';
-import { which } from '../which';
+import { inBash, lastExec, run, spawn } from '../last-exec';
 import {
   PROGRESS,
   NO_PASSWORD,
@@ -153,17 +152,6 @@ function* initialize(
   if (code !== 0) return code;
   yield* sys.write(1, PROGRESS.complete);
   return 0;
-}
-
-function* spawn(start: ProcessStart, argv: readonly string[]): Sys<number> {
-  const path = yield* which(argv[0]!, start.env['PATH'] ?? '');
-  const fds = [0, 1, 2].map((fd) => [fd, fd] as const);
-  return yield* sys.spawn({ path: path ?? argv[0]!, argv, env: start.env, fds });
-}
-
-function* run(start: ProcessStart, argv: readonly string[]): Sys<number> {
-  const { exitCode = 1 } = yield* sys.waitpid(yield* spawn(start, argv));
-  return exitCode;
 }
 
 function* untilReady(start: ProcessStart, user: string, server: number): Sys<boolean> {

@@ -76,7 +76,7 @@ function memory({ world }: Work): Fields {
 const persistence = ({ world }: Work): Fields => ({
   ...{ loading: 0, async_loading: 0, rdb_changes_since_last_save: world.changes },
   ...{ rdb_bgsave_in_progress: 0, rdb_last_save_time: Math.floor(world.savedAt / 1000) },
-  ...{ rdb_last_bgsave_status: 'ok', rdb_last_bgsave_time_sec: -1 },
+  ...{ rdb_last_bgsave_status: world.saveFailed ? 'err' : 'ok', rdb_last_bgsave_time_sec: -1 },
   aof_enabled: Number(settingOf(world, 'appendonly') === 'yes'),
   ...{ aof_rewrite_in_progress: 0, aof_last_bgrewrite_status: 'ok', aof_last_write_status: 'ok' },
 });

@@ -1,6 +1,6 @@
 /** The files that outlive the server: a snapshot, and the commands since then as Redis writes them. */
 import { bytesOfText, decodeGoJson, textOfBytes } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
 import { execute } from './commands';
 import { Dict } from './dict';
 import { requestOf, parseCommand } from './protocol';
@@ -9,8 +9,13 @@ import type { Change } from './session';
 import { settingOf } from './settings';
 import type { Group, Stream } from './stream';
 import { DATABASES, Work, type Entry, type Keys, type Visitor, type World } from './work';
+import { errorOf } from '../privileges';
 
-const MAGIC = 'REDIS0011\n';
+/** The Redis versions that introduced RDB formats 7 to 12. */
+const FORMATS = [3.2, 4, 5, 7, 7.2, 7.4];
+const formatOf = (version: string) =>
+  6 + FORMATS.filter((since) => parseFloat(version) >= since).length;
+const MAGIC = /^REDIS(\d{4})\n/;
 
 type Pairs = readonly (readonly [string, unknown])[];
 
@@ -48,14 +53,14 @@ function entryOf([type, value, until]: readonly unknown[]): Entry {
   return { type, value: kept, ...(until !== undefined && { until }) } as Entry;
 }
 
-const dumped = (databases: readonly Keys[]) =>
-  MAGIC +
+const dumped = ({ databases, version }: World) =>
+  `REDIS${String(formatOf(version)).padStart(4, '0')}\n` +
   JSON.stringify(
     databases.map((keys) => keys.entries().map(([key, entry]) => [key, ...plain(entry)])),
   );
 
 function restored(text: string): readonly Keys[] | undefined {
-  const all = text.startsWith(MAGIC) ? decodeGoJson(text.slice(MAGIC.length)) : undefined;
+  const all = MAGIC.test(text) ? decodeGoJson(text.replace(MAGIC, '')) : undefined;
   if (!Array.isArray(all) || all.length !== DATABASES) return undefined;
   return (all as (readonly (readonly unknown[])[])[]).map((keys) =>
     Dict.hashed(keys.map(([key, ...entry]) => [key as string, entryOf(entry)] as const).reverse()),
@@ -110,10 +115,21 @@ type Say = (mark: string, text: string) => Sys<void>;
 export function* saveSnapshot(world: World, say: Say): Sys<World> {
   const path = settingOf(world, 'dbfilename');
   const { unixUs } = yield* sys.clock();
-  if ((yield* sys.attempt(sys.writeFile(path, dumped(world.databases), 0o600))) instanceof SysError)
-    yield* say('#', `Failed opening the temp RDB file ${path} for saving: Permission denied`);
-  else yield* say('*', 'DB saved on disk');
-  return { ...world, changes: 0, savedAt: Math.floor(unixUs / 1000) };
+  const temporary = `temp-${yield* sys.getpid()}.rdb`;
+  const error =
+    (yield* errorOf(sys.writeFile(temporary, dumped(world), 0o600))) ??
+    (yield* errorOf(sys.rename(temporary, path)));
+  if (error) {
+    yield* sys.attempt(sys.unlink(temporary));
+    const file = `${temporary} (in server root dir ${yield* sys.getcwd()})`;
+    yield* say(
+      '#',
+      `Failed opening the temp RDB file ${file} for saving: ${errnoText(error.errno)}`,
+    );
+    return { ...world, saveFailed: true };
+  }
+  yield* say('*', 'DB saved on disk');
+  return { ...world, saveFailed: false, changes: 0, savedAt: Math.floor(unixUs / 1000) };
 }
 
 export function* keepCommands(world: World, changes: readonly Change[]): Sys<void> {
@@ -128,7 +144,7 @@ export function* keepCommands(world: World, changes: readonly Change[]): Sys<voi
 /** Begins the log of commands anew, with all there is. */
 export function* rewriteLog(world: World): Sys<void> {
   yield* sys.attempt(sys.mkdir(FOLDER, 0o755));
-  yield* sys.attempt(sys.writeFile(`${FOLDER}/${BASE}`, dumped(world.databases), 0o600));
+  yield* sys.attempt(sys.writeFile(`${FOLDER}/${BASE}`, dumped(world), 0o600));
   yield* sys.attempt(sys.writeFile(`${FOLDER}/${MORE}`, '', 0o600));
   yield* sys.attempt(sys.writeFile(`${FOLDER}/appendonly.aof.manifest`, MANIFEST, 0o600));
 }
@@ -147,6 +163,25 @@ function* loaded(path: string, version: string, say: Say): Sys<readonly Keys[] |
   yield* say('*', 'RDB memory usage when created 0.84 Mb');
   yield* say('*', `Done loading RDB, keys loaded: ${count}, keys expired: 0.`);
   return databases;
+}
+
+/** The log lines with which the server refuses its data files; empty if it can use them. */
+export function* loadErrors(world: World): Sys<string[]> {
+  const appends = settingOf(world, 'appendonly') === 'yes';
+  const denied =
+    appends &&
+    ((yield* errorOf(sys.makeDirectories(FOLDER))) ??
+      (yield* errorOf(sys.access(FOLDER, { write: true }))));
+  if (denied) return [`Can't open or create append-only dir ${FOLDER}: ${errnoText(denied.errno)}`];
+  const fatal = (reason: string) => `Fatal error loading the DB: ${reason}. Exiting.`;
+  const text = yield* sys.attempt(
+    sys.readText(appends ? `${FOLDER}/${BASE}` : settingOf(world, 'dbfilename')),
+  );
+  if (text instanceof SysError)
+    return text.errno === 'ENOENT' ? [] : [fatal(errnoText(text.errno))];
+  const format = Number(MAGIC.exec(text)?.[1] ?? 0);
+  if (format <= formatOf(world.version)) return [];
+  return [`Can't handle RDB format version ${format}`, fatal('Invalid argument')];
 }
 
 /** What is on the disk, put into a new world. */

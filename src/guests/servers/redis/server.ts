@@ -5,7 +5,7 @@ import { catchSignals } from '../http-server';
 import { converse, type Client, type SocketServer, type Turn } from '../socket-server';
 import { Dict } from './dict';
 import { readOptions, type Options } from './options';
-import { EMPTY, keepCommands, load, rewriteLog, saveSnapshot } from './persistence';
+import { EMPTY, keepCommands, load, loadErrors, rewriteLog, saveSnapshot } from './persistence';
 import { requestOf, parseCommand } from './protocol';
 import { Talk, type Session } from './session';
 import { settingOf } from './settings';
@@ -96,6 +96,9 @@ function* begin(version: string, options: Options): Sys<SocketServer<World> | nu
   yield* say('M', mark, 'Server initialized');
   const folder = options.settings.get('dir');
   if (folder !== undefined) yield* sys.attempt(sys.chdir(folder));
+  const errors = yield* loadErrors(world);
+  for (const text of errors) yield* say('M', '#', text);
+  if (errors.length > 0) return 1;
   const loaded = yield* load(world, sayAsServer);
   yield* say('M', '*', `Ready to accept connections${isNewer(version) ? ' tcp' : ''}`);
   return { listener, clients: [], world: loaded };
@@ -147,7 +150,12 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
     else if (parsed.words.length > 0) talk.hear(parsed.words);
   }
   if (talk.waiting) held = requestOf(talk.waiting) + held;
-  const next = yield* kept(talk);
+  let next = yield* kept(talk);
+  if (talk.wish === 'save' && next.saveFailed) {
+    // A failed SAVE returns an error, but doesn't block writes as a failed BGSAVE does.
+    talk.reply = talk.reply.replace(/\+OK\r\n$/, '-ERR\r\n');
+    next = talk.world;
+  }
   const { until } = talk.session;
   return {
     ...{ world: next, reply: talk.reply + fault, held, session: talk.session },

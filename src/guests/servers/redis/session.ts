@@ -138,7 +138,8 @@ export class Talk {
     if (this.world.commands % 256 === 0) work.sweep();
     const settled = settledArgs(work, words);
     const reply = execute(work, settled);
-    if (!isBlocked(reply)) this.finish(work, words, reply);
+    if (work.changed?.length !== 0 && refusesWrites(this.world)) this.say(MISCONF);
+    else if (!isBlocked(reply)) this.finish(work, words, reply);
     else {
       const { until = reply.blockMs === 0 ? Infinity : this.now + reply.blockMs } = this.session;
       if (until <= this.now) this.finish(work, words, reply.otherwise);
@@ -331,3 +332,12 @@ const OWN: Readonly<Record<string, (talk: Talk, args: Words) => void>> = wordTab
   RESET: (talk) => talk.reset(),
   PING: (talk, args) => talk.ping(args),
 });
+
+const MISCONF = failure(
+  "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. Commands that may modify the data set are disabled, because this instance is configured to report errors during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the Redis logs for details about the RDB error.",
+);
+
+const refusesWrites = (world: World) =>
+  world.saveFailed === true &&
+  settingOf(world, 'save') !== '' &&
+  settingOf(world, 'stop-writes-on-bgsave-error') === 'yes';

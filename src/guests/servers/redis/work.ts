@@ -47,6 +47,8 @@ export interface World {
   readonly version: string;
   readonly begunAt: number;
   readonly savedAt: number;
+  /** The last background save failed. */
+  readonly saveFailed?: boolean;
   /** Changes since then. */
   readonly changes: number;
   readonly commands: number;

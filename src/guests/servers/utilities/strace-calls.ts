@@ -147,6 +147,7 @@ const WRITERS: { readonly [K in Name]?: Writer<K> } = {
     ),
   lseek: ({ fd, offset, whence }, at) =>
     answering(at, call('lseek', fd, offset, `SEEK_${whence.toUpperCase()}`)),
+  fallocate: ({ fd, size }) => call('fallocate', fd, 0, 0, size),
   ftruncate: ({ fd, size }) => call('ftruncate', fd, size),
   flock: ({ fd, kind }) => call('flock', fd, `LOCK_${(kind ?? 'un').slice(0, 2).toUpperCase()}`),
   pipe: (_, ends) => filling(call('pipe2'), `${pairText(ends)}, 0`),

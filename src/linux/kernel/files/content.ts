@@ -31,6 +31,8 @@ export class FileContent {
   /** Start offset of each chunk. */
   private starts: number[] = [];
   private length = 0;
+  /** Holes before this offset were preallocated, so they take disk space but no memory. */
+  private allocatedTo = 0;
   /**
    * A buffer that holds the file's last chunk, followed by spare capacity. Appends can safely write there in
    * place, because no reader has been given those bytes. Undefined if there is no spare capacity.
@@ -83,6 +85,21 @@ export class FileContent {
     return 0 - this.stored(size);
   }
 
+  /** Number of bytes in this range that are preallocated but unwritten. */
+  reserved(from = 0, to = this.length): number {
+    const end = Math.min(to, this.allocatedTo);
+    return from < end ? end - from - this.stored(from, end) : 0;
+  }
+
+  spaceToAllocate(size: number): number {
+    return this.spaceToWrite(0, size) - this.reserved(0, size);
+  }
+
+  allocate(size: number): void {
+    if (size > this.length) this.truncate(size);
+    this.allocatedTo = Math.max(this.allocatedTo, size);
+  }
+
   read(offset: number, max: number): Uint8Array {
     const end = Math.min(this.length, offset + max);
     if (offset >= end) return NO_BYTES;
@@ -110,12 +127,17 @@ export class FileContent {
     if (data.length === 0) return;
     if (offset > this.length) this.append(offset - this.length);
     const tail = this.parts(offset + data.length, this.length);
-    if (offset < this.length) this.truncate(offset);
+    if (offset < this.length) this.resize(offset);
     this.append(data);
     for (const piece of tail) this.append(piece);
   }
 
   truncate(size: number): void {
+    this.allocatedTo = Math.min(this.allocatedTo, size);
+    this.resize(size);
+  }
+
+  private resize(size: number): void {
     if (size > this.length) {
       this.append(size - this.length);
       return;
@@ -176,6 +198,7 @@ export class FileContent {
     made.pieces = copy(this.pieces);
     made.starts = copy(this.starts);
     made.length = this.length;
+    made.allocatedTo = this.allocatedTo;
     this.room = undefined;
     return made;
   }

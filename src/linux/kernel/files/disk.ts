@@ -29,10 +29,10 @@ export class Disk {
     this.usedBytes += bytes;
   }
 
-  /** Allocates space for written bytes, or throws ENOSPC. A negative amount frees space. */
-  store(bytes: number): void {
+  /** Allocates space for written and preallocated bytes, or throws ENOSPC. A negative amount frees space. */
+  store(bytes: number, reserved = 0): void {
     if (bytes > 0 && this.storedBytes + bytes > STORED_BYTES_MAX) throw new SysError('ENOSPC');
-    this.take(bytes);
+    this.take(bytes + reserved);
     this.storedBytes += bytes;
   }
 

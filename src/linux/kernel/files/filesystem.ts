@@ -84,6 +84,8 @@ export interface FileSystem {
   /** Writes all the data or throws (ENOSPC). A gap is filled with zeros. */
   write(inode: Inode, offset: number, data: Uint8Array): void;
   truncate(inode: Inode, size: number): void;
+  /** Reserves disk space for the first `size` bytes, or throws ENOSPC. */
+  allocate?(inode: Inode, size: number): void;
   /**
    * Returns a wait queue that is woken once, on the next write to the file. Filesystems without this method
    * don't support change notifications.

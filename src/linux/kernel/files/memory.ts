@@ -72,6 +72,7 @@ export class MemoryFileSystem implements FileSystem {
   private disk: Disk | undefined;
   /** Space used on the filesystem's disk. */
   private usedBytes = 0;
+  private reservedBytes = 0;
   private lastIno = 1;
   private readonly watches = new Watches();
 
@@ -89,13 +90,14 @@ export class MemoryFileSystem implements FileSystem {
     this.clock = clock;
     this.disk = disk;
     if (!disk) return;
-    disk.usedBytes += this.usedBytes;
+    disk.usedBytes += this.usedBytes + this.reservedBytes;
     disk.storedBytes += this.usedBytes;
   }
 
-  private take(bytes: number): void {
+  private take(bytes: number, reserved: number): void {
     if (!this.disk) return;
-    this.disk.store(bytes);
+    this.disk.store(bytes, reserved);
+    this.reservedBytes += reserved;
     this.usedBytes += bytes;
   }
 
@@ -162,7 +164,9 @@ export class MemoryFileSystem implements FileSystem {
   create(dir: Inode, name: string, made: NewInode): MemoryInode {
     const parent = this.writableDirectory(dir);
     if (parent.entries!.has(name)) throw new SysError('EEXIST');
-    if (this.disk?.full) throw new SysError('ENOSPC');
+    // On ext4, a directory needs a block, but an empty file doesn't.
+    const needsBlock = made.type === 'dir' && this.type === 'ext4';
+    if (this.disk?.full || (needsBlock && this.disk?.freeBytes === 0)) throw new SysError('ENOSPC');
     const node = this.make(made);
     parent.entries!.set(name, node);
     if (node.type === 'dir') {
@@ -207,7 +211,8 @@ export class MemoryFileSystem implements FileSystem {
   private dropName(node: MemoryInode): void {
     node.nlink--;
     node.ctimeUs = this.clock.now();
-    if (node.nlink === 0 && node.content) this.take(-node.content.stored());
+    if (node.nlink === 0 && node.content)
+      this.take(-node.content.stored(), -node.content.reserved());
   }
 
   rmdir(dir: Inode, name: string): void {
@@ -279,7 +284,11 @@ export class MemoryFileSystem implements FileSystem {
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = inode as MemoryInode;
     const content = (node.content = node.content!.writable());
-    this.grow(node, content.spaceToWrite(offset, data.length));
+    this.grow(
+      node,
+      content.spaceToWrite(offset, data.length),
+      -content.reserved(offset, offset + data.length),
+    );
     content.write(offset, data);
     this.touch(node);
   }
@@ -287,7 +296,7 @@ export class MemoryFileSystem implements FileSystem {
   /** Replaces a file's contents with a byte array that is shared with other files (copy-on-write). */
   share(inode: Inode, data: Uint8Array): void {
     const node = inode as MemoryInode;
-    this.grow(node, data.length - node.content!.stored());
+    this.grow(node, data.length - node.content!.stored(), -node.content!.reserved());
     node.content = FileContent.shared(data);
     this.touch(node);
   }
@@ -295,14 +304,22 @@ export class MemoryFileSystem implements FileSystem {
   truncate(inode: Inode, size: number): void {
     const node = inode as MemoryInode;
     const content = (node.content = node.content!.writable());
-    this.grow(node, content.spaceToTruncate(size));
+    this.grow(node, content.spaceToTruncate(size), -content.reserved(size));
     content.truncate(size);
     this.touch(node);
   }
 
+  allocate(inode: Inode, size: number): void {
+    const node = inode as MemoryInode;
+    const content = (node.content = node.content!.writable());
+    this.grow(node, 0, content.spaceToAllocate(size));
+    content.allocate(size);
+    this.touch(node);
+  }
+
   /** An unlinked file no longer counts toward disk usage. */
-  private grow(node: MemoryInode, bytes: number): void {
-    if (node.nlink > 0) this.take(bytes);
+  private grow(node: MemoryInode, bytes: number, reserved: number): void {
+    if (node.nlink > 0) this.take(bytes, reserved);
   }
 
   private touch(node: MemoryInode): void {

@@ -1,5 +1,6 @@
 /** Descriptors of regular files and directories: an inode and an offset. */
 import { NO_BYTES } from '../../../lib/base';
+import { attempt } from '../attempt';
 import { UNCONFINED, limitOf, type Confinement } from '../confinement';
 import type { OpenFile, Readiness } from '../open-file';
 import { SysError } from '../syscalls';
@@ -102,6 +103,17 @@ export class RegularFile implements OpenFile {
   truncate(size: number): void {
     if (this.isDirectory) throw new SysError('EINVAL');
     this.data.fs.truncate(this.data, size);
+  }
+
+  allocate(size: number): void {
+    const { fs } = this.data;
+    if (!fs.allocate) throw new SysError('ENOTSUP');
+    const error = attempt(() => fs.allocate!(this.data, size));
+    if (!(error instanceof SysError)) return;
+    // ext4 keeps the blocks that it got before it ran out, which leaves the disk full. tmpfs gives them back.
+    if (error.errno === 'ENOSPC' && fs.type !== 'tmpfs')
+      fs.allocate(this.data, Math.min(size, this.stat().size + fs.usage().freeBytes));
+    throw error;
   }
 
   close(): void {

@@ -13,6 +13,7 @@ import { longLine } from './find-list';
 import { applyMode } from './mode';
 import { runCommand } from '../system/run-command';
 import { ToolExit, type Context } from '../tool';
+import { readTable } from './owners';
 
 export interface Item {
   readonly path: string;
@@ -269,16 +270,27 @@ export class ExpressionReader {
       case '-user':
       case '-group':
       case '-uid':
-      case '-gid': {
-        const text = yield* this.value(word);
-        const id = /^\d+$/.test(text) ? Number(text) : 0;
-        return plainTest(
-          (i) => (word.includes('u') && !word.includes('g') ? i.stat.uid : i.stat.gid) === id,
-        );
-      }
+      case '-gid':
+        return yield* this.ownerTest(word);
       default:
         return undefined;
     }
+  }
+
+  private *ownerTest(word: string): Sys<ReturnType<typeof plainTest>> {
+    const text = yield* this.value(word);
+    const kind = word.startsWith('-u') ? 'user' : 'group';
+    const rows = word.endsWith('id')
+      ? []
+      : yield* readTable(kind === 'user' ? '/etc/passwd' : '/etc/group');
+    const id = Number(rows.find(([name]) => name === text)?.[2] ?? text);
+    if (Number.isNaN(id))
+      return yield* this.tool.fail(
+        this.tool.busybox
+          ? `unknown ${kind} ${text}`
+          : `'${text}' is not the name of ${kind === 'user' ? 'a known user' : 'an existing group'}`,
+      );
+    return plainTest((i) => (kind === 'user' ? i.stat.uid : i.stat.gid) === id);
   }
 
   /** Parses traversal options and actions. */

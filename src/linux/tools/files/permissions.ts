@@ -69,10 +69,16 @@ function* runChmod(tool: Context): Sys<number> {
         );
     });
     yield* attempt(tool, work, (r) =>
-      tool.busybox ? `${path}: ${r}` : `cannot access '${path}': ${r}`,
+      tool.busybox ? `${path}: ${r}` : gnuError('permissions', path, r),
     );
   }
   return tool.status;
+}
+
+/** GNU tools distinguish a file that they can't reach from one that they can't change. */
+function gnuError(what: string, path: string, reason: string): string {
+  const isRefused = /not permitted|Read-only/.test(reason);
+  return `${isRefused ? `changing ${what} of` : 'cannot access'} '${path}': ${reason}`;
 }
 
 function* runChown(tool: Context): Sys<number> {
@@ -104,7 +110,7 @@ function* runChown(tool: Context): Sys<number> {
     };
     const work = eachBelow(path, flags.has('R'), change, flags.has('h'));
     yield* attempt(tool, work, (r) =>
-      tool.busybox ? `${path}: ${r}` : `cannot access '${path}': ${r}`,
+      tool.busybox ? `${path}: ${r}` : gnuError('ownership', path, r),
     );
   }
   return tool.status;

@@ -1,9 +1,9 @@
 /**
- * lsblk, vmstat, w, last, renice, fallocate and file: common tools for inspecting a node and its files.
+ * lsblk, vmstat, w, last, renice, fallocate, ldd and file: common tools for inspecting a node and its files.
  * Models util-linux 2.38, procps 4.0.
  */
-import { decodeUtf8, wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { decodeUtf8, power, wordTable } from '../../../lib/base';
+import { LOADERS, elfKind, linkageOf, errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { uptimeLine } from './load';
 import { statOrNone } from '../files/paths';
@@ -85,30 +85,38 @@ function* runRenice(tool: Context): Sys<number> {
   return tool.status;
 }
 
-const UNITS: Readonly<Record<string, number>> = wordTable({
-  '': 1,
-  k: 1024,
-  m: 1024 ** 2,
-  g: 1024 ** 3,
-  t: 1024 ** 4,
-});
+/** Parses a size. "1G" and "1GiB" are binary units, and "1GB" is decimal. */
+function bytesIn(text: string): number {
+  const [, number, unit = ' ', suffix = ''] =
+    /^\s*(\d+(?:\.\d+)?)(?:([kmgt])(i?b)?)?$/.exec(text.toLowerCase()) ?? [];
+  return Math.floor(Number(number) * power(suffix === 'b' ? 1000 : 1024, ' kmgt'.indexOf(unit)));
+}
 
 function* runFallocate(tool: Context): Sys<number> {
-  const { values, operands } = yield* tool.options({
+  const { flags, values, operands } = yield* tool.options({
     short: 'l:o:npdzxv',
     long: { length: '=l', offset: '=o' },
   });
-  const [, digits, unit = ''] = /^(\d+)([kmgt]?)i?b?$/i.exec(values.get('l') ?? '') ?? [];
-  if (digits === undefined)
-    return yield* tool.fail(
-      values.has('l') ? 'invalid length value specified' : 'no length argument specified',
-    );
+  for (const flag of 'npdz') if (flags.has(flag)) return yield* tool.notSimulated(`-${flag}`);
+  if (!values.has('l')) return yield* tool.fail('no length argument specified');
+  const length = bytesIn(values.get('l')!);
+  const offset = bytesIn(values.get('o') ?? '0');
+  if (!(length > 0)) return yield* tool.fail('invalid length value specified');
+  if (!(offset >= 0)) return yield* tool.fail('invalid offset value specified');
   const [path] = operands;
   if (path === undefined) return yield* tool.fail('no filename specified');
-  const fd = yield* sys.open(path, { write: true, create: true });
-  const size = Number(digits) * UNITS[unit.toLowerCase()]!;
-  if ((yield* sys.fstat(fd)).size < size) yield* sys.ftruncate(fd, size);
-  return 0;
+  const fd = yield* sys.attempt(sys.open(path, { write: true, create: true }));
+  if (fd instanceof SysError)
+    return yield* tool.fail(
+      `${tool.busybox ? `can't open '${path}'` : `cannot open ${path}`}: ${errnoText(fd.errno)}`,
+    );
+  if (offset > (yield* sys.fstat(fd)).size)
+    return yield* tool.notSimulated('an offset past the end of the file');
+  const error = yield* sys.attempt(sys.fallocate(fd, offset + length));
+  if (!(error instanceof SysError)) return 0;
+  return yield* tool.fail(
+    `fallocate ${tool.busybox ? `'${path}'` : 'failed'}: ${errnoText(error.errno)}`,
+  );
 }
 
 const SHELLS: readonly (readonly [RegExp, string])[] = [
@@ -135,6 +143,16 @@ const PROGRAM =
 function contentKind(bytes: Uint8Array): string {
   if (bytes.length === 0) return 'empty';
   const start = String.fromCharCode(...bytes.subarray(0, 300));
+  const linkage = linkageOf(bytes);
+  if (linkage) {
+    const machine =
+      elfKind(bytes) === 'native' ? 'x86-64' : bytes[18] === 0xb7 ? 'ARM aarch64' : 'unknown arch';
+    const linked =
+      linkage === 'static'
+        ? 'statically linked'
+        : `dynamically linked, interpreter ${LOADERS[linkage]}`;
+    return `ELF 64-bit LSB executable, ${machine}, version 1 (SYSV), ${linked}`;
+  }
   if (start.startsWith('#!drydock') || start.startsWith('\x7fELF')) return PROGRAM;
   const known = MAGIC.find(([mark]) => start.startsWith(mark));
   if (known) return known[1];
@@ -171,6 +189,25 @@ const KINDS: Readonly<Record<string, string>> = wordTable({
   socket: 'socket',
   block: 'block special',
 });
+
+/** Lists the libraries of a compiled Go program. Other simulated programs don't record theirs. */
+function* runLdd(tool: Context): Sys<number> {
+  const { operands } = yield* tool.options({ short: '', long: { version: 'V' } });
+  const [path] = operands;
+  const head = path === undefined ? undefined : yield* sys.attempt(sys.readFile(path));
+  if (head instanceof SysError) return yield* tool.fail(`${path}: ${errnoText(head.errno)}`);
+  const linkage = head && operands.length === 1 ? linkageOf(head) : undefined;
+  if (!linkage) return yield* tool.notSimulated('anything but the libraries of one Go program');
+  if (linkage === 'static') {
+    yield* sys.write(2, '\tnot a dynamic executable\n');
+    return 1;
+  }
+  const name = linkage === 'musl' ? 'libc.musl-x86_64.so.1' : 'libc.so.6';
+  const library = `/lib/x86_64-linux-gnu/${name}`;
+  const found = (yield* sys.exists(library)) ? `${library} (0x00007f3a5c000000)` : 'not found';
+  yield* tool.print(`\t${name} => ${found}\n\t${LOADERS[linkage]} (0x00007f3a5c200000)\n`);
+  return 0;
+}
 
 function* runFile(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({
@@ -211,6 +248,7 @@ export const MACHINE_TOOLS: readonly Tool[] = [
       'fallocate [-o OFS] -l LEN FILE\n\nPreallocate space for FILE\n\n\t-o OFS\tOffset\n\t-l LEN\tLength',
     run: runFallocate,
   },
+  { name: 'ldd', only: 'gnu', run: runLdd },
   { name: 'dir', only: 'gnu', run: listing('-C', '-b') },
   { name: 'vdir', only: 'gnu', run: listing('-l', '-b') },
 ];

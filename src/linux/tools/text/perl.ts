@@ -7,6 +7,7 @@ import { LinearRegExp } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { bytesOf } from '../../shell';
 import type { Context, Tool } from '../tool';
+import { replaceFile, sibling } from '../files/replace';
 
 const VERSION = `
 This is perl 5, version 36, subversion 0 (v5.36.0) built for x86_64-linux-gnu-thread-multi
@@ -297,8 +298,17 @@ function* runPerl(tool: Context): Sys<number> {
     for (const own of isWhole ? [text] : (text.match(/[^\n]*\n|[^\n]+$/g) ?? []))
       pass({ text: chomps ? own.replace(/\n$/, '') : own, number: ++number });
     if (suffix === undefined) continue;
-    if (suffix !== '') yield* sys.writeFile(`${file}${suffix}`, bytesOf(text));
-    yield* sys.writeFile(file, bytesOf(out));
+    const backup = suffix === '' ? undefined : file + suffix;
+    const failure = yield* replaceFile(file, bytesOf(out), sibling(file, 'XX'), backup);
+    if (failure?.step === 'rename') {
+      const cause = `failed to rename work file '${failure.temporary}' to '${file}': ${failure.reason}`;
+      yield* sys.write(
+        2,
+        `Cannot complete in-place edit of ${file}: ${cause}, <> line ${number}.\n`,
+      );
+      return 16;
+    }
+    if (failure) yield* sys.write(2, `Cannot make temp name: ${failure.reason}.\n`);
     out = '';
   }
   yield* tool.print(bytesOf(out));

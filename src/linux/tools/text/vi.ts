@@ -14,6 +14,7 @@ import {
 } from './editor-buffer';
 import type { Context, Tool } from '../tool';
 import { viCommand } from './vi-command';
+import { replaceFile } from '../files/replace';
 
 function* drawVi(
   buffer: Buffer,
@@ -42,8 +43,22 @@ function sizeText(buffer: Buffer, path: string, more = ''): string {
   return `"${path}" ${count} line${count === 1 ? '' : 's'}, ${bytes} bytes${more}`;
 }
 
+/**
+ * Vim saves by moving the old file away and creating a new one (`backupcopy=auto`). It overwrites the file
+ * instead if the file is in /tmp, is a link, or has a mode that the umask would change.
+ */
+function* renewInode(path: string): Sys<void> {
+  yield* sys.attempt(function* () {
+    const { type, nlink, mode } = yield* sys.lstat(path);
+    const full = path.startsWith('/') ? path : `${yield* sys.getcwd()}/${path}`;
+    if (type !== 'file' || nlink > 1 || mode & 0o022 || full.startsWith('/tmp/')) return;
+    yield* sys.access(path, { write: true });
+    yield* replaceFile(path, yield* sys.readFile(path), path);
+  });
+}
+
 /** Runs a `:` command; returning an exit code quits the editor. */
-function* exCommand(buffer: Buffer, text: string): Sys<number | undefined> {
+function* exCommand(buffer: Buffer, text: string, busybox: boolean): Sys<number | undefined> {
   const command = text.trim();
   const write = /^(?:(w|wq|x)(!?))(?:\s+(\S+))?$/.exec(command);
   if (write) {
@@ -53,6 +68,7 @@ function* exCommand(buffer: Buffer, text: string): Sys<number | undefined> {
       buffer.message = 'No current filename';
       return undefined;
     }
+    if (!busybox) yield* renewInode(path);
     const failed = yield* store(buffer, path);
     if (failed !== undefined) {
       buffer.message = `'${path}' ${failed}`;
@@ -111,14 +127,19 @@ function* prompt(first: string, rows: number): Sys<string | undefined> {
 }
 
 /** Handles a key in insert mode; returns the next mode or an exit code. */
-function* insertKey(buffer: Buffer, key: Key, rows: number): Sys<'command' | 'insert' | number> {
+function* insertKey(
+  buffer: Buffer,
+  key: Key,
+  rows: number,
+  busybox: boolean,
+): Sys<'command' | 'insert' | number> {
   if (key.name.startsWith('meta-')) {
     buffer.col--;
     buffer.clamp(false);
     const rest = key.name.slice(5);
     if (rest === ':') {
       const text = yield* prompt(':', rows);
-      const left = text === undefined ? undefined : yield* exCommand(buffer, text);
+      const left = text === undefined ? undefined : yield* exCommand(buffer, text, busybox);
       if (left !== undefined) return left;
     } else if (rest !== '\x1b' && rest !== '') return viCommand(buffer, rest, 0, '');
     return 'command';
@@ -170,7 +191,7 @@ function* viLoop(
     if (busybox || (mode === 'command' && !/^[iaIAhjkl]$/.test(key.text))) buffer.message = '';
     if (key.name === 'eof') return 1;
     if (mode === 'insert') {
-      const next = yield* insertKey(buffer, key, size.rows);
+      const next = yield* insertKey(buffer, key, size.rows, busybox);
       if (typeof next === 'number') return next;
       mode = next;
       continue;
@@ -193,7 +214,7 @@ function* viLoop(
       const text = yield* prompt(ch, size.rows);
       if (text === undefined) continue;
       if (ch === ':') {
-        const left = yield* exCommand(buffer, text);
+        const left = yield* exCommand(buffer, text, busybox);
         if (left !== undefined) return left;
       } else {
         search = text || search;
@@ -203,7 +224,7 @@ function* viLoop(
       if (!buffer.find(search, ch === 'N')) buffer.message = 'Pattern not found';
     } else if (pending === 'Z' && (ch === 'Z' || ch === 'Q')) {
       if (ch === 'Q') return 0;
-      const left = yield* exCommand(buffer, 'x');
+      const left = yield* exCommand(buffer, 'x', busybox);
       if (left !== undefined) return left;
       pending = '';
     } else if (pending === 'r') {

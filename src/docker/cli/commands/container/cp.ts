@@ -115,6 +115,9 @@ function* statPath(container: string, path: string): Sys<PathStat | undefined> {
     yield* sys.close(opened.fd);
     return readStat(opened.headers);
   } catch (error) {
+    // A HEAD response has no body to carry the daemon's message.
+    if (error instanceof CliError && error.status === 501)
+      throw new CliError('not simulated: copying files to or from a plugin volume');
     if (error instanceof CliError) return undefined;
     throw error;
   }

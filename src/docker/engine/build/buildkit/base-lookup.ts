@@ -66,6 +66,11 @@ export class BaseLookup implements Wakeable {
     const foreign = platform !== '' && !['linux', 'linux/amd64', 'amd64'].includes(platform);
     const reference = parseReference(name);
     if (!isReferenceError(reference)) core.puller.explain(reference);
+    if (foreign)
+      core.runtime.notice(
+        'build --platform',
+        'Build steps for other architectures run as amd64 here. On a real host without QEMU, RUN fails with "exec format error".',
+      );
     return findImage(core, name, options.pull || foreign);
   }
 

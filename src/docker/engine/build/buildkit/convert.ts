@@ -49,8 +49,11 @@ export function convert(options: ConvertOptions): void {
   }
   const { image } = options.plan.target;
   const { config } = image;
-  if (options.platform !== '')
-    [image.os = 'linux', image.architecture = 'amd64'] = normalised(options.platform).split('/');
+  let first = options.plan.target;
+  while (first.base) first = first.base;
+  const platform = options.platform || first.platform;
+  if (platform !== '')
+    [image.os = 'linux', image.architecture = 'amd64'] = normalised(platform).split('/');
   if (options.labels.size === 0) return;
   config.Labels = { ...config.Labels, ...Object.fromEntries(options.labels) };
 }

@@ -22,7 +22,7 @@ import { privilegesOf } from '../../containers/privileges';
 import { Stdio, type StdioOwner } from '../../containers/stdio';
 import { makeWorkingDir } from '../../containers/working-dir';
 import type { UnionFs } from '../../files/union-fs';
-import { freezeUpper } from '../../files/upper-tree';
+import { freezeUpper, layerLimitError } from '../../files/upper-tree';
 import { newId } from '../../ids';
 import { BuildFailure } from '../dockerfile/failure';
 import { execUser, type ExecUser } from './exec-user';
@@ -231,6 +231,8 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
       if (excuse === undefined) return this.failed(`exit code: ${this.exitCode}`);
       this.say(excuse);
     }
+    const tooLarge = layerLimitError(this.fs!.root.upper);
+    if (tooLarge !== undefined) return this.failed(tooLarge);
     const snapshot = new Snapshot(freezeUpper(this.fs!.root.upper!));
     snapshot.notes = this.run.notes;
     this.fs!.release();

@@ -24,7 +24,7 @@ import type { EngineCore } from '../../core';
 import { INTERMEDIATE_REMOVED } from '../../../../api/versions';
 import { formatTime } from '../../../../lib/go-compat';
 import { UnionFs } from '../../files/union-fs';
-import { writtenIn } from '../../files/upper-tree';
+import { layerLimitError, writtenIn } from '../../files/upper-tree';
 import { newId, shortId } from '../../ids';
 import type { HttpAnswer } from '../../registry/http-exchange';
 import { findBase } from './base-image';
@@ -403,6 +403,8 @@ export class StepRunner {
 
   /** Commits the step's changes as a layer. For a large layer, the build waits for its digest. */
   private commit(containerId: string, config: ContainerConfig, fs: UnionFs): StepResult {
+    const tooLarge = layerLimitError(fs.root.upper);
+    if (tooLarge !== undefined) throw new BuildFailure(tooLarge);
     const tree = writtenIn(fs.root.upper);
     const commit = { containerId, config };
     if (!tree) return this.addImage(commit, undefined);

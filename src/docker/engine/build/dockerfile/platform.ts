@@ -56,7 +56,7 @@ export function platformMismatch(
   platform: string,
 ): string | undefined {
   const actual = `${image.os}/${image.architecture}`;
-  if (platform === '' || normalised(platform) === actual) return undefined;
+  if (platform === '' || `${normalised(platform)}/`.startsWith(`${actual}/`)) return undefined;
   const wanted = `wanted ${normalised(platform)}, actual: ${actual}`;
   return `image with reference ${name} was found but does not match the specified platform: ${wanted}`;
 }

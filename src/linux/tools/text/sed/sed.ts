@@ -5,6 +5,8 @@ import { SedInput } from './input';
 import { SedMachine } from './machine';
 import { ScriptReader, SedFault, type Command } from './script';
 import { USAGE_TEXT, VERSION_TEXT } from './texts';
+import { replaceFile, sibling } from '../../files/replace';
+import { resolvePath } from '../../files/paths';
 
 const LONG = {
   quiet: 'n',
@@ -158,7 +160,10 @@ function* edit(
     const ends = yield* machine.run(input);
     yield* input.close();
     status = Math.max(status, input.status);
-    if (inPlace && input.status === 0) yield* save(group[0]!, values.get('i') ?? '', edited);
+    if (inPlace && input.status === 0) {
+      const target = flags.has('follow-symlinks') ? yield* resolvePath(group[0]!, true) : undefined;
+      yield* save(tool, target ?? group[0]!, values.get('i') ?? '', edited);
+    }
     if (ends) break;
   }
   yield* machine.finish();
@@ -174,14 +179,26 @@ function* canEdit(tool: Context, path: string): Sys<boolean> {
 }
 
 /** Writes the edited file. The suffix names the backup; a `*` in it is replaced with the file name. */
-function* save(path: string, suffix: string, edited: readonly string[]): Sys<void> {
-  if (suffix !== '') {
-    const name = path.replace(/^.*\//, '');
-    const copy = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix;
-    const target = copy.includes('/') ? copy : path.slice(0, path.length - name.length) + copy;
-    yield* sys.writeFile(target, yield* sys.readFile(path));
-  }
-  yield* sys.writeFile(path, edited.join(''));
+function* save(tool: Context, path: string, suffix: string, edited: readonly string[]): Sys<void> {
+  const name = path.replace(/^.*\//, '');
+  const copy = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix;
+  const backup = copy.includes('/') ? copy : sibling(path, copy);
+  const prefix = tool.busybox ? path : sibling(path, 'sed');
+  const failure = yield* replaceFile(
+    path,
+    edited.join(''),
+    prefix,
+    copy === name ? undefined : backup,
+  );
+  if (!failure) return;
+  const { step, temporary, reason } = failure;
+  const texts = tool.busybox
+    ? {
+        create: `can't create temp file '${temporary}'`,
+        rename: `can't move '${temporary}' to '${path}'`,
+      }
+    : { create: `couldn't open temporary file ${temporary}`, rename: `cannot rename ${temporary}` };
+  yield* tool.fail(`${texts[step]}: ${reason}`, tool.busybox ? 1 : 4);
 }
 
 export const sed: Tool = {
