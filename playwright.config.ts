@@ -14,7 +14,7 @@ const LONG = [
   ['beyond', 'image-lab', 'offline'],
   ['class', 'front-end', 'scorm'],
   ['large'],
-  ['compose', 'lab', 'own-labs', 'real-guide'],
+  ['compose', 'lab', 'own-labs', 'own-project', 'real-guide'],
   ['rescue', 'school', 'sequels', 'step-screen'],
 ];
 const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();

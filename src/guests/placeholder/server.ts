@@ -214,7 +214,7 @@ function* respond(state: State, { method, target, headers }: Request): Sys<strin
   }
   const status = fails ? '500 Internal Server Error' : '200 OK';
   if (!isProbe || fails) yield* log(`${method} ${target} ${status}`);
-  for (const counter of counters) if (counter.error !== undefined) yield* logCounter(counter);
+  for (const counter of counters) yield* logCounter(counter);
   const { accept = '' } = headers;
   const isJson = isProbe || accept.includes('json') || /^\/api\b/.test(target);
   const type = accept.includes('text/html')

@@ -2,9 +2,10 @@
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { create } from 'zustand';
-import type { RaisedNotice } from '../../api';
+import { PLACEHOLDER_OFFER, type RaisedNotice } from '../../api';
 import { useCluster } from '../state/cluster-store';
 import { frontTerminal } from './terminal-session';
+import { AllowPlaceholders } from '../controls/AllowPlaceholders';
 
 /** Kept outside the component, so that a change of layout doesn't bring dismissed notices back. */
 const useDismissed = create<ReadonlySet<string>>(() => new Set<string>());
@@ -29,7 +30,8 @@ export function Notices() {
       {shown && (
         <div className="terminal-notice" role="note" aria-label="Simulation notice">
           <p aria-atomic>
-            <strong>Not simulated</strong> <code>{shown.subject}</code> {shown.text}
+            <strong>Not simulated</strong> <code>{shown.subject}</code> {shown.text}{' '}
+            {shown.text.endsWith(PLACEHOLDER_OFFER) && <AllowPlaceholders key={keyOf(shown)} />}
           </p>
           {count > 1 && (
             <button type="button" onClick={() => setPaging({ count, at: (at + 1) % count })}>

@@ -97,7 +97,9 @@ export function rescue(
     exitCode === NOT_SIMULATED || isProxy
       ? /not simulated: (.{1,200})/.exec(error)?.[1]
       : undefined;
-  const reason = `Not simulated: ${missing?.replace(/\.$/, '')}.`;
+  const reason = missing?.startsWith('the ')
+    ? `It needs ${missing}, which Drydock lacks.`
+    : `It stopped with "not simulated: ${missing}".`;
   if (isBuilding || !container)
     return missing && offerPlaceholder(core.kernel, name, reason) ? 'skip' : undefined;
   // A test runner in watch mode never exits, so its placeholder can't be taken for a pass.

@@ -81,7 +81,9 @@ export const stateLabel = (container: HostContainer): string =>
   isRemoved(container) ? container.effect!.text : shortName(container.state);
 export const showsState = (container: HostContainer, detail: Detail): boolean =>
   !isOneLine(detail) ||
-  (detail === 'chip' && container.tone !== 'running' && !isRemoved(container));
+  (detail === 'chip' &&
+    (container.tone !== 'running' || container.state === 'placeholder') &&
+    !isRemoved(container));
 export const versionLabel = ({ version }: HostContainer): string => shortName(version ?? '', 10);
 
 function titleWidth(container: HostContainer, detail: Detail): number {

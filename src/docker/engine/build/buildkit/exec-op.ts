@@ -136,7 +136,12 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
       return this.failed('exit code: 1');
     }
     const path = findCommand(kernel, namespace, op.args[0]!, env, op.cwd);
-    if (typeof path !== 'string') return this.runcFailed(path.reason);
+    if (typeof path !== 'string') {
+      const excuse = this.run.excuse(inheritedNotes(this.vertex));
+      if (excuse === undefined) return this.runcFailed(path.reason);
+      this.say(`${path.reason}\n${excuse}`);
+      return this.streamsEnded();
+    }
     const own = kernel.namespaces;
     const namespaces: Namespaces = {
       mnt: namespace,

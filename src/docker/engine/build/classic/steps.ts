@@ -49,7 +49,7 @@ import type { Instruction } from '../dockerfile/instructions';
 import type { BuildOptions } from '../dockerfile/options';
 import type { BuildOutput } from './output';
 import { copyConfig, imageById, type FinishedStages, type StageState } from '../dockerfile/state';
-import { RunNotes, skipDownload } from '../../placeholders/build-steps';
+import { RunNotes, skipDownload, skipStep } from '../../placeholders/build-steps';
 
 /** An image that is waiting to be committed, because its layer is not ready yet. */
 interface Commit {
@@ -333,13 +333,27 @@ export class StepRunner {
     return new UnionFs(kernel.nextDevice(), layers, kernel.wallClock, kernel.disk);
   }
 
+  /** Collects the files to copy. If an incomplete image lacks them, the step may copy nothing. */
+  private sourcesOf(source: CopySource, paths: string[], command: 'ADD' | 'COPY') {
+    try {
+      return collectSources({ ...source, looked: this.looked }, paths, command);
+    } catch (error) {
+      const note =
+        error instanceof BuildFailure &&
+        skipStep(this.build.core, `${command} ${paths[0]}`, this.notes);
+      if (!note) throw error;
+      this.notes = [...this.notes, note];
+      return [];
+    }
+  }
+
   private copyFrom(instruction: Copy, source: CopySource): StepResult {
     const { state, core } = this.build;
     const expander = this.expander();
     const chown = expander.word(instruction.chown);
     const paths = instruction.paths.map((path) => expander.word(path));
     const command = instruction.kind === 'add' ? 'ADD' : 'COPY';
-    const infos = collectSources({ ...source, looked: this.looked }, paths, command);
+    const infos = this.sourcesOf(source, paths, command);
     const destination = paths.at(-1)!;
     const who = chown === '' ? '' : `--chown=${chown}`;
     const config = copyConfig(state.config);
