@@ -52,7 +52,7 @@ test('servers started through another program respond in a clone', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.exec(
     'node1',
-    `echo '<?php echo 6 * 7;' > index.php
+    `echo '<?php echo 6 * 7;' > index.php; chmod 755 /root
     docker run -d -p 81:80 -v /root:/var/www/html php:8.2-apache
     docker run -d -p 82:80 -v /root:/app php:8.2 php -S 0.0.0.0:80 -t /app
     docker run -d -p 83:3000 grafana/grafana
@@ -61,5 +61,5 @@ test('servers started through another program respond in a clone', () => {
   const asked =
     "for port in 80 81 82 83; do curl -so /dev/null -w '%{http_code} ' localhost:$port; done";
   for (const copy of [cluster.clone(), cluster])
-    expect(copy.exec('node1', asked).stdout).toBe('200 200 200 501 ');
+    expect(copy.exec('node1', asked).stdout).toBe('200 200 200 200 ');
 });
