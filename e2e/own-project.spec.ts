@@ -144,4 +144,5 @@ test('a notice offers a placeholder for an unknown image', async ({ page }) => {
   await expect(page.locator('.swarm-tile[data-object="task:wiki.1"]')).toHaveAccessibleName(
     /placeholder/,
   );
+  await expect(page.locator('[data-object="service:wiki"]')).toContainText('1/1');
 });

@@ -18,6 +18,7 @@ export const downloadIn = (command: string) => DOWNLOAD.exec(command)?.[1];
 export const publicHost = (url: string) => PUBLIC_URL.exec(url)?.[1];
 
 const notDownloaded = (host: string) => incomplete(`nothing was downloaded from ${host}`);
+export const PIP_NOTE = incomplete('pip installed placeholders for');
 const NO_INTERNET = "Nodes can't reach the internet.";
 
 /** The note for an `ADD` from the internet that continues with an empty file; undefined if the step must fail. */
@@ -68,6 +69,9 @@ export class RunNotes {
     const text = decodeUtf8(data);
     this.notes = withNotes(this.notes, text);
     this.noteHost(UNREACHABLE.exec(text)?.[1]);
+    // The modules and commands of a placeholder package may have any name.
+    const packages = /WARNING: not simulated: (.+): installed as a placeholder/.exec(text)?.[1];
+    if (packages) this.add(`${PIP_NOTE} ${packages}`);
     for (const rest of text.split(SKIPPED).slice(1))
       this.add(incomplete(`skipped ${rest.split('\n')[0]}`));
   }

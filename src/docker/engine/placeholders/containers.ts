@@ -10,11 +10,12 @@ import { NO_BYTES, decodeUtf8 } from '../../../lib/base';
 import { offerPlaceholder, type Process } from '../../../linux/kernel';
 import type { Container } from '../containers/container';
 import type { EngineCore } from '../core';
+import { PIP_NOTE } from './build-steps';
 
 const NOT_SIMULATED = 125;
 const NOT_FOUND = 127;
 const MISSING_FILE =
-  /not found|No such file|Cannot find module|No module named|Unable to access|Could not open input|does not exist/i;
+  /not found|No such file|Cannot find module|No module named|Unable to access|Could not open input|\.dll' does not exist/i;
 const SHELL = /^(ba|da|a|z)?sh$/;
 const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|built-program|go)/;
 /** Simulated servers that refuse some settings. Their ports aren't in any source code. */
@@ -201,7 +202,8 @@ export function excusesProbe(
   const isExcused =
     app.kind === 'image' ||
     output.includes('not simulated') ||
-    (isIncomplete(notesOf(container.config)) && MISSING_FILE.test(output));
+    (isIncomplete(notesOf(container.config).filter((note) => !note.startsWith(PIP_NOTE))) &&
+      MISSING_FILE.test(output));
   if (isExcused)
     core.runtime.notice(
       app.name,

@@ -5,7 +5,8 @@ const SOCKET = 'localAddress localPort family lookup';
 /** By module: the functions, and the options that they ignore. */
 const IGNORED = {
   child_process: {
-    'spawn spawnSync exec execSync execFile execFileSync fork': 'argv0 detached uid gid timeout killSignal maxBuffer execArgv serialization',
+    'spawn spawnSync exec execSync execFile execFileSync fork':
+      'argv0 detached uid gid timeout killSignal maxBuffer execArgv serialization',
   },
   dns: { resolve4: 'ttl' },
   fs: {
@@ -15,11 +16,17 @@ const IGNORED = {
     'readFile writeFile watch watchFile': 'signal interval',
   },
   http: { 'request get': SOCKET + ' socketPath createConnection' },
-  net: { 'connect createConnection': SOCKET + ' keepAlive signal onread', createServer: 'pauseOnConnect keepAlive' },
+  net: {
+    'connect createConnection': SOCKET + ' keepAlive signal onread',
+    createServer: 'pauseOnConnect keepAlive',
+  },
   querystring: { parse: 'maxKeys' },
   readline: { createInterface: 'completer signal history' },
   vm: { 'runInContext runInNewContext runInThisContext': 'timeout' },
-  zlib: { 'gzip gzipSync deflate deflateSync createGzip createDeflate gunzipSync inflateSync': 'level dictionary maxOutputLength windowBits strategy' },
+  zlib: {
+    'gzip gzipSync deflate deflateSync createGzip createDeflate gunzipSync inflateSync':
+      'level dictionary maxOutputLength windowBits strategy',
+  },
 };
 const reported = new Set();
 function report(subject, option, name) {
@@ -42,7 +49,8 @@ module.exports = (subject, exported) => {
         return run.apply(this, args);
       };
       for (const key of Reflect.ownKeys(run))
-        if (key !== 'prototype') Object.defineProperty(checked, key, { value: run[key], configurable: true });
+        if (key !== 'prototype')
+          Object.defineProperty(checked, key, { value: run[key], configurable: true });
       exported[name] = checked;
     }
 };

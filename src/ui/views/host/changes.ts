@@ -51,7 +51,7 @@ const SIGNALS: Readonly<Record<string, string>> = {
 const missing = (list: readonly string[], from: readonly string[]) =>
   list.find((each) => !from.includes(each));
 export const isUp = ({ state }: HostContainer) =>
-  /^(running|healthy|unhealthy|starting|paused)$/.test(state);
+  /^(running|placeholder|healthy|unhealthy|starting|paused)$/.test(state);
 
 function stateEffect(old: HostContainer, now: HostContainer, has: (action: string) => boolean) {
   if (now.state === 'out of memory' && old.state !== now.state && isUp(old))

@@ -153,7 +153,9 @@ function serviceOf(service: Service, hue: string, tasks: readonly [Task, Tile][]
   const { Name = '', Mode, Labels, TaskTemplate } = service.Spec;
   const isJob = Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
   const wanted = tasks.filter(([task]) => isWanted(task));
-  const running = tasks.filter(([, { state }]) => state === (isJob ? 'complete' : 'running'));
+  const running = tasks.filter(([, { state }]) =>
+    isJob ? state === 'complete' : state === 'running' || state === 'placeholder',
+  );
   const slots = new Set(wanted.map(([, { name }]) => name)).size;
   return {
     ...{ id: service.ID, name: Name, label: shortName(service), stack: Labels?.[STACK_LABEL], hue },
