@@ -13,7 +13,7 @@ const LONG = [
   ['examples', 'memory', 'packs', 'saved-by-tests'],
   ['beyond', 'image-lab', 'offline'],
   ['class', 'front-end', 'scorm'],
-  ['large'],
+  ['incidents', 'large'],
   ['compose', 'lab', 'own-labs', 'own-project', 'real-guide'],
   ['rescue', 'school', 'sequels', 'step-screen'],
 ];

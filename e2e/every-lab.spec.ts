@@ -5,7 +5,7 @@
 import { expect, test } from '@playwright/test';
 import { ownLab, ownLabIds } from '../src/testing/own-labs';
 import { sample } from '../src/testing/sample';
-import type { Lab } from '../src/labs/lab';
+import { isIncident, type Lab } from '../src/labs/lab';
 import { SEQUELS } from '../src/labs/sequels';
 import { Learner, type Hands } from './learner';
 
@@ -13,7 +13,7 @@ import { Learner, type Hands } from './learner';
 const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];
 
 function handsFor({ id, path }: Lab): Hands[] {
-  if (path === 'challenges') return ['typing'];
+  if (path === 'challenges' || isIncident({ path })) return ['typing'];
   return TYPED.includes(id) ? ['clicking', 'typing'] : ['clicking'];
 }
 

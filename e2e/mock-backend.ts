@@ -56,7 +56,7 @@ function shell(message: ToCluster, heard: string[]): FromCluster[] {
   const prompt = `[${node}] ~ # `;
   if (message.kind === 'terminal-open') return [{ kind: 'terminal', terminal, data: prompt }];
   const line = message.data.trim();
-  if (line !== 'stty -echo') heard.push(`${node}$ ${line}`);
+  if (line !== 'unset HISTFILE; stty -echo') heard.push(`${node}$ ${line}`);
   // The lab guide runs scripts in its own shell, and expects markers in the output where each script starts
   // and ends.
   const mark = /^echo (drydock-\d+)/.exec(line)?.[1];

@@ -13,12 +13,14 @@ import {
   isFirstVisit,
   optionsFromAddress,
   putPromptFirst,
+  resolveOnCall,
   runToGoOn,
   startSession,
 } from './ui';
 
 const place = document.getElementById('root')!;
 const begin = () => {
+  resolveOnCall();
   const options = optionsFromAddress(location.search);
   const start = async (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
     const { nodes } = run ?? options;

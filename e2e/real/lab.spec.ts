@@ -35,6 +35,20 @@ test('the stack lab on real engines', async ({ page }) => {
   await playSequel(page, '04-stack-rolled-back');
 });
 
+test('two incidents in a row on the same real nodes', async ({ page }) => {
+  for (const lab of ['41-requests-hang&variation=6', '39-one-node-missing&variation=2']) {
+    await openPage(page, `${joinLink()}&lab=${lab}`);
+    await page.getByRole('button', { name: 'Clear the nodes and set up' }).click();
+    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
+      timeout: 300_000,
+    });
+    await expect(page.locator('.guide [role="alert"]')).toHaveText([]);
+    await expect(page.locator('.board')).toContainText('node3 ready');
+    await page.getByRole('button', { name: 'Do it for me' }).click();
+    await expect(page.locator('.incident-line')).toContainText('Resolved', { timeout: 120_000 });
+  }
+});
+
 test('a returning member gets the same cluster', async ({ page }) => {
   await openPage(page, joinLink());
   await type(

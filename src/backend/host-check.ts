@@ -48,6 +48,7 @@ const FOR_LABS: Needs = [
   ['redis-server', 'redis-server'],
   ['docker-registry', 'docker-registry'],
   ['killall', 'psmisc'],
+  ['nc', 'netcat-openbsd'],
 ];
 
 /** The programs needed to attach to a remote swarm. Each terminal then runs in a sandbox on this host. */

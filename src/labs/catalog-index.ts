@@ -21,6 +21,7 @@ const KNOWN_PATHS = new Map([
   ['swarm', ['Know Docker, new to Swarm', 'Services, updates, stacks, secrets']],
   ['inside', ['Here for Raft and gossip', 'Elections, quorum, failure detection']],
   ['challenges', ['Challenges', 'A goal, and no commands']],
+  ['incidents', ['Troubleshooting', 'Real incidents: find the cause']],
 ]);
 
 /** The learning paths in display order: those in `KNOWN_PATHS`, then any others, with their ID as the title. */

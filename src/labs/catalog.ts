@@ -3,6 +3,8 @@
  * build extracts it from each lab's front matter (scripts/build/lab-catalog.ts). Titles and summaries load later,
  * from catalog-index.ts.
  */
+import { isIncident } from './lab';
+
 export interface LabEntry {
   readonly id: string;
   readonly nodes: number;
@@ -10,6 +12,8 @@ export interface LabEntry {
   readonly seed: number;
   readonly engine?: string;
   readonly path?: string;
+  /** The number of variations, if the lab has any. */
+  readonly variations?: number;
   /**
    * `renumbered` and `stepCount` map progress saved in a lab's first edition to its current steps (editions.ts).
    */
@@ -20,3 +24,7 @@ export interface LabEntry {
 declare const DRYDOCK_LABS: readonly LabEntry[];
 
 export const LAB_CATALOG: readonly LabEntry[] = DRYDOCK_LABS;
+
+/** Large clusters and incidents don't reopen just because they were the lab of the last visit. */
+export const startsOnRequest = (lab: LabEntry | undefined): boolean =>
+  lab !== undefined && (lab.managers !== undefined || isIncident(lab));

@@ -15,6 +15,7 @@ test('each learning path ends with a project and a review quiz', () => {
     ['swarm', 'project', 'review'],
     ['inside', 'project', 'review'],
     ['challenges', 'challenge', 'challenge'],
+    ['incidents', 'challenge', 'challenge'],
   ]);
 });
 

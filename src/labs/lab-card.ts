@@ -1,5 +1,5 @@
 /** A lab's card: the text, search terms and thumbnail data that the build extracts for the catalog. */
-import { solutionOf, type Lab, type PictureBox } from './lab';
+import { isIncident, solutionOf, type Lab, type PictureBox } from './lab';
 
 export interface LabCard {
   readonly id: string;
@@ -43,11 +43,12 @@ export function cardOf(lab: Lab): LabCard {
   const { id, title, minutes, summary = '', keywords = [], requires = [] } = lab;
   const path = lab.path?.toLowerCase() ?? 'more';
   const ending = (['project', 'review'] as const).find((word) => id.endsWith(`-${word}`));
-  const kind = path === 'challenges' ? 'challenge' : (ending ?? 'lesson');
+  const kind = path === 'challenges' || isIncident(lab) ? 'challenge' : (ending ?? 'lesson');
   const parts = lab.steps.flatMap((step) => step.parts);
   const lines = [
     ...parts.flatMap((part) => (part.kind === 'command' ? part.command.text : [])),
-    ...solutionOf(lab).flatMap((line) => {
+    // A search result would give away an incident's fix.
+    ...(isIncident(lab) ? [] : solutionOf(lab)).flatMap((line) => {
       if (line.kind === 'chaos') return `chaos ${line.line}`;
       return line.kind === 'command' ? line.command.text : [];
     }),

@@ -172,6 +172,26 @@ export interface LabStep {
   readonly hints: readonly string[];
   /** The step's solution, without headings. */
   readonly solution: readonly SolutionLine[];
+  /** Checks that must pass at the start of the step. Only verification runs them. */
+  readonly evidence?: readonly Check[];
+  readonly alternatives?: readonly LabAlternative[];
+  /** Set by plays.ts when it has replaced the solution with one that the checks must reject. */
+  readonly mustFail?: boolean;
+}
+
+/** Something else that a learner might try in a step. Verification plays it to test the step's checks. */
+export interface LabAlternative {
+  readonly title: string;
+  readonly mustFail: boolean;
+  readonly solution: readonly SolutionLine[];
+}
+
+export interface LabVariation {
+  /** Counted from 1. */
+  readonly number: number;
+  readonly count: number;
+  /** The number of choices in the first line of the `vary` block. Variations 1 to `cases` have one each. */
+  readonly cases: number;
 }
 
 export interface LabSettings {
@@ -217,8 +237,13 @@ export interface Lab extends LabSettings {
   readonly run?: string;
   /** Markdown that is shown after the last step, to sum up the lab's commands. */
   readonly recap?: string;
+  readonly variation?: LabVariation;
   readonly steps: readonly LabStep[];
 }
+
+/** Whether a lab is a troubleshooting challenge, whose cause the page must not give away. */
+export const isIncident = ({ path }: { readonly path?: string | undefined }): boolean =>
+  path === 'incidents';
 
 /**
  * Returns the file that a line of the lab's solution writes. A step may offer several versions of a file,

@@ -14,9 +14,9 @@ export async function builtInFiles(id: string): Promise<Map<string, string>> {
 }
 
 /** Loads a built-in lab. Rejects if its files can't be loaded. */
-export async function openLab(id: string): Promise<Lab> {
+export async function openLab(id: string, variation?: number): Promise<Lab> {
   const files = await builtInFiles(id);
-  return parseLab(id, files.get(LAB_FILE) ?? '', files);
+  return parseLab(id, files.get(LAB_FILE) ?? '', files, variation);
 }
 
 /** Builds a lab from `files`: file contents by path, which may include other labs' files. */

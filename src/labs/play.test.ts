@@ -9,12 +9,13 @@ import { sample } from '../testing/sample';
 import { InlineCluster } from '../host/inline';
 import { RELEASES, versionNamed } from '../api/versions';
 import { allLabs } from './every-lab';
-import type { Lab } from './lab';
+import { isIncident, type Lab } from './lab';
 import { SEQUELS } from './sequels';
 
 type Play = readonly [id: string, engine: string, lab: Lab];
 
-const LABS = allLabs();
+/** incidents.test.ts plays the incidents. */
+const LABS = allLabs().filter((lab) => !isIncident(lab));
 
 /** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
 function withSequel(lab: Lab): Lab {

@@ -21,6 +21,8 @@ const lacks = (image: string) => ({
 });
 const NO_PROXY = 'the nginx image is a placeholder that cannot proxy requests';
 const NO_SYSTEMCTL = 'the nodes do not have systemctl';
+/** The actual reason would give away the incident's cause. */
+const NO_SPOILER = 'this incident needs software that the nodes do not have';
 
 export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
   Object.entries({
@@ -57,5 +59,17 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
     },
     '15-front-door': { step: 'Route requests by path', why: NO_PROXY },
     '17-linuxkit': { step: 'Build a minimal system', why: 'it needs linuxkit and its images' },
+    '32-after-the-audit': {
+      step: 'Bring the site back',
+      why: 'the nginx image is a placeholder',
+      where: 'with the default images',
+    },
+    '33-false-alarm': {
+      step: 'Stop the false alarm',
+      why: NO_SPOILER,
+      where: 'in some variations',
+    },
+    '34-database-down': { step: 'Recover the database', ...lacks('postgres') },
+    '40-cannot-join': { step: 'Add the new server', why: NO_SPOILER, where: 'in some variations' },
   }),
 );

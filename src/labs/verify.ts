@@ -3,8 +3,8 @@
  * and verifies that each check fails before its step and passes after it. The caller provides the cluster.
  */
 import type { NodeScreen, RequestReport } from '../api';
-import { fileOf, shellName } from './lab';
-import type { Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
+import { fileOf, isIncident, shellName } from './lab';
+import type { Check, Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import { hasObject } from './objects';
 import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
@@ -57,6 +57,10 @@ const SECOND = 1_000_000;
 /** Timeout for a lab command to finish, and for a lab check to pass. */
 const PATIENCE_US = 90 * SECOND;
 const LOOK_US = SECOND / 4;
+/** The interval between runs of evidence and of an incident's checks. Both look for a lasting state. */
+const SLOW_LOOK_US = 4 * SECOND;
+/** The pauses between the looks that verify that a rejected solution doesn't pass. */
+const REJECT_PAUSES_US = [SECOND, 9 * SECOND, 20 * SECOND];
 const SCRIPT_US = 20 * SECOND;
 const COLUMNS = 200;
 const ROWS = 40;
@@ -134,6 +138,7 @@ class Player {
 
   async playStep(step: LabStep): Promise<readonly VerifyFailure[]> {
     await this.prepare(step.setup, step.line);
+    for (const check of step.evidence ?? []) await this.findEvidence(check);
     this.unproven = assumptionsOf(step);
     await this.look(true);
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
@@ -145,7 +150,8 @@ class Player {
       await this.play(step, line);
       await this.look(false);
     }
-    if (this.failures.length === 0) await this.settle(step);
+    if (this.failures.length === 0)
+      await (step.mustFail ? this.expectRejection(step) : this.settle(step));
     return this.failures;
   }
 
@@ -179,6 +185,27 @@ class Player {
       }
     }
     await this.pass(() => false, LOOK_US);
+  }
+
+  private async findEvidence(check: Check): Promise<void> {
+    const { script, sentence, line = 1 } = check;
+    const end = this.machines.now + SCRIPT_US;
+    while (this.failures.length === 0) {
+      const command = script && scriptCommand(await this.fill(script.text));
+      const answer = script && (await this.machines.attempt(script.node, command!, SCRIPT_US));
+      if (answer ? answer.exitCode === 0 : check.evaluate(this.view()).done) return;
+      if (this.machines.now < end) await this.pass(() => false, SLOW_LOOK_US);
+      else this.fail(line, `the evidence is missing: ${sentence}`, answer?.stderr.trimEnd());
+    }
+  }
+
+  private async expectRejection({ line }: LabStep): Promise<void> {
+    for (const pause of REJECT_PAUSES_US) {
+      await this.pass(() => false, pause);
+      await this.look(true);
+      if (this.progress.results.every(({ done }) => done))
+        return this.fail(line, 'the checks pass, but should reject this');
+    }
   }
 
   private async play(step: LabStep, line: SolutionLine): Promise<void> {
@@ -247,7 +274,7 @@ class Player {
     for (;;) {
       await this.look(true);
       if (isDone() || this.machines.now >= end) break;
-      await this.pass(() => false, LOOK_US);
+      await this.pass(() => false, isIncident(this.lab) ? SLOW_LOOK_US : LOOK_US);
     }
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
       if (!this.progress.results[i]!.done)

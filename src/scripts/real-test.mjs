@@ -30,7 +30,13 @@ const programs = [
 if (!programs.every((path) => existsSync(join('/usr', path)))) {
   run('apt-get', 'update', '-qq');
   const packages = ['docker.io', 'nftables', 'busybox-static', 'curl', 'openssl', 'bubblewrap'];
-  packages.push('python3-flask', 'python3-pip-whl', 'docker-registry', 'redis-server');
+  packages.push(
+    'python3-flask',
+    'python3-pip-whl',
+    'docker-registry',
+    'redis-server',
+    'netcat-openbsd',
+  );
   run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', ...packages);
 }
 // Arguments after `--` go to the backend: npm run real:test -- --driver docker

@@ -1,5 +1,5 @@
 /** The rules that every built-in lab follows, beyond being valid (docs/labs.md#add-a-built-in-lab). */
-import type { Lab, LabPart, LabStep } from '../labs/lab';
+import { isIncident, type Lab, type LabPart, type LabStep } from '../labs/lab';
 
 /** The pace of a careful learner, for estimating a lab's duration: words read and actions done per minute. */
 const WORDS_A_MINUTE = 130;
@@ -30,8 +30,13 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
     'has at least three keywords': keywords.length >= 3,
     'requires built-in labs, or none':
       requires?.every((id) => id !== lab.id && labs.some((other) => other.id === id)) ?? false,
-    'says in its introduction what you will be able to do': /\bable to\b/.test(lab.intro),
-    'has a prediction': has('prediction'),
+    // An introduction or a prediction would give away an incident's cause.
+    ...(isIncident(lab)
+      ? incidentRules(lab)
+      : {
+          'says in its introduction what you will be able to do': /\bable to\b/.test(lab.intro),
+          'has a prediction': has('prediction'),
+        }),
     'has a task': has('task'),
     'has a recap': isQuiz(lab) || lab.recap !== undefined,
     'takes 5 to 15 minutes': lab.minutes >= 5 && lab.minutes <= 15,
@@ -46,6 +51,24 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
     broken(stepRules(step, isQuiz(lab), labs)).map((rule) => `"${step.title}" ${rule}`),
   );
   return [...broken(rules), ...inSteps];
+}
+
+function incidentRules({ steps, setup, variation, recap = '' }: Lab) {
+  const { parts, checks, hints, evidence = [], alternatives = [] } = steps[0]!;
+  return {
+    'has one step, which starts with a quoted report':
+      steps.length === 1 && textsOf(parts)[0]!.startsWith('> '),
+    'shows no command': parts.every(({ kind }) => kind !== 'command'),
+    // A check stays passed, so separate checks could each pass at a different time.
+    'has a single check script': checks.length === 1 && checks[0]!.script !== undefined,
+    'has three hints': hints.length === 3 && !hints.includes(''),
+    'has variations and evidence': variation !== undefined && evidence.length > 0,
+    'accepts another fix, and rejects a wrong one':
+      new Set(alternatives.map(({ mustFail }) => mustFail)).size === 2,
+    'has a debrief': /Cause:[^]*Evidence:[^]*Prevention:/.test(recap),
+    'uses no chaos fault, which `chaos list` would give away':
+      !JSON.stringify(setup).includes('chaos'),
+  };
 }
 
 const broken = (rules: Record<string, boolean>) =>

@@ -3,7 +3,8 @@ import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Lab } from '../labs';
-import { readLab } from '../labs/format/read-lab';
+import { parseLab } from '../labs/format/read-lab';
+import { playsOf, type LabPlay } from '../labs/plays';
 
 export const LABS = fileURLToPath(new URL('../labs/content', import.meta.url));
 
@@ -21,12 +22,14 @@ function filesIn(folder: string): string[] {
 
 export const ownLabIds = (): string[] => namesIn(LABS).sort();
 
-export function ownLab(id: string): Lab {
+export const ownLab = (id: string): Lab => ownVariation(id, 1);
+
+export const ownPlays = (id: string): LabPlay[] => playsOf((number) => ownVariation(id, number));
+
+export function ownVariation(id: string, number: number): Lab {
   const names = filesIn(join(LABS, id));
   const files = new Map(names.map((name) => [name, readFileSync(join(LABS, id, name), 'utf8')]));
-  const { lab, problems } = readLab(id, files.get('lab.md') ?? '', files);
-  if (!lab) throw new Error(`${id}: ${problems.map(({ text }) => text).join(', ')}`);
-  return lab;
+  return parseLab(id, files.get('lab.md') ?? '', files, number);
 }
 
 /**

@@ -2,6 +2,7 @@
 import './theme/tokens.css';
 import './theme/base.css';
 import type { TabRun } from './runs/tab-run';
+export { resolveOnCall } from './incident/resolve-on-call';
 export { isFirstVisit } from './opening/first-visit';
 export { runToGoOn } from './runs/tab-run';
 export { putPromptFirst } from './state/first-prompt';

@@ -43,6 +43,7 @@ const MADE_OF = [
   '/usr/sbin/dockerd',
   '/usr/bin/dockerd',
   '/usr/bin/busybox',
+  '/usr/bin/nc',
   '/usr/bin/python3',
   '/usr/bin/docker-registry',
   '/usr/bin/redis-server',

@@ -10,10 +10,11 @@ import { readDemo } from '../../labs/demos/read-demo';
 import { readRun } from '../../ui/share/read-run';
 import { InlineCluster } from '../../host/inline';
 import { LAB_FILE, type LabProblem } from '../../labs/format/problems';
-import { readLab } from '../../labs/format/read-lab';
+import { parseLab, readLab } from '../../labs/format/read-lab';
 import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
 import { shellName, type Lab } from '../../labs/lab';
 import { NEEDS_US, needsScript } from '../../labs/needs';
+import { playsOf, type LabPlay } from '../../labs/plays';
 import { verifyLab, type VerifyFailure } from '../../labs/verify';
 import { scriptCommand } from '../../labs/script';
 import { RELEASES, versionNamed } from '../../api/versions';
@@ -139,11 +140,18 @@ async function judge(
   if (left?.length) print(`  not imported: ${left.join('; ')}`);
   for (const problem of problems) print(problemLine(problem, file));
   if (!lab || problems.some(({ isError }) => isError)) return false;
+  let plays: LabPlay[];
+  try {
+    plays = playsOf((variation) => (variation === 1 ? lab : parseLab(id, text, beside, variation)));
+  } catch (error) {
+    return failed(error);
+  }
   if (read) return true;
   const engines = engine ?? lab.engine;
   let isRight = true;
   for (const name of engines === undefined ? RELEASES : [engines])
-    isRight = (await prove(lab, name, type).catch(failed)) && isRight;
+    for (const play of type ? plays.slice(0, 1) : plays)
+      isRight = (await prove(play, name, type).catch(failed)) && isRight;
   return isRight;
 }
 
@@ -159,8 +167,8 @@ function failed(error: unknown): false {
 const problemLine = ({ file, line, text, isError }: LabProblem, main: string) =>
   `  ${isError ? 'WRONG ' : 'advice'} ${file === LAB_FILE ? main : file}, line ${line}: ${text}`;
 
-async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<boolean> {
-  print(`  Docker ${engine}`);
+async function prove({ name, lab }: LabPlay, engine: string, onlyTypes: boolean): Promise<boolean> {
+  print(`  Docker ${engine}${name && `, ${name}`}`);
   const { seed, nodes, managers } = lab;
   const shared = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof shared === 'string') {

@@ -22,10 +22,19 @@ const SPELL_CHECKED = [
   'picture',
 ] as const;
 /**
- * All lab block types. The last four aren't spell-checked, because existing labs may use similar words as code
+ * All lab block types. The others aren't spell-checked, because existing labs may use similar words as code
  * languages: `bash` would be reported as a typo of `task`.
  */
-export const BLOCKS = [...SPELL_CHECKED, 'show', 'task', 'recap', 'whatif'] as const;
+export const BLOCKS = [
+  ...SPELL_CHECKED,
+  'show',
+  'task',
+  'recap',
+  'whatif',
+  'evidence',
+  'accept',
+  'reject',
+] as const;
 /** Only failure demos have `play` blocks. */
 type BlockKind = (typeof BLOCKS)[number] | 'play';
 

@@ -5,7 +5,16 @@
  */
 import { MAX_COPIED_NODES } from '../../api';
 import { readWhatIf } from '../demos/what-if';
-import type { Check, Lab, LabAct, LabPart, LabShow, LabStep, SolutionLine } from '../lab';
+import type {
+  Check,
+  Lab,
+  LabAct,
+  LabAlternative,
+  LabPart,
+  LabShow,
+  LabStep,
+  SolutionLine,
+} from '../lab';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readSettings } from './front-matter';
 import { markdownNodes } from './markdown-nodes';
@@ -24,6 +33,7 @@ import {
 import { readQuestion } from './question';
 import { readShow } from './show';
 import { readSolution, type Placed } from './solution';
+import { applyVariation } from './variations';
 
 /** The contents of a lab's files, keyed by their path within the lab's folder. */
 export type LabFiles = ReadonlyMap<string, string>;
@@ -43,6 +53,8 @@ interface Draft {
   readonly recap: string[];
   solution: Placed[] | undefined;
   show?: LabShow;
+  evidence?: Check[];
+  alternatives?: LabAlternative[];
 }
 
 const draftOf = (title: string, line: number): Draft => ({
@@ -50,9 +62,15 @@ const draftOf = (title: string, line: number): Draft => ({
   solution: undefined,
 });
 
-export function readLab(id: string, source: string, beside: LabFiles = new Map()): LabReading {
+export function readLab(
+  id: string,
+  source: string,
+  beside: LabFiles = new Map(),
+  variationNumber = 1,
+): LabReading {
   const problems = new Problems(LAB_FILE);
-  const all = plainText(source, problems).split('\n');
+  const written = plainText(source, problems).split('\n');
+  const { lines: all, variation } = applyVariation(written, variationNumber, problems);
   const { settings, title, length, startLine } = readSettings(all, problems);
   const lines = all.fill('', 0, length);
   const nodes = markdownNodes(lines, problems);
@@ -92,6 +110,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
     },
     ...(run === undefined ? {} : { run }),
     ...(recap === '' ? {} : { recap }),
+    ...(variation && { variation }),
     steps: steps.map((step) => stepOf(step, problems)),
   };
   const sorted = problems.all.toSorted((a, b) => a.line - b.line);
@@ -99,8 +118,8 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
 }
 
 /** Parses a lab that must be valid. Throws `LabError` for the first error. */
-export function parseLab(id: string, source: string, beside?: LabFiles): Lab {
-  const { lab, problems } = readLab(id, source, beside);
+export function parseLab(id: string, source: string, beside?: LabFiles, variation?: number): Lab {
+  const { lab, problems } = readLab(id, source, beside, variation);
   const wrong = problems.find(({ isError }) => isError);
   if (wrong || !lab) throw new LabError(wrong ? problemText(id, wrong) : id);
   return lab;
@@ -148,6 +167,11 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       return void step.parts.push({ kind: 'whatif', text });
     case 'check':
       return append(step.checks, readChecks(block, reading));
+    case 'evidence':
+      return append((step.evidence ??= []), readChecks(block, reading));
+    case 'accept':
+    case 'reject':
+      return void (step.alternatives ??= []).push(readAlternative(block, step.title, problems));
     case 'hint':
       return void step.hints.push(text);
     case 'task':
@@ -172,6 +196,17 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       append((step.solution ??= []), lines);
     }
   }
+}
+
+function readAlternative(block: Block, step: string, problems: Problems): LabAlternative {
+  const lines = readSolution(block.lines, block.line + 1, step, problems);
+  for (const { line } of lines.filter(({ value }) => value.kind === 'write'))
+    problems.error(line, 'only a solution can use "write": create the file with a command');
+  return {
+    title: block.rest || `line ${block.line}`,
+    mustFail: block.block === 'reject',
+    solution: lines.map(({ value }) => value),
+  };
 }
 
 /** Reads a separate solution file, whose headings match the step titles. */

@@ -13,7 +13,7 @@ tree=/var/lib/drydock-kernel/$1/tree
 
 packages=linux-image-amd64,kmod,iproute2,procps,e2fsprogs,libstdc++6,libatomic1
 packages=$packages,docker.io,nftables,busybox-static,curl,openssl$more
-packages=$packages,psmisc,python3-flask,python3-pip-whl,redis-server,docker-registry
+packages=$packages,psmisc,netcat-openbsd,python3-flask,python3-pip-whl,redis-server,docker-registry
 if [ "$(cat "$tree/packages" 2>/dev/null)" != "$packages" ]; then
   rm -rf "$tree" "$tree.new"
   mkdir -p "${tree%/*}"

@@ -4,18 +4,27 @@
  * guide says that a step can't be done in real mode, the lab must pass up to that step and fail there.
  */
 import { cpus, loadavg } from 'node:os';
+import { parseArgs } from 'node:util';
+import { solutionOf } from '../../labs/lab';
+import type { LabPlay } from '../../labs/plays';
 import { REAL_LIMITS } from '../../labs/real-limits';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';
 import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
-import { ownLab, ownLabIds } from '../own-labs';
+import { ownLabIds, ownPlays } from '../own-labs';
 import { exitOnHelp } from '../usage';
 
-exitOnHelp(`Usage:  npm run real:labs -- [LAB...]
+exitOnHelp(`Usage:  npm run real:labs -- [OPTIONS] [LAB...]
 
-Verify labs on real engines, all of them by default (requires root)`);
+Verify labs on real engines, all of them by default (requires root)
+
+Options:
+  --plays PATTERN   Play the variations and alternative fixes whose names match
+                    this regular expression, such as "variation 2$", or "." for
+                    all. By default, only the first variation's solution is played
+  --serial          Run one cluster at a time`);
 
 /**
  * Number of labs to run at once. Labs mostly wait, but a busy host runs fewer, because load would delay the
@@ -24,23 +33,34 @@ Verify labs on real engines, all of them by default (requires root)`);
 const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
 
 const checks = new Checks();
-const named = process.argv.slice(2);
-const waiting = named.length > 0 ? named : ownLabIds();
+const { values, positionals: named } = parseArgs({
+  allowPositionals: true,
+  options: { plays: { type: 'string' }, serial: { type: 'boolean' } },
+});
+const waiting = (named.length > 0 ? named : ownLabIds()).flatMap((id) =>
+  ownPlays(id).filter(({ name }, i) =>
+    values.plays ? new RegExp(values.plays).test(name || id) : i === 0,
+  ),
+);
+let started = 0;
 await withGround(async (ground) => {
   const playOn = async () => {
-    for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
-      await play(ground, id).catch((error: unknown) => checks.check(id, false, String(error)));
+    for (let next = waiting.shift(); next; next = waiting.shift()) {
+      const { id } = next.lab;
+      await play(ground, next).catch((error: unknown) => checks.check(id, false, String(error)));
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, playOn));
+  await Promise.all(Array.from({ length: values.serial ? 1 : AT_ONCE }, playOn));
 });
 checks.end();
 
-async function play(ground: Prepared, id: string): Promise<void> {
-  const lab = ownLab(id);
-  const limit = REAL_LIMITS.get(id);
+async function play(ground: Prepared, { name, lab }: LabPlay): Promise<void> {
+  const id = name === '' ? lab.id : `${lab.id}, ${name}`;
+  const limit = REAL_LIMITS.get(lab.id);
+  if (name.includes('accepts') && JSON.stringify(solutionOf(lab)).includes('systemctl'))
+    return console.log(`skip   ${id}: the nodes do not have systemctl`);
   // Real mode can't start a large swarm, so the page would run such a lab on its usual three nodes.
-  const cluster = await makeCluster(ground, `lab-${id}`, lab.managers ? 3 : lab.nodes);
+  const cluster = await makeCluster(ground, `lab-${++started}`, lab.managers ? 3 : lab.nodes);
   try {
     for await (const { title, failures } of verifyLab(lab, realMachines(cluster))) {
       const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useIsPhone } from '../phone/use-is-phone';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
+import { hidesCause, useLab } from '../guide/lab-store';
 import '../views/view.css';
 import { COMPONENTS } from '../views/components';
 import { VIEW_KEYS } from '../views/names';
@@ -14,6 +15,7 @@ import { ViewBar, useViewTitle } from './ViewBar';
 import './canvas.css';
 
 const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
+const StatusBoard = lazyPart(() => import('../incident/StatusBoard').then((m) => m.StatusBoard));
 const Workshop = lazyPart(() => import('../workshop/Workshop').then((m) => m.Workshop));
 const RequestStrip = lazyPart(() => import('../traffic/RequestStrip').then((m) => m.RequestStrip));
 
@@ -28,12 +30,14 @@ export function Canvas({ first, isFixed = false }: Props) {
   const view = usePage((s) => s.view);
   const web = usePage((s) => s.web);
   const workshop = usePage((s) => s.workshopOpen);
-  const label = useViewTitle();
-  const View = COMPONENTS[view];
-  const key = VIEW_KEYS.find((name) => COMPONENTS[name] === View)!;
+  const isHidden = useLab(hidesCause);
+  const title = useViewTitle();
+  const label = isHidden ? 'Monitoring' : title;
+  const View = isHidden ? StatusBoard : COMPONENTS[view];
+  const key = VIEW_KEYS.find((name) => COMPONENTS[name] === View);
   return (
     <section className="canvas" aria-label="Cluster">
-      {!isFixed && <ViewBar />}
+      {!isFixed && !isHidden && <ViewBar />}
       <div className="canvas-view" role="tabpanel" aria-label={label}>
         <Boundary name={`The ${label} view`} key={key}>
           <View />
@@ -49,8 +53,8 @@ export function Canvas({ first, isFixed = false }: Props) {
           <Workshop />
         </Boundary>
       )}
-      <Requests />
-      <Footer first={first} />
+      {!isHidden && <Requests />}
+      {!isHidden && <Footer first={first} />}
     </section>
   );
 }

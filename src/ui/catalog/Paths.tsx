@@ -1,7 +1,9 @@
 /** The catalog's entry points, one for each learning path, and the labs of the selected path. */
+import { isIncident } from '../../labs';
 import { LAB_PATHS, type LabPath } from '../../labs/catalog-index';
 import { Tabs } from '../controls/Tabs';
 import type { LabRecords } from '../guide/lab-records';
+import { GoOnCall } from '../incident/GoOnCall';
 import { plural } from '../state/words';
 import { LabList } from './LabList';
 import { formatMinutes, statusOf } from './next-lab';
@@ -28,6 +30,12 @@ export function Paths({ records, selected, onSelect }: Props) {
         onSelect={onSelect}
       />
       <div role="tabpanel" aria-label={title}>
+        {isIncident({ path: selected }) && (
+          <GoOnCall
+            title="Go on call"
+            note="Get a random incident. Names, nodes and causes vary."
+          />
+        )}
         <LabList items={labs.map((lab) => ({ lab }))} records={records} isPath />
       </div>
     </>

@@ -1,16 +1,18 @@
 /** The end of a lab: its summary and recap, and what to do next. */
 import { ArrowRight } from 'lucide-react';
-import { isThrough, SEQUELS, type Lab } from '../../labs';
+import { isIncident, isThrough, SEQUELS, type Lab } from '../../labs';
 import { labCard } from '../../labs/catalog-index';
 import { formatMinutes, nextLab } from '../catalog/next-lab';
+import { GoOnCall } from '../incident/GoOnCall';
 import { setCatalog, setDesk, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
 import { beginLab, goOnWithLab } from './lab-loading';
-import { isAssigned, useLab } from './lab-store';
+import { isAssigned, urlOption, useLab } from './lab-store';
 import { Prose } from './Prose';
 
-export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) {
+export function Finished({ lab: { id, ending, recap, path } }: { readonly lab: Lab }) {
   const isInAssignment = useLab(isAssigned);
+  const heading = isIncident({ path }) ? 'Debrief' : 'Recap';
   const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
   return (
     <>
@@ -20,8 +22,8 @@ export function Finished({ lab: { id, ending, recap } }: { readonly lab: Lab }) 
         <p>You skipped most of the steps, so the lab isn’t marked as done.</p>
       )}
       {recap !== undefined && (
-        <section className="guide-recap" aria-label="Recap">
-          <h2>Recap</h2>
+        <section className="guide-recap" aria-label={heading}>
+          <h2>{heading}</h2>
           <Prose markdown={recap} />
         </section>
       )}
@@ -41,10 +43,12 @@ function NextSteps({ id, isSkipped }: { readonly id: string; readonly isSkipped:
   const isForeign = useLab((s) => s.isForeign);
   const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
   const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
+  const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
   const goOn = sequel ? goOnWithLab : beginLab;
   return (
     <>
-      {next && (
+      {isOnCall && <GoOnCall title="Take another incident" />}
+      {next && !isOnCall && (
         <>
           <h2>Up next, on {sequel ? 'this' : 'a new'} cluster</h2>
           <button type="button" className="guide-on" onClick={() => goOn(next.id)}>

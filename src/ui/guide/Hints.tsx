@@ -5,6 +5,7 @@ import { fileOf, type LabStep, type SolutionLine } from '../../labs';
 import { nameOf } from '../state/shells';
 import { CommandBlock } from './CommandBlock';
 import { FileBlock } from './FileBlock';
+import { useLab } from './lab-store';
 import { Prose } from './Prose';
 
 /** How many hints of a step are shown. The solution counts as one more. */
@@ -12,6 +13,7 @@ export const useShownHints = create<{ step?: LabStep; count: number }>(() => ({ 
 
 /** Reveals the step's next hint, unless `most` are shown already. Either way, scrolls to the hints. */
 export function showHint(step: LabStep, most = Infinity): void {
+  useLab.setState({ isHinted: true });
   useShownHints.setState(({ step: last, count }) => {
     const before = last === step ? count : 0;
     return { step, count: before < most ? before + 1 : before };

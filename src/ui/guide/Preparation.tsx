@@ -1,12 +1,15 @@
 /** The status of a lab's setup. On real nodes, nothing runs until the user has reviewed it. */
+import { clearNodes, isIncident } from '../../labs';
 import { host } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
 import { rebuild } from './catch-up';
 import { RebuildWarning } from './CatchUpStatus';
 import { prepareStep } from './lab-steps';
 import { useLab } from './lab-store';
 
 export function Preparation() {
-  const { preparation, lab, progress, prepared } = useLab();
+  const { preparation, lab, progress, prepared, isForeign } = useLab();
+  const nodes = useCluster((s) => s.nodes);
   if (preparation === undefined) return null;
   if (preparation === 'runs') {
     return (
@@ -29,22 +32,47 @@ export function Preparation() {
       </div>
     );
   }
+  // An external lab's setup is always shown in full, whatever its path.
+  const isSpoiler = isIncident(lab) && !isForeign;
+  const cleanup = isSpoiler ? clearNodes(nodes.map(({ name }) => name)) : [];
   const acts = [
+    ...cleanup,
     ...(prepared.includes(-1) ? [] : lab.setup),
     ...(lab.steps[progress.step]?.setup ?? []),
   ];
+  const listing = acts.map((act, i) => (
+    <code key={i}>
+      {act.kind === 'file' && `${act.file.node}: write ${act.file.path}\n${act.file.text}`}
+      {act.kind === 'script' && `${act.node}: ${act.text}`}
+      {act.kind === 'chaos' && `chaos ${act.line}`}
+    </code>
+  ));
   return (
     <div className="guide-earlier" role="alert">
-      <p>This lab wants to run the following setup on your real nodes:</p>
-      {acts.map((act, i) => (
-        <code key={i}>
-          {act.kind === 'file' && `${act.file.node}: write ${act.file.path}\n${act.file.text}`}
-          {act.kind === 'script' && `${act.node}: ${act.text}`}
-          {act.kind === 'chaos' && `chaos ${act.line}`}
-        </code>
-      ))}
-      <button type="button" onClick={() => prepareStep(true)}>
-        Allow setup
+      {isSpoiler ? (
+        <>
+          <p>
+            This incident needs empty nodes. Its setup <strong>deletes</strong> the swarm,
+            containers, images, volumes, networks, firewall rules and <b>/srv</b> files on your real
+            nodes, and then breaks something.
+          </p>
+          <details>
+            <summary>Show the setup, which gives away the cause</summary>
+            {listing}
+          </details>
+        </>
+      ) : (
+        <>
+          <p>This lab wants to run the following setup on your real nodes:</p>
+          {listing}
+        </>
+      )}
+      <button
+        type="button"
+        disabled={isSpoiler && nodes.length === 0}
+        onClick={() => prepareStep(true, cleanup)}
+      >
+        {isSpoiler ? 'Clear the nodes and set up' : 'Allow setup'}
       </button>
       <button type="button" onClick={() => useLab.setState({ preparation: undefined })}>
         Skip setup

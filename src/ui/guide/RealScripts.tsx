@@ -1,5 +1,5 @@
 /** A notice in real mode that a step's check scripts run on the nodes themselves, not on a copy. */
-import type { LabStep } from '../../labs';
+import { isIncident, type LabStep } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { allow, mayRun, useAllowed } from './allowed-scripts';
 import { refresh } from './lab-checks';
@@ -8,6 +8,7 @@ import { useLab } from './lab-store';
 export function RealScripts({ step }: { readonly step: LabStep }) {
   useAllowed();
   const isForeign = useLab((s) => s.isForeign);
+  const isInIncident = useLab((s) => isIncident(s.lab));
   const scripts = [
     ...step.checks.flatMap(({ script }) => script ?? []),
     ...step.parts.flatMap((part) => ('question' in part && part.question.asks) || []),
@@ -24,6 +25,7 @@ export function RealScripts({ step }: { readonly step: LabStep }) {
         This step is checked by scripts. They run on your real nodes, so any changes they make are
         permanent.
       </p>
+      {isInIncident && <p>Real nodes have no journal. The daemon’s log is /var/log/dockerd.log.</p>}
       {asked.map(({ node, text }, i) => (
         <code key={i}>
           {node}: {text}

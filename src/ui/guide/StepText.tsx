@@ -1,6 +1,6 @@
 /** A lab step: its text, commands, files and questions, its goals, and its hints. */
 import { useMemo } from 'react';
-import { goalOf, NOT_YET, type Lab, type LabProgress, type LabStep } from '../../labs';
+import { goalOf, isIncident, NOT_YET, type Lab, type LabProgress, type LabStep } from '../../labs';
 import { Picture } from '../challenge/Picture';
 import { lazyPart } from '../faults/lazy-part';
 import { CheckLine } from './CheckLine';
@@ -15,6 +15,7 @@ import { RealScripts } from './RealScripts';
 import { useLab } from './lab-store';
 import { WhatIfButton } from './WhatIfButton';
 
+const IncidentLine = lazyPart(() => import('../incident/IncidentLine').then((m) => m.IncidentLine));
 const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
 
 interface Props {
@@ -28,6 +29,7 @@ export function StepText({ lab, step, shown }: Props & { readonly shown: number 
   return (
     <>
       <Earlier />
+      {isIncident(lab) && <IncidentLine />}
       {intro !== '' && (
         <div className="guide-intro">
           <ProseHtml html={intro!} />
@@ -51,7 +53,7 @@ interface PartProps {
 }
 
 function Part({ step, at, html }: PartProps) {
-  const isChallenge = useLab((s) => s.lab.path === 'challenges');
+  const isChallenge = useLab((s) => s.lab.path === 'challenges' || isIncident(s.lab));
   const part = step.parts[at]!;
   if (part.kind === 'prose') return <ProseHtml html={html} />;
   if (part.kind === 'command') return <CommandBlock command={part.command} />;

@@ -59,7 +59,8 @@ function openShell(node: string): Shell {
   });
   const shell: Shell = { line, printed: '', busy: Promise.resolve() };
   shells.set(node, shell);
-  line.write('stty -echo\r');
+  // The guide's scripts must not show up in the learner's shell history.
+  line.write('unset HISTFILE; stty -echo\r');
   return shell;
 }
 

@@ -1,6 +1,7 @@
 /** Evaluates the step's checks whenever the terminals or the cluster change. */
 import {
   evaluateStep,
+  isIncident,
   isThrough,
   noteEntered,
   notePrinted,
@@ -66,10 +67,18 @@ export function lookSoon(afterMs = LOOK_MS): void {
 }
 
 function look(): void {
-  if (isBusy()) return takePrinted();
+  if (isBusy() || isBeforeIncident()) return takePrinted();
   const open = evaluateChecks();
   if (open.length > 0) void askScripts(open, hasNewOutput);
   hasNewOutput = false;
+}
+
+/** An incident's check could pass before its setup has broken anything, also after a rewind. */
+function isBeforeIncident(): boolean {
+  const { lab, preparation, starts } = useLab.getState();
+  const { clock, knownUntil } = useCluster.getState();
+  const isRewound = knownUntil !== undefined && clock.now < (starts[0]?.at ?? 0);
+  return isIncident(lab) && (preparation !== undefined || isRewound);
 }
 
 function takePrinted(): void {
@@ -112,4 +121,6 @@ async function askScripts(checks: readonly Check[], isNews: boolean): Promise<vo
   // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);
   if (asked === entered && !isBusy()) evaluateChecks(answers);
+  // A fix can take effect later without any visible change, as when a node rejoins gossip.
+  if (isIncident(useLab.getState().lab)) lookSoon(LATER_MS);
 }

@@ -40,7 +40,7 @@ export async function loadText(): Promise<void> {
       ? await (await import('../workshop/foreign')).openForeignLab(asked.id, savedFiles)
       : {
           lab: await afterFirstPrompt(async () =>
-            (await import('../../labs/texts')).openLab(asked.id),
+            (await import('../../labs/texts')).openLab(asked.id, variationOf(asked.id, saved)),
           ),
           files: undefined,
           demo: undefined,
@@ -57,6 +57,15 @@ export async function loadText(): Promise<void> {
     const trouble = error instanceof Error ? error.message : String(error);
     if (currentLab() === asked) useLab.setState({ trouble, isLoading: false });
   }
+}
+
+/** The variation of a built-in lab that a saved run used, or else the one in the URL. */
+function variationOf(id: string, saved: Partial<SavedLab> | undefined): number {
+  const linked = urlOption('lab') === id ? urlOption('variation') : null;
+  const asked = (saved ? saved.variation : linked) ?? 1;
+  const [number, count] = [Number(asked), entryOf(id)?.variations ?? 1];
+  if (Number.isInteger(number) && number >= 1 && number <= count) return number;
+  throw new Error(`its variation must be a number from 1 to ${count}`);
 }
 
 function takeText(lab: Lab, files: LabFileList | undefined, work?: Partial<LabState>): void {
@@ -136,6 +145,7 @@ export function labToSave(): object {
     ({
       ...{ edition: EDITION, id: lab.id, files, progress, visited, reached, done, assisted },
       ...{ prepared, due, starts, isStarted, isTouched, isSetupIncomplete },
+      ...{ variation: lab.variation?.number, isHinted: state.isHinted },
     } satisfies SavedLab)
   );
 }
@@ -192,6 +202,8 @@ export function restartLab(id: string): void {
   if (currentMode() === 'real') return chooseLab(id);
   const address = new URL(location.href);
   address.searchParams.set('lab', id);
+  if (id !== urlOption('lab'))
+    for (const name of ['oncall', 'variation']) address.searchParams.delete(name);
   const { engine, managers } = entryOf(id) ?? {};
   const isResized = id !== urlOption('lab') && (managers || address.searchParams.has('managers'));
   if (useLab.getState().isForeign || isResized)

@@ -1,5 +1,5 @@
 /** Entering a step: its setup, and the progress that is stored for the next visit. */
-import { goToStep, isThrough, stepDone, type Lab, type LabProgress } from '../../labs';
+import { goToStep, isThrough, stepDone, type Lab, type LabAct, type LabProgress } from '../../labs';
 import { tabRun } from '../runs/tab-run';
 import { currentMode } from '../state/cluster';
 import { useCommands } from '../state/command-store';
@@ -9,8 +9,11 @@ import { needsSolution, useLab } from './lab-store';
 import type { LabWork } from './saved-lab';
 import { markStart } from './step-clock';
 
-/** Runs the step's setup (files, commands and faults) unless it has already run. */
-export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
+/** Runs the step's setup (files, commands and faults) unless it has already run. `first` runs before it. */
+export function prepareStep(
+  isAllowed = currentMode() === 'simulated',
+  first: readonly LabAct[] = [],
+): void {
   const { lab, progress, prepared } = useLab.getState();
   const setups = [-1, progress.step].filter((step) => !prepared.includes(step));
   if (setups.length === 0 || lab.steps.length === 0) return;
@@ -23,7 +26,7 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   if (isEmpty) return void markStart().catch(() => undefined);
   useLab.setState({ preparation: 'runs', isStarted: true });
   void import('./prepare').then(
-    ({ prepare }) => prepare(acts, run),
+    ({ prepare }) => prepare([...first, ...acts], run),
     (error: Error) => useLab.setState({ preparation: error }),
   );
 }

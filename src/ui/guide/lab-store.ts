@@ -1,9 +1,11 @@
 /** The current lab and its progress. Its settings are available at startup, and its text loads lazily. */
 import { create } from 'zustand';
 import {
+  isIncident,
   LAB_CATALOG,
   noteAnswer,
   startLab,
+  startsOnRequest,
   type FirstAnswer,
   type Lab,
   type LabEntry,
@@ -71,6 +73,7 @@ export function beginning(lab: Lab, isForeign: boolean) {
     ...{ progress: startLab(lab), visited: {}, reached: 0, done: [], assisted: [] },
     ...{ prepared: [], due: [], starts: {}, isStarted: true, isTouched: false },
     earlier: 0,
+    isHinted: false,
   };
 }
 
@@ -108,8 +111,22 @@ export function isTaskNear({
   progress: { step, results },
 }: LabState): boolean {
   const isOpen = hasTask(steps[step]) && results.some(({ done }) => !done);
-  return path === 'challenges' || isOpen || hasTask(steps[step + 1]);
+  return path === 'challenges' || isIncident({ path }) || isOpen || hasTask(steps[step + 1]);
 }
+
+/** Whether the checks of the lab's last step have passed, or the learner is past that step. */
+export const isResolved = ({ lab: { steps }, progress, reached }: LabState): boolean =>
+  steps.length > 0 &&
+  (reached === steps.length ||
+    (progress.step === steps.length - 1 && progress.results.every(({ done }) => done)));
+
+/** Whether the page must hide everything that could give away an incident's cause. */
+export const hidesCause = (state: LabState): boolean =>
+  isIncident(state.lab) &&
+  state.lab.id !== DRAFT &&
+  state.trouble === '' &&
+  !state.isHinted &&
+  !isResolved(state);
 
 /** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */
 export function foreignId(): string | undefined {
@@ -125,7 +142,7 @@ export function withoutText(entry: LabEntry): Lab {
 /** The lab named in the URL (`?lab=02-images`), or the one from the last visit, or the default. */
 function firstLab(): LabEntry {
   const last = stored(LAST_LAB);
-  const asked = urlOption('lab') ?? (entryOf(last)?.managers ? null : last);
+  const asked = urlOption('lab') ?? (startsOnRequest(entryOf(last)) ? null : last);
   return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOG[0]!;
 }
 

@@ -26,7 +26,14 @@ const progressAt = (step: number, finished = false) => ({
 });
 const start = { at: 5, input: 2, due: [] };
 const WORK = {
-  ...{ isStarted: true, isTouched: true, progress: progressAt(1), reached: 2, done: [0] },
+  ...{
+    isStarted: true,
+    isTouched: true,
+    isHinted: true,
+    progress: progressAt(1),
+    reached: 2,
+    done: [0],
+  },
   ...{ visited: { 0: progressAt(0), 2: progressAt(2) }, assisted: [1], prepared: [-1, 0, 1, 2] },
   ...{ due: [{ at: 9, line: 'crash node1' }], starts: { 1: start } },
 };

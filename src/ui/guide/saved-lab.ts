@@ -39,6 +39,8 @@ export interface LabWork {
   readonly reached: number;
   /** Whether a command was entered or a file written in that step. */
   readonly isTouched: boolean;
+  /** Whether the learner has asked for a hint anywhere in the lab. */
+  readonly isHinted: boolean;
   /** The steps that the learner completed. */
   readonly done: readonly number[];
   /** The steps whose solution the guide played. */
@@ -54,6 +56,7 @@ export type LabFileList = readonly (readonly [path: string, text: string])[];
 export interface SavedLab extends LabWork {
   readonly edition: number;
   readonly id: string;
+  readonly variation: number | undefined;
   readonly files: LabFileList | undefined;
   readonly isSetupIncomplete: boolean;
 }
@@ -87,6 +90,7 @@ const SAVED = z.object({
   visited: byIndex(PROGRESS),
   reached: z.catch(count, 0),
   isTouched: z.catch(z.boolean(), true),
+  isHinted: flag,
   done: optional(z.array(count)),
   assisted: listOf(count),
   prepared: optional(z.array(z.int())),
@@ -119,9 +123,9 @@ export function readSavedLab(
   const progress = fitted(saved.progress, lab);
   const reached = Math.max(progress.step, Math.min(saved.reached, length));
   const visited = Object.values(saved.visited).filter(({ step }) => step <= reached);
-  const { isStarted, isTouched, due, starts } = saved;
+  const { isStarted, isTouched, isHinted, due, starts } = saved;
   return {
-    ...{ isStarted, isTouched, due, starts, progress, reached },
+    ...{ isStarted, isTouched, isHinted, due, starts, progress, reached },
     visited: Object.fromEntries(visited.map((each) => [each.step, fitted(each, lab)])),
     ...{ done: steps(saved.done), assisted: steps(saved.assisted) },
     prepared: steps(saved.prepared ?? [-1, progress.step]),

@@ -1,13 +1,15 @@
 /** The inspector, if something is selected. Its code loads on first use, or while the page is idle. */
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
+import { hidesCause, useLab } from '../guide/lab-store';
 import { usePage } from '../state/page-store';
 
 const Inspector = lazyPart(() => import('./Inspector').then((m) => m.Inspector));
 
 export function LazyInspector() {
   const selected = usePage((s) => s.selection !== undefined);
-  if (!selected) return null;
+  const isHidden = useLab(hidesCause);
+  if (!selected || isHidden) return null;
   return (
     <Boundary name="The inspector">
       <Inspector />

@@ -5,8 +5,9 @@
 import { X } from 'lucide-react';
 import { useMemo } from 'react';
 import { create } from 'zustand';
+import { isIncident } from '../../labs';
 import { CommandBlock } from '../guide/CommandBlock';
-import { useLab } from '../guide/lab-store';
+import { hidesCause, useLab } from '../guide/lab-store';
 import { interrupt } from '../guide/run-command';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, screensBefore, useCommands, type CommandRecord } from '../state/command-store';
@@ -31,8 +32,9 @@ export function RemarkNote() {
   const isDone = useLab((s) => s.progress.results.every(({ done }) => done));
   const isGuided = usePage((s) => s.guide === 'lab');
   const lastBefore = useLab((s) => s.lastBefore);
+  const isHidden = useLab(hidesCause);
   const found = useMemo(() => {
-    const known = { screens, unread, isChallenge: lab.path === 'challenges' };
+    const known = { screens, unread, isChallenge: lab.path === 'challenges' || isIncident(lab) };
     if (!last) return undefined;
     const typed = useCommands.getState().commands.map(({ text }) => text);
     const lesson = isGuided ? { ...lessonOf(lab, step, last.node), typed, isDone } : undefined;
@@ -42,7 +44,7 @@ export function RemarkNote() {
       (change === last ? undefined : find(change, { ...known, isPast: true }))
     );
   }, [last, change, screens, unread, printed, lab, step, isDone, isGuided, lastBefore]);
-  if (!found || closed === found.id) return null;
+  if (!found || isHidden || closed === found.id) return null;
   const { text, command, interrupts } = found.remark;
   return (
     <aside className="remark" aria-label="Tip" role="note">

@@ -2,7 +2,7 @@
  * The page's cluster. It is created before the first render, so that its workers load in parallel with React. Import
  * nothing heavier than the stores here.
  */
-import { LAB_CATALOG, type LabEntry } from '../../labs';
+import { LAB_CATALOG, startsOnRequest, type LabEntry } from '../../labs';
 import { isLarge } from '../../api';
 import { versionNamed } from '../../api/versions';
 import type { ClusterHost, SimulatedHost, Topic } from '../../host';
@@ -66,8 +66,7 @@ function labOf(asked: string | null): LabEntry | undefined {
   const entry = (id: string | null) => LAB_CATALOG.find((each) => each.id === id);
   try {
     const lab = entry(asked ?? localStorage.getItem('drydock.lab'));
-    // A large cluster starts only on request.
-    return asked === null && lab?.managers ? undefined : lab;
+    return asked === null && startsOnRequest(lab) ? undefined : lab;
   } catch {
     // Without storage there was no last visit.
     return entry(asked);

@@ -1,5 +1,6 @@
 /** The expanded timeline: the last three minutes, with lanes for Raft, tasks, requests and commands. */
 import { useMemo } from 'react';
+import { hidesCause, useLab } from '../guide/lab-store';
 import { useIsPhone } from '../phone/use-is-phone';
 import { lastChange } from '../state/command-store';
 import { Branches } from './Branches';
@@ -13,6 +14,7 @@ const NAMES_PX = 104;
 export function Timeline() {
   const { now, end, done, commands } = useRunSoFar();
   const phone = useIsPhone();
+  const isHidden = useLab(hidesCause);
   const range = useMemo(() => rangeOf(end, now), [end, now]);
   const labels = labelsOf(commands, range, innerWidth - NAMES_PX);
   const latest = lastChange(done);
@@ -24,7 +26,7 @@ export function Timeline() {
         <span>Requests</span>
       </div>
       <Scrubber label="Timeline" range={range} now={now} end={end}>
-        <Lanes range={range} />
+        {!isHidden && <Lanes range={range} />}
         <ol className="timeline-commands" aria-label="Your commands">
           {labels.map(({ command, left, text }) => (
             <li

@@ -40,6 +40,9 @@ const BLOCK_DETAILS: Readonly<Record<(typeof BLOCKS)[number], string>> = {
   show: 'the view and the objects to highlight',
   task: 'a goal without its command',
   recap: 'a summary after the last step',
+  evidence: 'a script that verifies the setup',
+  accept: 'another fix that the checks must accept',
+  reject: 'a wrong fix that the checks must reject',
   whatif: 'two copies of the cluster, side by side',
 };
 

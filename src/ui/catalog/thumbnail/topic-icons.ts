@@ -25,6 +25,7 @@ import {
   Scissors,
   ScrollText,
   Server,
+  Siren,
   Split,
   Undo2,
   Unplug,
@@ -33,6 +34,7 @@ import {
   Zap,
   type LucideIcon,
 } from 'lucide-react';
+import { isIncident } from '../../../labs';
 import type { LabCard } from '../../../labs/catalog-index';
 
 const TOPICS: readonly (readonly [RegExp, LucideIcon])[] = [
@@ -68,7 +70,8 @@ const TOPICS: readonly (readonly [RegExp, LucideIcon])[] = [
 ];
 
 /** The icon for the topic at the start of the lab's title, or else for its other words or its keywords. */
-export function topicIcon({ kind, title, keywords }: LabCard): LucideIcon {
+export function topicIcon({ kind, title, keywords, path }: LabCard): LucideIcon {
+  if (isIncident({ path })) return Siren;
   if (kind === 'project') return Flag;
   if (kind === 'review') return ListChecks;
   const icons = [title.split(':')[0]!, title, ...keywords].map(

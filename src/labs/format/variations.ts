@@ -1,0 +1,96 @@
+/**
+ * A lab's variations (docs/incidents.md#variations). A `vary` block lists the choices, and a variation takes one
+ * choice from each line. The text is filled in before it is parsed, and every line keeps its number.
+ */
+import type { LabVariation } from '../lab';
+import type { Problems } from './problems';
+
+/** Every variation gets verified, so their number is limited. */
+const MAX_VARIATIONS = 100;
+const MAX_LINE_LENGTH = 200;
+const NAME = /^[a-z][a-z-]*$/;
+/** Matches `{name}`, but not the shell's `${name}`, curl's `%{name}` or a template's `{{name}}`. */
+const PLACEHOLDER = /(?<![$%{])\{([a-z][a-z-]*)\}/g;
+const CONDITION = /^\{if ([^}]+)\} ?(.*)$/;
+
+interface Row {
+  readonly names: readonly string[];
+  /** Each choice has one value for each name. */
+  readonly choices: readonly (readonly string[])[];
+}
+
+const split = (text: string, separator: string) => text.split(separator).map((it) => it.trim());
+
+/** Returns the lines of variation `number`, counted from 1. A lab without a `vary` block is unchanged. */
+export function applyVariation(
+  source: string[],
+  number: number,
+  problems: Problems,
+): { lines: string[]; variation?: LabVariation } {
+  const start = source.findIndex((line) => /^(```|~~~)vary\s*$/.test(line));
+  const end = source.findIndex((line, i) => i > start && /^(```|~~~)\s*$/.test(line));
+  if (start < 0 || end < 0) return { lines: source };
+  const rows = source
+    .slice(start + 1, end)
+    .flatMap((text, i) => readRow(text, start + 2 + i, problems) ?? []);
+  const values = new Map<string, string>();
+  let count = 1;
+  for (const { names, choices } of rows) {
+    const choice = choices[Math.floor((number - 1) / count) % choices.length]!;
+    for (const [i, name] of names.entries()) {
+      if (values.has(name)) problems.error(start + 1, `"${name}" is defined twice`);
+      values.set(name, choice[i]!);
+    }
+    count *= choices.length;
+  }
+  if (count > MAX_VARIATIONS)
+    problems.error(start + 1, `a lab can have at most ${MAX_VARIATIONS} variations`);
+  if (number > count)
+    problems.error(start + 1, `there is no variation ${number}: this lab has ${count}`);
+  const cases = rows[0]?.choices.map(([first]) => first!) ?? [''];
+  const text = source.map((line, i) => (i >= start && i <= end ? '' : line));
+  const lines = selectCase(text, cases, cases[(number - 1) % cases.length]!, problems).map((line) =>
+    line.replace(PLACEHOLDER, (whole, name: string) => values.get(name) ?? whole),
+  );
+  return { lines, variation: { number, count, cases: cases.length } };
+}
+
+function readRow(text: string, line: number, problems: Problems): Row | undefined {
+  if (text.trim() === '') return undefined;
+  if (text.length > MAX_LINE_LENGTH)
+    return void problems.error(line, `this line is longer than ${MAX_LINE_LENGTH} characters`);
+  const [, left = '', right = ''] = /^([^:]*):(.*)$/.exec(text) ?? [];
+  const names = split(left, ',');
+  const choices = split(right, '|').map((choice) => split(choice, ','));
+  const isComplete = (choice: string[]) => choice.length === names.length && !choice.includes('');
+  if (names.every((name) => NAME.test(name)) && choices.every(isComplete))
+    return { names, choices };
+  return void problems.error(
+    line,
+    'each choice needs one value for each name, for example: app, port: shop, 8080 | blog, 8090',
+  );
+}
+
+/** Empties the lines that belong to other cases: `{if CASE} text`, and those between `{if CASE}` and `{end}`. */
+function selectCase(lines: string[], cases: string[], chosen: string, problems: Problems) {
+  let section: { line: number; isKept: boolean } | undefined;
+  const selected = lines.map((line, i) => {
+    if (line.trimEnd() === '{end}') {
+      if (!section) problems.error(i + 1, 'this {end} has no {if}');
+      section = undefined;
+      return '';
+    }
+    const [, list, text = line] = CONDITION.exec(line) ?? [];
+    const named = list === undefined ? [chosen] : split(list, ',');
+    for (const name of named.filter((each) => !cases.includes(each)))
+      problems.error(i + 1, `unknown case "${name}": the cases are ${cases.join(', ')}`);
+    const isKept = named.includes(chosen) && section?.isKept !== false;
+    if (list !== undefined && text.trim() === '') {
+      if (section) problems.error(i + 1, `the {if} on line ${section.line} needs an {end} first`);
+      section = { line: i + 1, isKept };
+    }
+    return isKept ? text : '';
+  });
+  if (section) problems.error(section.line, 'this {if} has no {end}');
+  return selected;
+}

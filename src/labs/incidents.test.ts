@@ -1,0 +1,58 @@
+/** Tests of the built-in incidents: every variation and alternative fix, and the draw of on-call mode. */
+import { expect, test } from 'vitest';
+import { RELEASES, versionNamed } from '../api/versions';
+import { verifyAll } from '../bin/labs/inline-machines';
+import { InlineCluster } from '../host/inline';
+import { brokenRules } from '../testing/lab-rules';
+import { ownPlays } from '../testing/own-labs';
+import { sample } from '../testing/sample';
+import { allLabs } from './every-lab';
+import { goalOf, isIncident } from './lab';
+import { cardOf } from './lab-card';
+import { drawIncident } from './on-call';
+
+const LABS = allLabs();
+const PLAYS = LABS.filter(isIncident).flatMap(({ id }) => ownPlays(id));
+const VARIATIONS = PLAYS.filter(({ name }) => /^variation \d+$/.test(name)).map(({ lab }) => lab);
+const CAUSES =
+  /firewall|iptables|vxlan|gossip|4789|7946|2377|subnet|pool|inode|symlink|mount|permission|read-only|ipv6|clock|certificate|live-restore|credential|registry|login|secret|config/i;
+
+test('every variation follows the rules, and names no cause before its hints', () => {
+  for (const lab of VARIATIONS) {
+    const { title, parts, checks } = lab.steps[0]!;
+    expect(brokenRules(lab, LABS), lab.id).toEqual([]);
+    expect(JSON.stringify([cardOf(lab), title, parts, checks.map(goalOf)])).not.toMatch(CAUSES);
+    expect(JSON.stringify(lab)).not.toMatch(/(?<![$%{])\{[a-z]+\}/);
+  }
+});
+
+test('a seed always draws the same incident, and the seeds cover every variation', () => {
+  const draw = () => Array.from({ length: 1000 }, (_, seed) => drawIncident(String(seed)));
+  expect(draw()).toEqual(draw());
+  expect(new Set(draw().map(({ id, variation }) => `${id} ${variation}`))).toEqual(
+    new Set(VARIATIONS.map(({ id, variation }) => `${id} ${variation!.number}`)),
+  );
+});
+
+const CASES = PLAYS.flatMap(({ name, lab }) =>
+  (lab.engine ? [lab.engine] : RELEASES).map((engine) => [lab.id, name, engine, lab] as const),
+);
+const PLAYED = sample('variations and alternative fixes of incidents', CASES, {
+  oneIn: 59,
+  pathOf: ([id]) => `src/labs/content/${id}`,
+});
+
+test.each(PLAYED)('%s, %s (Docker %s)', async (_id, _name, engine, lab) => {
+  const { seed, nodes } = lab;
+  const cluster = new InlineCluster({
+    seed,
+    nodes,
+    hub: 'real',
+    engineVersion: versionNamed(engine)!,
+  });
+  const limits = () => cluster.exec('node1', 'chaos limits').stdout;
+  const before = cluster.clone().exec('node1', 'chaos limits').stdout;
+  expect((await verifyAll(lab, cluster)).map(({ failures }) => failures)).toEqual([[]]);
+  // The page shows notices even during an incident, so one from the setup could give away the cause.
+  expect(limits()).toBe(before);
+});

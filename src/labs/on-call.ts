@@ -1,0 +1,11 @@
+/** On-call mode, which draws an incident and one of its variations from a seed (docs/incidents.md). */
+import { RandomStream } from '../lib/base';
+import { LAB_CATALOG } from './catalog';
+import { isIncident } from './lab';
+
+export function drawIncident(seed: string): { readonly id: string; readonly variation: number } {
+  const random = new RandomStream(0, `on call ${seed}`);
+  const incidents = LAB_CATALOG.filter(isIncident);
+  const { id, variations = 1 } = incidents[random.below(incidents.length)]!;
+  return { id, variation: 1 + random.below(variations) };
+}
