@@ -81,3 +81,8 @@ it("doesn't count rules as applied while their sandbox is missing", () => {
   const statusWith = (addresses: string) => spawnSync('sh', [script, 'lb_none', addresses]).status;
   expect([statusWith('10.0.0.4'), statusWith('')]).toEqual([1, 0]);
 });
+
+it('a network that a manager knows but has no task in needs no addresses', () => {
+  const order = meshOrder({ Id: 'gu6b4crj4a30', Ingress: false, Containers: null }, []);
+  expect(order).toMatchObject({ sandbox: 'lb_gu6b4crj4', addresses: '', ports: '' });
+});

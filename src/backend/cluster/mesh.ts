@@ -18,8 +18,11 @@ import type { Machine } from './machine';
 export interface MeshNetwork {
   readonly Id: string;
   readonly Ingress: boolean;
-  /** The network's endpoints, including that of its load balancer sandbox (a network namespace). */
-  readonly Containers: Readonly<Record<string, { readonly EndpointID: string }>>;
+  /**
+   * The network's endpoints, including that of its load balancer sandbox (a network namespace). Null on a manager
+   * that runs no task in the network.
+   */
+  readonly Containers: Readonly<Record<string, { readonly EndpointID: string }>> | null;
   readonly Services?: Readonly<Record<string, MeshService>>;
 }
 
@@ -115,7 +118,7 @@ export function meshOrder(
       leads.push(`meta l4proto { ${protocols.join(', ')} } th dport ${port} ${lead}`);
     }
   }
-  const made = Object.values(network.Containers).map(({ EndpointID }) => EndpointID);
+  const made = Object.values(network.Containers ?? {}).map(({ EndpointID }) => EndpointID);
   const rules = [
     // The endpoint IDs change when the sandbox is recreated and loses its rules. Including them here makes
     // the rules differ, so they are applied again.
