@@ -8,8 +8,7 @@ import { prepareStep } from './lab-steps';
 import { useLab } from './lab-store';
 
 export function Preparation() {
-  const { preparation, lab, progress, prepared, isForeign } = useLab();
-  const nodes = useCluster((s) => s.nodes);
+  const { preparation, progress } = useLab();
   if (preparation === undefined) return null;
   if (preparation === 'runs') {
     return (
@@ -32,6 +31,12 @@ export function Preparation() {
       </div>
     );
   }
+  return <SetupRequest />;
+}
+
+function SetupRequest() {
+  const { lab, progress, prepared, isForeign } = useLab();
+  const nodes = useCluster((s) => s.nodes);
   // An external lab's setup is always shown in full, whatever its path.
   const isSpoiler = isIncident(lab) && !isForeign;
   const cleanup = isSpoiler ? clearNodes(nodes.map(({ name }) => name)) : [];
