@@ -300,5 +300,11 @@ export const HIDDEN_LIMITS: ByRelease<readonly string[]> = {
   '28': ['KernelMemory', 'KernelMemoryTCP'],
 };
 
+/** Whether a container without an IPv6 network has ::1, as it does since Docker 26. */
+export const IPV6_LOOPBACK: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** Whether Docker's filter rules are in DOCKER-FORWARD instead of FORWARD. */
+export const FORWARD_CHAIN: ByRelease<boolean> = { '20.10': false, '28': true };
+
 /** Whether a container's MAC address on a bridge is derived from its IP address. Otherwise it is random. */
 export const MAC_FOLLOWS_IP: ByRelease<boolean> = { '20.10': true, '28': false };

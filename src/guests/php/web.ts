@@ -281,7 +281,7 @@ export function* ownServer(
     2,
     `[${timeText(unixUs)}] PHP ${start.env['PHP_VERSION'] ?? '8.2.12'} Development Server (http://${place}) started\n`,
   );
-  return yield* listen(site, host === 'localhost' ? '127.0.0.1' : host, Number(port));
+  return yield* listen(site, host.replace(/^\[|\]$/g, ''), Number(port));
 }
 
 /** `apache2-foreground` of the images with Apache. */
@@ -331,7 +331,7 @@ export function* phpFpm(start: ProcessStart): Sys<number> {
   let server = start.resume as SocketServer<ProcessStart['env']> | undefined;
   if (!server) {
     yield* catchSignals(['TERM', 'INT', 'QUIT']);
-    const listener = yield* sys.listen('0.0.0.0', FPM_PORT);
+    const listener = yield* sys.listen('::', FPM_PORT);
     const { unixUs } = yield* sys.clock();
     const [, day = '', month = '', year = '', time = ''] = httpDate(unixUs)
       .replace(',', '')

@@ -26,7 +26,7 @@ export function* busyboxHttpd(start: ProcessStart): Sys<number> {
   let state = start.resume as (ServerState & { readonly root: string }) | undefined;
   if (!state) {
     const root = (option('-h') ?? (yield* sys.getcwd())).replace(/\/$/, '');
-    const listener = yield* sys.attempt(sys.listen('0.0.0.0', port));
+    const listener = yield* sys.attempt(sys.listen('::', port));
     if (listener instanceof SysError) {
       yield* sys.write(2, 'httpd: bind: Address already in use\n');
       return 1;

@@ -85,8 +85,8 @@ export function* flowProxy({ resume }: ProcessStart): Sys<number> {
   let state = resume as ServerState | undefined;
   if (!state) {
     yield* catchSignals(['TERM', 'INT']);
-    const listener = yield* sys.listen('0.0.0.0', 80);
-    const listeners = [yield* sys.listen('0.0.0.0', API_PORT)];
+    const listener = yield* sys.listen('::', 80);
+    const listeners = [yield* sys.listen('::', API_PORT)];
     yield* sys.write(2, 'Starting "Docker Flow: Proxy" (a simplified version for Drydock)\n');
     state = { listener, listeners, connections: [], accepted: 0 };
   }

@@ -133,7 +133,7 @@ function* greet(
   let state = start.resume as ServerState | undefined;
   if (!state) {
     yield* catchSignals(['TERM', 'INT']);
-    const listener = yield* sys.listen('0.0.0.0', port);
+    const listener = yield* sys.listen('::', port);
     yield* sys.write(greeting.kind === 'host' || greeting.kind === 'search' ? 1 : 2, hello);
     state = { listener, connections: [], accepted: 0 };
   }

@@ -42,7 +42,7 @@ export function* memcached(start: ProcessStart): Sys<number> {
     yield* catchSignals(['TERM', 'INT']);
     const at = start.argv.indexOf('-p');
     const port = at < 0 ? 11211 : Number(start.argv[at + 1]);
-    const listener = yield* sys.attempt(sys.listen('0.0.0.0', port));
+    const listener = yield* sys.attempt(sys.listen('*', port));
     if (listener instanceof SysError) {
       yield* sys.write(2, 'bind(): Address in use\nfailed to listen on TCP port\n');
       return 71;

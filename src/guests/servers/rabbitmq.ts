@@ -51,7 +51,7 @@ export function* rabbitmqServer(start: ProcessStart): Sys<number> {
     yield* log(`home dir       : ${DATA}`);
     const error = yield* sys.attempt(sys.sleep(BOOT_US), 'EINTR');
     if (error instanceof SysError) return 0;
-    const listener = yield* sys.listen('0.0.0.0', PORT);
+    const listener = yield* sys.listen('::', PORT);
     yield* log(`started TCP listener on [::]:${PORT}`);
     const isManaged = yield* hasManagement();
     if (isManaged) {

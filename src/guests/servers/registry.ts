@@ -116,7 +116,7 @@ function* begin(start: ProcessStart, path: string): Sys<State | number> {
   yield* log(config, 'info', 'using inmemory blob descriptor cache');
   const [, host = '', port = '5000'] = /^(.*):(\d+)$/.exec(address) ?? [];
   const bound = host === '' || host === '[::]' ? '0.0.0.0' : host;
-  const listener = yield* sys.attempt(sys.listen(bound, Number(port)));
+  const listener = yield* sys.attempt(sys.listen(bound === '0.0.0.0' ? '::' : bound, Number(port)));
   if (listener instanceof SysError) {
     const reason = `listen tcp ${address}: bind: address already in use`;
     yield* log(config, 'fatal', reason);

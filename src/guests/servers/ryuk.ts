@@ -28,7 +28,7 @@ export function* ryuk({ resume }: ProcessStart): Sys<number> {
   let state = resume as State | undefined;
   if (!state) {
     yield* catchSignals(['TERM', 'INT']);
-    const listener = yield* sys.listen('0.0.0.0', PORT);
+    const listener = yield* sys.listen('::', PORT);
     yield* say(`Starting on port ${PORT}...`);
     yield* say('Started!');
     state = { listener, clients: [], filters: [], patienceUs: FIRST_US };

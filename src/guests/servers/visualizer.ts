@@ -28,7 +28,7 @@ export function* swarmVisualizer(start: ProcessStart): Sys<number> {
   let state = start.resume as ServerState | undefined;
   if (!state) {
     yield* catchSignals(['TERM', 'INT']);
-    const listener = yield* sys.listen('0.0.0.0', PORT);
+    const listener = yield* sys.listen('::', PORT);
     state = { listener, connections: [], accepted: 0 };
   }
   yield* serve(state, start.env['CTX_ROOT'] ?? '/', answer, start.resume !== undefined);

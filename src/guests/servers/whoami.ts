@@ -28,7 +28,7 @@ export function* whoami(start: ProcessStart): Sys<number> {
   let state = start.resume as ServerState | undefined;
   if (!state) {
     yield* catchSignals(['TERM', 'INT']);
-    const listener = yield* sys.listen('0.0.0.0', port);
+    const listener = yield* sys.listen('::', port);
     const { unixUs } = yield* sys.clock();
     const iso = new Date(Math.floor(unixUs / 1000)).toISOString();
     const stamp = `${iso.slice(0, 10).replace(/-/g, '/')} ${iso.slice(11, 19)}`;

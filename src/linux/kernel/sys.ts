@@ -310,6 +310,9 @@ export const connect = (
     protocol,
     ...(timeoutUs === undefined ? {} : { timeoutUs }),
   });
+/**
+ * `::` is one socket for IPv6 and IPv4. `*` and `localhost` stand for a pair of sockets, one for each family.
+ */
 export const listen = (address: string, port: number, protocol: 'tcp' | 'udp' = 'tcp') =>
   call<number>({ call: 'listen', address, port, protocol });
 /** With `noWait`, fails with EAGAIN if no connection is pending. */

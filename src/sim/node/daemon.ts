@@ -2,7 +2,7 @@
  * A node's Docker daemon: the engine and swarm behind one API, and the glue between them. It lives from boot
  * to shutdown or power loss; persistent state is on the disk.
  */
-import { releaseOf } from '../../api/versions';
+import { FORWARD_CHAIN, releaseOf, valueIn } from '../../api/versions';
 import { MILLISECOND_US, type Wakeable } from '../../lib/base';
 import {
   answerBeforeRoutes,
@@ -138,7 +138,9 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     takeSwarmFolder(kernel, disk);
     const isRefused = this.host.hasLiveRestore && disk.swarm.identity;
     const failure = isRefused ? NO_LIVE_RESTORE : this.engine.boot();
-    this.system.stack.host.filterTable?.restoreDockerRules();
+    const { host } = this.system.stack;
+    host.hasForwardChain = valueIn(releaseOf(this.engineVersion), FORWARD_CHAIN);
+    host.filterTable?.restoreDockerRules();
     if (failure === undefined) this.swarm.boot();
     else closeDataRoot(this.system);
     return failure && `failed to start ${isRefused ? 'cluster component' : 'daemon'}: ${failure}`;

@@ -324,7 +324,8 @@ export class ServiceRegistry {
     }
     const { stack } = this.on;
     const owner = { pid: 0, program: 'dockerd' };
-    const at = { address: '', port };
+    // The DNAT rule is IPv4 only, so an IPv6 client reaches this socket, which never responds.
+    const at = { address: '::', port };
     const socket = attempt(() => stack.listenFor(stack.host, at, protocol, owner, undefined));
     const listener = socket instanceof SysError ? undefined : socket;
     this.openPorts.set(key, { listener, users: 1 });

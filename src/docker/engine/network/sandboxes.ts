@@ -4,6 +4,7 @@
  * first bridge by name, or docker_gwbridge if all networks are overlays.
  */
 import {
+  IPV6_LOOPBACK,
   MAC_FOLLOWS_IP,
   MAC_IS_OF_ENDPOINT,
   NETWORK_ADDRESSES,
@@ -84,6 +85,7 @@ function isCreatedInside(on: SandboxHost, { driver, name }: NetworkRecord): bool
 export function openSandbox(on: SandboxHost, container: ContainerState): SandboxState {
   const ns = on.stack.makeNamespace(shownName(container.name), container.config.containerId);
   ns.image = container.config.image;
+  if (valueIn(on.release, IPV6_LOOPBACK)) ns.addLoopback6();
   const id = newId(on.runtime.random('sandboxes'));
   container.sandboxId = id;
   container.sandboxKey = bindNamespace(on, ns, id.slice(0, 12));
@@ -272,8 +274,7 @@ function plugInto(
 
 /** Enables IPv6 on the interface, and therefore in the sandbox. */
 function addIPv6(on: SandboxHost, ns: NetNamespace, device: NetInterface, cidr: string): void {
-  const lo = ns.named('lo');
-  if (lo && !lo.addresses.includes('::1/128')) lo.addresses.push('::1/128');
+  ns.addLoopback6();
   on.stack.addAddress(ns, device, cidr);
   on.stack.addAddress(ns, device, `${linkLocalOf(device.mac)}/64`);
 }

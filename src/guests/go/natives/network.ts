@@ -24,6 +24,9 @@ function callerAt(vm: Vm, skip: number) {
   return { name: frame.fn.name, place: vm.program.sources.place(at) };
 }
 
+/** Go turns on TCP keepalive by default. */
+const KEEPALIVE = Object.freeze({ time: 15, intvl: 15 });
+
 export const NETWORK: Readonly<Record<string, Native>> = {
   'net.resolve': {
     *waits(vm: Vm, name: string) {
@@ -43,6 +46,7 @@ export const NETWORK: Readonly<Record<string, Native>> = {
     *waits(vm: Vm, address: string, port: number) {
       const fd = yield* patient(vm, () => sys.connect(address, port));
       if (fd instanceof SysError) return [-1, '', sentence(fd)];
+      yield* sys.keepalive(fd, KEEPALIVE);
       const { sockets } = yield* sys.netinfo();
       const own = sockets.findLast(
         ({ peer, state }) => state === 'ESTAB' && peer?.address === address && peer.port === port,
@@ -55,7 +59,10 @@ export const NETWORK: Readonly<Record<string, Native>> = {
       let port = given;
       for (let tries = 0; ; tries++) {
         if (given === 0) port = 32_768 + (vm.chance() % 28_000);
-        const fd = yield* patient(vm, () => sys.listen(address, port));
+        const fd = yield* patient(vm, () =>
+          sys.listen(address === '0.0.0.0' ? '::' : address, port),
+        );
+        if (!(fd instanceof SysError)) yield* sys.keepalive(fd, KEEPALIVE);
         if (!(fd instanceof SysError)) return [fd, port, ''];
         if (given !== 0 || tries > 20) return [-1, 0, sentence(fd)];
       }

@@ -104,6 +104,7 @@ class Socket extends Duplex {
   }
   connect(port, host, done) {
     if (typeof port === 'object') {
+      if (port.keepAlive) this.setKeepAlive(true, port.keepAliveInitialDelay);
       done = host;
       host = port.host;
       port = port.port;
@@ -117,13 +118,12 @@ class Socket extends Duplex {
     $.later(() => {
       if (this.destroyed) return;
       try {
-        // Machines have no IPv6; their loopback is one.
-        const name = host === '::1' ? '127.0.0.1' : host || 'localhost',
+        const name = host || 'localhost',
           address = isIP(name) ? name : $.resolve(name)[0];
         this._fd = $.connect(address, port);
         this.remoteAddress = address;
         this.remotePort = +port;
-        this.remoteFamily = 'IPv4';
+        this.remoteFamily = 'IPv' + isIP(address);
       } catch (error) {
         this.connecting = false;
         this.destroy(error);
@@ -151,7 +151,9 @@ class Socket extends Duplex {
   setNoDelay() {
     return this;
   }
-  setKeepAlive() {
+  setKeepAlive(enable = false, delay = 0) {
+    if (this._fd >= 0) $.keepalive(this._fd, !!enable, delay);
+    else this.once('connect', () => this.setKeepAlive(enable, delay));
     return this;
   }
   address() {
@@ -204,13 +206,13 @@ class Server extends EventEmitter {
       if (wanted === 0)
         for (own = 32768 + ((process.pid * 977) % 20000); ; own++) {
           try {
-            this._fd = $.listen(at, own);
+            this._fd = $.listen(address, own);
             break;
           } catch (e) {
             if (e.code !== 'EADDRINUSE') throw e;
           }
         }
-      else this._fd = $.listen(at, own);
+      else this._fd = $.listen(address, own);
       this._address = { address: at, family: at.includes(':') ? 'IPv6' : 'IPv4', port: own };
     } catch (error) {
       process.nextTick(() => {
@@ -224,7 +226,8 @@ class Server extends EventEmitter {
       () => {
         const [fd, remoteAddress, remotePort, localAddress, localPort] = $.accept(this._fd);
         const socket = new Socket({ fd });
-        const mapped = (at) => (this._address.family === 'IPv6' ? '::ffff:' + at : at);
+        const mapped = (at) =>
+          this._address.family === 'IPv6' && isIPv4(at) ? '::ffff:' + at : at;
         Object.assign(socket, {
           remoteAddress: mapped(remoteAddress),
           remotePort,

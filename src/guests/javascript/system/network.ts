@@ -13,11 +13,15 @@ export const NETWORK = natives(
   {
     *listen(vm, _self, [host, port]) {
       const address = String(host as string);
-      const result = yield* sys.attempt(
-        sys.listen(address === '::' ? '0.0.0.0' : address, Number(port)),
-      );
+      const result = yield* sys.attempt(sys.listen(address, Number(port)));
       if (!(result instanceof SysError)) return result;
-      throw networkFault(vm, result.errno, 'listen', address, Number(port));
+      throw networkFault(
+        vm,
+        result.errno,
+        'listen',
+        address.replace('localhost', '127.0.0.1'),
+        Number(port),
+      );
     },
     /** fd, peer's address and port, own address and port */
     *accept(vm, _self, [fd]) {
@@ -29,6 +33,12 @@ export const NETWORK = natives(
       const result = yield* sys.attempt(vm.wait(() => sys.connect(address, Number(port))));
       if (!(result instanceof SysError)) return result;
       throw networkFault(vm, result.errno, 'connect', address, Number(port));
+    },
+    *keepalive(_vm, _self, [fd, isOn, ms]) {
+      yield* sys.attempt(
+        sys.keepalive(Number(fd), isOn ? { time: Math.floor(Number(ms) / 1000) } : undefined),
+      );
+      return undefined;
     },
     *shutdown(vm, _self, [fd]) {
       yield* sys.attempt(vm.wait(() => sys.shutdown(Number(fd))));

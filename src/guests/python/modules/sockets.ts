@@ -77,6 +77,15 @@ function* readable(vm: Vm, self: Value): Sys<void> {
   if (ready.length === 0) throw raised('TimeoutError', TIMED_OUT);
 }
 
+/** Applies SO_KEEPALIVE, TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT once the socket is open. */
+function* applyKeepalive(self: Value | undefined): Sys<void> {
+  const option = (level: number, name: number) => number(self, `$option ${level} ${name}`);
+  const fd = number(self, '$fd');
+  if (fd === undefined || option(1, 9) === undefined) return;
+  const [time = 0, intvl = 0, probes = 0] = [4, 5, 6].map((name) => option(6, name));
+  yield* sys.keepalive(fd, option(1, 9) ? { time, intvl, probes } : undefined);
+}
+
 function* connect(vm: Vm, [self, to]: readonly Value[]): Sys<Value> {
   const [host, port] = addressOf(to);
   const address = yield* lookUp(vm, host);
@@ -86,6 +95,7 @@ function* connect(vm: Vm, [self, to]: readonly Value[]): Sys<Value> {
   );
   (self as PyObject).names.set('$fd', fd);
   (self as PyObject).names.set('$peer', tuple(address, port));
+  yield* applyKeepalive(self);
   return null;
 }
 
@@ -98,6 +108,13 @@ const METHODS: Record<string, Native> = wordTable({
     const [host, port] = addressOf((self as PyObject).names.get('$bound') ?? tuple('', 0));
     const address = yield* lookUp(vm, host);
     (self as PyObject).names.set('$fd', yield* vm.wait(() => sys.listen(address, port)));
+    yield* applyKeepalive(self);
+    return null;
+  },
+  *setsockopt(_vm, [self, ...args]) {
+    const [level = 0, name = 0, value = 0] = args.map((each) => asIndex(each));
+    (self as PyObject).names.set(`$option ${level} ${name}`, value);
+    yield* applyKeepalive(self);
     return null;
   },
   *accept(vm, [self]) {
@@ -151,7 +168,6 @@ define(
   SOCKET,
   {
     __enter__: (_vm, [self]) => self!,
-    setsockopt: () => null,
     setblocking: () => null,
     settimeout: (_vm, [self, seconds]) => {
       const { names } = self as PyObject;
@@ -184,6 +200,11 @@ function socketModule(vm: Vm): Names {
     ['SHUT_WR', 1],
     ['IPPROTO_TCP', 6],
     ['TCP_NODELAY', 1],
+    ['SOL_TCP', 6],
+    ['SO_KEEPALIVE', 9],
+    ['TCP_KEEPIDLE', 4],
+    ['TCP_KEEPINTVL', 5],
+    ['TCP_KEEPCNT', 6],
     ['socket', SOCKET],
     ['gaierror', GAIERROR],
     ['error', vm.builtins.get('OSError')!],

@@ -31,7 +31,7 @@ class TCPServer
   def self.open(*args) = new(*args)
 
   def initialize(host = nil, port)
-    @fileno = __listen(host.nil? || %w[0.0.0.0 ::].include?(host) ? "0.0.0.0" : __resolve(host), port.to_i)
+    @fileno = __listen(host.nil? ? "*" : __resolve(host), port.to_i)
   rescue SystemCallError => error
     raise error.class, "#{error.message} - bind(2) for #{host.inspect} port #{port}"
   end

@@ -277,7 +277,7 @@ function* listenOn(
   for (const [i, port] of oldPorts.entries()) if (!ports.includes(port)) yield* sys.close(old[i]!);
   for (const port of ports) {
     const known = old[oldPorts.indexOf(port)];
-    const fd = known ?? (yield* sys.attempt(sys.listen('0.0.0.0', port)));
+    const fd = known ?? (yield* sys.attempt(sys.listen('::', port)));
     if (fd instanceof SysError) {
       const cause = fd.errno === 'EACCES' ? '(13)Permission denied' : '(98)Address already in use';
       for (const host of ['[::]', '0.0.0.0'])

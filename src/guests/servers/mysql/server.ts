@@ -124,8 +124,9 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   const isPrivate = start.argv.includes('--skip-networking');
   yield* catchSignals(['TERM', 'INT']);
   yield* log(flavour, 'opened');
-  const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '0.0.0.0', 3306));
+  const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '::', 3306));
   if (listener instanceof SysError) return yield* abort(flavour, ...FAILURES.port);
+  yield* sys.keepalive(listener, {});
   yield* log(flavour, 'ready', isPrivate ? '0' : '3306');
   const method = methodOf(start, flavour);
   const world = { folder, cluster, flavour, isStopping: false, method, threads: 8 };

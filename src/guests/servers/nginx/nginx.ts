@@ -193,7 +193,7 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
     const detached = start.image as Detached | undefined;
     const listeners = [...(detached?.listeners ?? [])];
     for (const port of detached ? [] : settings.ports) {
-      const fd = yield* listenOn(port);
+      const fd = yield* listenOn(port, settings.ports6);
       if (fd === undefined) return 1;
       listeners.push(fd);
     }
@@ -226,8 +226,13 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
   return 0;
 }
 
-function* listenOn(port: number): Sys<number | undefined> {
-  const result = yield* sys.attempt(sys.listen('0.0.0.0', port));
+function* listensOn6(port: number): Sys<boolean> {
+  const { sockets } = yield* sys.netinfo();
+  return sockets.some(({ local }) => local.address === '::' && local.port === port);
+}
+
+function* listenOn(port: number, ports6: readonly number[]): Sys<number | undefined> {
+  const result = yield* sys.attempt(sys.listen(ports6.includes(port) ? '*' : '0.0.0.0', port));
   if (!(result instanceof SysError)) return result;
   const reason = numberedError(result);
   yield* sys.write(2, `nginx: [emerg] bind() to 0.0.0.0:${port} failed (${reason})\n`);
@@ -256,7 +261,12 @@ function* reload(start: ProcessStart, state: MasterState): Sys<MasterState> {
   const listeners: number[] = [];
   for (const port of settings.ports) {
     const known = state.ports.indexOf(port);
-    const fd = known < 0 ? yield* listenOn(port) : state.listeners[known];
+    if (known >= 0 && settings.ports6.includes(port) !== (yield* listensOn6(port)))
+      yield* sys.notice(
+        'nginx listen [::]',
+        'A reload neither adds IPv6 to an open port nor removes it. Restart nginx instead.',
+      );
+    const fd = known < 0 ? yield* listenOn(port, settings.ports6) : state.listeners[known];
     if (fd === undefined) return state;
     listeners.push(fd);
   }

@@ -35,9 +35,9 @@ export function* readSettings(main: readonly Directive[]): Sys<Settings> {
   const servers: VirtualServer[] = [];
   for (const directive of all(http, 'server')) servers.push(yield* reader.server(directive.block!));
   checkVariables(http);
-  const { tls, upstreams } = reader;
+  const { tls, upstreams, ports6 } = reader;
   return {
-    ...{ servers, tls },
+    ...{ servers, tls, ports6 },
     ports: [...new Set(servers.flatMap((server) => server.ports))],
     upstreams: Object.fromEntries(upstreams),
     maps: mapsOf(http),
@@ -79,6 +79,7 @@ const markOf = (text: string) => /^~\*?/.exec(text)![0];
 
 class Reader {
   readonly upstreams = new Map<string, Upstream>();
+  readonly ports6: number[] = [];
   readonly tls: Record<number, Settings['tls'][number]> = {};
   private readonly formats = new Map([['combined', COMBINED]]);
   private readonly defaults = new Set<number>();
@@ -107,6 +108,7 @@ class Reader {
       checkListen(options, directive);
       const isSecure = options.includes('ssl') || isOn(scopes, 'ssl');
       const tls = isSecure ? yield* readServerTls(scopes, directive) : undefined;
+      if (place.startsWith('[')) this.ports6.push(Number(/:(\d+)$/.exec(place)?.[1] ?? 80));
       if (port === undefined) continue;
       if (tls) this.tls[port] ??= tls;
       if (ports.includes(port)) throw faultAt(`a duplicate listen 0.0.0.0:${port}`, directive);
@@ -296,7 +298,7 @@ function expiresOf(directive: Directive | undefined): string | undefined {
   return first;
 }
 
-/** Undefined for IPv6, which there is none of here. */
+/** Undefined for an IPv6 address, which is served by the servers on the same IPv4 port. */
 function listenPort(place: string, directive: Directive): number | undefined {
   if (place.startsWith('[')) return undefined;
   const [, host = '', port] = /^(?:(.*):)?(\d+)$/.exec(place) ?? [undefined, place, '80'];

@@ -180,6 +180,8 @@ export interface Settings {
   readonly startup: Startup;
   readonly servers: readonly VirtualServer[];
   readonly ports: readonly number[];
+  /** The ports that also accept IPv6. */
+  readonly ports6: readonly number[];
   /** Of the ports that speak TLS. */
   readonly tls: Readonly<Record<number, ServerTls>>;
   readonly upstreams: Readonly<Record<string, Upstream>>;

@@ -57,6 +57,7 @@ export function* connectTo(target: Target): Sys<number | ConnectFailure> {
     'EINTR',
   );
   if (fd instanceof SysError) return 'refused';
+  yield* sys.keepalive(fd, {});
   const names = packed(`user\0${target.user}\0database\0${target.database}\0\0`);
   yield* say(fd, int32(names.length + 8) + int32(PROTOCOL) + names);
   let held = '';

@@ -84,12 +84,14 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   const isPrivate = start.argv.includes('listen_addresses=');
   yield* catchSignals(['TERM', 'INT', 'QUIT']);
   yield* log(`starting ${version}`);
-  const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '0.0.0.0', 5432));
+  const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '*', 5432));
   if (listener instanceof SysError) {
     yield* log('could not bind IPv4 address "0.0.0.0": Address in use');
     yield* log('could not create any TCP/IP sockets', 'FATAL');
     return 1;
   }
+  const idle = /tcp.keepalives.idle=(\d+)/.exec(start.argv.join(' '))?.[1];
+  yield* sys.keepalive(listener, { time: Number(idle ?? 0) });
   if (!isPrivate) {
     yield* log('listening on IPv4 address "0.0.0.0", port 5432');
     yield* log('listening on IPv6 address "::", port 5432');

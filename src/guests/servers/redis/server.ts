@@ -86,12 +86,14 @@ function* begin(version: string, options: Options): Sys<SocketServer<World> | nu
   else yield* say('C', mark, 'Configuration loaded');
   yield* say('M', '*', 'monotonic clock: POSIX clock_gettime');
   const port = Number(settingOf(world, 'port'));
-  const listener = yield* sys.attempt(sys.listen('0.0.0.0', port));
+  const listener = yield* sys.attempt(sys.listen('*', port));
   if (listener instanceof SysError) {
     const place = `tcp *:${port}: bind: Address already in use`;
     yield* say('M', '#', `Warning: Could not create server TCP listening socket ${place}`);
     return 1;
   }
+  const time = Number(settingOf(world, 'tcp-keepalive'));
+  if (time > 0) yield* sys.keepalive(listener, { time, intvl: time / 3, probes: 3 });
   yield* say('M', '*', `Running mode=standalone, port=${port}.`);
   yield* say('M', mark, 'Server initialized');
   const folder = options.settings.get('dir');

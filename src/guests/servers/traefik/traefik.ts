@@ -37,7 +37,7 @@ export function* traefik(start: ProcessStart): Sys<number> {
     const ports = options.entries.map(({ port }) => port);
     const listeners: number[] = [];
     for (const port of options.hasApi ? [...ports, API_PORT] : ports)
-      listeners.push(yield* sys.listen('0.0.0.0', port));
+      listeners.push(yield* sys.listen('::', port));
     const { errors } = yield* findRoutes(options);
     for (const error of errors) yield* log('error', error, ' providerName=docker');
     const [listener = 0, ...others] = listeners;

@@ -25,7 +25,7 @@ export function* votingResult(start: ProcessStart): Sys<number> {
   let state = start.resume as ServerState | undefined;
   if (!state) {
     yield* catchSignals(['TERM', 'INT']);
-    const listener = yield* sys.listen('0.0.0.0', port);
+    const listener = yield* sys.listen('::', port);
     yield* sys.write(1, `App running on port ${port}\n`);
     const fds = [1, 2].map((fd) => [fd, fd] as const);
     yield* sys.spawn({ program: 'voting-wait', argv: ['node'], env: start.env, fds });

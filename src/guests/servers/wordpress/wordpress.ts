@@ -36,7 +36,7 @@ export function* wordpress(start: ProcessStart): Sys<number> {
   if (!state) {
     yield* catchSignals(['TERM', 'INT', 'WINCH']);
     yield* prepare(start.env);
-    const listener = yield* sys.listen('0.0.0.0', 80);
+    const listener = yield* sys.listen('::', 80);
     const version = `${APACHE} PHP/${start.env['PHP_VERSION']}`;
     yield* notice(`AH00163: ${version} configured -- resuming normal operations`);
     yield* notice("AH00094: Command line: 'apache2 -D FOREGROUND'", 'core');

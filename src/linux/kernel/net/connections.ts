@@ -108,7 +108,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const verdict = walkOutput(this.on, namespace, packet);
     if (verdict.kind === 'refused')
       pending.failLater(verdict.errno ?? 'ECONNREFUSED', 2 * packet.costUs);
-    else if (verdict.kind === 'no-route') pending.fail('ENETUNREACH');
+    else if (verdict.kind === 'no-route')
+      pending.fail(request.address === '::1' ? 'EADDRNOTAVAIL' : 'ENETUNREACH');
     else if (verdict.kind === 'no-neighbour') pending.expectNeighbour();
     else if (verdict.kind === 'lan' && this.on.isGateway(verdict.to)) this.leave(pending, packet);
     else if (verdict.kind === 'lan' && this.on.isNameServer(verdict.to))

@@ -1,7 +1,7 @@
 /**
  * The iptables filter table as Docker populates it (libnetwork `drivers/bridge/setup_ip_tables.go`,
  * `firewall_linux.go`), in the order and format of `iptables -S`. It is derived from the bridges and
- * published ports; the actual filtering is in path.ts.
+ * published ports.
  */
 import type { NetInterface } from './namespace';
 import type { NatRule } from './nat';
@@ -42,25 +42,71 @@ function subnetOf(cidr: string): string {
 export function printFilterRules(
   interfaces: readonly NetInterface[],
   natRules: readonly NatRule[],
+  hasForwardChain: boolean,
 ): string[] {
   const bridges = bridgesOf(interfaces);
   if (bridges.length === 0) return ['-P INPUT ACCEPT', '-P FORWARD ACCEPT', '-P OUTPUT ACCEPT'];
   const mesh = natRules.some((rule) => rule.kind === 'ingress' || rule.kind === 'masquerade-local');
   const chains = ['DOCKER', ...(mesh ? ['DOCKER-INGRESS'] : [])];
   chains.push('DOCKER-ISOLATION-STAGE-1', 'DOCKER-ISOLATION-STAGE-2', 'DOCKER-USER');
+  if (hasForwardChain) chains.push('DOCKER-BRIDGE', 'DOCKER-CT', 'DOCKER-FORWARD');
   const published = natRules.filter((rule): rule is Publish => rule.kind === 'publish');
-  return [
+  const head = [
     ...['-P INPUT ACCEPT', '-P FORWARD DROP', '-P OUTPUT ACCEPT'],
     ...chains.map((chain) => `-N ${chain}`),
     '-A FORWARD -j DOCKER-USER',
+    ...(mesh ? ingressRules(natRules) : []),
+  ];
+  if (hasForwardChain) return [...head, ...forwardChainRules(bridges, published, mesh)];
+  return [
+    ...head,
     ...(mesh ? ['-A FORWARD -j DOCKER-INGRESS'] : []),
     '-A FORWARD -j DOCKER-ISOLATION-STAGE-1',
     ...bridges.flatMap(forwardRules),
     ...bridges.filter((bridge) => !bridge.icc).map(amongRule),
     ...new Set(published.map(publishRule)),
-    ...(mesh ? ingressRules(natRules) : []),
     ...isolationRules(bridges),
     '-A DOCKER-USER -j RETURN',
+  ];
+}
+
+/** Docker 28's rules. Its chains don't end with RETURN, so rules can be appended to DOCKER-USER. */
+function forwardChainRules(
+  bridges: readonly Bridge[],
+  published: readonly Publish[],
+  mesh: boolean,
+): string[] {
+  const oldestFirst = [...bridges].reverse();
+  const jumps = [...(mesh ? ['INGRESS'] : []), 'CT', 'ISOLATION-STAGE-1', 'BRIDGE'];
+  const isolation = (stage: number, some: readonly Bridge[]) =>
+    isolationRules(some).filter(
+      (rule) => rule.startsWith(`-A DOCKER-ISOLATION-STAGE-${stage}`) && !rule.endsWith('RETURN'),
+    );
+  return [
+    '-A FORWARD -j DOCKER-FORWARD',
+    ...new Set(published.map(publishRule).reverse()),
+    ...jumps.map((chain) => `-A DOCKER-FORWARD -j DOCKER-${chain}`),
+    ...oldestFirst.flatMap((bridge) => {
+      const { name, internal, icc } = bridge;
+      const among = amongRule(bridge).replace('FORWARD', 'DOCKER-FORWARD');
+      if (internal) return among;
+      return [
+        `-A DOCKER ! -i ${name} -o ${name} -j DROP`,
+        `-A DOCKER-BRIDGE -o ${name} -j DOCKER`,
+        `-A DOCKER-CT -o ${name} ${ESTABLISHED}`,
+        ...(icc ? [] : [among]),
+        `-A DOCKER-FORWARD -i ${name} ${icc ? '' : `! -o ${name} `}-j ACCEPT`,
+      ];
+    }),
+    ...isolation(
+      1,
+      bridges.filter(({ internal }) => internal),
+    ),
+    ...isolation(
+      1,
+      oldestFirst.filter(({ internal }) => !internal),
+    ),
+    ...isolation(2, bridges),
   ];
 }
 

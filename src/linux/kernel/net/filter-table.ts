@@ -88,7 +88,11 @@ export class FilterTable {
 
   /** Catches up with Docker's networks and published ports. */
   update(): void {
-    const rules = printFilterRules([...this.ns.interfaces.values()], this.ns.natRules);
+    const rules = printFilterRules(
+      [...this.ns.interfaces.values()],
+      this.ns.natRules,
+      this.ns.hasForwardChain,
+    );
     if (rules.join() !== this.written.join()) mergeRules(this.chains, this.written, rules);
     this.written = rules;
   }

@@ -18,7 +18,9 @@ export const BACKLOG_MAX = 4096;
 export class ListenSocket extends Listener<StreamSocket> {
   /** True if the socket's protocol isn't simulated: it accepts connections, and resets them when data arrives. */
   hangsUp = false;
-  /** True if the socket is bound to `::`, which accepts both IPv6 and IPv4. Its `address` is 0.0.0.0. */
+  /** The IPv6 address on which the server listens in addition to `address`. */
+  address6: '::' | '::1' | undefined;
+  /** True if one IPv6 socket serves both addresses. Otherwise, tools list two sockets. */
   isDualStack = false;
   /** The keepalive options that accepted connections inherit. */
   keepalive: KeepaliveOptions | undefined;

@@ -69,6 +69,8 @@ export class NetNamespace implements NetworkNamespace {
   natRules: NatRule[] = [];
   markRules: MarkRule[] = [];
   filterTable: FilterTable | undefined;
+  /** True if Docker writes its filter rules in the layout of Docker 28. */
+  hasForwardChain = false;
   /** True for the namespace of an overlay network whose traffic is encrypted. */
   isEncrypted = false;
   /** The seconds after which IPVS forgets an idle TCP connection, a closed one and a UDP flow. */
@@ -126,6 +128,17 @@ export class NetNamespace implements NetworkNamespace {
     return this.interfaces.has(index) ? this.takeIndex() : index;
   }
 
+  addLoopback6(): void {
+    const { addresses } = this.interfaces.get(1)!;
+    if (!addresses.includes('::1/128')) addresses.push('::1/128');
+  }
+
+  /** True if a sysctl has removed ::1. */
+  get isLoopback6Disabled(): boolean {
+    const setting = (name: string) => this.settings.get(`net/ipv6/conf/${name}/disable_ipv6`);
+    return (setting('lo') ?? setting('all')) === '1';
+  }
+
   addInterface(device: NetInterface): NetInterface {
     this.interfaces.set(device.index, device);
     return device;
@@ -146,6 +159,7 @@ export class NetNamespace implements NetworkNamespace {
 
   /** The interface with exactly this address, if any. */
   holder(address: string): NetInterface | undefined {
+    if (address === '::1' && this.isLoopback6Disabled) return undefined;
     for (const device of this.interfaces.values()) {
       if (!device.up) continue;
       for (const cidr of device.addresses) {
@@ -203,7 +217,9 @@ export class NetNamespace implements NetworkNamespace {
     for (const listener of this.listeners) {
       if (listener.protocol !== protocol || listener.port !== port) continue;
       if (listener.address === address) return listener;
-      if (listener.address === '0.0.0.0') any ??= listener;
+      if (address.includes(':')) {
+        if (listener.address6 === '::' || listener.address6 === address) any ??= listener;
+      } else if (listener.address === '0.0.0.0') any ??= listener;
     }
     return any;
   }

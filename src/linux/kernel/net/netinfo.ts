@@ -51,7 +51,9 @@ function interfacesOf(ns: NetNamespace, vxlanPort: number): NetInfo['interfaces'
         ? {}
         : { peerIndex: device.index, vxlan: { id: device.vni, port: vxlanPort } }),
       addresses: device.addresses.filter((cidr) => !cidr.includes(':')),
-      addresses6: device.addresses.filter((cidr) => cidr.includes(':')),
+      addresses6: device.addresses.filter(
+        (cidr) => cidr.includes(':') && !(cidr === '::1/128' && ns.isLoopback6Disabled),
+      ),
     };
   });
 }
@@ -64,10 +66,9 @@ function socketsOf(ns: NetNamespace): NetInfo['sockets'] {
     isDualStack: socket.isDualStack,
     ...socket.owner,
   }));
-  // docker-proxy also listens on IPv6. The socket is listed but not otherwise simulated.
-  const also = listening
-    .filter(({ program, local }) => program === 'docker-proxy' && local.address === '0.0.0.0')
-    .map((socket) => ({ ...socket, local: { ...socket.local, address: '::' } }));
+  const also = [...ns.listeners].flatMap(({ address6: address, isDualStack, port }, i) =>
+    address && !isDualStack ? { ...listening[i]!, local: { address, port } } : [],
+  );
   const connected = [...ns.sockets].map((socket) => ({
     protocol: socket.protocol,
     state: 'ESTAB' as const,

@@ -123,6 +123,11 @@ export class PacketFilter {
       state: 'NEW',
       bytes,
     };
+    if (!isInbound && bytes > this.linkMtu)
+      this.stack.runtime.notice(
+        'IP fragments',
+        'VXLAN packets that exceed the MTU are lost. Some real networks deliver them as fragments.',
+      );
     if (!this.fits(bytes, flow)) return false;
     if (!isEncrypted) return !this.checkHost(way, udp, flow);
     // iptables sees an encrypted packet twice: as ESP and as plain VXLAN.

@@ -53,7 +53,7 @@ export interface PathHost {
 /** Routes a packet sent by a process in `ns`. */
 export function walkOutput(on: PathHost, ns: NetNamespace, packet: Packet, depth = 0): Verdict {
   if (depth > HOPS_MAX) return { kind: 'dropped' };
-  if (packet.kind === 'connect') translateOutput(on, ns, packet);
+  if (packet.kind === 'connect' && packet.dst !== '::1') translateOutput(on, ns, packet);
   if (ns.holder(packet.dst)) {
     if (packet.src === '') packet.src = packet.dst;
     const denial =

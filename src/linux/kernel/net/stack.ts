@@ -3,7 +3,7 @@
  * implements the system calls in linux/kernel/network-calls.ts, and engine/network builds on it.
  *
  * Differences from Linux: it simulates whole connections and messages, not packets; IPv6 works only on
- * bridges; beyond the LAN's router there are only the few hosts in internet.ts.
+ * loopback and bridges; beyond the LAN's router there are only the few hosts in internet.ts.
  */
 import type { Runtime } from '../../../lib/base';
 import type { HopRecord, HopStep } from '../../../api';
@@ -113,6 +113,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     this.internet = options.internet;
     this.host = new NetNamespace(options.hostNamespaceId, options.name);
     this.host.startLoopback();
+    this.host.addLoopback6();
     this.host.forwarding = true;
     this.namespaces.set(this.host.id, this.host);
     this.connections = new Connections(this);
@@ -162,7 +163,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     owner: SocketOwner | undefined,
     proxyTo: SocketAddress | undefined,
   ): ListenSocket {
-    const address = at.address === '' || at.address === '::' ? '0.0.0.0' : at.address;
+    const isAny = ['', '::', '*'].includes(at.address);
+    const address = isAny ? '0.0.0.0' : at.address === 'localhost' ? '127.0.0.1' : at.address;
     if (address !== '0.0.0.0' && !ns.holder(address)) throw new SysError('EADDRNOTAVAIL');
     const port = at.port === 0 ? ns.takePort() : at.port;
     for (const other of ns.listeners) {
@@ -173,6 +175,9 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     const inode = this.takeInode();
     const socket = new ListenSocket(ns, inode, protocol, address, port, owner, proxyTo);
     socket.isDualStack = at.address === '::';
+    if (at.address === 'localhost' && ns.holder('::1')) socket.address6 = '::1';
+    else if (socket.isDualStack || at.address === '*' || (proxyTo && address === '0.0.0.0'))
+      socket.address6 = '::';
     ns.listeners.add(socket);
     return socket;
   }
@@ -249,7 +254,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       if (!link) throw new SysError('ENXIO');
       link.up = change.up ?? link.up;
       link.mtu = change.mtu ?? link.mtu;
-      if (change.mtu) this.startFilter();
+      if (change.mtu && link.kind === 'ethernet') this.startFilter();
     }
   }
 

@@ -5,6 +5,7 @@
  */
 import { wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';
+import { parseAddress6 } from '../net/ipv6';
 import type { NetInfo, SocketAddress } from '../syscalls';
 
 /** Route flags in /proc/net/route (RTF_UP and RTF_GATEWAY). */
@@ -18,6 +19,7 @@ const FILES: Readonly<Record<string, (info: NetInfo) => string>> = wordTable({
   dev,
   route,
   tcp,
+  tcp6: (info: NetInfo) => tcp(info, true),
 });
 export const NETWORK_FILES: readonly string[] = Object.keys(FILES);
 
@@ -34,6 +36,12 @@ const hex = (value: number, digits: number) =>
 function backwards(address: string): string {
   const parts = address.split('.').map((part) => hex(Number(part), 2));
   return parts.reverse().join('');
+}
+
+/** Formats an IPv6 address as four little-endian words. */
+function backwards6(address: string): string {
+  const digits = (parseAddress6(address) ?? 0n).toString(16).toUpperCase().padStart(32, '0');
+  return digits.replace(/(..)(..)(..)(..)/g, '$4$3$2$1');
 }
 
 function maskOf(bits: number): string {
@@ -75,13 +83,14 @@ function arp({ neighbours }: NetInfo): string {
   return head + neighbours.map(line).join('');
 }
 
-function tcp({ sockets }: NetInfo): string {
+function tcp({ sockets }: NetInfo, isSix = false): string {
   const head =
     '  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  ' +
     'timeout inode';
-  const end = ({ address, port }: SocketAddress) => `${backwards(address)}:${hex(port, 4)}`;
+  const end = ({ address, port }: SocketAddress) =>
+    `${isSix ? backwards6(address) : backwards(address)}:${hex(port, 4)}`;
   const known = sockets.filter(
-    ({ protocol, local }) => protocol === 'tcp' && local.address.includes('.'),
+    ({ protocol, local }) => protocol === 'tcp' && local.address.includes(isSix ? ':' : '.'),
   );
   const lines = known.map(({ state, local, peer = ANYWHERE }, i) => {
     const ends = `${String(i).padStart(4)}: ${end(local)} ${end(peer)} ${TCP_STATES[state]}`;

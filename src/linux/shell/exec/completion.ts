@@ -201,6 +201,15 @@ function* dockerCandidates(
   }));
 }
 
+/** The commands that `chaos help` lists. */
+function* chaosCandidates(text: string): Sys<Candidate[]> {
+  const names = (yield* sys.chaos('help')).text.match(/^ {2}[a-z-]+/gm) ?? [];
+  return names
+    .map((name) => name.trim())
+    .filter((name) => name.startsWith(text))
+    .map((name) => ({ text: name, display: name, suffix: ' ' }));
+}
+
 function* candidatesFor(sh: Shell, typed: Typed): Sys<Candidate[]> {
   const { text } = typed;
   if (sh.isBash && /^\$\{?\w*$/.test(text) && typed.quote !== "'")
@@ -209,6 +218,8 @@ function* candidatesFor(sh: Shell, typed: Typed): Sys<Candidate[]> {
     return yield* commandCandidates(sh, text);
   }
   const program = typed.before[0];
+  if (typed.before.join() === 'chaos' && (yield* locate(sh, 'chaos')).kind === 'file')
+    return yield* chaosCandidates(text);
   if (program === 'docker') {
     const answers = yield* dockerCandidates(sh, typed.before, text);
     if (answers) return answers;

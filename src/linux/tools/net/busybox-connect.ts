@@ -4,6 +4,7 @@
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { statusOf } from '../../shell';
+import { busyboxAddress } from './loopback';
 import { relay, type RelayRules } from './relay';
 import { findProgram } from '../system/running';
 import { ToolExit, type Context, type Tool } from '../tool';
@@ -26,9 +27,9 @@ function* die(tool: Context, text: string): Sys<never> {
 }
 
 function* addressOf(tool: Context, host: string): Sys<string> {
-  const found = yield* sys.attempt(sys.resolve(host), 'ENOTFOUND', 'EAI_AGAIN');
+  const found = yield* sys.attempt(busyboxAddress(tool, host), 'ENOTFOUND', 'EAI_AGAIN');
   if (found instanceof SysError) return yield* die(tool, `bad address '${host}'`);
-  return found.addresses[0]!;
+  return found;
 }
 
 /** Connects to a server, or exits with the error message of BusyBox's `xconnect` function. */
@@ -69,7 +70,7 @@ function* runNetcat(tool: Context): Sys<number> {
   const rules = { shuts: true, waitsForInput: !small };
   const [host, port = '0'] = operands;
   if (flags.has('l')) {
-    const listener = yield* sys.listen('0.0.0.0', Number(values.get('p') ?? 0));
+    const listener = yield* sys.listen('::', Number(values.get('p') ?? 0));
     const persists = flags.has('k') || all.filter(([name]) => name === 'l').length > 1;
     for (;;) {
       const { fd } = yield* sys.accept(listener);
@@ -85,7 +86,7 @@ function* runNetcat(tool: Context): Sys<number> {
     return yield* useConnection(tool, fd, program, rules);
   }
   const verbose = all.filter(([name]) => name === 'v').length;
-  const shown = `${host} (${address}:${port})`;
+  const shown = `${host} (${address.includes(':') ? `[${address}]` : address}:${port})`;
   const fd = yield* sys.attemptExcept(sys.connect(address, Number(port), us), 'EINTR');
   if (fd instanceof SysError) {
     // A closed port is reported only if -v is given twice.

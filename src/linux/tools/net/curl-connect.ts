@@ -69,6 +69,7 @@ function* addressesOf({ options, url: { host, port } }: Transfer): Sys<readonly 
     .findLast(([name, at]) => (name === host || name === '*') && at === String(port));
   if (own) return own.slice(2).join(':').split(',');
   if (/^\d+\.\d+\.\d+\.\d+$/.test(host)) return [host];
+  if (host === 'localhost' && options.flags.has('6')) return ['::1'];
   const found = yield* sys.attempt(sys.resolve(host.replace(/^\[|\]$/g, '')));
   if (found instanceof SysError) throw new CurlFault(6, `Could not resolve host: ${host}`);
   return found.addresses;
@@ -84,13 +85,17 @@ export function* connect(t: Transfer): Sys<number> {
   const begin = yield* now();
   const until = Math.min(begin + limitUs, t.deadlineUs ?? Infinity);
   for (const address of addresses) {
-    yield* note(t, `*   Trying ${address}:${port}...\n`);
+    yield* note(t, `*   Trying ${address.includes(':') ? `[${address}]` : address}:${port}...\n`);
     const left = Math.max(1, until - (yield* now()));
     const fd = yield* sys.attempt(sys.connect(address, port, left));
     if (!(fd instanceof SysError)) {
       yield* note(t, `* Connected to ${host} (${address}) port ${port} (#0)\n`);
       t.connectUs = (yield* now()) - t.startUs;
       t.remote = address;
+      if (!t.options.flags.has('no-keepalive')) {
+        const time = Number(t.options.values.get('keepalive-time') ?? 60);
+        yield* sys.keepalive(fd, { time, intvl: time });
+      }
       return fd;
     }
     const spent = (yield* now()) - begin;

@@ -52,7 +52,10 @@ function pingSummary(tool: Context, host: string, state: PingState, totalUs: num
 
 /** The host's first address in the requested family. */
 function* pingTarget(host: string, flags: ReadonlySet<string>): Sys<string> {
-  const { addresses } = yield* sys.resolve(host);
+  const { addresses } = yield* sys.resolve(
+    host,
+    flags.has('6') && !host.includes(':') ? 'AAAA' : 'host',
+  );
   const wanted = addresses.find((one) => !flags.has(one.includes(':') ? '4' : '6'));
   if (wanted === undefined) throw new SysError('ENOTFOUND');
   return wanted;

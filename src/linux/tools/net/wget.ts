@@ -1,6 +1,7 @@
 /** wget for plain HTTP, with the file naming and messages of GNU 1.21 and BusyBox. Models `wget.c` of both. */
 import { HttpReader } from '../../../api';
 import { errnoText, sys, SysError, type Sys, isUnresolved } from '../../kernel';
+import { busyboxAddress } from './loopback';
 import { formatTime } from '../../shell';
 import { statOrNone } from '../files/paths';
 import { ToolExit, type Context, type Tool } from '../tool';
@@ -27,9 +28,14 @@ function* fetchUrl(
   const isNumeric = /^\d+\.\d+\.\d+\.\d+$/.test(host);
   const say = (text: string) => sys.write(2, tool.status < 0 ? '' : text);
   if (!isNumeric && !tool.busybox) yield* say(`Resolving ${host} (${host})... `);
-  const found = isNumeric ? [host] : (yield* sys.resolve(host)).addresses;
+  const found = isNumeric
+    ? [host]
+    : tool.busybox
+      ? [yield* busyboxAddress(tool, bare(host))]
+      : (yield* sys.resolve(bare(host))).addresses;
+  const shown = found[0]?.includes(':') ? `[${found[0]}]` : found[0]!;
   if (tool.busybox)
-    yield* say(`Connecting to ${host}${port === 80 ? '' : `:${port}`} (${found[0]!}:${port})\n`);
+    yield* say(`Connecting to ${host}${port === 80 ? '' : `:${port}`} (${shown}:${port})\n`);
   else {
     if (!isNumeric) yield* say(`${found.join(', ')}\n`);
     yield* say(`Connecting to ${host}${isNumeric ? '' : ` (${host})|${found[0]!}|`}:${port}... `);
@@ -52,6 +58,8 @@ function* fetchUrl(
   const reader = new HttpReader('answer');
   const parts: Uint8Array[] = [];
   for (;;) {
+    if (timeoutUs && (yield* sys.poll([{ fd, read: true }], timeoutUs)).length === 0)
+      throw new SysError('ETIMEDOUT');
     const bytes = yield* sys.read(fd);
     parts.push(bytes.length === 0 ? reader.end() : reader.feed(bytes));
     if (reader.done || bytes.length === 0) break;
@@ -88,7 +96,7 @@ function* urlParts(tool: Context, target: string | undefined): Sys<RegExpExecArr
     yield* tool.say(`${target}: Unsupported scheme '${scheme}'.\n`);
     throw new ToolExit(1);
   }
-  const match = /^(?:(https?):\/\/)?([^:/]+)(?::(\d+))?(\/.*)?$/.exec(target);
+  const match = /^(?:(https?):\/\/)?(\[[\da-f:]+\]|[^:/]+)(?::(\d+))?(\/.*)?$/.exec(target);
   return match && match[1] !== 'https' ? match : yield* tool.notSimulated(target);
 }
 
@@ -161,8 +169,12 @@ function* freeName(tool: Context, path: string): Sys<string> {
   return `${name}.${n}`;
 }
 
-function* addressOf(host: string): Sys<string> {
-  return (yield* sys.resolve(host)).addresses[0] ?? host;
+const bare = (host: string) => host.replace(/^\[|\]$/g, '');
+
+/** BusyBox names the address of a failed connection only for IPv4. */
+function* addressNote(tool: Context, host: string): Sys<string> {
+  const address = yield* busyboxAddress(tool, bare(host));
+  return address.includes(':') ? '' : ` (${address})`;
 }
 
 function* failed(tool: Context, error: SysError, host: string): Sys<number> {
@@ -182,7 +194,7 @@ function* failed(tool: Context, error: SysError, host: string): Sys<number> {
       2,
       error.errno === 'ETIMEDOUT'
         ? 'wget: download timed out\n'
-        : `wget: can't connect to remote host (${yield* addressOf(host)}): ${reason}\n`,
+        : `wget: can't connect to remote host${yield* addressNote(tool, host)}: ${reason}\n`,
     );
   else if (!quiet) yield* tool.say(`failed: ${reason}.\n`);
   return tool.busybox ? 1 : 4;

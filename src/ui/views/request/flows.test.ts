@@ -73,3 +73,20 @@ test('names the failing hop and the reason', () => {
     "0 Name not found: The DNS server at 127.0.0.11 doesn't know db.",
   );
 });
+
+test('explains a drop, unless a retransmission got through', () => {
+  const verdict = (events: typeof HOPS) => verdictOf(pathOf(flowsOf(events)[0]!, NODES), HEALTHY);
+  const drop = hop(200, 'node3', {
+    step: 'dropped',
+    by: 'iptables',
+    traffic: '4789/udp',
+    rule: '-P INPUT DROP',
+  });
+  expect(verdict([...HOPS.slice(0, 3), drop])).toEqual({
+    title: 'Dropped',
+    reason: 'On node3, iptables blocks 4789/udp (-P INPUT DROP).',
+  });
+  expect(verdict([...HOPS, drop]).title).toBe('Answered by web.1 on node3');
+  const large = hop(800, 'node3', { step: 'dropped', by: 'mtu', bytes: 1500, mtu: 1400 });
+  expect(verdict([...HOPS, large]).reason).toContain('exceeds the MTU of 1400');
+});

@@ -1,7 +1,7 @@
 /** iptables, iptables-save and iptables-restore 1.8 (nf_tables). Only the filter table can be changed. */
 import { decodeUtf8, wordTable } from '../../../../lib/base';
 import { copyChains, mergeRules, newChain, sys, type FilterChain, type Sys } from '../../../kernel';
-import { formatTime } from '../../../shell';
+import { compareText, formatTime } from '../../../shell';
 import { ToolExit, type Context, type Tool } from '../../tool';
 import { commit, edit, findChain } from './edit';
 import { listChain, ruleLines } from './listing';
@@ -26,7 +26,7 @@ function* readTable(tool: Context, table: string): Sys<FilterChain[]> {
   if (table === 'nat') return mergeRules([], [], (yield* sys.netinfo()).natRules);
   if (table === 'filter') {
     const chains = copyChains(yield* sys.netfilter());
-    const own = chains.filter(({ policy }) => !policy).sort((a, b) => (a.name < b.name ? -1 : 1));
+    const own = chains.filter(({ policy }) => !policy).sort((a, b) => compareText(a.name, b.name));
     return [...chains.filter(({ policy }) => policy), ...own];
   }
   const names = EMPTY_TABLES[table];

@@ -43,7 +43,9 @@ function* listen(tool: Context, settings: Settings): Sys<number> {
   const log = logOf(settings);
   const port = Number(settingOf(settings.config, 'Port') ?? SSH_PORT);
   const address = settingOf(settings.config, 'ListenAddress') ?? '0.0.0.0';
-  const listener = yield* sys.attempt(sys.listen(address, port));
+  const listener = yield* sys.attempt(
+    sys.listen(settingOf(settings.config, 'ListenAddress') ?? '*', port),
+  );
   if (listener instanceof SysError) {
     yield* log(`Bind to port ${port} on ${address} failed: ${errnoText(listener.errno)}.`);
     yield* log('Cannot bind any address.');
