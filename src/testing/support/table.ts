@@ -1,5 +1,6 @@
 /** The support table (docs/support.md). Each entry comes from a test case, so none is without a test. */
 import { NOTICES, type NoticeName } from '../../api';
+import { DAEMON_OPTIONS } from '../../sim/node/dockerd/options';
 import type { Case, Option, Status } from './cases';
 import { DECLARED, declaredName } from './declared';
 
@@ -48,9 +49,11 @@ export function missingFrom(entries: readonly Entry[]): string[] {
   });
 }
 
+const noticeText = (text: string, isPartial: boolean) =>
+  `${isPartial ? 'Partly simulated. ' : ''}Notice: ${text}`;
+
 function supportOf({ status, notice, expected }: Entry): string {
-  if (notice)
-    return `${expected ? 'Partly simulated. ' : ''}Notice: ${NOTICES[notice as NoticeName]}`;
+  if (notice) return noticeText(NOTICES[notice as NoticeName], expected !== '');
   return STATUSES[status][0] + (status === 'ignored' ? `: ${expected}` : '');
 }
 
@@ -84,6 +87,12 @@ export function supportPage(entries: readonly Entry[]): string {
     (scope) => `## ${scope}\n\n${tableOf(entries.filter((entry) => entry.scope === scope))}`,
   );
   const others = entries.filter(({ scope }) => !DECLARED.has(scope));
+  const daemon = Object.entries(DAEMON_OPTIONS)
+    .map(
+      ([key, { test, notice }]) =>
+        [key, notice ? noticeText(notice, test !== undefined) : 'Simulated'] as const,
+    )
+    .sort(([, a], [, b]) => Number(b === 'Simulated') - Number(a === 'Simulated'));
   return `# Supported options
 
 This page says what each flag and key does in Drydock. \`npx vitest run support/table -u\` generates it from the
@@ -101,6 +110,11 @@ ${Object.values(STATUSES)
 - If support depends on the value, the option is listed with example values.
 
 ${sections.join('\n')}
+## daemon.json
+
+The same applies to the matching \`dockerd\` flags.
+
+${table(daemon)}
 ## Selected flags of other commands
 
 ${table(others.map((entry) => [`${entry.scope} ${entry.name}`, supportOf(entry)]))}`;

@@ -119,7 +119,11 @@ export function createContainer(
   }
   core.disk.containers.set(id, container);
   core.containerEvent(container, 'create');
-  noticeHostConfig(core.runtime, { ...given, LogConfig: hostConfig.LogConfig });
+  noticeHostConfig(core.runtime, {
+    ...given,
+    LogConfig: hostConfig.LogConfig,
+    Ulimits: hostConfig.Ulimits,
+  });
   for (const endpoint of Object.values(request.NetworkingConfig?.EndpointsConfig ?? {}))
     noticeEndpoint(core.runtime, endpoint);
   if (request.NetworkDisabled) core.runtime.notice('NetworkDisabled', NOTICES.option);

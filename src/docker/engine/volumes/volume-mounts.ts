@@ -2,7 +2,7 @@
  * Volumes with `type`, `device` and `o` options. The local driver mounts them while a container uses them, as
  * mount(2) would (moby `volume/local/local_unix.go`). Network filesystems are not simulated.
  */
-import type { ApiError, Labels } from '../../../api';
+import { NOTICES, type ApiError, type Labels } from '../../../api';
 import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';
 import { newTmpfs } from '../containers/tmpfs';
 import { readHostFile } from '../registry/host-file';
@@ -59,6 +59,8 @@ export class VolumeMounts {
           'not simulated: NFS, CIFS and Ceph volumes; to share files between nodes, use the vieux/sshfs plugin',
       };
     const parsed = parseMountOptions(o);
+    const dropped = type === 'tmpfs' ? '' : restrictions(parsed.flags);
+    if (dropped) this.kernel.runtime.notice(`--opt o=${dropped.slice(0, -1)}`, NOTICES.option);
     const mount = attempt(() => this.mountIt(type, device, path, parsed));
     if (mount instanceof SysError) {
       const reason = REASONS[mount.errno] ?? 'no such file or directory';
