@@ -12,7 +12,7 @@ const CONFIG_FIELDS =
   'NetworkDisabled? MacAddress? OnBuild Labels StopSignal? StopTimeout? Shell?';
 const HOST_FIELDS =
   'Binds ContainerIDFile LogConfig NetworkMode PortBindings RestartPolicy AutoRemove VolumeDriver ' +
-  'VolumesFrom CapAdd CapDrop CgroupnsMode Dns DnsOptions DnsSearch ExtraHosts GroupAdd IpcMode ' +
+  'VolumesFrom Annotations? CapAdd CapDrop CgroupnsMode Dns DnsOptions DnsSearch ExtraHosts GroupAdd IpcMode ' +
   'Cgroup Links OomScoreAdj PidMode Privileged PublishAllPorts ReadonlyRootfs SecurityOpt ' +
   'StorageOpt? Tmpfs? UTSMode UsernsMode ShmSize Sysctls? Runtime? ConsoleSize Isolation ' +
   'CpuShares Memory NanoCpus CgroupParent BlkioWeight BlkioWeightDevice BlkioDeviceReadBps ' +
