@@ -97,10 +97,13 @@ function columnsOf(database: Database, name: string, table: Table, isLong: boole
 
 const list = (columns: readonly string[]) => columns.map(quoteName).join(', ');
 
-export const reference = ({ columns, table, targets, onDelete, onUpdate }: ForeignKey) =>
-  `FOREIGN KEY (${list(columns)}) REFERENCES ${table.split('.').map(quoteName).join('.')}(${list(targets)})` +
+export const referenceOptions = ({ onDelete, onUpdate, initially }: ForeignKey) =>
   (onUpdate === 'NO ACTION' ? '' : ` ON UPDATE ${onUpdate}`) +
-  (onDelete === 'NO ACTION' ? '' : ` ON DELETE ${onDelete}`);
+  (onDelete === 'NO ACTION' ? '' : ` ON DELETE ${onDelete}`) +
+  (initially ? ' DEFERRABLE' : '') +
+  (initially === 'deferred' ? ' INITIALLY DEFERRED' : '');
+export const reference = (key: ForeignKey) =>
+  `FOREIGN KEY (${list(key.columns)}) REFERENCES ${key.table.split('.').map(quoteName).join('.')}(${list(key.targets)})${referenceOptions(key)}`;
 
 /** `btree (lower(name), age DESC) WHERE age > 5` */
 export function indexText(

@@ -31,6 +31,7 @@ import {
   triggerText,
   viewText,
 } from './describe';
+import { referenceOptions } from './describe';
 import { signature } from './routine-text';
 
 export interface Entry {
@@ -428,11 +429,7 @@ const foreignKeys = (name: string, { foreign }: Table): Entry[] =>
   foreign
     .toSorted((a, b) => byBytes(a.name, b.name))
     .map((key) => {
-      const does = [
-        key.onUpdate === 'NO ACTION' ? '' : ` ON UPDATE ${key.onUpdate}`,
-        key.onDelete === 'NO ACTION' ? '' : ` ON DELETE ${key.onDelete}`,
-      ].join('');
-      const refers = `FOREIGN KEY (${listOf(key.columns)}) REFERENCES ${place(key.table)}(${listOf(key.targets)})${does}`;
+      const refers = `FOREIGN KEY (${listOf(key.columns)}) REFERENCES ${place(key.table)}(${listOf(key.targets)})${referenceOptions(key)}`;
       const text = `ALTER TABLE ONLY ${place(name)}\n    ADD CONSTRAINT ${quoteName(key.name)} ${refers};`;
       return made('FK CONSTRAINT', name, text, ofTable(name, key.name));
     });

@@ -3,6 +3,7 @@
  *
  * Knowingly different: a password is asked for in the clear, not by SCRAM.
  */
+import { ARRAY_OIDS, TYPE_OIDS } from '../sql/oids';
 import { packed, unpacked } from '../socket-server';
 
 export const PROTOCOL = 196_608;
@@ -67,44 +68,13 @@ export function readError(body: string): ErrorFields {
   return Object.fromEntries(fields.map((field) => [field[0]!, unpacked(field.slice(1))]));
 }
 
-/** Numbers of types, for who reads the table of results. */
-const TYPES: readonly (readonly [name: string, oid: number])[] = [
-  ['boolean', 16],
-  ['bigint', 20],
-  ['smallint', 21],
-  ['integer', 23],
-  ['text', 25],
-  ['real', 700],
-  ['double precision', 701],
-  ['character varying', 1043],
-  ['character', 1042],
-  ['date', 1082],
-  ['timestamp with time zone', 1184],
-  ['timestamp', 1114],
-  ['time with time zone', 1266],
-  ['time', 1083],
-  ['interval', 1186],
-  ['jsonb', 3802],
-  ['json', 114],
-  ['uuid', 2950],
-  ['bytea', 17],
-  ['inet', 869],
-  ['numeric', 1700],
-  ['money', 790],
-  ['oid', 26],
-];
-/** Of lists, by the type of what is in them. */
-const LISTS: Readonly<Record<number, number>> = {
-  ...{ 16: 1000, 20: 1016, 21: 1005, 23: 1007, 25: 1009, 700: 1021, 701: 1022, 1043: 1015 },
-  ...{ 1082: 1182, 1114: 1115, 1184: 1185, 1700: 1231, 2950: 2951, 114: 199, 3802: 3807 },
-};
 const NUMBERS = new Set([20, 21, 23, 26, 700, 701, 790, 1700]);
 export const isNumberType = (oid: number) => NUMBERS.has(oid);
 
 export function rowDescription(columns: readonly { name: string; type: string }[]): string {
   const fields = columns.map(({ name, type }) => {
-    const own = TYPES.find(([known]) => type.startsWith(known))?.[1] ?? 25;
-    const oid = type.endsWith('[]') ? (LISTS[own] ?? 25) : own;
+    const own = TYPE_OIDS.find(([known]) => type.startsWith(known))?.[1] ?? 25;
+    const oid = type.endsWith('[]') ? (ARRAY_OIDS[own] ?? 25) : own;
     return `${packed(name)}\0${int32(0)}${int16(0)}${int32(oid)}${int16(0)}${int32(-1)}${int16(0)}`;
   });
   return message('T', int16(columns.length) + fields.join(''));

@@ -15,7 +15,7 @@ import { timeText } from '../time-text';
 import { sentText } from './encoding';
 import { copyResponse, errorMessage, message, ready } from './protocol';
 import { noticesReply } from './replies';
-import type { Session, World } from './session';
+import { unlock, type Session, type World } from './session';
 import { allSettings } from './settings';
 import { Refused, Waiting, copyFile, step, type Progress } from './steps';
 import { errorFields } from './words';
@@ -39,6 +39,7 @@ export function* query(world: World, begun: Session, given: string, isRaw = fals
   let progress: Progress = { world, session: begun, reply: '', kept: world.cluster };
   let at = 0;
   let text = '';
+  let isCommit = false;
   try {
     text = isRaw ? sentText(given, begun.settings['client_encoding']) : given;
     const around = yield* surroundings(world, begun, text);
@@ -49,6 +50,7 @@ export function* query(world: World, begun: Session, given: string, isRaw = fals
     if (parts.length === 0) progress = { ...progress, reply: message('I', '') };
     for (const { part, statement } of parts) {
       ({ at } = part);
+      isCommit = statement.kind === 'transaction' && statement.does === 'commit';
       if (
         statement.kind === 'copy' &&
         statement.direction === 'in' &&
@@ -72,6 +74,9 @@ export function* query(world: World, begun: Session, given: string, isRaw = fals
   } catch (error) {
     if (error instanceof Waiting) return waiting(world, begun, error);
     if (!(error instanceof SqlError)) throw error;
+    // A COMMIT that a deferred constraint rejects still ends the transaction.
+    if (isCommit)
+      progress = { ...progress, session: { ...progress.session, transaction: undefined } };
     return yield* failed(world, progress, error, text, at);
   }
 }
@@ -105,7 +110,10 @@ function* settled(begun: World, { world, session }: Progress, reply: string): Sy
   const others = world.open.filter((own) => own.session !== id);
   const open = transaction ? [...others, { session: id, database, transaction }] : others;
   const isSame = !transaction && others.length === world.open.length;
-  const next = isSame ? world : { ...world, open };
+  const next = unlock(
+    isSame ? world : { ...world, open },
+    (lock) => lock.session === id && lock.endsWithTransaction && !transaction,
+  );
   return notified({ world: next, session, reply });
 }
 

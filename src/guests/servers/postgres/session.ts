@@ -1,4 +1,5 @@
 /** What the server knows of one connection, and what all of them share. */
+import type { AdvisoryLock } from '../sql/advisory-locks';
 import type { Cluster } from '../sql/cluster';
 import type { Transaction } from '../sql/transaction';
 import type { Settings } from './settings';
@@ -26,6 +27,7 @@ export interface World {
   readonly version: string;
   /** How many connections there were. */
   readonly sessions: number;
+  readonly locks?: readonly AdvisoryLock[];
   readonly open: readonly OpenTransaction[];
   readonly notifications: readonly Notification[];
 }
@@ -74,10 +76,16 @@ export const newSession = (id: number, user: string, database: string): Session 
   ...{ prepared: {}, parsed: {}, portals: {}, channels: [], seen: 0 },
 });
 
+export const unlock = (world: World, isReleased: (lock: AdvisoryLock) => boolean): World =>
+  world.locks?.some(isReleased)
+    ? { ...world, locks: world.locks.filter((lock) => !isReleased(lock)) }
+    : world;
+
 /** The connection is over: its transaction is undone, its temporary tables are gone. */
-export function leave(world: World, given: unknown): World {
+export function leave(before: World, given: unknown): World {
   const session = given as Session | undefined;
-  if (!session) return world;
+  if (!session) return before;
+  const world = unlock(before, (lock) => lock.session === session.id);
   const open = world.open.filter((own) => own.session !== session.id);
   const database = world.cluster.databases[session.database];
   const prefix = `pg_temp_${session.id}.`;

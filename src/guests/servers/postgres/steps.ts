@@ -5,6 +5,7 @@ import { copyIn, copyOut } from '../sql/copy';
 import { withEntry, without, type Database } from '../sql/database';
 import { SqlError, notSimulated, said } from '../sql/errors';
 import { execute, newWork } from '../sql/execute';
+import { constraints } from '../sql/information-schema';
 import { parseStatement } from '../sql/parser';
 import { valueOf } from '../sql/query';
 import {
@@ -16,6 +17,7 @@ import {
   hasOption,
   membershipsOf,
 } from '../sql/roles';
+import { checkDeferred } from '../sql/references';
 import { resolved } from '../sql/search-path';
 import type { Of, Statement } from '../sql/statements';
 import { currentIn, transact } from '../sql/transaction';
@@ -67,7 +69,7 @@ export function step(
 ): Progress {
   const { session, world } = progress;
   const around = asUser(progress, begun);
-  if (given.kind === 'transaction') return bounded(progress, given);
+  if (given.kind === 'transaction') return bounded(progress, given, around);
   if (session.transaction?.isFailed === true) throw new SqlError('aborted', '');
   if (isAlone(given) && (session.transaction ?? count > 1)) {
     const word = given.kind === 'plain' ? given.tag : given.kind.replace('-', ' ').toUpperCase();
@@ -89,22 +91,32 @@ export function step(
   if (statement.kind === 'plain') return looked(progress, statement, current);
   const outcome = execute(current, statement, { ...around, given: session.given });
   if ('error' in outcome) throw new Refused(outcome.error, outcome.database, outcome.notices);
-  const holder = waitFor(world, session, current, outcome.database);
+  const { locks, waitsFor } = outcome.advisory!;
+  const holder = waitsFor ?? waitFor(world, session, current, outcome.database);
   if (holder !== undefined) throw new Waiting(holder);
-  const next = { ...session, given: outcome.given ?? session.given };
+  const changed = (outcome.variables ?? {}) as Session['settings'];
+  for (const [name, value] of Object.entries(changed)) checkSetting(name, value);
+  const next = {
+    ...session,
+    settings: { ...session.settings, ...changed },
+    given: outcome.given ?? session.given,
+  };
   const reply = replyTo(outcome, session.settings);
   return {
-    ...withData(progress, next, outcome.database),
+    ...withData({ ...progress, world: { ...world, locks } }, next, outcome.database),
     ...{ reply, sleptUs: outcome.sleptUs },
   };
 }
 
 /** SET ROLE holds from the next statement on. */
-function asUser({ world: { cluster }, session }: Progress, around: Surroundings): Surroundings {
+function asUser({ world, session }: Progress, around: Surroundings): Surroundings {
+  const { cluster, locks = [] } = world;
+  const setting = (name: string) => settingOf(name, session.settings, world.version)?.[1];
+  const deferred = session.transaction && (session.transaction.deferred ?? []);
   const user = session.role ?? session.user;
   const check = checkFor(cluster, session.database, user);
   const isSuper = hasOption(cluster, user, 'SUPERUSER');
-  return { ...around, cluster, user, isSuper, ...(check && { check }) };
+  return { ...around, cluster, user, isSuper, locks, setting, deferred, ...(check && { check }) };
 }
 
 const pathOf = ({ settings, id, user }: Session) => {
@@ -140,11 +152,13 @@ function looked(progress: Progress, { tag }: Of<'plain'>, current: Database): Pr
   return { ...withData(progress, progress.session, { ...current, tables }), reply: done(tag) };
 }
 
-function bounded(progress: Progress, statement: Of<'transaction'>): Progress {
+function bounded(progress: Progress, statement: Of<'transaction'>, around: Surroundings): Progress {
   const { world, session } = progress;
   const { database, transaction } = session;
   const own = databaseNamed(world.cluster, database);
   const after = transact(own, transaction, statement);
+  if (transaction && statement.does === 'commit' && !transaction.isFailed)
+    checkDeferred(newWork(after.database, { ...around, deferred: undefined }), own);
   const warning: Notice[] =
     after.warning === undefined ? [] : [{ text: after.warning, level: 'WARNING' }];
   const cluster = withDatabase(world.cluster, database, after.database);
@@ -168,6 +182,8 @@ function ofSession(
   switch (statement.kind) {
     case 'set-option':
       return setOption(progress, statement);
+    case 'set-constraints':
+      return setConstraints(progress, statement, around);
     case 'show':
       return { ...progress, reply: shown(progress, statement.what) };
     case 'prepare': {
@@ -240,6 +256,28 @@ function executed(
     place === undefined ? all : values[Number(place) - 1]!,
   );
   return step(progress, parseStatement(filled, 'postgres'), around, 1);
+}
+
+function setConstraints(
+  progress: Progress,
+  statement: Of<'set-constraints'>,
+  around: Surroundings,
+): Progress {
+  const { session } = progress;
+  const { transaction } = session;
+  const reply = done('SET CONSTRAINTS');
+  const text = 'SET CONSTRAINTS can only be used in transaction blocks';
+  if (!transaction)
+    return { ...progress, reply: noticesReply([{ text, level: 'WARNING' }]) + reply };
+  for (const name of statement.names) {
+    const found = constraints(transaction.own).find((each) => each.name === name);
+    if (!found) throw said('42704', `constraint "${name}" does not exist`);
+    if (!found.initially && statement.mode === 'deferred')
+      throw said('42809', `constraint "${name}" is not deferrable`);
+  }
+  const deferred = [...(transaction.deferred ?? []), statement];
+  checkDeferred(newWork(transaction.own, { ...around, deferred }), transaction.before);
+  return { ...progress, reply, session: { ...session, transaction: { ...transaction, deferred } } };
 }
 
 function setOption(progress: Progress, { name, value }: Of<'set-option'>): Progress {

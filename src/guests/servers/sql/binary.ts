@@ -41,6 +41,8 @@ export function binary(
 ): Typed {
   const { work } = scope;
   let [left, right] = given;
+  if (left.type === 'regclass') left = meantAs(left, right.type, work);
+  if (right.type === 'regclass') right = meantAs(right, left.type, work);
   if (left.type === 'unknown' && right.type !== 'unknown')
     left = meantAs(left, besideType(sign, right.type, false), work);
   if (right.type === 'unknown' && left.type !== 'unknown')

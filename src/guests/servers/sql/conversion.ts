@@ -5,6 +5,7 @@ import { textOf } from './text-of';
 import { numberOf } from './comparison';
 import { instantOf } from './dates';
 import { SqlError, said } from './errors';
+import { oidOf, relations } from './oids';
 import type { Typed } from './scope';
 import { sqliteCast } from './sqlite-values';
 import type { SqlValue } from './statements';
@@ -12,6 +13,8 @@ import type { Work } from './work';
 
 /** What is written out beside a type is a value of that type, and refused at once if it is none. */
 export function meantAs(value: Typed, type: string, work: Work): Typed {
+  if (value.type === 'regclass' && kindOf(type) === 'whole')
+    return { type, run: (frame) => castTo(value.run(frame), 'regclass', type, work) };
   const isOpen = value.type === 'unknown' && value.at !== undefined;
   if (!isOpen || type === 'unknown' || work.around.dialect !== 'postgres') return value;
   const kept = coerce(value.run({ row: [] }), type, work, { at: value.at });
@@ -77,6 +80,9 @@ export function castTo(
   if (work.around.dialect === 'sqlite') return sqliteCast(value, type, from);
   const [a, b] = [kindOf(from), kindOf(type)];
   if (work.around.dialect === 'mysql') return mysqlCast(value, type, work);
+  if (from === 'regclass' && b === 'whole') return oidOf(textOf(value), work.database);
+  if (a === 'whole' && type === 'regclass')
+    return relations(work).find(({ oid }) => oid === value)?.name ?? textOf(value);
   if (a === 'truth' && b === 'whole') return Number(value);
   if (b === 'truth' && a === 'whole') return numberOf(value) !== 0;
   if (a === 'float' && b === 'whole') return coerce(halfToEven(Number(value)), type, work, { at });

@@ -1,6 +1,15 @@
 /** What one database holds: plain data, which is never changed in place. */
 import { SqlError, said } from './errors';
-import type { Action, Bounds, Column, Partition, SqlValue, TableName, Trigger } from './statements';
+import type {
+  Action,
+  Bounds,
+  Column,
+  Of,
+  Partition,
+  SqlValue,
+  TableName,
+  Trigger,
+} from './statements';
 
 export type Row = readonly SqlValue[];
 
@@ -29,7 +38,11 @@ export interface ForeignKey {
   readonly targets: readonly string[];
   readonly onDelete: Action;
   readonly onUpdate: Action;
+  /** Undefined unless the key is DEFERRABLE. */
+  readonly initially?: 'deferred' | 'immediate' | undefined;
 }
+/** A transaction's SET CONSTRAINTS statements. */
+export type Deferred = readonly Of<'set-constraints'>[];
 export interface Check {
   readonly name: string;
   readonly text: string;

@@ -323,7 +323,13 @@ export function addConstraint(work: Work, name: string, constraint: Constraint):
 function addForeign(
   work: Work,
   name: string,
-  { table: of, targets: given, onDelete, onUpdate }: Constraint & { readonly op: 'foreign' },
+  {
+    table: of,
+    targets: given,
+    onDelete,
+    onUpdate,
+    initially,
+  }: Constraint & { readonly op: 'foreign' },
   columns: readonly string[],
   own: string,
 ): void {
@@ -352,7 +358,7 @@ function addForeign(
       `there is no unique constraint matching given keys for referenced table "${of.name}"`,
     );
   const table = entry(work.database.tables, name)!;
-  const key = { name: own, columns, table: keyOf(of), targets, onDelete, onUpdate };
+  const key = { name: own, columns, table: keyOf(of), targets, onDelete, onUpdate, initially };
   work.database = withTable(work.database, name, { ...table, foreign: [...table.foreign, key] });
   if (!isUnchecked) checkParents(work, name, key, table.rows);
 }

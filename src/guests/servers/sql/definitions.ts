@@ -38,6 +38,7 @@ export type Constraint =
       readonly targets: readonly Named[];
       readonly onDelete: Action;
       readonly onUpdate: Action;
+      readonly initially?: 'deferred' | 'immediate' | undefined;
     }
   | {
       readonly op: 'check';

@@ -51,6 +51,7 @@ export interface Outcome {
   /** What sequences gave, and how long it takes. */
   readonly given?: readonly (readonly [string, number])[];
   readonly sleptUs?: number;
+  readonly advisory?: Pick<Work, 'locks' | 'waitsFor'>;
   /** Variables that the statement has set on its way. */
   readonly variables?: Readonly<Record<string, SqlValue>>;
 }
@@ -71,9 +72,9 @@ export function execute(
   try {
     const outcome = carryOut(statement, work);
     const notices = [...work.notices, ...(outcome.notices ?? [])];
-    const { sleptUs, set } = work;
+    const { sleptUs, set, locks, waitsFor } = work;
     return {
-      ...{ ...outcome, notices, given: [...work.given] },
+      ...{ ...outcome, notices, given: [...work.given], advisory: { locks, waitsFor } },
       ...(sleptUs > 0 && { sleptUs }),
       ...(set.size > 0 && { variables: Object.fromEntries(set) }),
     };

@@ -1,7 +1,10 @@
 /** What PostgreSQL says of itself, and its sequences. */
+import { LOCK_FUNCTIONS } from './advisory-locks';
 import { entry, withEntry } from './database';
 import { SqlError, notSimulated, said } from './errors';
 import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
+import { indexDefinition, indexes } from './information-schema';
+import { oidOf } from './oids';
 import { sizeOfRelation, type Part } from './relation-size';
 import type { SqlValue } from './statements';
 import { shownText, textOf } from './text-of';
@@ -109,7 +112,27 @@ export const SYSTEM_FUNCTIONS: Functions = {
     );
     return found ? `public.${found[0]}` : null;
   }),
-  set_config: ofTexts(3, 3, ([, value = '']) => value),
+  ...LOCK_FUNCTIONS,
+  set_config: ofTexts(3, 3, ([name = '', value = ''], work) => {
+    // Dumps empty the search path. They name every schema, so they don't depend on that.
+    if (name !== 'search_path' || value !== '') work.set.set(name.toLowerCase(), value);
+    return value;
+  }),
+  current_setting: {
+    ...{ args: [1, 2], type: 'text' },
+    run([given = null, isOptional], { set, around }) {
+      const name = textOf(given);
+      const value = set.get(name.toLowerCase()) ?? around.setting?.(name) ?? null;
+      if (value !== null || isOptional === true) return value;
+      throw said('42704', `unrecognized configuration parameter "${name}"`);
+    },
+  },
+  pg_get_indexdef: ofTexts(1, 1, ([oid], { database }) => {
+    const found = indexes(database).find(
+      ({ index }) => index.name === oid || oidOf(index.name, database) === Number(oid),
+    );
+    return found ? indexDefinition(found.table, found.index) : null;
+  }),
   current_schema: own(() => 'public'),
   current_schemas: {
     args: [1, 1],

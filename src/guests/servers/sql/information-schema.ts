@@ -1,6 +1,7 @@
 /** information_schema of PostgreSQL, and what its catalogue shares with it. */
 import { wordTable } from '../../../lib/base';
-import { entry, type Database, type Key, type Row, type Table } from './database';
+import { entry, type Database, type ForeignKey, type Key, type Row, type Table } from './database';
+import { quoteName } from './functions-text';
 import type { Column, SqlValue } from './statements';
 import type { Work } from './work';
 
@@ -22,7 +23,7 @@ export const TYPES: Readonly<Record<string, string>> = wordTable({
     n: 'name',
     z: 'timestamp with time zone',
   },
-  ...{ a: 'text[]', v: 'interval' },
+  ...{ a: 'text[]', s: 'smallint[]', v: 'interval' },
 });
 
 export const split = (name: string): [string, string] => {
@@ -43,7 +44,7 @@ const SHORT: Readonly<Record<string, string>> = wordTable({
   ...{ 'timestamp without time zone': 'timestamp', 'timestamp with time zone': 'timestamptz' },
   ...{ 'time without time zone': 'time' },
 });
-const shortType = (type: string): string => {
+export const shortType = (type: string): string => {
   const bare = type.replace(/\(.*?\)/, '');
   return bare.endsWith('[]') ? `_${shortType(bare.slice(0, -2))}` : (SHORT[bare] ?? bare);
 };
@@ -105,6 +106,7 @@ interface Constraint {
   };
   readonly actions?: readonly [update: string, remove: string];
   readonly text?: string;
+  readonly initially?: ForeignKey['initially'];
 }
 
 const keyName = (table: Table | undefined, targets: readonly string[]) =>
@@ -123,6 +125,7 @@ export function constraints({ tables }: Database): Constraint[] {
       ...{ name: key.name, table, columns: key.columns, kind: 'FOREIGN KEY' as const },
       to: { table: key.table, columns: key.targets, key: keyName(tables[key.table], key.targets) },
       actions: [key.onUpdate, key.onDelete] as const,
+      initially: key.initially,
     })),
     ...checks.map(({ name, text }) => ({
       ...{ name, table, kind: 'CHECK' as const, text },
@@ -142,11 +145,11 @@ export function indexDefinition(table: string, index: Key | Table['indexes'][num
   const [schema, name] = split(table);
   const unique = 'isPrimary' in index ? 'UNIQUE ' : '';
   const parts = index.columns.map((column, i) => {
-    const { text = column, order } = index.parts?.[i] ?? {};
+    const { text = quoteName(column), order } = index.parts?.[i] ?? {};
     return order === undefined ? text : `${text} ${order}`;
   });
   const where = index.where === undefined ? '' : ` WHERE (${index.where})`;
-  return `CREATE ${unique}INDEX ${index.name} ON ${schema}.${name} USING ${index.method ?? 'btree'} (${parts.join(', ')})${where}`;
+  return `CREATE ${unique}INDEX ${quoteName(index.name)} ON ${quoteName(schema)}.${quoteName(name)} USING ${index.method ?? 'btree'} (${parts.join(', ')})${where}`;
 }
 
 const usage: Read = ({ database, work }) =>
@@ -199,7 +202,7 @@ export const INFORMATION: Readonly<Record<string, readonly [columns: string, rea
     'information_schema.table_constraints': [
       'constraint_catalog constraint_schema constraint_name table_catalog table_schema table_name constraint_type is_deferrable initially_deferred',
       ({ database, work }) =>
-        constraints(database).map(({ name, table, kind }) => [
+        constraints(database).map(({ name, table, kind, initially }) => [
           ...[
             work.around.database,
             split(table)[0],
@@ -207,8 +210,8 @@ export const INFORMATION: Readonly<Record<string, readonly [columns: string, rea
             work.around.database,
             ...split(table),
             kind,
-            'NO',
-            'NO',
+            initially ? 'YES' : 'NO',
+            initially === 'deferred' ? 'YES' : 'NO',
           ],
         ]),
     ],

@@ -17,7 +17,7 @@ export type Kind =
 const KINDS: readonly (readonly [RegExp, Kind])[] = [
   [/\[\]$/, 'list'],
   [/^unknown$/, 'unknown'],
-  [/^(smallint|integer|bigint)$/, 'whole'],
+  [/^(smallint|integer|bigint|oid)$/, 'whole'],
   [/^numeric/, 'exact'],
   [/^(real|double precision)$/, 'float'],
   [/^(text|character|enum\(|set\(|name$)/, 'text'],

@@ -13,38 +13,29 @@ import {
   indexDefinition,
   indexes,
   ordered,
+  shortType,
   split,
   type About,
   type Read,
 } from './information-schema';
+import { ARRAY_OIDS, TYPE_OIDS, oidOf, relations } from './oids';
 import { factsOf, firstRole } from './roles';
 import { pagesOf } from './relation-size';
 import type { ResultSet } from './scope';
 import type { Work } from './work';
 
-/** Relations with the numbers that pg_class gives them. */
-function relations(about: About) {
-  const { database } = about;
-  const all = [
-    ...ordered(database.tables).map(([name, table]) => ({
-      name,
-      kind: table.partition ? 'p' : 'r',
-      table,
-    })),
-    ...ordered(database.views).map(([name, view]) => ({
-      name,
-      kind: view.rows ? 'm' : 'v',
-      table: undefined,
-    })),
-    ...Object.keys(database.sequences).map((name) => ({ name, kind: 'S', table: undefined })),
-    ...indexes(database).map(({ index, table }) => ({
-      name: index.name,
-      kind: 'i',
-      table: database.tables[table],
-    })),
-  ];
-  return all.map((own, i) => ({ ...own, oid: 16_385 + i * 5 }));
-}
+/** The built-in range types: name, OID, OID of their array type, and OID of their elements. */
+const RANGES = [
+  ['int4range', 3904, 3905, 23],
+  ['numrange', 3906, 3907, 1700],
+  ['tsrange', 3908, 3909, 1114],
+  ['tstzrange', 3910, 3911, 1184],
+  ['daterange', 3912, 3913, 1082],
+  ['int8range', 3926, 3927, 20],
+] as const;
+
+const numbersOf = ({ tables }: Database, table: string, names: readonly string[]) =>
+  names.map((name) => tables[table]!.columns.findIndex((column) => column.name === name) + 1);
 
 const NAMESPACES = ['pg_toast', 'pg_catalog', 'public', 'information_schema'];
 const spaceNumber = (database: Database, schema: string) =>
@@ -312,11 +303,11 @@ const TABLES: Readonly<Record<string, readonly [columns: string, read: Read]>> =
     ({ database }) => database.extensions.map((name, i) => [13_600 + i, name, 10, '1.0']),
   ],
   pg_constraint: [
-    'oid:o conname:n contype conrelid:o confrelid:o',
+    'oid:o conname:n contype conrelid:o confrelid:o conkey:s condeferrable:b condeferred:b',
     (about) => {
       const all = relations(about);
       const oid = (name: string | undefined) => all.find((own) => own.name === name)?.oid ?? 0;
-      return constraints(about.database).map(({ name, kind, table, to }, i) => [
+      return constraints(about.database).map(({ name, kind, table, to, columns, initially }, i) => [
         ...[
           17_000 + i,
           name,
@@ -324,9 +315,24 @@ const TABLES: Readonly<Record<string, readonly [columns: string, read: Read]>> =
           oid(table),
           oid(to?.table),
         ],
+        ...[
+          `{${numbersOf(about.database, table, columns).join()}}`,
+          initially !== undefined,
+          initially === 'deferred',
+        ],
       ]);
     },
   ],
+  pg_index: [
+    'indexrelid:o indrelid:o indisunique:b indisprimary:b indisvalid:b indkey',
+    ({ database }) =>
+      indexes(database).map(({ table, index }) => [
+        ...[oidOf(index.name, database), oidOf(table, database)],
+        ...['isPrimary' in index, 'isPrimary' in index && index.isPrimary === true, true],
+        numbersOf(database, table, index.columns).join(' '),
+      ]),
+  ],
+  pg_range: ['rngtypid:o rngsubtype:o', () => RANGES.map(([, oid, , element]) => [oid, element])],
   pg_enum: [
     'enumtypid:o enumsortorder:f enumlabel:n',
     ({ database }) =>
@@ -335,14 +341,14 @@ const TABLES: Readonly<Record<string, readonly [columns: string, read: Read]>> =
       ),
   ],
   pg_type: [
-    'oid:o typname:n typtype typnamespace:o',
-    ({ database }) =>
-      ordered(database.enums).map(([name], i) => [
-        18_000 + i,
-        name,
-        'e',
-        spaceNumber(database, split(name)[0]),
+    'oid:o typname:n typtype typnamespace:o typarray:o',
+    ({ database }) => [
+      ...TYPE_OIDS.map(([name, oid]) => [oid, shortType(name), 'b', 11, ARRAY_OIDS[oid] ?? 0]),
+      ...RANGES.map(([name, oid, array]) => [oid, name, 'r', 11, array]),
+      ...ordered(database.enums).map(([name], i) => [
+        ...[18_000 + i, name, 'e', spaceNumber(database, split(name)[0]), 19_000 + i],
       ]),
+    ],
   ],
   pg_proc: [
     'oid:o proname:n prosrc',

@@ -229,7 +229,11 @@ export function readComment(reader: TokenReader): Statement {
 /** SET of PostgreSQL: a name and a value; null for DEFAULT. */
 export function readPostgresSet(reader: TokenReader): Statement {
   reader.choose('session', 'local');
-  if (reader.isWord('constraints')) throw notSimulated('SET CONSTRAINTS');
+  if (reader.skip('constraints')) {
+    const names = reader.skip('all') ? [] : reader.list(() => reader.tableName().name);
+    const mode = reader.choose('deferred', 'immediate') ?? reader.fail();
+    return { kind: 'set-constraints', names, mode };
+  }
   if (reader.skip('transaction') || reader.skip('characteristics')) {
     reader.rest();
     return { kind: 'plain', tag: 'SET' };

@@ -150,6 +150,8 @@ function readName(reader: TokenReader): Expression {
   if (reader.isMark('(')) return readCall(reader, name.toLowerCase(), at);
   const isQuoted = reader.dialect === 'sqlite' && first.raw.startsWith('"');
   if (!reader.skipMark('.')) return { op: 'column', name, at, ...(isQuoted && { isQuoted }) };
+  // `OLD.*` is the whole row, like `OLD`.
+  if (reader.dialect === 'postgres' && reader.skipMark('*')) return { op: 'column', name, at };
   const second = reader.label();
   if (reader.isMark('(')) return readCall(reader, second.name.toLowerCase(), at);
   if (!reader.skipMark('.')) return { op: 'column', table: name, name: second.name, at };

@@ -1,8 +1,9 @@
 /** What becomes of rows that refer to others, when these go or change. */
 import { textOf } from './text-of';
-import { entry, withTable, type ForeignKey, type Row, type Table } from './database';
+import { entry, withTable, type Database, type ForeignKey, type Row, type Table } from './database';
 import { SqlError } from './errors';
-import { placesOf, valuesKey } from './table-writer';
+import { changesOf } from './merge';
+import { checkParents, placesOf, valuesKey } from './table-writer';
 import type { SqlValue } from './statements';
 import type { Work } from './work';
 
@@ -40,7 +41,8 @@ export function afterRemoval(work: Work, parent: string, gone: readonly Row[]): 
       } else if (onDelete === 'SET NULL' || onDelete === 'SET DEFAULT')
         setKey(work, child, found, () => null);
       // Others may still go because of another key.
-      else kept.push(() => refuse(work, child, table, name, rows));
+      else if (onDelete === 'RESTRICT' || !work.defers(child.key))
+        kept.push(() => refuse(work, child, table, name, rows));
     }
   }
   for (const check of kept) check();
@@ -111,7 +113,24 @@ export function afterChange(
       if (found.length === 0) continue;
       if (key.onUpdate === 'CASCADE') setKey(work, child, found, (_, i) => now[places[i]!]!);
       else if (key.onUpdate.startsWith('SET')) setKey(work, child, found, () => null);
-      else refuse(work, child, table, parent, [old]);
+      else if (key.onUpdate === 'RESTRICT' || !work.defers(key))
+        refuse(work, child, table, parent, [old]);
     }
   }
+}
+
+/** Checks the changes since `before` against the deferrable foreign keys that are no longer deferred. */
+export function checkDeferred(work: Work, before: Database): void {
+  const { tables } = work.database;
+  const changes = (name: string) =>
+    changesOf(entry(before.tables, name) ?? { ...tables[name]!, rows: [] }, tables[name]!);
+  for (const [name, { foreign }] of Object.entries(tables))
+    for (const key of foreign.filter((each) => each.initially && !work.defers(each))) {
+      checkParents(work, name, key, changes(name).come);
+      const [parent, { gone, come }] = [tables[key.table]!, changes(key.table)];
+      const places = placesOf(parent, key.targets);
+      const back = new Set(come.map((row) => valuesKey(row, places, work)));
+      const lost = [...gone].filter((row) => !back.has(valuesKey(row, places, work)));
+      if (lost.length > 0) refuse(work, { name, key }, parent, key.table, lost);
+    }
 }

@@ -1,6 +1,6 @@
 /** What names mean in a statement, and the rows that values are made of. */
 import type { Database, Row } from './database';
-import { SqlError } from './errors';
+import { SqlError, notSimulated } from './errors';
 import type { Expression, Query, SqlValue, Window } from './statements';
 import type { Work } from './work';
 
@@ -45,6 +45,8 @@ export interface ScopeColumn {
   readonly isHidden?: boolean;
   /** `tableoid` and its like, which no `*` means. */
   readonly isSystem?: boolean;
+  /** It belongs to a system catalog, which has fewer columns here than in a real server. */
+  readonly isCatalog?: boolean;
   /** It is never null. */
   readonly isRequired?: boolean;
   /** Its type as the table was made with it. */
@@ -134,6 +136,9 @@ export function unknownColumn(
   column: Expression & { readonly op: 'column' },
 ): SqlError {
   const { name, table, at } = column;
+  for (let own: Scope | undefined = scope; own; own = own.outer)
+    if (own.columns.some((each) => each.isCatalog && each.table === (table ?? each.table)))
+      return notSimulated(`the system catalog column ${name}`);
   if (table === undefined)
     return new SqlError('no-column', name, { at, hint: similarColumn(scope, name) });
   const isThere = scope.columns.some((own) => isSame(scope, own.table, table));

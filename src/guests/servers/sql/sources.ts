@@ -150,6 +150,7 @@ function planTable(
     return { columns, run: () => [[sequence.last ?? sequence.next]] };
   }
   const system = systemTable(name, work);
-  if (system) return named({ columns: system.columns, run: () => system.rows }, alias, names);
-  throw new SqlError('no-table', keyOf(name), { at: name.at });
+  if (!system) throw new SqlError('no-table', keyOf(name), { at: name.at });
+  const columns = system.columns.map((column) => ({ ...column, isCatalog: true }));
+  return named({ columns, run: () => system.rows }, alias, names);
 }

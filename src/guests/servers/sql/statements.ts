@@ -420,6 +420,8 @@ export type Statement =
       readonly owner?: string;
       readonly schema?: string;
     }
+  /** No names means ALL. */
+  | { readonly kind: 'set-constraints'; readonly names: readonly string[]; readonly mode: string }
   | { readonly kind: 'set-option'; readonly name: string; readonly value: string | null }
   | {
       readonly kind: 'role-owned';

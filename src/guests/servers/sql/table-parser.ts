@@ -247,6 +247,8 @@ function readReference(reader: TokenReader) {
   const targets = reader.isMark('(') ? reader.names() : [];
   let onDelete: Action = 'NO ACTION';
   let onUpdate: Action = 'NO ACTION';
+  let initially: 'deferred' | 'immediate' | undefined;
+  const canDefer = reader.dialect === 'postgres';
   for (;;) {
     if (reader.skip('match')) reader.label();
     else if (reader.skip('on')) {
@@ -257,15 +259,17 @@ function readReference(reader: TokenReader) {
       if (event === 'delete') onDelete = name;
       else onUpdate = name;
     } else if (reader.skip('not', 'valid')) continue;
+    else if (canDefer && reader.skip('deferrable')) initially ??= 'immediate';
+    else if (canDefer && reader.skip('initially', 'deferred')) initially = 'deferred';
     else if (skipDeferral(reader)) continue;
-    else return { table, targets, onDelete, onUpdate };
+    else return { table, targets, onDelete, onUpdate, initially };
   }
 }
 
 /** Constraints are checked at once, which they may say. */
 function skipDeferral(reader: TokenReader): boolean {
   if (reader.skip('initially', 'deferred') || reader.skip('deferrable', 'initially', 'deferred'))
-    throw notSimulated('deferred constraints');
+    throw notSimulated("deferred constraints other than PostgreSQL's foreign keys");
   return (
     reader.skip('not', 'deferrable') ||
     reader.skip('deferrable') ||

@@ -267,7 +267,8 @@ export class TableWriter {
 
   private checkParents(rows: readonly Row[]): void {
     if (this.work.around.variables['@@foreign_key_checks'] === 0) return;
-    for (const key of this.table.foreign) checkParents(this.work, this.name, key, rows);
+    for (const key of this.table.foreign)
+      if (!this.work.defers(key)) checkParents(this.work, this.name, key, rows);
   }
 }
 

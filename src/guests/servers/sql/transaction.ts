@@ -2,7 +2,7 @@
  * BEGIN, COMMIT, ROLLBACK and savepoints. A transaction works on data of its own, into which comes what others
  * commit meanwhile; at its end the changes go to all.
  */
-import { withSequences, type Database } from './database';
+import { withSequences, type Database, type Deferred } from './database';
 import { said } from './errors';
 import { merged } from './merge';
 import type { Of } from './statements';
@@ -18,6 +18,7 @@ export interface Transaction {
   readonly own: Database;
   readonly savepoints: readonly Savepoint[];
   readonly isFailed: boolean;
+  readonly deferred?: Deferred;
 }
 export interface Transacted {
   /** For all. */

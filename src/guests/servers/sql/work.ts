@@ -1,7 +1,8 @@
 /** What a statement works on while it is carried out, and what it may cost. */
 import { Nesting } from '../../../lib/base';
+import type { AdvisoryLock } from './advisory-locks';
 import type { Collation } from './collation';
-import type { Database } from './database';
+import type { Database, Deferred, ForeignKey } from './database';
 import { SqlError, notSimulated } from './errors';
 import type { Dialect } from './lexeme';
 import type { Cluster } from './cluster';
@@ -29,6 +30,10 @@ export interface Surroundings {
   /** All databases and users, and the settings, for who asks the catalogue. */
   readonly cluster?: Cluster;
   readonly settings?: readonly (readonly [name: string, value: string])[];
+  readonly setting?: (name: string) => string | undefined;
+  readonly locks?: readonly AdvisoryLock[];
+  /** Set in a transaction of PostgreSQL. */
+  readonly deferred?: Deferred | undefined;
   readonly query?: string;
   /** Which connection asks; temporary tables are its own. */
   readonly session?: number;
@@ -99,6 +104,9 @@ export class Work {
   readonly set = new Map<string, SqlValue>();
   /** How long the statement waits before it answers. */
   sleptUs = 0;
+  locks: readonly AdvisoryLock[];
+  /** The session that holds an advisory lock which the statement needs. */
+  waitsFor: number | undefined;
   private steps = 0;
   private seed: number;
 
@@ -109,6 +117,15 @@ export class Work {
   ) {
     this.seed = around.seed;
     this.given = new Map(around.given);
+    this.locks = around.locks ?? [];
+  }
+
+  /** Whether the check of a foreign key waits for the end of the transaction. */
+  defers({ name, initially }: ForeignKey): boolean {
+    const { deferred } = this.around;
+    if (!deferred || !initially) return false;
+    const latest = deferred.findLast(({ names }) => names.length === 0 || names.includes(name));
+    return (latest?.mode ?? initially) === 'deferred';
   }
 
   spend(steps = 1): void {
