@@ -25,7 +25,7 @@ const begin = () => {
   const start = async (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
     const { nodes } = run ?? options;
     if (isLarge(nodes) && !(await admitLarge(place, nodes))) return;
-    // A visit for a lab or a saved run needs the guide as much as the prompt.
+    // If the URL opens a lab or a saved run, load the lab guide now instead of after the first prompt.
     const isPlain = !run && !query.has('lab') && location.hash === '';
     if (isPlain && options.kind !== 'real' && !isLarge(nodes)) putPromptFirst();
     void startSession(options, run?.nodes);

@@ -13,8 +13,8 @@ export interface BuildLimitsQuestion {
   /** The stage to build; '' means the last stage. */
   readonly target: string;
   /**
-   * Set for a project report, which also lists mistakes. Has the names at the top of the build context, and the
-   * service's own command and entrypoint (empty if it has none).
+   * Set only for a project report, which also lists mistakes. Holds the top-level file names of the build
+   * context, and the service's own command and entrypoint (empty if it has none).
    */
   readonly service?: Readonly<Record<'entries' | 'command' | 'entrypoint', readonly string[]>>;
 }
@@ -28,7 +28,7 @@ export interface BuildLimit {
    * isn't simulated.
    */
   readonly stops: boolean;
-  /** What the limit means for the app; `real` by default. */
+  /** How the app will run despite this limit. The default, `real`, means that it needs no placeholder. */
   readonly verdict?: Verdict | undefined;
 }
 

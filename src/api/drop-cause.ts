@@ -7,7 +7,7 @@ export type DropCause =
   | { readonly by: 'mtu'; readonly bytes: number; readonly mtu: number }
   | { readonly by: 'ipvs'; readonly seconds: number };
 
-/** A sentence without a period. It starts in lowercase, so that it can follow the name of the node. */
+/** Explains a dropped packet. The text starts in lowercase and has no period, so it can follow a node's name. */
 export function dropText(cause: DropCause): string {
   switch (cause.by) {
     case 'iptables':

@@ -155,7 +155,7 @@ export type MachineFault =
   | { readonly kind: 'gossip-fanout'; readonly peers: number }
   /** The network drops this inbound traffic, such as "4789/udp" or "esp". */
   | { readonly kind: 'blocked-ports'; readonly traffic: readonly string[] }
-  /** The network drops larger packets to and from the node; 0 for no limit. */
+  /** The largest packet that the network carries to or from the node; 0 for no limit. */
   | { readonly kind: 'path-mtu'; readonly bytes: number }
   | { readonly kind: 'registry-down'; readonly on: boolean }
   /** The Hub rejects pulls from clients that aren't logged in. */

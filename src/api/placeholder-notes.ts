@@ -17,7 +17,7 @@ export const withNotes = (known: readonly string[], output: string): readonly st
     ? [...new Set([...known, ...(output.match(NOTE) ?? [])])]
     : known;
 
-/** The image label that lists the notes of the steps that built the image. */
+/** The image label that lists what the build didn't compile, check, run or download. */
 export const NOTES_LABEL = 'drydock.not-simulated';
 const SEPARATOR = ' | ';
 

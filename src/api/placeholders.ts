@@ -44,7 +44,7 @@ export interface PlaceholderContainer {
   readonly fault: PlaceholderFault | undefined;
 }
 
-/** A node's state of `chaos placeholder`. */
+/** A node's copy of the settings that `chaos placeholder` changes. */
 export interface PlaceholderSettings {
   readonly allowed: boolean;
   readonly faults: readonly PlaceholderFault[];
@@ -53,5 +53,5 @@ export interface PlaceholderSettings {
 /** The label that marks a container with a running placeholder. Only the page sees it, not the Engine API. */
 export const PLACEHOLDER_LABEL = 'drydock.placeholder';
 
-/** The query parameter of a pull whose image Compose can build, and which a placeholder must not replace. */
+/** A query parameter that makes a pull fail instead of getting a placeholder, so Compose builds the image. */
 export const BUILDABLE = 'drydock-buildable';

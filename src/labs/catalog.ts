@@ -25,6 +25,6 @@ declare const DRYDOCK_LABS: readonly LabEntry[];
 
 export const LAB_CATALOG: readonly LabEntry[] = DRYDOCK_LABS;
 
-/** Large clusters and incidents don't reopen just because they were the lab of the last visit. */
+/** The page reopens the lab from the user's last visit, unless it is an incident or needs a large cluster. */
 export const startsOnRequest = (lab: LabEntry | undefined): boolean =>
   lab !== undefined && (lab.managers !== undefined || isIncident(lab));

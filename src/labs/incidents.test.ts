@@ -1,4 +1,4 @@
-/** Tests of the built-in incidents: every variation and alternative fix, and the draw of on-call mode. */
+/** Tests of the built-in incidents: every variation and alternative fix, and on-call mode's random selection. */
 import { expect, test } from 'vitest';
 import { RELEASES, versionNamed } from '../api/versions';
 import { verifyAll } from '../bin/labs/inline-machines';

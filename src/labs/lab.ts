@@ -179,7 +179,7 @@ export interface LabStep {
   readonly mustFail?: boolean;
 }
 
-/** Something else that a learner might try in a step. Verification plays it to test the step's checks. */
+/** Another solution, right or wrong, that a learner might try. Verification runs it to test the step's checks. */
 export interface LabAlternative {
   readonly title: string;
   readonly mustFail: boolean;
@@ -190,7 +190,7 @@ export interface LabVariation {
   /** Counted from 1. */
   readonly number: number;
   readonly count: number;
-  /** The number of choices in the first line of the `vary` block. Variations 1 to `cases` have one each. */
+  /** The number of choices in the first line of the `vary` block. Variations 1 to `cases` cover each choice once. */
   readonly cases: number;
 }
 

@@ -1,4 +1,4 @@
-/** On-call mode, which draws an incident and one of its variations from a seed (docs/incidents.md). */
+/** On-call mode, which uses a random seed to select an incident and one of its variations (docs/incidents.md). */
 import { RandomStream } from '../lib/base';
 import { LAB_CATALOG } from './catalog';
 import { isIncident } from './lab';

@@ -1,4 +1,4 @@
-/** The plays that verify a lab: its solution in every variation, and its `accept` and `reject` blocks. */
+/** The test runs ("plays") that verify a lab: its solution in every variation, and its `accept` and `reject` blocks. */
 import type { Lab } from './lab';
 
 export interface LabPlay {

@@ -21,7 +21,7 @@ const lacks = (image: string) => ({
 });
 const NO_PROXY = 'the nginx image is a placeholder that cannot proxy requests';
 const NO_SYSTEMCTL = 'the nodes do not have systemctl';
-/** The actual reason would give away the incident's cause. */
+/** A deliberately vague message, because naming the missing software would give away the incident's cause. */
 const NO_SPOILER = 'this incident needs software that the nodes do not have';
 
 export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(

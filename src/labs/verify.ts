@@ -57,9 +57,9 @@ const SECOND = 1_000_000;
 /** Timeout for a lab command to finish, and for a lab check to pass. */
 const PATIENCE_US = 90 * SECOND;
 const LOOK_US = SECOND / 4;
-/** The interval between runs of evidence and of an incident's checks. Both look for a lasting state. */
+/** The polling interval for `evidence` scripts and an incident's checks. Both test for a state that persists. */
 const SLOW_LOOK_US = 4 * SECOND;
-/** The pauses between the looks that verify that a rejected solution doesn't pass. */
+/** The delays between repeated runs of a step's checks, which must keep failing after a wrong solution. */
 const REJECT_PAUSES_US = [SECOND, 9 * SECOND, 20 * SECOND];
 const SCRIPT_US = 20 * SECOND;
 const COLUMNS = 200;

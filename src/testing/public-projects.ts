@@ -78,7 +78,7 @@ const measured = repositories
   .map((projects) => projects.flatMap(({ name }) => results[name]?.result ?? []))
   .filter((each) => each.length > 0);
 
-/** Each repository has the same weight, which its projects share. */
+/** Each repository has the same weight, divided equally among its projects. */
 function figure(passes: (result: Verdict['result']) => boolean): string {
   const sum = measured.reduce((total, each) => total + each.filter(passes).length / each.length, 0);
   const percent = ((100 * sum) / Math.max(1, measured.length)).toFixed(1);

@@ -240,7 +240,7 @@ export const LOGS_BURSTS_BY_STREAM: ByRelease<boolean> = { '20.10': false, '28':
 /** Whether standalone containers that are requested together start together. Only Compose depends on this. */
 export const STARTS_TOGETHER: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** When a task fails if it is on both the host network and another network. */
+/** The stage at which a task fails if it is attached to both the host network and another network. */
 export const HOST_CONFLICT_STAGE: ByRelease<'create' | 'start'> = {
   '20.10': 'create',
   '28': 'start',

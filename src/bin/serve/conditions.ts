@@ -79,7 +79,7 @@ const CONDITIONS = wordTable<Readonly<Record<string, Condition>>>({
   *service([name, want]) {
     const [running, desired = NaN] = want!.split('/').map(Number);
     if ((yield* settledTasks(name!)) !== running) return false;
-    // Both values come from one command, because each command takes time that the recordings depend on.
+    // Read both values with one command. A second one would advance virtual time and change recorded tests' output.
     const format = `'${UPDATE_STATE}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'`;
     const [row = ''] = yield* lines(`docker service inspect ${name} -f ${format}`);
     if (/updating|rollback_started/.test(row)) return false;

@@ -124,7 +124,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly volumes: Volumes;
   readonly ids: RandomStream;
   readonly registry: RegistryState = { down: false, limited: false };
-  /** Lets the page notice a new placeholder, which causes no Docker event. */
+  /** The page watches this count to detect a new placeholder server, which causes no Docker event. */
   placeholdersStarted = 0;
   readonly networks: Networks;
   readonly name: string;

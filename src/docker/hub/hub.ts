@@ -42,7 +42,7 @@ export interface Hub {
   readonly takesNewAccounts: boolean;
   /** Whether the Hub serves plugins. */
   readonly hasPlugins: boolean;
-  /** Whether this Hub models the real internet, of which it has only a part. */
+  /** Whether this Hub is a subset of the real public registries, so an image that it lacks may still exist. */
   readonly isPartial?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Validation of the object that a demo's beat highlights. */
+/** Validation of the object that a beat (one step of a failure demo) highlights. */
 import { isLarge, RACK_SIZE } from '../../api';
 import type { Beat } from '../../sim/loop/demos/demo';
 

@@ -3,7 +3,7 @@ import { limitOf, type Confinement } from './confinement';
 import type { OpenFile } from './open-file';
 import { SysError } from './syscalls';
 
-/** The size of the table, even if RLIMIT_NOFILE is higher. */
+/** The maximum number of open files per process, even if RLIMIT_NOFILE is higher. */
 export const DESCRIPTORS_MAX = 1024;
 
 /** An open file description, with the count of descriptors that share it across all processes. */

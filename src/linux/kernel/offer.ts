@@ -1,4 +1,4 @@
-/** The offer of a placeholder for something that Drydock lacks. */
+/** The notice that asks the user to allow placeholders when Drydock lacks a package, image or download. */
 import { PLACEHOLDER_OFFER } from '../../api';
 import type { Kernel } from './kernel';
 

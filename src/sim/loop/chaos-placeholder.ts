@@ -1,4 +1,4 @@
-/** `chaos placeholder`: allows placeholders for what Drydock lacks, and makes them slow or failing. */
+/** `chaos placeholder`: allows placeholders for what Drydock lacks, and makes them respond slowly or fail. */
 import type { PlaceholderFault } from '../../api';
 import { deepFreeze } from '../../lib/base';
 import { ChaosError, formatDelay, parseDelay, type Words } from './chaos-words';

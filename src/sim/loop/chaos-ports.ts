@@ -1,4 +1,4 @@
-/** The chaos verbs for the network in front of a node: a firewall, such as a cloud's security group, and the MTU. */
+/** The `chaos` commands that block ports outside a node, like a cloud security group, or limit the network's MTU. */
 import { listNodes } from './chaos-targets';
 import type { Change, ClusterView, Verb } from './chaos-verbs';
 import type { Words } from './chaos-words';

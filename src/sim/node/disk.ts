@@ -26,7 +26,7 @@ export class Disk {
   readonly interfaces: { readonly name: string; readonly address: string }[] = [];
 
   readonly journal: JournalLine[] = [];
-  /** The error of the hardware clock. */
+  /** The hardware clock's offset from the correct time. */
   skewUs = 0;
   isNtpEnabled = false;
   /** Whether docker.service starts at boot. */

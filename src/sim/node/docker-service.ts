@@ -131,7 +131,7 @@ export class DockerService implements Completion {
 
   private configure(defaults: DaemonSettings): DaemonSettings | string {
     const { kernel, runtime } = this.system;
-    // A node with the default configuration boots without deferred code.
+    // With the default configuration, a node boots without waiting for the configuration parser to download.
     const isPlain = this.args.join(' ') === DEFAULT_ARGUMENTS && Object.keys(defaults).length === 0;
     if (isPlain && readHostFile(kernel, CONFIG_FILE) === '') return defaults;
     const loaded = loadSettings(kernel, this.args);

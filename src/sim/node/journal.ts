@@ -8,7 +8,7 @@ import type { Disk } from './disk';
 
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'panic'];
 const LINES_MAX = 1000;
-/** The limit for the workers of a large swarm. */
+/** The number of entries that each worker of a large swarm keeps. */
 const FEW_LINES_MAX = 40;
 
 export class Journal implements Logger {

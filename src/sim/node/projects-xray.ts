@@ -25,7 +25,7 @@ export function projectsXray(system: System, query: ReadonlyMap<string, string>)
     lookAtProjects(wanted, origins, (place) => isWorkedOn(system, place)),
   );
   if (!xray.shown) return xray;
-  // Unlike the API, the engine's summaries for the page label placeholders.
+  // The container summaries for the page say which containers run a placeholder. The Engine API doesn't.
   const labels = new Map(
     system.daemon?.engine.containerSummaries().map(({ Id, Labels }) => [Id, Labels]),
   );

@@ -18,7 +18,7 @@ import {
 import type { System } from './system';
 
 const GOSSIP_PORT = 7946;
-/** net.netfilter.nf_conntrack_udp_timeout_stream */
+/** How long conntrack remembers an idle UDP flow (net.netfilter.nf_conntrack_udp_timeout_stream). */
 const UDP_TIMEOUT_US = 120 * SECOND_US;
 /** The size that iptables counts for each message. */
 const MESSAGE_BYTES = 128;

@@ -1,4 +1,4 @@
-/** The rules that decide whether a published port is answered, and by what. */
+/** The rules that decide whether the app, a placeholder or nothing responds on a published port. */
 
 export interface Verdict {
   readonly result: 'app' | 'placeholder' | 'failed';
@@ -11,7 +11,7 @@ export const APP: Verdict = { result: 'app' };
 export const failed = (reason: string): Verdict => ({ result: 'failed', reason });
 export const quoted = (word: string) => `'${word.replaceAll("'", `'\\''`)}'`;
 
-/** Container ports of databases and brokers. They answer HTTP with a greeting (curl's 1) or by closing (52). */
+/** Container ports of databases and brokers, where curl exits with 1 (a non-HTTP reply) or 52 (an empty reply). */
 const NOT_HTTP = [3306, 5432, 5672, 6379, 11211, 27017];
 
 function get(shell: Shell, url: string) {

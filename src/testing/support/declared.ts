@@ -42,7 +42,7 @@ const COMMANDS = [
   'swarm update',
 ].map((words) => `docker ${words}`);
 
-/** The options of each scope. */
+/** The options of each command and file format. */
 export const DECLARED = new Map([
   ['docker run', flagsOf('docker run', 'docker create')],
   ...COMMANDS.map((command) => [command, flagsOf(command)] as const),

@@ -157,7 +157,7 @@ function exportersOf({ outputs, call }: BuildSpec, names: readonly string[]): Ex
 
 function* describe(spec: BuildSpec, attributes: Map<string, string>): Sys<void> {
   for (const [key, value] of spec.args) attributes.set(`build-arg:${key}`, value);
-  // `refuse` has ruled out every other kind of cache export.
+  // All other kinds of cache export have already been rejected.
   if (spec.cacheTo.length > 0) attributes.set('build-arg:BUILDKIT_INLINE_CACHE', '1');
   for (const [key, value] of spec.labels) attributes.set(`label:${key}`, value);
   const set = (key: string, value: string) => {

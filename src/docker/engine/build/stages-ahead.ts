@@ -24,7 +24,7 @@ export interface StageAhead {
    */
   readonly image: ImagePrograms | undefined;
   readonly isScratch: boolean;
-  /** What it means if the base image is missing. */
+  /** The result that the project report shows if Drydock lacks the base image. */
   readonly ifMissing: Verdict;
   readonly instructions: readonly Instruction[];
   /** Images that a COPY takes files from. */

@@ -78,7 +78,7 @@ export class ContainerLog {
     return this.file?.inode.fs.stat(this.file.inode).nlink === 0;
   }
 
-  /** Drops the written lines if the log file was truncated or deleted, because Docker reads them from it. */
+  /** Forgets earlier lines if the log file was truncated or deleted, because real `docker logs` reads that file. */
   private checkFile(): void {
     if (!this.file) return;
     const { inode } = this.file;

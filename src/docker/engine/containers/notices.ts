@@ -1,5 +1,5 @@
 /**
- * Notices for container settings whose effect isn't simulated. In a family such as sysctls, every name that isn't
+ * Notices for container settings whose effect isn't simulated. For key-value settings such as sysctls, any key not
  * listed here raises one.
  */
 import { NOTICES, type NoticeName } from '../../../api';

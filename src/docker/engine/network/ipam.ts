@@ -24,7 +24,7 @@ const BUILT_IN_POOLS: PoolSettings = Object.freeze([
   })),
   { base: '192.168.0.0/16', size: 20 },
 ]);
-/** The number of subnets that are used of each pool. */
+/** The number of subnets that Drydock uses from each address pool. */
 const SUBNETS_MAX = 4096;
 
 function subnetsOf(pools: PoolSettings): Prefix[] {

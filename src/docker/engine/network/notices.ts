@@ -2,7 +2,7 @@
 import { NOTICES, type Labels } from '../../../api';
 import type { Runtime } from '../../../lib/base';
 
-/** The driver options that have their effect, as KEY=VALUE without the `com.docker.network.` prefix. */
+/** The simulated driver options, as KEY=VALUE without the `com.docker.network.` prefix. */
 const SIMULATED = [
   /^(bridge\.(name|enable_icc|host_binding_ipv4)|driver\.(mtu|overlay\.vxlanid_list)|encrypted|parent)=/,
   /^(bridge\.enable_ip_masquerade=true|bridge\.gateway_mode_ipv[46]=nat|macvlan_mode=bridge|ipvlan_mode=l2)$/,

@@ -69,7 +69,7 @@ export class RunNotes {
     const text = decodeUtf8(data);
     this.notes = withNotes(this.notes, text);
     this.noteHost(UNREACHABLE.exec(text)?.[1]);
-    // The modules and commands of a placeholder package may have any name.
+    // Record placeholder packages, because any module or command that is missing later could belong to one.
     const packages = /WARNING: not simulated: (.+): installed as a placeholder/.exec(text)?.[1];
     if (packages) this.add(`${PIP_NOTE} ${packages}`);
     for (const rest of text.split(SKIPPED).slice(1))

@@ -18,14 +18,14 @@ const MISSING_FILE =
   /not found|No such file|Cannot find module|No module named|Unable to access|Could not open input|\.dll' does not exist/i;
 const SHELL = /^(ba|da|a|z)?sh$/;
 const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|built-program|go)/;
-/** Simulated servers that refuse some settings. Their ports aren't in any source code. */
+/** Simulated servers that need a placeholder for unsupported settings. They have no source to search for ports. */
 const PROXY = /^(traefik|nginx|httpd|registry)$/;
 const SERVER =
   /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|php-fpm|apache2|(run)?server?|start)\b|^init$/;
 /** Commands that prepare an app and exit. They are skipped, so that the server after them starts. */
 const SETUP =
   /migrat|collectstatic|superuser|loaddata|alembic|\b(db|assets|config|cache|key|route|view|storage):|\b(manage\.py|artisan) (?!run|serve|queue)|(\b|_)(seeds?|init|initial|setup|wait|generate|build|install|upgrade|prisma|create|pre_?start)(\b|_)(?!\/)|^python\S*( -c |( -)?$)/;
-/** Tests must not pass without running. */
+/** Test runners, linters and help commands. They aren't skipped, because that would look like success. */
 const TEST =
   /\b(pytest|unittest|jest|mocha|vitest|rspec|phpunit|test|flake8|eslint|lint)( |$)| --(help|version)\b/;
 
@@ -103,7 +103,7 @@ export function rescue(
     : `It stopped with "not simulated: ${missing}".`;
   if (isBuilding || !container)
     return missing && offerPlaceholder(core.kernel, name, reason) ? 'skip' : undefined;
-  // A test runner in watch mode never exits, so its placeholder can't be taken for a pass.
+  // A test runner in watch mode never exits, so its placeholder can't be mistaken for passing tests.
   const isWatching = /--watch(All)?( |$)/.test(command) || missing?.endsWith('in watch mode');
   if (!isWatching && (isProxy ? words.includes('-t') : TEST.test(command) && !SERVER.test(command)))
     return undefined;

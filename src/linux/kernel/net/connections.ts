@@ -44,7 +44,7 @@ interface SegmentDue {
   readonly key: string;
   readonly toServer: boolean;
   readonly segment: Segment;
-  /** How often a firewall has dropped the segment. */
+  /** The number of times that a firewall has dropped the segment. */
   readonly drops?: number;
 }
 

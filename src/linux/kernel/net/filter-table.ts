@@ -79,14 +79,14 @@ export const JUMPS_MAX = 16;
 
 export class FilterTable {
   chains: FilterChain[] = [];
-  /** The rules that Docker has written. It doesn't notice if one is deleted. */
+  /** The rules that Docker has written. As on a real host, Docker doesn't detect that a user has deleted one. */
   private written: readonly string[] = [];
 
   constructor(private readonly ns: NetNamespace) {
     this.update();
   }
 
-  /** Catches up with Docker's networks and published ports. */
+  /** Updates Docker's rules to match its current networks and published ports. */
   update(): void {
     const rules = printFilterRules(
       [...this.ns.interfaces.values()],

@@ -51,7 +51,7 @@ export class PacketFilter {
     return this.check(ns, hook, { ...headerOf(packet), in: from, out: to }, flowOf(packet));
   }
 
-  /** Checks such a packet where it enters or leaves the node. */
+  /** Checks a connection's first packet, or an echo request, where it enters or leaves the node. */
   passesFirst(way: Direction, peer: Peer, packet: Packet): boolean {
     return this.crosses(way, peer, headerOf(packet), flowOf(packet));
   }
@@ -173,7 +173,7 @@ export class PacketFilter {
   }
 }
 
-/** Pings aren't shown as requests, so their drops aren't reported. */
+/** The page's Request panel doesn't show pings, so dropped pings aren't reported. */
 const flowOf = ({ kind, flow }: Packet) => (kind === 'echo' ? undefined : flow);
 
 function headerOf(packet: Packet): Header {

@@ -1,6 +1,6 @@
 /**
  * The `data-root` directory. The engine's records are kept outside the filesystem, so a file in the directory
- * names them. An empty directory therefore gives an empty engine, and a moved one keeps its images and containers.
+ * identifies them. An empty directory therefore gives an empty engine, and a moved one keeps its images and containers.
  * Differs: a copy shares its records with the original.
  */
 import {
@@ -17,7 +17,7 @@ import { writeHostFile } from '../host-files';
 
 const ID_FILE = '/network/files/local-kv.db';
 
-/** Selects the records that belong to the directory. Returns an error message if it can't be created. */
+/** Switches to the directory's images and containers. Returns an error message if it can't be created. */
 export function openDataRoot(kernel: Kernel, disk: Disk, given = DEFAULT_ROOT): string | undefined {
   const root = `/${given.split('/').filter(Boolean).join('/')}`;
   const failure = attempt(() => makeEngineFolders(kernel, root));

@@ -29,7 +29,7 @@ const isObject = (value: unknown): value is Values =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isEmpty = (value: unknown) => ['null', '""', '[]', '{}'].includes(JSON.stringify(value));
 
-/** Go's `%v`. */
+/** Formats a value as Go's `%v` does. */
 function show(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(show).join(' ')}]`;
   if (!isObject(value)) return String(value);
@@ -98,7 +98,7 @@ export function loadSettings(kernel: Kernel, args: readonly string[]): DaemonSet
     : settings;
 }
 
-/** The settings that a running daemon takes over. A key that was removed from the file keeps its value. */
+/** The settings that a reload applies. A key that was removed from daemon.json keeps its value. */
 export function reloadable(settings: DaemonSettings): DaemonSettings {
   return Object.fromEntries(
     Object.entries(settings).filter(([key]) => DAEMON_OPTIONS[key]!.reloads),

@@ -20,7 +20,7 @@ export interface DaemonOption {
   readonly short?: string;
   /** A change takes effect on SIGHUP, without a restart. */
   readonly reloads?: true;
-  /** The test of the option's effect. An option with both a test and a notice is partly simulated. */
+  /** The file that tests the option's effect. An option with both a test and a notice is partly simulated. */
   readonly test?: string;
   readonly notice?: string;
   /** The value that matches Drydock's behavior, and so raises no notice. */

@@ -52,7 +52,7 @@ export function* waitForAll(
   containers: readonly Container[],
   timeout: number,
 ): Sys<boolean> {
-  // Compose reports a failed dependency only after the others have settled.
+  // Compose reports a failed dependency only after all other dependencies are ready or have failed.
   const group = session.group(false);
   const startUs = (yield* sys.clock()).monotonicUs;
   const endUs = timeout > 0 ? startUs + timeout * 1e6 : Infinity;

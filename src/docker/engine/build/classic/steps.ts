@@ -333,7 +333,7 @@ export class StepRunner {
     return new UnionFs(kernel.nextDevice(), layers, kernel.wallClock, kernel.disk);
   }
 
-  /** Collects the files to copy. If an incomplete image lacks them, the step may copy nothing. */
+  /** Collects the files to copy. Missing files may be tolerated if an earlier build step was skipped. */
   private sourcesOf(source: CopySource, paths: string[], command: 'ADD' | 'COPY') {
     try {
       return collectSources({ ...source, looked: this.looked }, paths, command);

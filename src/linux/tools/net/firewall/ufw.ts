@@ -50,7 +50,7 @@ function* load(tool: Context): Sys<Settings> {
   if (text instanceof SysError) return initialSettings();
   try {
     const settings = JSON.parse(text) as Settings;
-    // Both throw if the file was edited into another shape.
+    // Validate the settings: these calls throw if a user's edit has broken the file's structure.
     tableOf(settings);
     status(settings, 'verbose');
     return settings;
