@@ -1,6 +1,6 @@
 /**
  * The `data-root` directory. The engine's records are kept outside the filesystem, so a file in the directory
- * identifies them. An empty directory therefore gives an empty engine, and a moved one keeps its images and containers.
+ * identifies them. An empty directory gives an empty engine, and a moved one keeps its images and containers.
  * Differs: a copy shares its records with the original.
  */
 import {
