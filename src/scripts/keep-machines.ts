@@ -88,10 +88,7 @@ async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   const folder = posix.dirname(script);
   const inputs = git('ls-tree', '-r', '--name-only', commit, 'src')
     .split('\n')
-    .filter(
-      (path) =>
-        path.startsWith(`${folder}/npm/`) || path.endsWith(`/javascript/packages/${PACK_LIST}`),
-    );
+    .filter((path) => path.startsWith(`${folder}/npm/`) || path.endsWith(`/packages/${PACK_LIST}`));
   return [
     [`packing/${folder}/${PACKER}`, await bundle(checkout, script)],
     ...inputs.map((path): File => [`packing/${path}`, readFileSync(join(checkout, path))]),

@@ -44,6 +44,9 @@ export function installPinned(from: string, folder: string): void {
     cpSync(join(from, file), join(folder, file));
   writeAddresses(folder);
   // Pass `--no-global` and `--no-dry-run`, because this command would inherit those settings from an outer
-  // `npm install --global` or `npm pack --dry-run`.
-  npm(folder, 'ci --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error');
+  // `npm install --global` or `npm pack --dry-run`. Without `--include=dev`, the result depends on NODE_ENV.
+  npm(
+    folder,
+    'ci --include=dev --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error',
+  );
 }

@@ -2,8 +2,6 @@
 import { namesIn } from './absent-names';
 
 const TABLE = `
-ArgumentParser: add_help conflict_handler convert_arg_line_to_args fromfile_prefix_chars
-  parse_known_intermixed_args prefix_chars register
 BaseHTTPRequestHandler: MessageClass default_request_version disable_nagle_algorithm
   error_content_type error_message_format finish flush_headers handle_expect_100 handle_one_request
   monthname parse_request rbufsize responses send_response_only setup sys_version timeout wbufsize
@@ -13,8 +11,6 @@ BufferedWriter: closefd readall
 BytesIO: detach readinto1
 ChainMap: fromkeys popitem
 Condition: notifyAll
-ConfigParser: BOOLEAN_STATES NONSPACECRE OPTCRE OPTCRE_NV SECTCRE clear converters default_section
-  optionxform pop popitem setdefault update values
 Connection: autocommit getconfig setconfig
 Context: Etiny Etop compare_signal compare_total compare_total_mag copy_decimal divmod is_normal
   is_subnormal logb logical_and logical_invert logical_or logical_xor max_mag min_mag next_minus
@@ -32,7 +28,6 @@ HTTPConnection: blocksize get_proxy_response_headers response_class set_tunnel s
 HTTPServer: address_family allow_reuse_address allow_reuse_port close_request fileno finish_request
   get_request handle_error handle_timeout request_queue_size server_activate server_bind
   service_actions shutdown_request socket_type timeout verify_request
-IPv4Network: compare_networks is_link_local is_reserved is_unspecified reverse_pointer
 JSONDecoder: memo object_hook object_pairs_hook parse_array parse_constant parse_float parse_int
   parse_object parse_string scan_once strict
 Lock: acquire_lock locked_lock release_lock
@@ -54,7 +49,6 @@ StringIO: detach line_buffering
 Template: flags is_valid pattern
 TestCase: enterClassContext
 TextIOWrapper: buffer write_through
-TextWrapper: sentence_end_re unicode_whitespace_trans wordsep_re wordsep_simple_re
 Thread: isDaemon native_id setName
 UUID: bytes_le clock_seq clock_seq_hi_variant clock_seq_low fields time time_hi_version time_mid
 ZipFile: metadata_encoding start_dir
@@ -74,7 +68,7 @@ date: resolution
 datetime: resolution
 dict_keys: mapping
 flags: bytes_warning count dev_mode dont_write_bytecode hash_randomization ignore_environment index
-  int_max_str_digits isolated no_user_site quiet safe_path warn_default_encoding
+  int_max_str_digits isolated no_user_site quiet safe_path
 float_info: count index max_10_exp min_10_exp min_exp rounds
 frame: clear f_builtins f_lasti f_trace f_trace_lines f_trace_opcodes
 generator: gi_code gi_frame gi_suspended gi_yieldfrom

@@ -3,8 +3,6 @@
  * what is not simulated. A module a paragraph; lines that are indented go on.
  */
 const TABLE = `
-argparse: Action BooleanOptionalAction MetavarTypeHelpFormatter ONE_OR_MORE OPTIONAL PARSER
-  ZERO_OR_MORE ngettext
 asyncio: AbstractChildWatcher AbstractEventLoop AbstractEventLoopPolicy AbstractServer
   BaseEventLoop BaseProtocol BaseTransport BufferedProtocol Condition DatagramProtocol
   DatagramTransport DefaultEventLoopPolicy FastChildWatcher IncompleteReadError LimitOverrunError
@@ -21,10 +19,6 @@ base64: MAXBINSIZE MAXLINESIZE a85decode a85encode b16decode b16encode b32decode
   b32hexdecode b32hexencode b85decode b85encode binascii bytes_types decode decodebytes encode
   encodebytes main standard_b64decode standard_b64encode test
 collections: UserDict UserList UserString
-configparser: BasicInterpolation ConverterMapping DEFAULTSECT DuplicateOptionError
-  DuplicateSectionError ExtendedInterpolation Interpolation InterpolationDepthError
-  InterpolationError InterpolationMissingOptionError InterpolationSyntaxError LegacyInterpolation
-  MAX_INTERPOLATION_DEPTH MissingSectionHeaderError MutableMapping ParsingError SafeConfigParser
 contextlib: AbstractAsyncContextManager AbstractContextManager AsyncContextDecorator
   AsyncExitStack ContextDecorator ExitStack GenericAlias MethodType abc aclosing
   asynccontextmanager deque nullcontext redirect_stderr redirect_stdout wraps
@@ -94,7 +88,6 @@ random: BPF LOG4 NV_MAGICCONST RECIP_BPF Random SG_MAGICCONST SystemRandom TWOPI
   setstate triangular vonmisesvariate weibullvariate
 re: A DEBUG L LOCALE RegexFlag Scanner T TEMPLATE U UNICODE copyreg sre_compile sre_parse template
 secrets: DEFAULT_ENTROPY SystemRandom binascii randbits
-shlex: StringIO deque
 shutil: COPY_BUFSIZE ExecError ReadError RegistryError SpecialFileError chown copyfileobj copymode
   copystat disk_usage get_archive_formats get_terminal_size get_unpack_formats ignore_patterns
   make_archive nt posix register_archive_format register_unpack_format stat unpack_archive
@@ -112,10 +105,6 @@ socket: AddressFamily AddressInfo CAPI CMSG_LEN CMSG_SPACE EAGAIN EBADF EWOULDBL
   getservbyname getservbyport has_dualstack_ipv6 has_ipv6 herror htonl htons if_indextoname
   if_nameindex if_nametoindex inet_aton inet_ntoa inet_ntop inet_pton ntohl ntohs recv_fds
   selectors send_fds setdefaulttimeout sethostname socketpair
-statistics: Counter Decimal Fraction LinearRegression NormalDist bisect_left bisect_right
-  correlation covariance erf exp fabs fsum geometric_mean groupby harmonic_mean hypot itemgetter
-  linear_regression log median_grouped median_high median_low namedtuple numbers quantiles repeat
-  sqrt tau
 string: Formatter
 subprocess: builtins fcntl list2cmdline select selectors
 sys: abiflags addaudithook api_version audit base_exec_prefix base_prefix breakpointhook
@@ -129,7 +118,6 @@ sys: abiflags addaudithook api_version audit base_exec_prefix base_prefix breakp
   stdlib_module_names thread_info unraisablehook warnoptions
 tempfile: SpooledTemporaryFile TMP_MAX TemporaryFile gettempdirb gettempprefix gettempprefixb
   mkstemp mktemp tempdir template
-textwrap: TextWrapper
 threading: BrokenBarrierError ExceptHookArgs ThreadError WeakSet activeCount excepthook
   get_native_id getprofile gettrace setprofile settrace stack_size
 time: clock_getres clock_gettime clock_gettime_ns clock_settime clock_settime_ns get_clock_info

@@ -3,6 +3,7 @@ import { type Expr } from './tree';
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import type { Code } from './code';
 import { compilePython } from './compiler';
+import { cpythonSource } from './cpython-pack';
 import { Frame } from './frame';
 import { PySyntaxError } from './lexer';
 import { parseExpression, parsePython } from './parser';
@@ -22,7 +23,13 @@ import {
 } from './values';
 import type { Vm } from './vm';
 import { isPackageSource } from './packages/entry';
-import { lacksModule, minorFor, placeInLibrary, UNKNOWN_MODULES } from './library-names';
+import {
+  CPYTHON_MODULES,
+  lacksModule,
+  minorFor,
+  moduleInLibrary,
+  UNKNOWN_MODULES,
+} from './library-names';
 import { BY_NAME } from './packages/index-of';
 
 /** Makers of modules that are written in TypeScript; filled by those. */
@@ -30,13 +37,21 @@ export const NATIVE_MODULES = new Map<string, (vm: Vm) => Names>();
 /** Sources of modules of the standard library that are written in Python, by dotted name. */
 export const SOURCE_MODULES = new Map<string, string>();
 
+export const isLibraryModule = (name: string): boolean =>
+  NATIVE_MODULES.has(name) || SOURCE_MODULES.has(name) || CPYTHON_MODULES.has(name);
+
+/** The source of a standard library module, whether Drydock's or CPython's. */
+export function* librarySource(vm: Vm, name: string): Sys<string | undefined> {
+  return CPYTHON_MODULES.has(name) ? yield* cpythonSource(vm, name) : SOURCE_MODULES.get(name);
+}
+
 export function* importModule(vm: Vm, name: string): Sys<PyModule> {
   let found: PyModule | undefined;
   const parts = name.split('.');
   for (let i = 1; i <= parts.length; i++) {
     const full = parts.slice(0, i).join('.');
     const isAbsent = lacksModule(minorFor(vm.frame.code.file, vm.minor), full);
-    found = isAbsent && SOURCE_MODULES.has(full) ? undefined : yield* loadModule(vm, full);
+    found = isAbsent && isLibraryModule(full) ? undefined : yield* loadModule(vm, full);
     if (!found) {
       if (!isAbsent && UNKNOWN_MODULES.has(parts[0]!)) throw notSimulated(full);
       const parent = parts.slice(0, i - 1).join('.');
@@ -69,13 +84,13 @@ function notSimulated(name: string): Error {
 
 /** Modules of the library that are also programs, of which ours are only the modules. */
 const NO_PROGRAMS =
-  /^(ast|asyncio|code|filecmp|fileinput|gzip|inspect|mimetypes|pdb|pickle|random|runpy|sqlite3|sysconfig|tarfile|tokenize)$/;
+  /^(ast|asyncio|code|gzip|inspect|mimetypes|pdb|pickle|random|runpy|sqlite3|sysconfig|tarfile|tokenize)$/;
 
 /** The source that `python -m name` runs, and its file; undefined where there is none. */
 export function* sourceToRun(vm: Vm, name: string): Sys<readonly [string, string] | undefined> {
   if (NO_PROGRAMS.test(name)) throw new NotSimulated(`the module ${name} as a program`);
   for (const module of [`${name}.__main__`, name]) {
-    const own = SOURCE_MODULES.get(module);
+    const own = yield* librarySource(vm, module);
     if (own !== undefined) return [own, `${vm.library}/${module.replace(/\./g, '/')}.py`];
   }
   const dot = name.lastIndexOf('.');
@@ -111,7 +126,7 @@ export function* loadModule(vm: Vm, name: string): Sys<PyModule | undefined> {
     vm.modules.set(name, module);
     yield* addMore(vm, name, module);
   } else {
-    const text = SOURCE_MODULES.get(name);
+    const text = yield* librarySource(vm, name);
     if (text === undefined) module = (yield* fromHooks(vm, name)) ?? (yield* fromPath(vm, name));
     else {
       const file = `${vm.library}/${name.replace(/\./g, '/')}.py`;
@@ -233,7 +248,7 @@ function* runModule(
   vm.modules.set(name, module);
   try {
     const depth = vm.frames.length;
-    const isLibrary = SOURCE_MODULES.get(name) === text;
+    const isLibrary = CPYTHON_MODULES.has(name) || SOURCE_MODULES.get(name) === text;
     const code = compileOnce(isLibrary ? text : vm.note(text), file, vm.minor);
     names.set('__doc__', code.doc);
     vm.push(new Frame(code, names, names));
@@ -251,7 +266,7 @@ export const compileFile = (text: string, file: string, show = false, minor = In
   compiled(text, file, () =>
     compilePython(parsePython(text, minorFor(file, minor)), file, {
       show,
-      isOwn: placeInLibrary(file) !== undefined || isPackageSource(text),
+      isOwn: SOURCE_MODULES.has(moduleInLibrary(file) ?? '') || isPackageSource(text),
     }),
   );
 

@@ -9,6 +9,15 @@ export const placeInLibrary = (file: string): string | undefined => IN_LIBRARY.e
 export const minorFor = (file: string, minor: number): number =>
   /\/lib\/python3[\d.]*\//.test(file) ? Infinity : minor;
 
+/** Modules that are CPython's own files. Run `npm run gen:packs` after changing this list. */
+export const CPYTHON_MODULES: ReadonlySet<string> = new Set(
+  `_markupbase argparse calendar cmd colorsys configparser difflib filecmp fileinput getopt graphlib
+  html.parser ipaddress optparse sched shlex statistics textwrap timeit`.split(/\s+/),
+);
+/** The dotted name of the library module in a file; undefined for files outside the library. */
+export const moduleInLibrary = (file: string): string | undefined =>
+  placeInLibrary(file)?.slice(0, -'.py'.length).replaceAll('/', '.');
+
 const ADDED = ['zoneinfo graphlib', '', 'tomllib'];
 const REMOVED = [
   'asynchat asyncore imp smtpd',

@@ -3,8 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeUtf8 } from '../../lib/base';
 import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
-import { Bench } from '../../linux/kernel/harness';
-import { python } from './python';
+import { pythonBench } from './testdata/bench';
 
 interface Case {
   readonly code: string;
@@ -18,7 +17,7 @@ const read = (name: string) =>
   ) as readonly Case[];
 
 function check({ code, stdout, stderr, exit }: Case, directory: string, version: string) {
-  const bench = new Bench({ python, python3: python });
+  const bench = pythonBench();
   bench.kernel.makeDirectories(directory);
   bench.put(`${directory}/main.py`, code);
   bench.put('/etc/hosts', '127.0.0.1 localhost\n');

@@ -1,5 +1,5 @@
 /** "Did you mean" behind errors about names (`Python/suggestions.c`). */
-import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
+import { isLibraryModule } from './importing';
 import { UNKNOWN_MODULES } from './library-names';
 import { absentNames } from './absent-names';
 import { raised, typeOf } from './classes';
@@ -48,8 +48,7 @@ function nearest(name: string, names: Iterable<string>): string | undefined {
   return found;
 }
 
-const isLibraryName = (name: string) =>
-  UNKNOWN_MODULES.has(name) || SOURCE_MODULES.has(name) || NATIVE_MODULES.has(name);
+const isLibraryName = (name: string) => UNKNOWN_MODULES.has(name) || isLibraryModule(name);
 
 /** A name that nobody knows, with the nearest of those that can be seen from here. */
 export function notDefined(vm: Vm, name: string): Error {

@@ -8,8 +8,8 @@
  */
 import type { Sys } from '../../linux/kernel';
 import { caretsUnder, placeIn } from './carets';
-import { placeInLibrary } from './library-names';
-import { SOURCE_MODULES, readIfThere } from './importing';
+import { moduleInLibrary, placeInLibrary } from './library-names';
+import { librarySource, readIfThere } from './importing';
 import { nearestAttribute } from './suggestions';
 import { str } from './text';
 import { EXCEPTION } from './classes';
@@ -155,11 +155,11 @@ function* oneLine(vm: Vm, at: TraceLine, sources: Map<string, readonly string[]>
   return `${head}    ${code}\n${marks}`;
 }
 
-function* sourceOf(_vm: Vm, file: string): Sys<readonly string[]> {
+function* sourceOf(vm: Vm, file: string): Sys<readonly string[]> {
   if (file.startsWith('<')) return [];
-  const inLibrary = placeInLibrary(file);
+  const inLibrary = moduleInLibrary(file);
   if (inLibrary !== undefined) {
-    const text = SOURCE_MODULES.get(inLibrary.slice(0, -3).replace(/\//g, '.'));
+    const text = yield* librarySource(vm, inLibrary);
     if (text !== undefined) return text.split('\n');
   }
   return (yield* readIfThere(file))?.split('\n') ?? [];

@@ -72,6 +72,7 @@ export class Vm {
   /** What `sys.setrecursionlimit` set. */
   deepest = FRAMES_MAX;
   readonly modules = new Map<string, PyModule>();
+  cpythonFiles: ReadonlyMap<string, string> | undefined;
   builtins: Names = new Map();
   /** Handlers set by `signal.signal`. */
   readonly handlers = new Map<Signal, Value>();

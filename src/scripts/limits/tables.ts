@@ -2,7 +2,7 @@
  * Lists the unsimulated features that can be derived from the simulator's own lookup tables: images, their
  * programs, packages, directives, functions and modules.
  */
-import { SOURCE_MODULES, NATIVE_MODULES } from '../../guests/python/importing';
+import { isLibraryModule } from '../../guests/python/importing';
 import '../../guests/python/modules';
 import { UNKNOWN_MODULES } from '../../guests/python/library-names';
 import { KNOWN_DIRECTIVES } from '../../guests/servers/nginx/known-directives';
@@ -37,7 +37,7 @@ export function nginxDirectives(): string[] {
 }
 
 export const pythonModules = (): string[] =>
-  [...UNKNOWN_MODULES].filter((name) => !NATIVE_MODULES.has(name) && !SOURCE_MODULES.has(name));
+  [...UNKNOWN_MODULES].filter((name) => !isLibraryModule(name));
 
 /**
  * Returns the SQL features that aren't simulated: statements that the parser rejects (in uppercase), and

@@ -2,7 +2,7 @@
  * `npm run gen:packs`: packs the npm packages pinned in `src/scripts/packs/npm/package.json` into files that
  * simulated nodes download on `npm install`, and writes an index of their contents. The packages are exactly
  * as published, with their licenses. Each dependency is packed with the first listed package that needs it,
- * so one install downloads few files.
+ * so one install downloads few files. One more pack holds modules of CPython's standard library.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -13,7 +13,8 @@ import { writeTar, type TarEntry } from '../../lib/go-compat';
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
 import { installPinned, nameAt } from '../../testing/install-pinned';
 import { writeAtomically } from '../generate/write';
-import { LIST, PACKS, PINNED, heldFirst, titleOf } from './paths';
+import { CPYTHON_VERSION, cpythonFiles } from './cpython';
+import { LIST, PACKS, PINNED, PYTHON_LIST, heldFirst, titleOf } from './paths';
 
 /** A package's entry in npm's lock file. */
 interface Locked {
@@ -140,8 +141,7 @@ function pack(folder: string): void {
       taken.push([name, locked]);
     }
     if (taken.length === 0) continue;
-    const bytes = gzipSync(writeTar(entries), { level: 6, mtime: 0 });
-    const title = writePack(wanted, bytes);
+    const title = writePack(wanted, entries);
     for (const [name, locked] of taken)
       list.set(name, (list.get(name) ?? new Map()).set(locked.version, about(locked, title)));
   }
@@ -152,7 +152,13 @@ function pack(folder: string): void {
   writeAtomically(LIST, `{\n${lines.join(',\n')}\n}\n`);
 }
 
-function writePack(wanted: string, bytes: Uint8Array): string {
+function packCPython(folder: string): void {
+  const cpython = { [CPYTHON_VERSION]: { pack: writePack('cpython', cpythonFiles(folder)) } };
+  writeAtomically(PYTHON_LIST, `${JSON.stringify({ cpython })}\n`);
+}
+
+function writePack(wanted: string, entries: readonly TarEntry[]): string {
+  const bytes = gzipSync(writeTar(entries), { level: 6, mtime: 0 });
   const digest = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
   const title = `${titleOf(wanted)}-${digest}`;
   writeAtomically(join(PACKS, `${title}.pack`), bytes);
@@ -165,6 +171,7 @@ function make(): void {
   try {
     installPinned(PINNED, folder);
     pack(folder);
+    packCPython(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -7,6 +7,8 @@ export const PINNED = join(ROOT, 'src/scripts/packs/npm');
 /** The folder for packs (archives of npm packages), which is served next to the page. */
 export const PACKS = join(ROOT, 'public/packs');
 export const LIST = join(ROOT, 'src/guests/javascript/packages/packed.json');
+/** The index for the pack of CPython's library files, in the same format. */
+export const PYTHON_LIST = join(ROOT, 'src/guests/python/packages/packed.json');
 
 /**
  * npm packages that the single-file page embeds, with their dependencies. They are archived first, so that
@@ -40,10 +42,11 @@ export function packsIn(text: string): readonly string[] {
   return [...new Set(versions.map(({ pack }) => pack))].sort();
 }
 
-export const currentPacks = (): readonly string[] => packsIn(readFileSync(LIST, 'utf8'));
+export const currentPacks = (): readonly string[] =>
+  [LIST, PYTHON_LIST].flatMap((list) => packsIn(readFileSync(list, 'utf8')));
 
 /** Names of the packs (archives of npm packages) that are embedded in the single-file build of the page. */
 export function heldPacks(): readonly string[] {
-  const titles = new Set(HELD.map(titleOf));
+  const titles = new Set([...HELD.map(titleOf), 'cpython']);
   return currentPacks().filter((pack) => titles.has(pack.replace(/-[0-9a-f]{16}$/, '')));
 }

@@ -115,6 +115,10 @@ function withScopedFlags(source: string): string {
   );
 }
 
+/** Removes the comments and white space of a verbose pattern. */
+const withoutComments = (source: string) =>
+  source.replace(/(\\.|\[(?:\\.|[^\]])*\])|\s+|#.*/g, '$1');
+
 function translate(source: string, flags: number, wide = false): RegExp {
   const plain = source
     .replace(CONDITION, '(?:$1(?:$2)$4|(?:$3)$4)')
@@ -134,7 +138,7 @@ function translate(source: string, flags: number, wide = false): RegExp {
   if (bits & 2) letters += 'i';
   if (bits & 8) letters += 'm';
   if (bits & 16) letters += 's';
-  if (bits & 64) text = text.replace(/(\\.|\[(?:\\.|[^\]])*\])|\s+|#.*/g, '$1');
+  if (bits & 64) text = withoutComments(text);
   text = text
     // A bracket that stands first closes nothing.
     .replace(
@@ -181,7 +185,7 @@ function compiled(pattern: Value, flags: number): PyObject {
   const made = new PyObject(PATTERN);
   made.names.set('pattern', pattern);
   made.names.set('flags', flags | (pattern === source ? 32 : 0));
-  const names = groupNames(source);
+  const names = groupNames(made);
   made.names.set('groupindex', dictOf(Object.entries(names)));
   made.names.set('groups', new RegExp(`${translated}|`, letters).exec('')!.length - 1);
   return made;
@@ -205,7 +209,10 @@ function regexOf(self: Value, mode: 'search' | 'match' | 'fullmatch', text: stri
 }
 
 /** Names of groups with their numbers. */
-function groupNames(source: string): Record<string, number> {
+function groupNames(pattern: Value | undefined): Record<string, number> {
+  const text = sourceOf(pattern);
+  const isVerbose = (flag(patterns(pattern).get('flags')) & 64) !== 0 || /^\(\?[a-z]*x/.test(text);
+  const source = isVerbose ? withoutComments(text) : text;
   const names: Record<string, number> = {};
   let count = 0;
   for (const [, escape, name, open] of source.matchAll(
@@ -231,7 +238,7 @@ function matchObject(self: Value, text: string, found: RegExpExecArray): PyObjec
   const made = new PyObject(MATCH);
   const spans = (found.indices ?? []).map((span) => span && ([span[0], span[1]] as const));
   const last = lastOf(spans);
-  const named = Object.entries(groupNames(sourceOf(self))).find(([, at]) => at === last);
+  const named = Object.entries(groupNames(self)).find(([, at]) => at === last);
   made.names.set('string', given(self, text));
   made.names.set('re', self);
   made.names.set('pos', 0);
@@ -310,7 +317,7 @@ const spansOf = (match: Value | undefined) =>
 
 function groupAt(match: Value | undefined, at: Value | undefined): number {
   const groups = groupsOf(match);
-  const pattern = sourceOf((match as PyObject).names.get('re'));
+  const pattern = (match as PyObject).names.get('re');
   const number = typeof at === 'string' ? groupNames(pattern)[at] : ((at ?? 0) as number);
   if (number === undefined || number >= groups.length) throw raised('IndexError', 'no such group');
   return number;
@@ -456,7 +463,7 @@ define(MATCH, {
   expand: (_vm, [self, template]) => expand(self as PyObject, template as string),
   groupdict: (_vm, [self, fallback], options) => {
     const other = fallback ?? options.get('default') ?? null;
-    const pattern = sourceOf((self as PyObject).names.get('re'));
+    const pattern = (self as PyObject).names.get('re');
     const entries = Object.entries(groupNames(pattern)).map(
       ([name, at]) => [name, groupsOf(self)[at] ?? other] as const,
     );

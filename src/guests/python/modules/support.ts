@@ -3,7 +3,7 @@ import { type Sys } from '../../../linux/kernel';
 import { natives } from '../builtins';
 import { construct } from '../calling';
 import { Frame } from '../frame';
-import { SOURCE_MODULES, NATIVE_MODULES, compileFile } from '../importing';
+import { NATIVE_MODULES, compileFile, isLibraryModule, librarySource } from '../importing';
 import { printTo } from '../output';
 import { placeInLibrary } from '../library-names';
 import { frameLines, tracebackText } from '../traceback';
@@ -152,11 +152,14 @@ NATIVE_MODULES.set(
           callers: CALLERS,
           caller_module: CALLER_MODULE,
           parameters: PARAMETERS,
-          is_module: (_vm, [name]) =>
-            SOURCE_MODULES.has(name as string) || NATIVE_MODULES.has(name as string),
-          module_source: (_vm, [name]) => SOURCE_MODULES.get(name as string) ?? null,
+          is_module: (_vm, [name]) => isLibraryModule(name as string),
         },
-        { new: NEW },
+        {
+          new: NEW,
+          *module_source(vm, [name]) {
+            return (yield* librarySource(vm, name as string)) ?? null;
+          },
+        },
       ),
     ),
 );

@@ -73,9 +73,16 @@ const implementation = (version: Value, numbers: readonly number[]) =>
 const flags = () =>
   made(
     'sys.flags',
-    ['debug', 'inspect', 'interactive', 'optimize', 'verbose', 'no_site', 'utf8_mode'].map(
-      (name) => [name, 0] as const,
-    ),
+    [
+      'debug',
+      'inspect',
+      'interactive',
+      'optimize',
+      'verbose',
+      'no_site',
+      'utf8_mode',
+      'warn_default_encoding',
+    ].map((name) => [name, 0] as const),
   );
 const floatInfo = () =>
   made('sys.float_info', [

@@ -1,0 +1,26 @@
+/** The files of CPython's standard library that simulated Python runs unchanged. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { unzipSync } from 'fflate';
+import { CPYTHON_MODULES } from '../../guests/python/library-names';
+import type { TarEntry } from '../../lib/go-compat';
+
+export const CPYTHON_VERSION = '3.11.3';
+const NOTICE = `Unchanged files from Python ${CPYTHON_VERSION}.
+Copyright (c) 2001-2023 Python Software Foundation; All Rights Reserved
+
+`;
+
+/** Reads the modules and their license from the folder where the pinned packages are installed. */
+export function cpythonFiles(folder: string): TarEntry[] {
+  const read = (path: string) => readFileSync(join(folder, 'node_modules', path));
+  const library = unzipSync(read('pyodide/python_stdlib.zip'));
+  // Pyodide omits Python's license. npm's argparse, a port of Python's, has the full text.
+  const license = Buffer.concat([Buffer.from(NOTICE), read('argparse/LICENSE')]);
+  const entry = (name: string, data: Uint8Array | undefined): TarEntry => {
+    if (!data) throw new Error(`Pyodide's standard library has no ${name}`);
+    return { name, type: 'file', mode: 0o644, uid: 0, gid: 0, mtimeSeconds: 0, data };
+  };
+  const paths = [...CPYTHON_MODULES].map((name) => `${name.replaceAll('.', '/')}.py`);
+  return [entry('LICENSE', license), ...paths.map((path) => entry(path, library[path]))];
+}
