@@ -26,3 +26,14 @@ test('a package is downloaded once, and a failed download fails its command', as
   await type(page, 'node1', 'docker ps -q | wc -l', /^0$/m);
   expect(asked.filter((address) => /packs\/cors/.test(address)).length).toBeLessThan(3);
 });
+
+test('the first import of a CPython module works offline', async ({ page }) => {
+  const site = new Site();
+  await site.open();
+  await openPage(page, `${site.address}?nodes=1`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await site.close();
+  await page.reload();
+  const command = 'docker run --rm python:3.12-alpine python -m calendar 2024 2';
+  await type(page, 'node1', command, /February 2024/);
+});

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { computeHere } from '../../host/node/beside';
 import { compileFile, SOURCE_MODULES } from './importing';
 import { CPYTHON_MODULES, libraryPath } from './library-names';
-import { pythonBench } from './testdata/bench';
+import { pythonBench } from '../../testing/python-bench';
 
 const run = (code: string, compute = computeHere) =>
   pythonBench(compute).output('python', '-c', code);
@@ -45,4 +45,12 @@ parser = configparser.ConfigParser()
 parser.read_string('[web]\\nport = 80')
 print(parser.getint('web', 'port'))`;
   expect(run(code)).toBe('80\n');
+});
+
+test('cmd runs its loop with readline', () => {
+  const code = `import cmd
+class Shell(cmd.Cmd):
+    def do_EOF(self, line): return True
+Shell().cmdloop()`;
+  expect(run(code)).toBe('(Cmd) ');
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeUtf8 } from '../../lib/base';
 import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
-import { pythonBench } from './testdata/bench';
+import { pythonBench } from '../../testing/python-bench';
 
 interface Case {
   readonly code: string;

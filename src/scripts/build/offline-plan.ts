@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import { pythonPackFile } from '../packs/paths.ts';
 
 const SCRIPT = 'sw.js';
 /**
@@ -13,6 +14,7 @@ const SCRIPT = 'sw.js';
  * and the code that runs a cluster on the main thread.
  */
 const ON_DEMAND = /^(\.vite|machines|packs)\/|^assets\/inline-connection-/;
+const isPrecached = (file: string) => !ON_DEMAND.test(file) || file === pythonPackFile();
 
 /** Returns the scripts that are imported only by files that are cached on demand. */
 function seldomLoaded(bundle: Rolldown.OutputBundle): ReadonlySet<string> {
@@ -59,12 +61,12 @@ export function offlinePlan(): Plugin {
           // Skip dot files such as .DS_Store: web servers don't serve them, and one missing file makes the
           // service worker's installation fail.
           const isPublished = file.isFile() && !file.name.startsWith('.');
-          if (isPublished && !ON_DEMAND.test(name)) contents.set(name, readFileSync(path));
+          if (isPublished && isPrecached(name)) contents.set(name, readFileSync(path));
         }
         const seldom = seldomLoaded(bundle);
         const files = [...contents.keys()].filter(
           (file) =>
-            file !== SCRIPT && file !== 'index.html' && !ON_DEMAND.test(file) && !seldom.has(file),
+            file !== SCRIPT && file !== 'index.html' && isPrecached(file) && !seldom.has(file),
         );
         // The cache version is a hash of the script and the precached files, so different builds never share a
         // cache. A service worker that fails to install can then delete its cache without breaking the installed

@@ -1,6 +1,7 @@
 /** Builds the two scripts of a SCORM package, and lists the site's files that a package is made from. */
 import type { Plugin, Rolldown } from 'vite';
 import { PLAN_FILE, type PackagePlan } from '../../ui/class/scorm/plan.ts';
+import { pythonPackFile } from '../packs/paths.ts';
 import { NOTICES } from './notices.ts';
 
 type Chunk = Rolldown.OutputChunk;
@@ -54,7 +55,8 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
   const parts = workerChunks.flatMap((chunk) => {
     const [, part] = PART.exec(sourceOf(chunk)) ?? [];
     const own = () => [...filesFrom([chunk.fileName], chunks)].filter((file) => !files.has(file));
-    return part === undefined ? [] : [[part, own()] as const];
+    const packs = part === 'python' ? [pythonPackFile()] : [];
+    return part === undefined ? [] : [[part, [...own(), ...packs]] as const];
   });
   return {
     page,

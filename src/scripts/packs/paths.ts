@@ -42,6 +42,10 @@ export function packsIn(text: string): readonly string[] {
   return [...new Set(versions.map(({ pack }) => pack))].sort();
 }
 
+/** The site's path to the pack of CPython's files. Whatever includes the Python runtime includes this too. */
+export const pythonPackFile = (): string =>
+  `packs/${packsIn(readFileSync(PYTHON_LIST, 'utf8'))[0]!}.pack`;
+
 export const currentPacks = (): readonly string[] =>
   [LIST, PYTHON_LIST].flatMap((list) => packsIn(readFileSync(list, 'utf8')));
 

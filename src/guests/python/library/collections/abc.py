@@ -202,7 +202,10 @@ class MutableMapping(Mapping):
             return key, value
         raise KeyError
     def clear(self):
-        while len(self): self.popitem()
+        try:
+            while True: self.popitem()
+        except KeyError:
+            pass
     def update(self, other=(), /, **kwds):
         if isinstance(other, Mapping) or hasattr(other, 'keys'):
             for key in other.keys(): self[key] = other[key]
