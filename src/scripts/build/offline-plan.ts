@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { pythonPackFile } from '../packs/paths.ts';
 
@@ -25,7 +25,13 @@ function seldomLoaded(bundle: Rolldown.OutputBundle): ReadonlySet<string> {
     if (chunk?.type !== 'chunk' || ON_DEMAND.test(file)) continue;
     for (const next of [...chunk.imports, ...chunk.dynamicImports]) usual.add(next);
   }
-  return new Set(chunks.map(({ fileName }) => fileName).filter((file) => !usual.has(file)));
+  // Workers' scripts are assets here. A worker chunk that is identical to a page chunk shares its file.
+  const workerScripts = Object.values(bundle).flatMap((each) =>
+    each.type === 'asset' && each.fileName.endsWith('.js') ? [Buffer.from(each.source)] : [],
+  );
+  const isUsual = (file: string) =>
+    usual.has(file) || workerScripts.some((script) => script.includes(basename(file)));
+  return new Set(chunks.map(({ fileName }) => fileName).filter((file) => !isUsual(file)));
 }
 
 export function offlinePlan(): Plugin {
