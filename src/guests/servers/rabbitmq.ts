@@ -68,7 +68,7 @@ export function* rabbitmqServer(start: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** The management pages, which are not simulated. */
+/** A placeholder for the management pages. */
 export const rabbitmqManagement = (start: ProcessStart) =>
   runPlaceholder(start, 'image', { name: 'RabbitMQ management', ports: [String(MANAGEMENT_PORT)] });
 

@@ -19,6 +19,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'cluster volumes (CSI)': 'Cluster volumes (CSI)',
   },
   engine: {
+    'image layers with a file larger than 512 MiB': 'Image layers with a file larger than 512 MiB',
     'logs of unlimited length': 'Container logs of unlimited length (older lines are dropped)',
     'a registry that asks for ...': 'Registry authentication other than HTTP Basic',
     'a sparse file of ... bytes': 'Sparse files larger than 256 MiB in tar archives',
@@ -97,7 +98,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
   },
   node: {
     '--inspect: no debugger can attach': '`node --inspect` (no debugger can attach)',
-    '--watch': '`node --watch`',
+    'a proxy to ...': "A development server's proxy to a target that isn't an HTTP URL",
     'mutating array methods on non-arrays':
       "Calling mutating array methods on objects that aren't arrays",
     '--help': '`node --help`',
@@ -178,7 +179,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'httpd: the handler "..."': 'Some handlers (the error log names the handler)',
   },
   traefik: {
-    'The dashboard': 'The dashboard',
+    'Placeholder: the dashboard': 'The dashboard',
   },
   'flow-proxy': {
     '... of Docker Flow Proxy': 'Some endpoints of the Docker Flow Proxy API',
@@ -194,7 +195,9 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'modifying anything but a plain table in a multi-table statement':
       'Multi-table `UPDATE` or `DELETE` in MySQL whose target is a subquery instead of a table',
     'COLLATE on a column': '`COLLATE` on a column',
-    'deferred constraints': 'Deferred constraints',
+    "deferred constraints other than PostgreSQL's foreign keys":
+      "Deferred constraints other than PostgreSQL's foreign keys",
+    'the system catalog column ...': 'Many columns of the system catalogs',
     'COPY to or from a program': '`COPY` to or from a program',
     'CUBE with more than 12 columns': '`CUBE` with more than 12 columns',
     'cursors in functions': 'Cursors in functions',
@@ -311,7 +314,19 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       '`linuxkit` commands other than `build`, and booting the result',
     'lsns: for a single namespace': '`lsns` for a single namespace',
     'machine-tools: -i': '`file -i`',
-    'netcat: -u': '`nc -u` (netcat over UDP)',
+    "bridge: commands other than 'fdb show' and 'link show'":
+      '`bridge` commands other than `fdb show` and `link show`',
+    'firewall: changes to tables other than filter':
+      '`iptables` changes to tables other than `filter`',
+    'journalctl: -k': '`journalctl -k`',
+    'journalctl: with match arguments': '`journalctl` with match arguments',
+    'machine-tools: an offset past the end of the file':
+      '`fallocate` with an offset past the end of the file',
+    'machine-tools: anything but the libraries of one Go program':
+      '`ldd` for anything but one Go program',
+    'systemctl: This unit': '',
+    'time-sync: commands other than tracking and makestep':
+      '`chronyc` commands other than `tracking` and `makestep`',
     'nslookup: queries other than address lookups': '`drill` queries other than address lookups',
     'nslookup: without a name': '`dig` and `host` without a name to look up',
     'packers: --list': '`xz --list`',

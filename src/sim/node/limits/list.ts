@@ -1,14 +1,16 @@
 /** Features that are not simulated. Do not edit: `npx vitest run scripts/limits -u` generates this file. */
 export const LIMITS = `
-docker: Build contexts and archives larger than 512 MiB; Cluster volumes (CSI); Creating engine
-plugins; docker plugin push; docker plugin upgrade; docker system dial-stdio to another node;
-External certificate authorities for a swarm; Generating shell completion scripts with docker
-completion; Importing a context from a zip file; Kubernetes endpoints in contexts
+docker: Build contexts and archives larger than 512 MiB; Cluster volumes (CSI); copying files to
+or from a plugin volume; Creating engine plugins; docker plugin push; docker plugin upgrade;
+docker system dial-stdio to another node; External certificate authorities for a swarm; Generating
+shell completion scripts with docker completion; Importing a context from a zip file; Kubernetes
+endpoints in contexts
 
 engine: A request body when starting a container (API versions before 1.24); Archives compressed
 with zstd; Archives larger than 512 MiB; Container logs of unlimited length (older lines are
 dropped); Copying files to or from a plugin volume; Creating plugins; Image archives without a
-manifest.json; IPv6 subnets on overlay networks; Networks without IPv4; Per-interface sysctls
+manifest.json; Image layers with a file larger than 512 MiB; IPv6 subnets on overlay networks;
+Networks without IPv4; NFS, CIFS and Ceph volumes; Per-interface sysctls
 (com.docker.network.endpoint.sysctls); Profiling the engine (GET /debug/pprof/NAME); Pushing
 plugins; Registry authentication other than HTTP Basic; Sparse files larger than 256 MiB in tar
 archives; Upgrading plugins
@@ -93,22 +95,23 @@ diff3; dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; ebtables; ed; em
 etcd; ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb; getcap;
 getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg; hping3;
 htop; http; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3; ipset;
-jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login; ltrace; lynx; mc; mongodump;
+jlink; jo; jshell; keepalived; keytool; kmod; ld; locate; login; ltrace; lynx; mc; mongodump;
 mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch; nft; ngrep;
-nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc; parallel; parted; patchelf;
+nmap; ntp; numactl; objdump; openresty; openvpn; pandoc; parallel; parted; patchelf;
 pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx; pv;
 pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
 reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit; runuser; rustc; s3cmd; s6;
 screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq; sqlite3; squid; ssh-keyscan;
 sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs; tcpdump;
-terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
+terraform; tmux; tor; tshark; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
 watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
 system packages: apt-mark commands other than hold, unhold, auto, manual and showmanual; Package
 versions in apk list and apk search; Running a database server installed from a system package
 
-node: Calling mutating array methods on objects that aren't arrays; cluster; dgram; domain; http2;
-inspector; node --help; node --inspect (no debugger can attach); node --watch; punycode; repl;
+node: A development server's proxy to a target that isn't an HTTP URL; Calling mutating array
+methods on objects that aren't arrays; cluster; dgram; domain; Hot reloading and the allowed-hosts
+check; http2; inspector; node --help; node --inspect (no debugger can attach); punycode; repl;
 sqlite; tls; trace_events; Type checking in tsc; v8; wasi; Writing declaration files in tsc
 
 npm: access; adduser; bugs; deprecate; diff; dist-tag; docs; doctor; edit; explain; explore;
@@ -173,18 +176,28 @@ regular expression; proxy_send_lowat; proxy_set_body; proxy_socket_rcvbuf; proxy
 proxy_ssl_certificate; proxy_ssl_certificate_cache; proxy_ssl_certificate_key;
 proxy_ssl_conf_command; proxy_ssl_crl; proxy_ssl_password_file; proxy_store; proxy_store_access;
 quic_*; random_index; real_ip_header; real_ip_recursive; recursive_error_pages;
-referer_hash_bucket_size; referer_hash_max_size; scgi_*; secure_*; send_lowat; set_real_ip_from;
-slice; split_clients; ssi; ssi_*; ssl_certificate_cache; ssl_certificate_compression;
-ssl_client_certificate; ssl_conf_command; ssl_crl; ssl_ech_file; ssl_engine;
-ssl_object_cache_inheritable; ssl_ocsp; ssl_ocsp_cache; ssl_ocsp_responder; ssl_password_file;
-ssl_reject_handshake; ssl_session_ticket_key; ssl_stapling_file; ssl_stapling_responder;
-ssl_verify_client; ssl_verify_depth; sticky; stream; sub_*; subrequest_output_buffer_size;
-thread_pool; tunnel_*; userid; userid_*; uwsgi_bind; uwsgi_cache_lock_age;
-uwsgi_cache_lock_timeout; uwsgi_cache_max_range_offset; uwsgi_cache_methods; uwsgi_cache_min_uses;
-uwsgi_cache_revalidate; uwsgi_force_ranges; uwsgi_limit_rate; uwsgi_modifier1; uwsgi_modifier2;
-uwsgi_next_upstream_timeout; uwsgi_next_upstream_tries; uwsgi_pass_header;
-uwsgi_pass_request_body; uwsgi_pass_request_headers; uwsgi_socket_keepalive; uwsgi_socket_rcvbuf;
-uwsgi_socket_sndbuf; uwsgi_ssl_certificate; uwsgi_ssl_certificate_cache;
+referer_hash_bucket_size; referer_hash_max_size; scgi_bind; scgi_buffer_size; scgi_buffering;
+scgi_buffers; scgi_busy_buffers_size; scgi_cache; scgi_cache_background_update; scgi_cache_bypass;
+scgi_cache_key; scgi_cache_lock; scgi_cache_lock_age; scgi_cache_lock_timeout;
+scgi_cache_max_range_offset; scgi_cache_methods; scgi_cache_min_uses; scgi_cache_path;
+scgi_cache_revalidate; scgi_cache_use_stale; scgi_cache_valid; scgi_connect_timeout;
+scgi_force_ranges; scgi_hide_header; scgi_ignore_client_abort; scgi_ignore_headers;
+scgi_intercept_errors; scgi_limit_rate; scgi_max_temp_file_size; scgi_next_upstream;
+scgi_next_upstream_timeout; scgi_next_upstream_tries; scgi_no_cache; scgi_param; scgi_pass;
+scgi_pass_header; scgi_pass_request_body; scgi_pass_request_headers; scgi_read_timeout;
+scgi_request_buffering; scgi_send_timeout; scgi_socket_keepalive; scgi_socket_rcvbuf;
+scgi_socket_sndbuf; scgi_store; scgi_store_access; scgi_temp_file_write_size; secure_*;
+send_lowat; set_real_ip_from; slice; split_clients; ssi; ssi_*; ssl_certificate_cache;
+ssl_certificate_compression; ssl_client_certificate; ssl_conf_command; ssl_crl; ssl_ech_file;
+ssl_engine; ssl_object_cache_inheritable; ssl_ocsp; ssl_ocsp_cache; ssl_ocsp_responder;
+ssl_password_file; ssl_reject_handshake; ssl_session_ticket_key; ssl_stapling_file;
+ssl_stapling_responder; ssl_verify_client; ssl_verify_depth; sticky; stream; sub_*;
+subrequest_output_buffer_size; thread_pool; tunnel_*; userid; userid_*; uwsgi_bind;
+uwsgi_cache_lock_age; uwsgi_cache_lock_timeout; uwsgi_cache_max_range_offset; uwsgi_cache_methods;
+uwsgi_cache_min_uses; uwsgi_cache_revalidate; uwsgi_force_ranges; uwsgi_limit_rate;
+uwsgi_modifier1; uwsgi_modifier2; uwsgi_next_upstream_timeout; uwsgi_next_upstream_tries;
+uwsgi_pass_header; uwsgi_pass_request_body; uwsgi_pass_request_headers; uwsgi_socket_keepalive;
+uwsgi_socket_rcvbuf; uwsgi_socket_sndbuf; uwsgi_ssl_certificate; uwsgi_ssl_certificate_cache;
 uwsgi_ssl_certificate_key; uwsgi_ssl_ciphers; uwsgi_ssl_conf_command; uwsgi_ssl_crl;
 uwsgi_ssl_name; uwsgi_ssl_password_file; uwsgi_ssl_protocols; uwsgi_ssl_server_name;
 uwsgi_ssl_session_reuse; uwsgi_ssl_trusted_certificate; uwsgi_ssl_verify; uwsgi_ssl_verify_depth;
@@ -204,21 +217,21 @@ postgres and mysql: %TYPE of a variable in PL/pgSQL (%TYPE of a column works); A
 array_fill with more than one dimension; Arrays of arrays; BEGIN ATOMIC; BINARY as an operator in
 MySQL; Bit strings with digits other than 0 and 1; COLLATE on a column; Column privileges; COPY to
 or from a program; CREATE CONSTRAINT TRIGGER; CUBE with more than 12 columns; Cursors in
-functions; Default values for domains; Deferred constraints; Deferred triggers; DELETE from
-several tables; EXCLUDE constraints; EXCLUDE in a window frame; EXPLAIN formats other than text
-and JSON; Functions in languages other than SQL and PL/pgSQL; Functions written in C; Generated
-columns; Indexes on expressions; INTERVAL as the left operand in MySQL date arithmetic; IS JSON;
-JSON path operators (@? and @@); More than 4,096 grouping sets; Multi-table UPDATE or DELETE in
-MySQL whose target is a subquery instead of a table; Numbers with a very large number of digits;
-ON COMMIT for temporary tables; ON CONFLICT on a constraint in SQLite; PARTITION BY in a MySQL
-CREATE TABLE; pg_sleep with a negative duration; REFERENCING in a trigger; Renaming columns in
-tables with CHECK constraints; rowid in a table without an INTEGER PRIMARY KEY; Rules on SELECT;
-SET CONSTRAINTS; SET PASSWORD; sha2 with a length other than 256 bits; Some CREATE ROLE options;
-Some forms of CREATE TYPE; Some parts of the PostgreSQL system catalog; Some patterns for
-formatting dates; Some patterns for parsing dates; Strings longer than 16 million characters;
-Subscripts after an array slice, such as a[1:2][1]; substring with SQL regular expressions;
-TABLESAMPLE; to_char with a numeric format and a value that isn't a number; Triggers on views;
-WITHOUT ROWID
+functions; Default values for domains; Deferred constraints other than PostgreSQL's foreign keys;
+Deferred triggers; DELETE from several tables; EXCLUDE constraints; EXCLUDE in a window frame;
+EXPLAIN formats other than text and JSON; Functions in languages other than SQL and PL/pgSQL;
+Functions written in C; Generated columns; Indexes on expressions; INTERVAL as the left operand in
+MySQL date arithmetic; IS JSON; JSON path operators (@? and @@); Many columns of the system
+catalogs; More than 4,096 grouping sets; Multi-table UPDATE or DELETE in MySQL whose target is a
+subquery instead of a table; Numbers with a very large number of digits; ON COMMIT for temporary
+tables; ON CONFLICT on a constraint in SQLite; PARTITION BY in a MySQL CREATE TABLE; pg_sleep with
+a negative duration; REFERENCING in a trigger; Renaming columns in tables with CHECK constraints;
+rowid in a table without an INTEGER PRIMARY KEY; Rules on SELECT; SET PASSWORD; sha2 with a length
+other than 256 bits; Some CREATE ROLE options; Some forms of CREATE TYPE; Some parts of the
+PostgreSQL system catalog; Some patterns for formatting dates; Some patterns for parsing dates;
+Strings longer than 16 million characters; Subscripts after an array slice, such as a[1:2][1];
+substring with SQL regular expressions; TABLESAMPLE; to_char with a numeric format and a value
+that isn't a number; Triggers on views; WITHOUT ROWID
 
 postgres: acosd(); acosh(); ALTER DATABASE NAME SET SCHEMA; any_value(); asinh(); atanh();
 bit_count(); box(); center(); circle(); CLOSE; convert(); convert_from(); convert_to(); cosh();
@@ -283,16 +296,18 @@ ssh: scp between two remote hosts; sshpass without a command, or without one of 
 Subsystems other than sftp
 
 tools: ab with HTTPS; apt on a node, for most packages other than Docker's; apt on a node, to
-downgrade Docker Engine; brctl commands other than show (use ip link or docker network); cal -j;
-chroot --userspec with names instead of numeric IDs; chrt, ionice and taskset on a running process
-(-p); cowsay with animals other than the default cow; cpio -p; curl --help; dig and host without a
-name to look up; dockerd --help; dpkg queries about the packages of the base system; drill queries
-other than address lookups; file -i; httping with HTTPS; iptables commands that change rules;
-journalctl -f; journalctl with match arguments; linuxkit build pulling an image when the node
-already has a locally built image of the same name; linuxkit build with a URL; linuxkit build with
-some configuration keys; linuxkit commands other than build, and booting the result; linuxkit
-without a running Docker engine; Listing units by running systemctl without a command; lsns for a
-single namespace; mknod for block devices; mountpoint -x; nc -u (netcat over UDP); perl script
-files, and one-liners that do more than substitute, transliterate, select or print lines; sed
-scripts that use the e command; sl without a terminal; sysctl -p; xz --list; zsh syntax
+downgrade Docker Engine; brctl commands other than show (use ip link or docker network); bridge
+commands other than fdb show and link show; cal -j; chronyc commands other than tracking and
+makestep; chroot --userspec with names instead of numeric IDs; chrt, ionice and taskset on a
+running process (-p); cowsay with animals other than the default cow; cpio -p; curl --help; dig
+and host without a name to look up; dockerd --help; dpkg queries about the packages of the base
+system; drill queries other than address lookups; fallocate with an offset past the end of the
+file; file -i; httping with HTTPS; iptables changes to tables other than filter; journalctl -k;
+journalctl with match arguments; ldd for anything but one Go program; linuxkit build pulling an
+image when the node already has a locally built image of the same name; linuxkit build with a URL;
+linuxkit build with some configuration keys; linuxkit commands other than build, and booting the
+result; linuxkit without a running Docker engine; Listing units by running systemctl without a
+command; lsns for a single namespace; mknod for block devices; mountpoint -x; perl script files,
+and one-liners that do more than substitute, transliterate, select or print lines; sed scripts
+that use the e command; sl without a terminal; sysctl -p; xz --list; zsh syntax
 `;
