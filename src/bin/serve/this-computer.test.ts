@@ -1,5 +1,5 @@
 /** Tests for the serving computer's ports and folders, with a full simulated node behind them. */
-import { mkdtemp, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
+import { chmod, mkdtemp, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -19,6 +19,8 @@ let folder = '';
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'drydock-folder-'));
+  // nginx's workers don't run as root, and a temporary folder is private.
+  await chmod(folder, 0o755);
   await mkdir(join(folder, 'empty'));
   await writeFile(join(folder, 'index.html'), 'from this computer\n');
   await symlink('index.html', join(folder, 'link.html'));

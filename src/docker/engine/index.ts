@@ -19,7 +19,7 @@ export { selectEntries, wantsEntry, type LogEntry, type LogListener } from './co
 export { CONFLICT_HOST } from './network/endpoint-rules';
 export { readHostFile } from './registry/host-file';
 export { randomContainerName } from './container-names';
-export { formatFixedTime, formatTime } from '../../lib/go-compat';
+export { formatFixedTime } from '../../lib/go-compat';
 export { endBackground, startBackground } from './background';
 export { BACKGROUND_PROGRAM, background } from './background-program';
 export * from './network';

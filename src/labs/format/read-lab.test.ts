@@ -104,7 +104,7 @@ test.each([
     '4: a lab with more than 200 nodes',
   ],
   [
-    '---\nnodes: 60\n---\n## One\n```check\nproject shop has no containers\n```',
+    '---\nnodes: 60\n---\n## One\n```check\n3 managers have committed the label a=b\n```',
     '6: this check is not available',
   ],
   ['---\nengine: new\n---\n## One', '2: engine must be a Docker version, such as 20.10 or 28'],

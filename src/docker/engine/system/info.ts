@@ -73,13 +73,12 @@ function registryConfig(core: EngineCore): Record<string, unknown> {
   };
 }
 
+const poolInfo = ({ base, size }: { base: string; size: number }) => ({ Base: base, Size: size });
+
 export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknown> {
   const { containerd, runc, initCommit } = core.inRelease(BUILDS);
   const { settings } = core;
-  const pools = settings['default-address-pools']?.map(({ base, size }) => ({
-    Base: base,
-    Size: size,
-  }));
+  const pools = settings['default-address-pools']?.map(poolInfo);
   const fields = core.inRelease(INFO_FIELDS);
   const containers = [...core.disk.containers.values()];
   const running = containers.filter((c) => c.isRunning && !c.paused).length;

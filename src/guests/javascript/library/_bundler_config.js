@@ -26,6 +26,7 @@ function use(...args) {
 }
 const own = { exports: {} };
 const dirname = require('path').dirname(file);
+// oxlint-disable-next-line typescript/no-implied-eval -- runs the project's config in the simulated Node
 const run = Function(
   'module, exports, require, __dirname, __meta',
   code.replaceAll('import.meta', '__meta'),

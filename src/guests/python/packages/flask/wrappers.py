@@ -189,7 +189,11 @@ class Response:
         self.data = value.encode() if isinstance(value, str) else value
         self.headers['Content-Length'] = str(len(self.data))
     def get_json(self, force=False, silent=False):
-        return json.loads(self.data.decode()) if force or self.is_json else None
+        try:
+            return json.loads(self.data.decode()) if force or self.is_json else None
+        except ValueError:
+            if not silent:
+                raise
     def set_cookie(self, name, value='', max_age=None, expires=None, path='/', domain=None, secure=False, httponly=False, samesite=None):
         if ' ' in value or ';' in value or ',' in value:
             value = '"%s"' % value
