@@ -1,4 +1,5 @@
 /** From texts to a program, or to what the compiler says of them (`cmd/compile`). */
+import type { Ignored } from './ignored-options';
 import { libraryPackage } from './library-texts';
 import { NATIVES } from './natives';
 import { isSyntax } from './parse';
@@ -14,6 +15,8 @@ export interface Build {
   readonly release: string;
   /** Variables that the linker sets. */
   readonly given: Readonly<Record<string, string>>;
+  /** The program reports these when it starts, so that a cached build can't hide them. */
+  readonly ignored?: readonly Ignored[];
 }
 
 export function makeProgram(build: Build): Program {

@@ -1,5 +1,6 @@
 /** Runs what `go build` made, to its end (`runtime.main`). */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { reportIgnored } from '../interpreter/ignored';
 import { readOwn } from './binary';
 import { makeProgram, type Build } from './compile';
 import { Exit } from './exit';
@@ -41,6 +42,7 @@ export function* goProgram(start: ProcessStart): Sys<number> {
   if (kept) return yield* finish({ vm: kept, main: kept.main! });
   try {
     const { program, build } = programOf(yield* readOwn());
+    for (const [subject, what] of build.ignored ?? []) yield* reportIgnored(subject, what);
     const fn = new StartWriter(program).write(program.startsOfAll(build));
     const vm = new Vm(program, start.argv, start.env);
     const seed = yield* sys.random(4);

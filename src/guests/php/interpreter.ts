@@ -9,6 +9,7 @@ import { atDepth, type Sys } from '../../linux/kernel';
 import { Exit, NotSimulated, PhpError, Thrown } from './errors';
 import { Expressions } from './expressions';
 import { tokensOf } from './lexer';
+import { ignoredByMethod, ignoredByNative, report } from './ignored-options';
 import type { Arguments, NativeFunction } from './native';
 import { Parser } from './parser';
 import type { Jump, Scope } from './scope';
@@ -115,6 +116,8 @@ export class Interpreter extends Expressions {
     }
     if (values.some((v) => typeof v === 'string' && v.length > HUGE_LENGTH))
       checkHugeArgument(name, TAKE_HUGE_STRINGS);
+    const ignored = ignoredByNative(name, native, values);
+    if (ignored.length > 0 && !this.file.startsWith('library/')) yield* report(ignored);
     let result = native.run(this, values, refs);
     if (typeof result === 'object' && result !== null && Symbol.iterator in result) {
       this.calls.push({ name, file: this.file, line: this.line, args: values });
@@ -150,6 +153,8 @@ export class Interpreter extends Expressions {
       isGenerator: decl.isGenerator,
     };
     const { file, line } = this;
+    if (decl.file.startsWith('library/') && !file.startsWith('library/'))
+      yield* report(ignoredByMethod(name, decl, given));
     this.calls.push({ name, file, line, args: given.values, vars: scope.vars });
     if (this.calls.length > CALLS_MAX)
       throw new PhpError('Fatal error', exhausted(134_217_728, 262_144), line, file);

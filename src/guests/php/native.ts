@@ -13,6 +13,8 @@ export interface NativeFunction {
   /** Places of parameters that it writes to. */
   readonly refs: readonly number[];
   readonly least: number;
+  /** How many arguments it reads. */
+  readonly most: number;
 }
 
 export interface Arguments {

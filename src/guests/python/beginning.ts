@@ -31,7 +31,7 @@ export function beginCall(
   if (!code.isSimple) return undefined;
   const given = end - first;
   const count = code.params.length;
-  if (given > count) return undefined;
+  if (given > count || given > code.firstUnread) return undefined;
   const stack = stackFrom(given > 0 ? list[first]! : (undefined as unknown as Value));
   for (let i = 1; i < given; i++) stack[i] = list[first + i]!;
   for (let i = given; i < count; i++) {

@@ -126,7 +126,7 @@ function enter(
   }
   const { code } = fn;
   const stack = withArguments(fn, args, named);
-  if (named.size > 0) vm.ignored.check(vm, fn, named);
+  vm.ignored.check(vm, fn, args, named);
   const frame = new Frame(code, fn.globals, undefined, fn.cells, stack, code.vars.length);
   if (!code.generates) {
     vm.push(frame);

@@ -54,6 +54,8 @@ export interface Code {
   readonly doc: string | null;
   /** The options that the function ignores. Undefined unless it's part of Drydock (ignored-options.ts). */
   readonly unread: readonly string[] | undefined;
+  /** A call with more positional arguments than this passes one of those options. */
+  readonly firstUnread: number;
   readonly line: number;
 }
 

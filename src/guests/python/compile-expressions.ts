@@ -1,5 +1,6 @@
 /** Compiles expressions. Models `Python/compile.c`, for a machine of our own. */
 import { OP_NUMBERS, type Code, type OpName } from './code';
+import { firstUnread } from './ignored-options';
 import { awaits, boundNames, visitExpression, type Bound } from './names';
 import { PySyntaxError } from './lexer';
 import type { Argument, Expr, FormatPart, Loop, Parameter, Place, Stmt } from './tree';
@@ -124,6 +125,7 @@ export abstract class Unit {
       doc,
       line,
       unread: this.unread,
+      firstUnread: firstUnread(params, this.unread),
     };
     return Object.freeze({
       ...{ name, qualifiedName, file, kind, ...body },

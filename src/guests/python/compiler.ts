@@ -375,7 +375,7 @@ class StatementUnit extends Unit {
     if (isGenerator) this.emit('GLOBAL', '$generator');
     const fill = (unit: Unit) => {
       unit.doc = docOf(s.body);
-      unit.unread &&= unreadParameters(s.params, s.body);
+      unit.unread &&= unreadParameters(unit.qualifiedName, s.params, s.body);
       unit.body(s.body);
     };
     this.function(

@@ -2,11 +2,12 @@
  * Notices about options that Drydock's own Python modules accept but don't implement. They are found without a
  * list: an optional parameter that a function never reads can't have an effect.
  */
-import { sys, type Sys } from '../../linux/kernel';
+import type { Sys } from '../../linux/kernel';
 import { nameSet } from '../interpreter/heap';
+import { reportIgnored } from '../interpreter/ignored';
 import { minorFor } from './library-names';
 import type { Parameter } from './tree';
-import type { Keywords, PyFunction } from './values';
+import type { Keywords, PyFunction, Value } from './values';
 import type { Vm } from './vm';
 
 /** Options that only tune performance or document something, so that ignoring them changes no result. */
@@ -16,10 +17,26 @@ const HARMLESS = nameSet(`
   auto_created serialize preserve_default`);
 /** Hooks whose keyword arguments are data, and are ignored by the real ones too. */
 const HOOKS = /^(__new__|__call__|_(de)?serialize|handle|get|post|dispatch|options|fresh)$/;
+/** Options that a constructor stores in an attribute that nothing reads. A test keeps this table complete. */
+const ONLY_STORED: Readonly<Record<string, string>> = {
+  CancelScope: 'shield',
+  Context: 'resilient_parsing',
+  Depends: 'use_cache',
+  FastAPI: 'debug root_path extra',
+  JSONEncoder: 'skipkeys allow_nan',
+  Message: 'policy',
+  ReferenceType: 'callback',
+  Starlette: 'debug',
+  hybrid_property: 'fdel',
+};
 const MAX_REPORTED = 200;
 
 /** The optional parameters that `body` never reads. "**" stands for all undeclared keywords. */
-export function unreadParameters(params: readonly Parameter[], body: unknown): readonly string[] {
+export function unreadParameters(
+  qualifiedName: string,
+  params: readonly Parameter[],
+  body: unknown,
+): readonly string[] {
   const unread = new Map(
     params.filter((p) => p.fallback ?? p.kind === 'kwargs').map((p) => [p.name, p]),
   );
@@ -31,7 +48,15 @@ export function unreadParameters(params: readonly Parameter[], body: unknown): r
     // `locals()` reads every declared parameter.
     if (node.id === 'locals') for (const [name, p] of unread) if (p.fallback) unread.delete(name);
   }
+  const stored = qualifiedName.endsWith('.__init__') && ONLY_STORED[qualifiedName.slice(0, -9)];
+  for (const p of stored ? params : [])
+    if (` ${stored} `.includes(` ${p.name} `)) unread.set(p.name, p);
   return [...unread.values()].map(({ name, kind }) => (kind === 'kwargs' ? '**' : name));
+}
+
+export function firstUnread(params: readonly Parameter[], unread: readonly string[] = []): number {
+  const at = params.findIndex(({ name, kind }) => kind === 'plain' && unread.includes(name));
+  return at < 0 ? 2 ** 20 : at;
 }
 
 export class IgnoredOptions {
@@ -46,14 +71,21 @@ export class IgnoredOptions {
     const key = `${subject} ${option}`;
     if (this.reported.has(key) || this.reported.size >= MAX_REPORTED) return;
     this.reported.add(key);
-    this.pending.push([subject, `the option ${option} has no effect`]);
+    this.pending.push([subject, `the option ${option}`]);
   }
 
-  /** Looks at a call with keywords, before the function starts. */
-  check(vm: Vm, { code, fallbacks, globals }: PyFunction, keywords: Keywords): void {
+  /** Looks at a call before the function starts. */
+  check(vm: Vm, fn: PyFunction, args: readonly Value[], named: Keywords): void {
+    const { code, fallbacks, globals } = fn;
     const { unread, params } = code;
-    if (!unread) return;
-    if (minorFor(vm.frame.code.file, 0) === 0) {
+    if (!unread || (named.size === 0 && args.length <= code.firstUnread)) return;
+    const isDirect = minorFor(vm.frame.code.file, 0) === 0;
+    const keywords = new Map(named);
+    // The interpreter itself passes arguments to special methods.
+    if (isDirect && !/^__(?!init__|new__)/.test(code.name))
+      for (const [i, { name, kind }] of params.slice(0, args.length).entries())
+        if (kind === 'plain' && unread.includes(name)) keywords.set(name, args[i]!);
+    if (isDirect) {
       // Keep no objects, whose finalizers would otherwise run late.
       const plain = [...keywords].map(
         ([name, value]) => [name, typeof value === 'object' ? null : value] as const,
@@ -83,9 +115,6 @@ export class IgnoredOptions {
   }
 
   *print(): Sys<void> {
-    for (const [subject, text] of this.pending.splice(0)) {
-      yield* sys.notice(subject, text);
-      yield* sys.attempt(sys.write(2, `${subject}: not simulated: ${text}\n`));
-    }
+    for (const [subject, text] of this.pending.splice(0)) yield* reportIgnored(subject, text);
   }
 }

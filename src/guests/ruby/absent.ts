@@ -10,6 +10,12 @@ const NAMES: ReadonlyMap<string, string> = new Map(Object.entries(REAL));
 export const isReal = (owner: string, name: string): boolean =>
   ` ${NAMES.get(owner) ?? ''} `.includes(` ${name} `);
 
+/** Whether the object is from a gem or a library whose real methods aren't listed. */
+export function isPartial(world: World, self: Value): boolean {
+  const { isLibrary, name = '' } = world.classOf(self);
+  return isLibrary && !NAMES.has(name);
+}
+
 /** `hasOwnWay`: it has a `method_missing`. */
 export function refuseIfReal(world: World, self: Value, name: string, hasOwnWay: boolean): void {
   const first = self instanceof RubyClass ? self : world.classOf(self);

@@ -7,8 +7,9 @@ import {
   measureHeap,
   nameSet,
 } from '../interpreter/heap';
+import { reportIgnored } from '../interpreter/ignored';
 import { deeper, sys, type Sys } from '../../linux/kernel';
-import { refuseIfReal } from './absent';
+import { isPartial, refuseIfReal } from './absent';
 import { NotSimulated } from './errors';
 import type { Code, Node, Param } from './syntax/tree';
 import {
@@ -16,6 +17,7 @@ import {
   isLibraryFile,
   Jump,
   Proc,
+  RubyClass,
   RubyObject,
   Text,
   type Frame,
@@ -41,6 +43,8 @@ const TAKE_HUGE_STRINGS = nameSet(`
   nil? is_a? kind_of? instance_of? respond_to? class dup freeze frozen? new call include?
   end_with? __starts upcase downcase __splice __write`);
 
+const ON_BY_DEFAULT = nameSet('exception freeze sort max_nesting redirect autoclose');
+
 const isHuge = (v: Value) => v instanceof Text && v.text.length > HUGE_LENGTH;
 const isCode = (key: string) => key === 'code' || key === 'class_' || key === 'owner';
 
@@ -50,6 +54,13 @@ function ownBytes(v: Value): number {
   if (v instanceof Text) return v.text.length;
   if (Array.isArray(v)) return 8 * v.length;
   return v instanceof Hash ? 40 * v.entries.size : 0;
+}
+
+/** `JSON.parse`, `Logger.new`, or the bare name of an instance method. */
+function methodName({ self, label, activation }: Frame): string {
+  const name = activation.method?.name ?? label;
+  if (self instanceof RubyClass) return `${self.name}.${name}`;
+  return name === 'initialize' ? `${(self as RubyObject).class_.name}.new` : name;
 }
 
 const isWork = (result: unknown): result is Sys<Value | undefined> =>
@@ -66,6 +77,7 @@ export type Rebinding = Partial<Pick<Frame, 'self' | 'definee' | 'activation'>>;
 
 export abstract class Invocation extends World {
   readonly pace = new Pace(BASE_BYTES, SLICE_US, SLICE);
+  private readonly ignored = new Set<string>();
 
   abstract eval(node: Node, frame: Frame): Sys<Value>;
   protected abstract assign(target: Node, value: Value, frame: Frame): Sys<void>;
@@ -78,6 +90,22 @@ export abstract class Invocation extends World {
   protected *pay(result: Value = null): Sys<void> {
     const measure = () => measureHeap([result, this.stack, this.globals, this.object], isCode);
     if (yield* this.pace.pay(measure)) yield* this.takeSignals();
+  }
+
+  /** Reports an option that has no effect, once. */
+  *ignore(subject: string, what: string): Sys<void> {
+    if (this.ignored.has(subject + what)) return;
+    this.ignored.add(subject + what);
+    yield* reportIgnored(subject, what);
+  }
+
+  private *ignoreKeywords({ entries }: Hash, method: string): Sys<void> {
+    for (const [key, value] of entries.values()) {
+      const name = key instanceof Text ? key.text : String(key);
+      const isUtf8 = value instanceof Text && /^utf-?8$/i.test(value.text);
+      if (value === null || isUtf8 || (value === false && !ON_BY_DEFAULT.has(name))) continue;
+      yield* this.ignore('ruby', `the option ${name} of ${method}`);
+    }
   }
 
   *takeSignals(): Sys<void> {
@@ -101,6 +129,10 @@ export abstract class Invocation extends World {
     how: string,
   ): Sys<Value> {
     const own = this.methodOf(self, 'method_missing');
+    if (/^\w+=$/.test(name) && own?.owner.name === 'BasicObject' && isPartial(this, self)) {
+      yield* this.ignore('ruby', `the setter ${this.classOf(self).name}#${name}`);
+      return args[0] ?? null;
+    }
     if (how !== 'private')
       refuseIfReal(this, self, name, own !== undefined && own.owner.name !== 'BasicObject');
     this.globals.set('$__missing', how);
@@ -226,6 +258,11 @@ export abstract class Invocation extends World {
       tally.key + tally.keyrest > 0 && last instanceof Hash && last.isKeywords ? last : undefined;
     if (keywords) args = args.slice(0, -1);
     const named = tally.plain + tally.optional;
+    const isLeftOver = isStrict && !keywords && !tally.rest && args.length > named;
+    if (isLeftOver && last instanceof Hash && last.isKeywords && isLibraryFile(frame.file)) {
+      yield* this.ignoreKeywords(last, methodName(frame));
+      args = args.slice(0, -1);
+    }
     if (isStrict) this.count(args.length, tally.plain, tally.rest ? Infinity : named);
     else if (args.length === 1 && Array.isArray(args[0]) && named + tally.rest > 1) args = args[0];
     const { values } = frame.variables;
@@ -272,12 +309,9 @@ export abstract class Invocation extends World {
     }
     const rest = params.find(({ kind }) => kind === 'keyrest');
     if (rest) frame.variables.values.set(rest.name, left);
-    else if (left.entries.size > 0) {
-      const names = [...left.entries.keys()].map(String);
-      if (isLibraryFile(frame.file))
-        throw new NotSimulated(`${frame.label} with ${names.join(', ')}`);
-      complain('unknown', names);
-    }
+    else if (left.entries.size === 0) return;
+    else if (isLibraryFile(frame.file)) yield* this.ignoreKeywords(left, methodName(frame));
+    else complain('unknown', [...left.entries.keys()].map(String));
   }
 
   *setField(self: Value, name: string, value: Value): Sys<void> {

@@ -1,9 +1,10 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
 import { compareText } from '../../../lib/go-compat';
 import { SysError, sys, type Linkage, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, optionsOf, refuse } from '../../builders/stand-in';
+import { err, refuse } from '../../builders/stand-in';
 import { binaryOf, isProcessor } from '../binary';
 import { checkPackage, makeProgram, type Build } from '../compile';
+import { ignoredOptions } from '../ignored-options';
 import type { PackageText } from '../program';
 import { NotSimulated } from '../refusals';
 import {
@@ -20,11 +21,8 @@ import {
 } from './project';
 import { isTooNew, releaseOf, noModule, sourcesOf } from './release';
 import { standIn } from './stand-in';
+import { flagsOf, VALUED } from './flags';
 import { linkageFor } from './linkage';
-
-/** Flags that take a word. */
-export const VALUED =
-  /^--?(o|ldflags|gcflags|asmflags|tags|mod|modfile|p|installsuffix|buildmode|buildvcs|compiler|pkgdir|toolexec|C|run|count|timeout|coverprofile|bench|benchtime|exec)$/;
 
 export interface Target {
   /** What it is called: a module's path, or `command-line-arguments`. */
@@ -210,7 +208,8 @@ export function* compiled(
     );
     code = 1;
   }
-  return code === 0 ? build : { code };
+  if (code !== 0) return { code };
+  return { ...build, ignored: ignoredOptions(program.order.filter((each) => !each.isLibrary)) };
 }
 
 /** Sizes of programs that print, and that speak HTTP; and what is left without tables for debuggers. */
@@ -247,7 +246,7 @@ export function* build(command: string, args: readonly string[], start: ProcessS
     yield* err(`go: unsupported GOOS/GOARCH pair ${env['GOOS'] ?? 'linux'}/${processor}`);
     return 2;
   }
-  const { values, words } = optionsOf(args, VALUED);
+  const { values, words } = yield* flagsOf(command, args, env);
   if (words.some((word) => word.includes('@'))) return yield* standIn(command, args, start);
   const tags = (values.get('-tags') ?? '').split(/[, ]/);
   const flags = values.get('-ldflags') ?? '';
@@ -310,7 +309,7 @@ export function* run(args: readonly string[], start: ProcessStart): Sys<number> 
   }
   let end = first + 1;
   while (args[first]!.endsWith('.go') && args[end]?.endsWith('.go')) end++;
-  const { values } = optionsOf(args.slice(0, first), VALUED);
+  const { values } = yield* flagsOf('run', args.slice(0, first), start.env);
   const words = args.slice(first, end);
   if (words[0]!.includes('@')) return yield* standIn('run', args, start);
   const tags = (values.get('-tags') ?? '').split(/[, ]/);

@@ -2,7 +2,8 @@
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, optionsOf } from '../../builders/stand-in';
 import { which } from '../../servers/which';
-import { build, VALUED } from './build';
+import { build } from './build';
+import { VALUED } from './flags';
 import { sourcesOf } from './release';
 
 export function* getIntoGopath(args: readonly string[], start: ProcessStart): Sys<number> {

@@ -1,8 +1,9 @@
 /** `go test`: a program of its own for each package that has tests (`cmd/go/internal/test`). */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, optionsOf, out } from '../../builders/stand-in';
+import { err, out } from '../../builders/stand-in';
 import type { PackageText } from '../program';
-import { attempt, binaryFor, compiled, targetsOf, VALUED, type Target } from './build';
+import { attempt, binaryFor, compiled, targetsOf, type Target } from './build';
+import { flagsOf } from './flags';
 import { packageName, readFolder } from './project';
 
 /** The functions of test files that are run, by their first word. */
@@ -107,7 +108,7 @@ function* runTests(
 }
 
 export function* test(args: readonly string[], start: ProcessStart): Sys<number> {
-  const { values, words, flags } = optionsOf(args, VALUED);
+  const { values, words, flags } = yield* flagsOf('test', args, start.env);
   const targets = yield* targetsOf(words, start, [], true);
   if ('code' in targets) return targets.code;
   const given = flags

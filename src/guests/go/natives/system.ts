@@ -1,6 +1,7 @@
 /** Of `os`: files, the environment, the process. */
 import { bytesOfText, textOfBytes } from '../../../lib/base';
 import { errnoText, SysError, sys, type Sys } from '../../../linux/kernel';
+import { reportIgnored } from '../../interpreter/ignored';
 import type { Native } from '../native';
 import { Exit } from '../exit';
 import { fromBytes, toBytes } from '../sources';
@@ -121,6 +122,9 @@ export const SYSTEM: Readonly<Record<string, Native>> = {
       const result = yield* patient(vm, () => sys.close(fd));
       return result instanceof SysError ? sentence(result) : '';
     },
+  },
+  'internal/ignored.report': {
+    waits: (_vm: Vm, subject: string, what: string) => reportIgnored(subject, fromBytes(what)),
   },
   'os.seek': {
     *waits(vm: Vm, fd: number, offset: number, whence: number) {

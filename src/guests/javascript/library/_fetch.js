@@ -193,6 +193,10 @@ function unpacked(bytes, encoding) {
   return require('zlib')[encoding === 'gzip' ? 'gunzipSync' : 'inflateSync'](bytes);
 }
 function fetch(target, given = {}) {
+  // Node has no cache, cookie jar or origin, so the options for those do nothing there either.
+  const working = 'method headers body signal cache credentials mode keepalive duplex';
+  const isHandled = /^(follow|manual)$/.test(given?.redirect);
+  require('_options').check('node', 'fetch()', given, working + (isHandled ? ' redirect' : ''));
   const options = target instanceof Request ? asked(target, given) : given;
   return new Promise((resolve, reject) => {
     let url;

@@ -1,56 +1,117 @@
-/** Notices about documented options that Node's modules accept here, but don't implement. */
+/** Notices about options that Node's modules don't implement here: every option that isn't listed as working. */
 'use strict';
-const STREAM = 'signal highWaterMark autoClose flush';
-const SOCKET = 'localAddress localPort family lookup';
-/** By module: the functions, and the options that they ignore. */
-const IGNORED = {
+const sync = (names) => names.replace(/\w+/g, '$& $&Sync promises.$&');
+const CHILD = 'cwd env shell stdio';
+const URL_PARTS = 'href origin protocol pathname search query hash slashes';
+/** By module: the functions that take options, and the options that work. */
+const WORKING = {
   child_process: {
-    'spawn spawnSync exec execSync execFile execFileSync fork':
-      'argv0 detached uid gid timeout killSignal maxBuffer execArgv serialization',
+    'spawn exec execFile': CHILD,
+    'spawnSync execSync execFileSync': CHILD + ' input encoding',
+    fork: CHILD + ' silent',
   },
-  dns: { resolve4: 'ttl' },
+  dns: { 'lookup promises.lookup': 'all', 'resolve4 promises.resolve4': '' },
   fs: {
-    'createReadStream createWriteStream': STREAM,
-    'cp cpSync': 'dereference errorOnExist filter preserveTimestamps',
-    'stat statSync lstat lstatSync': 'bigint',
-    'readFile writeFile watch watchFile': 'signal interval',
+    [sync('readFile')]: 'encoding flag',
+    [sync('writeFile')]: 'encoding flag mode',
+    [sync('appendFile')]: 'encoding',
+    [sync('readlink realpath mkdtemp')]: '',
+    [sync('stat lstat')]: 'throwIfNoEntry',
+    [sync('readdir')]: 'withFileTypes recursive',
+    [sync('mkdir')]: 'recursive mode',
+    [sync('rm rmdir')]: 'recursive force',
+    [sync('cp')]: 'recursive',
+    createReadStream: 'encoding fd flags start end',
+    createWriteStream: 'encoding flags mode',
   },
-  http: { 'request get': SOCKET + ' socketPath createConnection' },
+  http: {
+    'request get': 'method path host hostname port headers auth timeout signal agent ' + URL_PARTS,
+    createServer: '',
+  },
   net: {
-    'connect createConnection': SOCKET + ' keepAlive signal onread',
-    createServer: 'pauseOnConnect keepAlive',
+    'connect createConnection': 'host port keepAlive keepAliveInitialDelay',
+    createServer: '',
+    'Server.prototype.listen': 'host port',
   },
-  querystring: { parse: 'maxKeys' },
-  readline: { createInterface: 'completer signal history' },
-  vm: { 'runInContext runInNewContext runInThisContext': 'timeout' },
+  querystring: { parse: '' },
+  readline: { 'createInterface promises.createInterface': 'input output prompt' },
+  stream: { 'finished promises.finished promises.pipeline': '' },
+  vm: { 'runInContext runInNewContext runInThisContext': 'filename' },
   zlib: {
-    'gzip gzipSync deflate deflateSync createGzip createDeflate gunzipSync inflateSync':
-      'level dictionary maxOutputLength windowBits strategy',
+    [sync('gzip gunzip deflate inflate deflateRaw inflateRaw unzip')]: '',
+    'createGzip createGunzip createDeflate createInflate createUnzip': '',
   },
 };
+/** Options that only tune performance or apply to other platforms. */
+const HARMLESS =
+  /^(highWaterMark|chunkSize|memLevel|backlog|noDelay|flush|maxRetries|retryDelay|crlfDelay|historySize|windows\w+|verbatim|hints|scheduling|keepAliveMsecs|maxFreeSockets)$/;
+/** Defaults that aren't false, 0 or empty. */
+const DEFAULTS = {
+  ...{ autoClose: true, emitClose: true, force: true, setHost: true, displayErrors: true },
+  ...{ killSignal: 'SIGTERM', maxBuffer: 1024 * 1024, family: 4, level: -1, maxSockets: Infinity },
+};
 const reported = new Set();
-function report(subject, option, name) {
-  const text = `the option ${option} of ${name}() has no effect`;
-  // The user can't change what a package passes.
-  const caller = new Error().stack.split('\n').find((line) => /[( ]\/|file:/.test(line));
-  if (reported.has(text) || caller?.includes('/node_modules/')) return;
-  reported.add(text);
-  $.notice(subject, text);
+function check(subject, name, given, working) {
+  if (given?.constructor !== Object) return;
+  for (const [option, value] of Object.entries(given)) {
+    if (
+      value === undefined ||
+      value === DEFAULTS[option] ||
+      /^utf-?8$/.test(option === 'encoding' && value)
+    )
+      continue;
+    if ((!value && DEFAULTS[option] !== true) || HARMLESS.test(option)) continue;
+    const key = `${subject} ${name} ${option}`;
+    if (working.split(' ').includes(option) || reported.has(key)) continue;
+    // The user can't change what a package passes.
+    const caller = new Error().stack.split('\n').find((line) => /[( ]\/|file:/.test(line));
+    if (caller?.includes('/node_modules/')) continue;
+    reported.add(key);
+    $.notice(subject, `the option ${option} of ${name}`);
+  }
 }
-module.exports = (subject, exported) => {
-  for (const [names, list] of Object.entries(IGNORED[subject] ?? {}))
-    for (const name of names.split(' ')) {
-      const [run, options] = [exported[name], list.split(' ')];
-      if (typeof run !== 'function') continue;
-      const checked = function (...args) {
-        for (const given of args)
-          if (given?.constructor === Object)
-            for (const option of options) if (given[option]) report(subject, option, name);
-        return run.apply(this, args);
-      };
-      for (const key of Reflect.ownKeys(run))
-        if (key !== 'prototype')
-          Object.defineProperty(checked, key, { value: run[key], configurable: true });
-      exported[name] = checked;
+/** A module's own calls pass on options that were already checked. */
+let isInside = false;
+function wrap(subject, owner, name, working) {
+  const run = owner?.[name];
+  if (typeof run !== 'function') return;
+  const checked = function (...args) {
+    if (isInside) return run.apply(this, args);
+    for (const given of name === 'runInThisContext' || subject !== 'vm' ? args : args.slice(2))
+      check(subject, name + '()', given, working);
+    isInside = subject === 'fs';
+    try {
+      return run.apply(this, args);
+    } finally {
+      isInside = false;
+    }
+  };
+  for (const key of Reflect.ownKeys(run))
+    if (key !== 'prototype')
+      Object.defineProperty(checked, key, { value: run[key], configurable: true });
+  owner[name] = checked;
+}
+exports.check = check;
+/** Defines properties that only store their value. */
+exports.properties = (subject, owner, values) => {
+  for (const name of Object.keys(values)) {
+    const set = (value) => {
+      if (value !== values[name]) check(subject, owner.constructor.name, { [name]: value }, '');
+      values[name] = value;
+    };
+    Object.defineProperty(owner, name, { get: () => values[name], set, configurable: true });
+  }
+};
+exports.watch = (subject, exported) => {
+  for (const [paths, working] of Object.entries(WORKING[subject] ?? {}))
+    for (const path of paths.split(' ')) {
+      const steps = path.split('.');
+      const name = steps.pop();
+      wrap(
+        subject,
+        steps.reduce((owner, step) => owner?.[step], exported),
+        name,
+        working,
+      );
     }
 };

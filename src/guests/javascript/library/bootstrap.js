@@ -57,7 +57,7 @@ function load(name) {
     load,
     $,
   );
-  if (name[0] !== '_') load('_options')(name, module.exports);
+  if (name[0] !== '_') load('_options').watch(name, module.exports);
   return module.exports;
 }
 $.isCore = (name) => names.includes(name);

@@ -121,10 +121,13 @@ class Server extends net.Server {
     super();
     if (typeof options === 'function') listener = options;
     if (listener) this.on('request', listener);
-    this.timeout = 0;
-    this.keepAliveTimeout = 5000;
-    this.requestTimeout = 300000;
-    this.headersTimeout = 60000;
+    const limits = {
+      timeout: 0,
+      keepAliveTimeout: 5000,
+      requestTimeout: 300000,
+      headersTimeout: 60000,
+    };
+    require('_options').properties('http', this, { ...limits, maxConnections: undefined });
     this.on('connection', (socket) => serve(this, socket));
   }
   setTimeout(ms, done) {
@@ -213,6 +216,7 @@ function serve(server, socket) {
 }
 class Agent {
   constructor(options = {}) {
+    require('_options').check('http', 'Agent()', options, '');
     this.options = options;
     this.maxSockets = Infinity;
   }

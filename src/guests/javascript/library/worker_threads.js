@@ -10,8 +10,12 @@ const about = env.NODE_WORKER === undefined ? undefined : JSON.parse(env.NODE_WO
 delete env.NODE_WORKER;
 let threads = 0;
 class Worker extends EventEmitter {
-  constructor(file, { workerData, env: own, argv = [], eval: isCode, stdout, stderr } = {}) {
+  constructor(
+    file,
+    { workerData, env: own, argv = [], eval: isCode, stdout, stderr, ...rest } = {},
+  ) {
     super();
+    require('_options').check('worker_threads', 'Worker()', rest, '');
     const { fileURLToPath } = require('url');
     const path = file instanceof URL ? fileURLToPath(file) : String(file);
     if (!isCode && !/^(?:\/|\.\.?\/)/.test(path))

@@ -1,5 +1,6 @@
 /** The process, its children, its signals and its timers for Node's library. */
 import { SysError, sys, type FdMap, type Signal, type Sys } from '../../../linux/kernel';
+import { reportIgnored } from '../../interpreter/ignored';
 import { newBytes } from '../builtins/bytes';
 import { Exit, addTimer, keepContext, removeTimer, watchKey } from '../event-loop';
 import { fail } from '../fault';
@@ -84,9 +85,7 @@ export const PROCESSES = natives(
   },
   {
     *notice(_vm, _self, args) {
-      const [subject, text] = args as [string, string];
-      yield* sys.notice(subject, text);
-      yield* sys.attempt(sys.write(2, `${subject}: not simulated: ${text}\n`));
+      yield* reportIgnored(...(args as [string, string]));
       return undefined;
     },
     *timer(vm, _self, [owner, delay]) {

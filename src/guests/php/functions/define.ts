@@ -1,4 +1,5 @@
 /** How functions of PHP are listed: `name`, `name&0` where it writes to its first argument, `name/2` for two at least. */
+import { argumentsRead } from '../ignored-options';
 import { Interpreter } from '../interpreter';
 import type { Native, NativeFunction } from '../native';
 
@@ -14,7 +15,7 @@ export function define(table: Table): [string, NativeFunction][] {
         .split('&')
         .slice(1)
         .map((place) => (place === '' ? -1 : Number(place)));
-      return [name, { run, refs, least: Number(least) }];
+      return [name, { run, refs, least: Number(least), most: argumentsRead(run) }];
     }),
   );
 }

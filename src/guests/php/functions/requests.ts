@@ -53,10 +53,13 @@ export const REQUESTS = define({
     if (code !== undefined) php.status = wholeOf(code);
     return before;
   },
-  'setcookie/1': (php, [name, value = '', expires = 0, path = '']) => {
+  'setcookie/1': (php, [name, value = '', expires = 0, path = '', ...rest]) => {
     const options = expires instanceof PhpArray ? expires : undefined;
     const at = wholeOf(options?.get('expires') ?? (options ? 0 : expires));
     const folder = textOf(options?.get('path') ?? path);
+    const [domain = '', isSecure = false, isHttpOnly = false, sameSite = ''] = options
+      ? ['domain', 'secure', 'httponly', 'samesite'].map((key) => options.get(key))
+      : rest;
     const more = [
       ...(at > 0
         ? [
@@ -65,6 +68,10 @@ export const REQUESTS = define({
           ]
         : []),
       ...(folder === '' ? [] : [`path=${folder}`]),
+      ...(truthOf(domain) ? [`domain=${textOf(domain)}`] : []),
+      ...(truthOf(isSecure) ? ['secure'] : []),
+      ...(truthOf(isHttpOnly) ? ['HttpOnly'] : []),
+      ...(truthOf(sameSite) ? [`SameSite=${textOf(sameSite)}`] : []),
     ];
     php.headers.push(
       `Set-Cookie: ${textOf(name!)}=${encoded(textOf(value), false)}${more.map((each) => `; ${each}`).join('')}`,

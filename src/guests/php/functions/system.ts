@@ -3,6 +3,7 @@ import { textOfBytes } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../../linux/kernel';
 import { ANY_ARGUMENTS } from '../calls';
 import { Exit } from '../errors';
+import { report } from '../ignored-options';
 import { fromBytes, toBytes } from '../texts';
 import { arrayOf, kept, PhpArray, PhpObject, record, textOf, wholeOf } from '../values';
 import { define, type Php } from './define';
@@ -28,11 +29,9 @@ function* run(php: Php, command: string): Sys<{ readonly text: string; readonly 
   if (pid instanceof SysError) return { text: '', code: 127 };
   return { text, code: (yield* sys.waitpid(pid)).exitCode ?? -1 };
 }
-/** Reports a setting that has no effect, unless it's the default. A web server's log gets each notice once. */
+/** Reports a setting that has no effect, unless it's the default. */
 function* ignore(setting: string, isDefault: boolean): Sys<true> {
-  const text = `${setting} has no effect`;
-  if (!isDefault && (yield* sys.notice('php', text)))
-    yield* sys.attempt(sys.write(2, `php: not simulated: ${text}\n`));
+  if (!isDefault) yield* report([setting]);
   return true;
 }
 
@@ -242,7 +241,13 @@ export const SYSTEM = define({
     arrayOf(
       php.calls.map(({ name, file, line }) => record({ file, line, function: name })).reverse(),
     ),
-  stream_context_create: (php, [options]) => {
+  'drydock\\ignored/1': (_php, [what]) => ignore(textOf(what!), false),
+  *stream_context_create(php, [options]) {
+    for (const [wrapper, given] of options instanceof PhpArray ? options.entries : [])
+      for (const key of given instanceof PhpArray ? given.entries.keys() : []) {
+        const name = `${wrapper}.${key}`;
+        yield* ignore(`the context option ${name}`, /^http\.(method|header|content)$/.test(name));
+      }
     const object = php.bare(php.classes.get('resource')!);
     object.held = { http: options instanceof PhpArray ? options.get('http') : undefined };
     return object;

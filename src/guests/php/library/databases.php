@@ -13,10 +13,12 @@ class PDO {
     public $error = ['00000', null, null];
     public function __construct($dsn, $username = null, $password = null, $options = []) {
         [$this->driver, $rest] = explode(':', $dsn, 2) + [1 => ''];
-        foreach ((array) $options as $key => $value) $this->options[$key] = $value;
+        foreach ((array) $options as $key => $value) $this->setAttribute($key, $value);
         if (!in_array($this->driver, \drydock\drivers())) throw new PDOException('could not find driver');
         $facts = [];
         foreach (preg_split('/[;\s]+/', $rest) as $part) { $pair = explode('=', $part, 2); $facts[$pair[0]] = $pair[1] ?? ''; }
+        foreach ($facts as $key => $value)
+            if (!preg_match('/^((host|port|user|password|dbname|)=|charset=utf8|sslmode=(disable|allow|prefer))/i', "$key=$value")) \drydock\ignored("the DSN parameter $key");
         $this->link = \drydock\connect($this->driver, $facts['host'] ?? 'localhost', (int) ($facts['port'] ?? 0), $username ?? $facts['user'] ?? '', $password ?? $facts['password'] ?? '', $facts['dbname'] ?? '');
         if (is_array($this->link)) {
             $error = new PDOException('SQLSTATE[' . $this->link[0] . '] ' . $this->link[2], $this->link[1]);
@@ -53,7 +55,15 @@ class PDO {
     public function commit() { if (!$this->isOpen) throw new PDOException('There is no active transaction'); $this->run('COMMIT'); $this->isOpen = false; return true; }
     public function rollBack() { if (!$this->isOpen) throw new PDOException('There is no active transaction'); $this->run('ROLLBACK'); $this->isOpen = false; return true; }
     public function inTransaction() { return $this->isOpen; }
-    public function setAttribute($name, $value) { $this->options[$name] = $value; return true; }
+    public function setAttribute($name, $value) {
+        // Prepared statements and persistent connections give the same results either way.
+        $ignored = [2 => 'ATTR_TIMEOUT', 17 => 'ATTR_STRINGIFY_FETCHES', 1002 => 'MYSQL_ATTR_INIT_COMMAND'][$name] ?? $name;
+        $works = in_array($name, [3, 12, 19, 20, 1000]) || ($name === 1002 && preg_match('/^SET NAMES .?utf8/i', $value));
+        if ($name === 3 && $value === 1) \drydock\ignored('PDO::ERRMODE_WARNING');
+        if ($value && !$works) \drydock\ignored("the PDO attribute $ignored");
+        $this->options[$name] = $value;
+        return true;
+    }
     public function getAttribute($name) {
         if ($name === 16) return $this->driver;
         return $name === 4 ? $this->run('SELECT version()')['rows'][0][0] : ($this->options[$name] ?? null);
@@ -62,14 +72,14 @@ class PDO {
     public function errorCode() { return $this->error[0]; }
 }
 class PDOStatement implements IteratorAggregate {
-    private $values = [];
+    private $values = []; private $types = [];
     private $rows = [];
     private $columns = [];
     private $changed = 0;
     private $more = [];
     public function __construct(private $pdo, public $queryString, private $mode) {}
     public function bindValue($name, $value, $type = 2) { $this->values[$name] = $type === 1 && $value !== null ? (int) $value : $value; return true; }
-    public function bindParam($name, &$value, $type = 2) { $this->values[$name] = &$value; return true; }
+    public function bindParam($name, &$value, $type = 2) { $this->values[$name] = &$value; $this->types[$name] = $type; return true; }
     private function filled($values) {
         $at = 0;
         $pdo = $this->pdo;
@@ -79,7 +89,7 @@ class PDOStatement implements IteratorAggregate {
             $key = $word === '?' ? (array_key_exists($at, $values) && !array_key_exists($at + 1, $values) || array_key_exists(0, $values) ? $at : $at + 1) : (array_key_exists($word, $values) ? $word : substr($word, 1));
             $at++;
             if (!array_key_exists($key, $values)) throw new PDOException('SQLSTATE[HY093]: Invalid parameter number: number of bound variables does not match number of tokens');
-            $value = $values[$key];
+            $value = ($this->types[$key] ?? 2) === 1 && $values[$key] !== null ? (int) $values[$key] : $values[$key];
             return $value === null ? 'NULL' : (is_int($value) || is_float($value) ? (string) $value : (is_bool($value) ? ($value ? 'true' : 'false') : $pdo->quote((string) $value)));
         }, $this->queryString);
     }

@@ -12,6 +12,7 @@ class ERB
   attr_reader :src
 
   def initialize(template, trim_mode: nil)
+    __ignored("erb", "the trim mode #{trim_mode}") unless [nil, "-", "<>"].include?(trim_mode)
     @src = +"_erbout = +'';"
     trims = false
     template.split(/(<%.*?%>)/m).each do |part|

@@ -10,8 +10,14 @@ class Redis
   class CannotConnectError < BaseConnectionError; end
   class ConnectionError < BaseConnectionError; end
 
+  DEFAULTS = { timeout: 5, connect_timeout: 5, read_timeout: 5, write_timeout: 5, reconnect_attempts: 1, scheme: "redis", username: "default" }
+
   def initialize(options = {})
+    options.except(:url, :host, :port, :password, :db, :driver, :tcp_keepalive).each do |name, value|
+      __ignored("redis", "the option #{name} of Redis.new") if value && value != DEFAULTS[name]
+    end
     url = URI(options[:url] || ENV["REDIS_URL"] || "redis://127.0.0.1")
+    __ignored("redis", "TLS in the URL") if url.scheme == "rediss"
     @host = options[:host] || url.host
     @port = options[:port] || url.port || 6379
     @password = options[:password] || url.password

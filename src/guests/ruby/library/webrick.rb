@@ -58,7 +58,8 @@ module WEBrick
 
   class HTTPServer
     def initialize(config = {})
-      __not_simulated("WEBrick's #{(config.keys - %i[Port BindAddress AccessLog]).join(", ")}") if (config.keys - %i[Port BindAddress AccessLog]).any?
+      unread = config.keys - %i[Port BindAddress DoNotReverseLookup] - (config[:AccessLog] == [] ? [:AccessLog] : [])
+      __ignored("webrick", *unread.map { |name| "the option #{name}" })
       @config, @mounts, @clients = config, {}, {}
       __log "WEBrick #{VERSION}"
       __log "ruby #{RUBY_VERSION} [#{RUBY_PLATFORM}]"

@@ -139,6 +139,10 @@ const KERNEL = natives<Value>('Kernel', {
       { self },
       true,
     ),
+  *__ignored(_, [subject, ...options], ruby) {
+    for (const what of options) yield* ruby.ignore(ruby.string(subject), ruby.string(what));
+    return null;
+  },
   __not_simulated(_, [what], ruby) {
     throw new NotSimulated(ruby.string(what));
   },

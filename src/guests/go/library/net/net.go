@@ -238,6 +238,11 @@ func (c *TCPConn) SetWriteDeadline(t time.Time) error { return nil }
 type Dialer struct {
 	Timeout   time.Duration
 	KeepAlive time.Duration
+
+	Deadline time.Time
+	LocalAddr Addr
+	DualStack bool
+	FallbackDelay time.Duration
 }
 
 func (d *Dialer) Dial(network, address string) (Conn, error) { return Dial(network, address) }

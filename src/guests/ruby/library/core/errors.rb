@@ -11,7 +11,7 @@ class Exception
   def set_backtrace(lines) = @__backtrace = lines
   def inspect = "#<#{self.class}: #{message}>"
 
-  def full_message(**)
+  def full_message
     place, *others = backtrace
     first, more = message.split("\n", 2)
     lines = ["#{place || $0}: #{first} (#{self.class})", *more, *others.first(30).map { |line| "\tfrom #{line}" }]

@@ -90,11 +90,11 @@ class File < IO
   SEPARATOR = "/"
   attr_reader :path
 
-  def initialize(path, mode = "r") = super(__open(@path = path.to_s, mode))
+  def initialize(path, access = "r", mode: access) = super(__open(@path = path.to_s, mode))
 
   class << self
-    def open(*args)
-      file = new(*args)
+    def open(*args, **options)
+      file = new(*args, **options)
       return file unless block_given?
       begin
         yield file
@@ -103,7 +103,7 @@ class File < IO
       end
     end
 
-    def read(path, encoding: nil) = open(path, &:read)
+    def read(path) = open(path, &:read)
     def binread(path) = read(path).b
     def readlines(path, **options) = read(path).lines(**options)
     def foreach(path, &block) = readlines(path).each(&block)

@@ -20,7 +20,7 @@ class String
   def b = __copy.__recode(true)
   def encoding = __binary? ? Encoding::BINARY : Encoding::UTF_8
   def force_encoding(name) = __recode(name.to_s.match?(/8BIT|BINARY/i))
-  def encode(name = "UTF-8", **) = name.to_s.upcase == "UTF-8" ? dup : __not_simulated("the encoding #{name}")
+  def encode(name = "UTF-8") = name.to_s.upcase == "UTF-8" ? dup : __not_simulated("the encoding #{name}")
   def strip = lstrip.rstrip
   def chop = self[0...-1]
   def chomp(tail = nil) = tail ? delete_suffix(tail) : delete_suffix("\n").delete_suffix("\r")

@@ -11,8 +11,10 @@ end
 command = ARGV.find { |word| word.match?(/\A[a-z]/) } || (ARGV.grep(/\A(-v|--version)\z/).any? ? "version" : "install")
 case command
 when "version" then puts "Bundler version #{Gem::KNOWN["bundler"]}"
-when "config", "clean", "lock", "package" then nil
+when "clean", "lock", "package" then nil
+when "config" then __ignored("bundle", *ARGV.grep(/\A(without|with|only|path|deployment|frozen)\z/).map { |name| "the setting #{name}" })
 when "install"
+  Gem.__check_flags("bundle")
   names = __wanted
   names.each do |name|
     Gem.__install(name)

@@ -16,6 +16,12 @@ module Gem
     end
   end
 
+  # Flags about speed, progress output, caches and documentation change nothing that a program could see.
+  def self.__check_flags(tool)
+    flags = ARGV.grep(/\A-/).map { |flag| flag[/[^=]+/] }.reject { |flag| flag.match?(/\A-(j\d*|[NqV]|-(jobs|retry|quiet|verbose|clean|no-(doc|document|ri|rdoc|cache|color)))\z/) }
+    __ignored(tool, *flags.map { |flag| "the flag #{flag}" })
+  end
+
   def self.__tell_of(tool, names)
     others = names - KNOWN.keys
     warn "#{tool}: not simulated: installed as a placeholder: #{others.join(", ")}" if others.any?
@@ -28,6 +34,7 @@ if $0 == "gem"
   when "update", "sources", "cleanup" then nil
   when "list" then Gem.__installed.sort.each { |name| puts "#{name} (#{Gem::KNOWN[name] || "placeholder"})" }
   when "install"
+    Gem.__check_flags("gem")
     names.map! { |name| name.split(":")[0] }
     names.each do |name|
       Gem.__install(name)

@@ -7,6 +7,7 @@ while (word = ARGV.shift)
   flag, value = word.split("=", 2)
   flag = { "--port" => "-p", "--host" => "-o", "--env" => "-E", "-e" => "-E" }.fetch(flag, flag)
   next file = word unless word.start_with?("-")
+  next __ignored($0, "the flag #{flag} #{value || ARGV.shift}") if $0 == "puma" && %w[-w --workers -t --threads].include?(flag)
   %w[-p -o -E].include?(flag) ? options[flag] = value || ARGV.shift : __not_simulated("#{$0} #{flag}")
 end
 abort "configuration #{File.expand_path(file)} not found" unless File.exist?(file)

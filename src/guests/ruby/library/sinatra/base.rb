@@ -11,6 +11,11 @@ module Sinatra
     "js" => "application/javascript", "json" => "application/json", "xml" => "application/xml", "png" => "image/png",
     "jpg" => "image/jpeg", "gif" => "image/gif", "svg" => "image/svg+xml", "ico" => "image/vnd.microsoft.icon"
   }
+  # Sinatra's own settings that aren't implemented, with the value that describes what happens here. Other names are the app's data.
+  IGNORED = %i[sessions session_store method_override raise_errors static_cache_control static_headers prefixed_redirects quiet public_dir erb].to_h { |name| [name, false] }.merge(
+    absolute_redirects: true, strict_paths: true, x_cascade: true, traps: true, default_encoding: "utf-8", default_content_type: "text/html",
+    add_charset: false, mustermann_opts: {}, server_settings: {}, host_authorization: { permitted_hosts: [] }
+  )
   class NotFound < StandardError; end
   class Request < Rack::Request; end
   Response = Struct.new(:status, :headers, :body) do
@@ -53,15 +58,16 @@ module Sinatra
 
     %w[GET POST PUT PATCH DELETE HEAD OPTIONS].each do |verb|
       define_method(verb.downcase) do |path, conditions = nil, &block|
-        __not_simulated("Sinatra route conditions") if conditions
+        __ignored("sinatra", *conditions.keys.map { |name| "the route condition #{name}" }) if conditions
         (verb == "GET" ? %w[GET HEAD] : [verb]).each { |own| __own(own) << [*__pattern(path), block] }
       end
     end
 
     def set(name, value = nil, &block)
       return name.each { |own, given| set(own, given) } if name.is_a?(Hash)
-      __not_simulated("Sinatra's #{name}") if value && %i[sessions method_override].include?(name)
       value = block if block
+      __ignored("sinatra", "the setting #{name}") if IGNORED.key?(name) && (value || false) != IGNORED[name]
+      __ignored("sinatra", *(value.keys - [:except]).map { |key| "the option #{key} of protection" }) if name == :protection && value.is_a?(Hash)
       define_singleton_method(name) { value.is_a?(Proc) ? instance_exec(&value) : value }
       define_singleton_method("#{name}?") { !!__send__(name) }
       define_singleton_method("#{name}=") { |own| set(name, own) }
@@ -133,6 +139,7 @@ module Sinatra
     end
 
     def erb(name, options = {}, locals = {}, &block)
+      __ignored("sinatra", *(options.keys - %i[locals layout]).map { |key| "the option #{key} of erb" })
       locals = options[:locals] || locals
       layout = options.fetch(:layout) { @__is_rendering ? false : __template(:layout) && :layout }
       source = name.is_a?(Symbol) ? __template(name) || File.read("#{settings.views}/#{name}.erb") : name

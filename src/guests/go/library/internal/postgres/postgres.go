@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"internal/ignored"
 	"io"
 	"net"
 	"net/url"
@@ -91,6 +92,7 @@ func numberIn(s string) int {
 var ErrPassword = errors.New("no password")
 
 func Connect(facts map[string]string) (*Conn, error) {
+	ignored.Params("postgres", facts, "host port user password dbname application_name sslmode connect_timeout=0 client_encoding=UTF8 TimeZone=UTC timezone=UTC")
 	nc, err := net.Dial("tcp", net.JoinHostPort(facts["host"], facts["port"]))
 	if err != nil {
 		return nil, err

@@ -62,6 +62,11 @@ type Transport struct {
 	DisableKeepAlives     bool
 	DisableCompression    bool
 	idle                  map[string][]*kept
+
+	Dial func(network, addr string) (net.Conn, error)
+	ForceAttemptHTTP2 bool
+	ReadBufferSize, WriteBufferSize int
+	MaxResponseHeaderBytes int64
 }
 
 // kept is a connection that can be used again.

@@ -33,5 +33,7 @@ class CORSMiddleware:
                 message['headers'] = list(message['headers']) + [(b'access-control-allow-origin', self._origin(origin).encode())]
                 if self.credentials:
                     message['headers'].append((b'access-control-allow-credentials', b'true'))
+                if self.expose:
+                    message['headers'].append((b'access-control-expose-headers', ', '.join(self.expose).encode()))
             await send(message)
         await self.app(scope, receive, marked)
