@@ -72,6 +72,8 @@ export class RunNotes {
     // Record placeholder packages, because any module or command that is missing later could belong to one.
     const packages = /WARNING: not simulated: (.+): installed as a placeholder/.exec(text)?.[1];
     if (packages) this.add(`${PIP_NOTE} ${packages}`);
+    const page = /a placeholder page replaces the output of ([\w-]+)/.exec(text)?.[1];
+    if (page) this.add(`${page} wrote a placeholder page instead of the app`);
     for (const rest of text.split(SKIPPED).slice(1))
       this.add(incomplete(`skipped ${rest.split('\n')[0]}`));
   }

@@ -42,7 +42,12 @@ function exported(entry: unknown, subpath: string, format: string, depth = 0): s
 /** Prefers a package's CommonJS files, so that `import` and `require` share one copy of the package. */
 function* inPackage(home: string, subpath: string): Sys<string | undefined> {
   const { simulated, name, exports } = yield* readJson(`${home}/package.json`);
-  if (simulated === false) throw new NotSimulated(`the package ${String(name)}`);
+  if (simulated === false) {
+    // The name could be a typo, so the build fails until the user allows a placeholder page.
+    if (yield* sys.offerPackage(String(name)))
+      throw new NotSimulated(`the package ${String(name)}`);
+    throw new BuildError(`not simulated: the package ${String(name)}`);
+  }
   const target = exported(exports, subpath, 'require') ?? exported(exports, subpath, 'import');
   const path = joinPath(home, target ?? subpath);
   const { browser, main, module } = yield* readJson(`${path}/package.json`);
