@@ -9,6 +9,7 @@ export const NOTICES = {
   cgroupNamespace: "The container always shares the host's cgroup namespace.",
   classicPlatform: "The classic builder uses the local base image's architecture, or the node's.",
   clientLog: "The client's own log messages don't change.",
+  clusterVolume: 'The volume is local to this node. A real cluster volume needs a CSI plugin.',
   contentTrust: "The signatures of base images aren't checked.",
   cpuContention:
     "Containers don't compete for CPUs and aren't pinned to them. Use --cpus to limit one.",
@@ -32,6 +33,7 @@ export const NOTICES = {
   seccomp: 'Only rules for common system calls apply, and their conditions are ignored.',
   securityModule: 'Nodes have no AppArmor or SELinux, so nothing is confined.',
   snapshots: "Managers keep only their latest Raft snapshot, and it doesn't appear as a file.",
+  sshAgent: 'Build steps get no SSH agent socket.',
   swap: 'Nodes have no swap, so a container is killed at its memory limit.',
   sysctl: "The value appears in /proc/sys, but doesn't change the kernel's behavior.",
   ulimit: "The limit is reported, but isn't enforced.",

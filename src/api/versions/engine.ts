@@ -240,6 +240,12 @@ export const LOGS_BURSTS_BY_STREAM: ByRelease<boolean> = { '20.10': false, '28':
 /** Whether standalone containers that are requested together start together. Only Compose depends on this. */
 export const STARTS_TOGETHER: ByRelease<boolean> = { '20.10': false, '28': true };
 
+/** The start of the client's error if it may not open the daemon's socket. */
+export const SOCKET_DENIED: ByRelease<string> = {
+  '20.10': 'Got permission denied',
+  '28': 'permission denied',
+};
+
 /** The stage at which a task fails if it is attached to both the host network and another network. */
 export const HOST_CONFLICT_STAGE: ByRelease<'create' | 'start'> = {
   '20.10': 'create',

@@ -2,7 +2,7 @@
  * The Engine API client (moby: client/), built on the simulated kernel's `api` system call. It encodes paths,
  * queries and filters, and words daemon errors as the real client does.
  */
-import { MISSING_OBJECT_WORDING, API, BUILDS } from '../../api/versions';
+import { SOCKET_DENIED, MISSING_OBJECT_WORDING, API, BUILDS } from '../../api/versions';
 import { joinPath } from '../../lib/go-compat';
 import { inRelease } from './release';
 import { readJson } from './json';
@@ -91,14 +91,19 @@ function requestOf(method: string, path: string, options: RequestOptions): ApiRe
 /** Sends a request and returns the open response. Throws on status 400 or above. */
 export function* open(method: string, path: string, options: RequestOptions = {}): Sys<ApiOpened> {
   const request = requestOf(method, path, options);
-  const opened = yield* connected(sys.api(request, options.stream ?? false));
+  const opened = yield* connected(sys.api(request, options.stream ?? false), request);
   return yield* accepted(request, opened, options);
 }
 
-function* connected<T>(call: Sys<T>): Sys<T> {
-  const result = yield* sys.attempt(call, 'ECONNREFUSED');
-  if (result instanceof SysError) throw new CliError(NO_DAEMON);
-  return result;
+function* connected<T>(call: Sys<T>, { method, path }: ApiRequest): Sys<T> {
+  const result = yield* sys.attempt(call, 'ECONNREFUSED', 'EACCES');
+  if (!(result instanceof SysError)) return result;
+  if (result.errno === 'ECONNREFUSED') throw new CliError(NO_DAEMON);
+  const verb = method[0] + method.slice(1).toLowerCase();
+  throw new CliError(
+    `${inRelease(SOCKET_DENIED)} while trying to connect to the Docker daemon socket at unix:///var/run/docker.sock: ` +
+      `${verb} "http://%2Fvar%2Frun%2Fdocker.sock${path}": dial unix /var/run/docker.sock: connect: permission denied`,
+  );
 }
 
 /**
@@ -109,6 +114,7 @@ export function* pingDaemon(): Sys<ApiOpened['headers']> {
   const opened = yield* sys.attempt(
     sys.api({ method: 'HEAD', path: '/_ping', headers: {}, body: NO_BYTES }),
     'ECONNREFUSED',
+    'EACCES',
   );
   if (opened instanceof SysError) return {};
   yield* sys.close(opened.fd);
@@ -136,7 +142,7 @@ function requestOrRefusal({ method, path, options = {} }: Order): ApiRequest | C
 export function* orderAll(orders: readonly Order[]): Sys<(CliError | undefined)[]> {
   const requests = orders.map(requestOrRefusal);
   const sent = requests.flatMap((made) => (made instanceof CliError ? [] : [made]));
-  const answers = [...(sent.length > 0 ? yield* connected(sys.apis(sent)) : [])];
+  const answers = [...(sent.length > 0 ? yield* connected(sys.apis(sent), sent[0]!) : [])];
   const refusals: (CliError | undefined)[] = [];
   for (const [i, request] of requests.entries()) {
     if (request instanceof CliError) {

@@ -51,6 +51,12 @@ export function* readConfig(env: Environment): Sys<ConfigFile> {
  */
 export function* loadConfig(env: Environment): Sys<ConfigFile> {
   const loaded = yield* load(env);
+  for (const key of ['credsStore', 'credHelpers'])
+    if (key in loaded)
+      yield* sys.notice(
+        `config.json ${key}`,
+        "Credential helpers aren't run. On a real host, a missing helper makes logins and builds fail.",
+      );
   if (!('complaint' in loaded)) return loaded;
   const why = `${configPath(env)}: ${String(loaded.complaint)}`;
   yield* err(`WARNING: Error loading config file: ${why}\n`);

@@ -16,7 +16,7 @@ export type { CreateRequest, HostConfig } from './containers/host-config';
 export type { Container, ContainerFile, ExitWaiter } from './containers/container';
 export type { HealthListener } from './containers/health';
 export { selectEntries, wantsEntry, type LogEntry, type LogListener } from './containers/log';
-export { CONFLICT_HOST } from './network/endpoint-rules';
+export { CONFLICT_HOST, CONFLICT_SHARED } from './network/endpoint-rules';
 export { readHostFile } from './registry/host-file';
 export { randomContainerName } from './container-names';
 export { formatFixedTime } from '../../lib/go-compat';

@@ -458,5 +458,5 @@ function baseName(path: string): string {
 function splitLine(line: string): [string, string | undefined] {
   const mark = line.search(/[ \t]/);
   if (mark < 0) return [line, undefined];
-  return [line.slice(0, mark), line.slice(mark).trim()];
+  return [line.slice(0, mark), line.slice(mark).replace(/^[ \t]+/, '')];
 }

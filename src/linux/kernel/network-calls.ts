@@ -104,4 +104,6 @@ export type NetworkChange =
   | { readonly link: string; readonly up?: boolean; readonly mtu?: number }
   /** Replaces the iptables filter table. */
   | { readonly chains: readonly FilterChain[] }
+  /** Replaces the nat table. Only Docker's rules have an effect there. */
+  | { readonly natChains: readonly FilterChain[] }
   | { readonly ipvsTimeouts: readonly number[] };

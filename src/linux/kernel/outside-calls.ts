@@ -4,7 +4,7 @@ import { ApiFile } from './api-file';
 import { Description } from './descriptors';
 import { HttpFile } from './http-file';
 import { attempt } from './attempt';
-import { find } from './files/walk';
+import { find, requireAccess, WRITE } from './files/walk';
 import type { Kernel } from './kernel';
 import { walkerOf } from './lifecycle';
 import type { Process } from './process';
@@ -87,11 +87,14 @@ function apiOver(process: Process, call: Call<'api'>, over: number): unknown {
 
 const SOCKET = '/var/run/docker.sock';
 
-/** A container can reach the daemon only if the node's socket is mounted into it. */
-function seesSocket(kernel: Kernel, process: Process): boolean {
-  if (process.namespaces.mnt === kernel.namespaces.mnt) return true;
+/** A process needs write access to the socket, and a container needs the socket to be mounted into it. */
+function requireSocket(kernel: Kernel, process: Process): void {
+  const isOnHost = process.namespaces.mnt === kernel.namespaces.mnt;
+  if (isOnHost && process.credentials.uid === 0) return;
   const place = attempt(() => find(walkerOf(process), SOCKET));
-  return !(place instanceof SysError) && place.inode.type === 'socket';
+  if (place instanceof SysError || place.inode.type !== 'socket')
+    throw new SysError('ECONNREFUSED');
+  requireAccess(place, process.credentials, WRITE);
 }
 
 function openExchange(
@@ -100,7 +103,7 @@ function openExchange(
   request: ApiRequest,
   stream: boolean,
 ): ApiFile {
-  if (!seesSocket(kernel, process)) throw new SysError('ECONNREFUSED');
+  requireSocket(kernel, process);
   const file = new ApiFile(kernel.nextInode());
   const exchange = kernel.outside.openApi(request, file);
   if (!exchange) throw new SysError('ECONNREFUSED');

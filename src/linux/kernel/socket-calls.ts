@@ -1,7 +1,7 @@
 /** Network system calls. Each is passed to the network stack along with the caller's namespace. */
 import { decodeUtf8 } from '../../lib/base';
 import { attempt } from './attempt';
-import { requireCapability } from './capabilities';
+import { capable, requireCapability } from './capabilities';
 import { Description } from './descriptors';
 import { find } from './files/walk';
 import type { Kernel } from './kernel';
@@ -67,6 +67,12 @@ export function socketpair(kernel: Kernel, process: Process): readonly [number, 
 export function listen(kernel: Kernel, process: Process, call: Call<'listen'>): number {
   const [stack, namespace] = stackOf(kernel, process);
   const { address, port, protocol } = call;
+  const first = Number(namespace.settings.get('net/ipv4/ip_unprivileged_port_start') ?? 1024);
+  if (port > 0 && port < first && !capable(process.credentials, 'NET_BIND_SERVICE'))
+    kernel.runtime.notice(
+      'privileged ports',
+      `On a real host, a process without NET_BIND_SERVICE gets "Permission denied" for a port below ${first}.`,
+    );
   return addSocket(process, stack.listen(namespace, address, port, protocol, ownerOf(process)));
 }
 

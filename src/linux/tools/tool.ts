@@ -442,7 +442,7 @@ export function busyboxProgram(
     let name = (argv[0] ?? 'busybox').replace(/^.*\//, '').replace(/^-/, '');
     if (name === 'busybox') {
       argv = argv.slice(1);
-      name = argv[0] ?? '';
+      name = (argv[0] ?? '').replace(/^.*\//, '');
       if (argv.length === 0 || name === '--help') return yield* listApplets(applets);
       if (name === '--list') {
         yield* sys.write(1, `${[...applets.keys()].sort().join('\n')}\n`);
@@ -454,8 +454,9 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // This applet isn't implemented. Images have links only for real applets, so one that was run through
-      // a link is reported as "not simulated". For `busybox NAME`, print BusyBox's "applet not found".
+      // Images have links only for real applets, so a link tells an unimplemented applet from an unknown one.
+      const path = argv === start.argv ? undefined : yield* appletPath(name);
+      if (path !== undefined) return yield* sys.exec(path, argv, start.env);
       const isReal = argv === start.argv;
       yield* sys.write(
         2,
@@ -465,6 +466,16 @@ export function busyboxProgram(
     }
     return yield* runTool(tool, start, argv, true, debianBuild);
   };
+}
+
+/** The file that runs an applet by name: a link to BusyBox, or the image's separate `httpd` program. */
+function* appletPath(name: string): Sys<string | undefined> {
+  for (const folder of ['/bin', '/sbin', '/usr/bin', '/usr/sbin']) {
+    const path = `${folder}/${name}`;
+    const target = yield* sys.attempt(name === 'httpd' ? sys.readText(path) : sys.readlink(path));
+    if (typeof target === 'string' && /busybox(-httpd\n)?$/.test(target)) return path;
+  }
+  return undefined;
 }
 
 function* listApplets(applets: ReadonlyMap<string, Tool>): Sys<number> {

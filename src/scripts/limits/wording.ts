@@ -30,7 +30,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'GET /debug/pprof/{name:.*}': 'Profiling the engine (`GET /debug/pprof/NAME`)',
     'IPv6 subnets on overlay networks': 'IPv6 subnets on overlay networks',
     'per-interface sysctls': 'Per-interface sysctls (`com.docker.network.endpoint.sysctls`)',
-    'networks without IPv4': 'Networks without IPv4',
     'POST /plugins/create': 'Creating plugins',
     'POST /plugins/{name:.*}/upgrade': 'Upgrading plugins',
     'pushing plugins': 'Pushing plugins',
@@ -316,8 +315,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'machine-tools: -i': '`file -i`',
     "bridge: commands other than 'fdb show' and 'link show'":
       '`bridge` commands other than `fdb show` and `link show`',
-    'firewall: changes to tables other than filter':
-      '`iptables` changes to tables other than `filter`',
+    'firewall: rules in tables other than filter': '`iptables` rules in tables other than `filter`',
     'journalctl: -k': '`journalctl -k`',
     'journalctl: with match arguments': '`journalctl` with match arguments',
     'machine-tools: an offset past the end of the file':

@@ -12,6 +12,7 @@ import {
   type SwarmStatus,
 } from '../../api';
 import {
+  readHostFile,
   Engine,
   hideOverlayTree,
   NetworkController,
@@ -54,8 +55,6 @@ const WAL_FULL = Object.freeze({
   module: 'node',
 });
 
-const HOST_RESOLV_CONF = 'nameserver 192.168.0.100\n';
-
 export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writer {
   readonly engine: Engine;
   readonly swarm: SwarmNode;
@@ -76,7 +75,6 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     const made: NetworkController[] = [];
     const makeNetworks = (containers: ContainerDirectory, events: NetworkEventSink) => {
       const clock = kernel.wallClock;
-      const hostResolvConf = HOST_RESOLV_CONF;
       made.push(
         new NetworkController({
           runtime,
@@ -85,7 +83,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
           containers,
           events,
           address,
-          hostResolvConf,
+          host: this,
           settings,
           release: releaseOf(engineVersion),
           disk: disk.engine.networks,
@@ -135,15 +133,32 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   start(): string | undefined {
     const { kernel, disk } = this.system;
     markDataRoot(kernel, disk.engine);
+    if (kernel.namespaces.uts.hostname !== disk.config.name)
+      kernel.runtime.notice(
+        'hostname',
+        "Docker and Swarm keep using the node's original hostname.",
+      );
+    this.restoreFirewall();
     takeSwarmFolder(kernel, disk);
     const isRefused = this.host.hasLiveRestore && disk.swarm.identity;
     const failure = isRefused ? NO_LIVE_RESTORE : this.engine.boot();
     const { host } = this.system.stack;
     host.hasForwardChain = valueIn(releaseOf(this.engineVersion), FORWARD_CHAIN);
-    host.filterTable?.restoreDockerRules();
+    this.restoreFirewall();
     if (failure === undefined) this.swarm.boot();
     else closeDataRoot(this.system);
     return failure && `failed to start ${isRefused ? 'cluster component' : 'daemon'}: ${failure}`;
+  }
+
+  private restoreFirewall(): void {
+    const { host } = this.system.stack;
+    host.filterTable?.restoreDockerRules();
+    host.natTable = undefined;
+    host.settings.delete('net/ipv4/ip_forward');
+  }
+
+  get resolvConf(): string {
+    return readHostFile(this.system.kernel, '/etc/resolv.conf');
   }
 
   /** Stops supervising the containers but leaves them running, if `live-restore` applies. Returns whether it does. */
@@ -172,7 +187,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
       'info',
       'there are running containers, updated network configuration will not take affect',
     );
-    this.system.stack.host.filterTable?.restoreDockerRules();
+    this.restoreFirewall();
     lifecycle.boot();
   }
 

@@ -14,6 +14,7 @@ import {
   argumentsOf,
   assignmentsOf,
   environmentOf,
+  hasPackagedCommand,
   ignoredDirectives,
   readUnit,
   valuesOf,
@@ -27,6 +28,9 @@ import type { System } from './system';
 
 const DEFAULT_ARGUMENTS = '--containerd=/run/containerd/containerd.sock';
 const DESCRIPTION = 'docker.service - Docker Application Container Engine';
+const HOSTS_CONFLICT =
+  'On a real host, docker.service passes -H fd://, so "hosts" in daemon.json keeps the daemon from ' +
+  'starting. Override ExecStart with "systemctl edit docker" to remove that flag.';
 
 interface Waiting {
   readonly token: number;
@@ -92,7 +96,15 @@ export class DockerService implements Completion {
       const value = environment.get(name.toUpperCase()) ?? environment.get(name);
       if (value) proxies[key] = value;
     }
-    return this.commands.length === 1 && this.start(argumentsOf(this.unit, environment), proxies);
+    if (this.commands.length !== 1) return false;
+    const isStarted = this.start(argumentsOf(this.unit, environment), proxies);
+    if (this.hasOwnHosts && hasPackagedCommand(this.unit))
+      this.system.runtime.notice('dockerd hosts', HOSTS_CONFLICT);
+    return isStarted;
+  }
+
+  private get hasOwnHosts(): boolean {
+    return this.daemon?.engine.core.settings.hosts !== undefined;
   }
 
   /** Starts the daemon and returns whether it is now running. */

@@ -18,6 +18,7 @@ import { TemplateError } from '../../lib/go-compat';
 import {
   basicAuth,
   CONFLICT_HOST,
+  CONFLICT_SHARED,
   decodeCredentials,
   createContainer,
   type Completion,
@@ -162,8 +163,9 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
 
   /** The configuration of the container to create, or an error. */
   private containerFor({ task, files }: TaskRun) {
-    if (hasHostConflict(task) && this.engine.core.inRelease(HOST_CONFLICT_STAGE) === 'create')
-      return this.messageOf(CONFLICT_HOST);
+    const conflict = hostConflict(task);
+    if (conflict && this.engine.core.inRelease(HOST_CONFLICT_STAGE) === 'create')
+      return this.messageOf(conflict);
     const isolation = task.Spec.ContainerSpec?.Isolation ?? 'default';
     if (isolation !== 'default') return `invalid isolation '${isolation}' on linux`;
     try {
@@ -209,9 +211,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (!container) return this.fail(taskId, 'No such container', false);
     if (run.fileError)
       return this.fail(taskId, `starting container failed: ${run.fileError}`, false);
-    if (hasHostConflict(task)) {
-      const message = this.engine.core.inRelease(NETWORKING_FAILED) + this.messageOf(CONFLICT_HOST);
-      return this.startEnded(taskId, { ...CONFLICT_HOST, message });
+    const conflict = hostConflict(task);
+    if (conflict) {
+      const message = this.engine.core.inRelease(NETWORKING_FAILED) + this.messageOf(conflict);
+      return this.startEnded(taskId, { ...conflict, message });
     }
     container.exitWaiters.add(this);
     this.engine.lifecycle.start(container, new TaskStart(this, taskId));
@@ -403,9 +406,12 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   }
 }
 
-function hasHostConflict(task: StoredTask): boolean {
+/** The error for a task on both the host network and another network. The first network sets the network mode. */
+function hostConflict(task: StoredTask): ApiError | undefined {
   const networks = task.NetworksAttachments ?? [];
-  return networks.length > 1 && networks.some(({ Network: { Spec } }) => Spec.Name === 'host');
+  const at = networks.findIndex(({ Network: { Spec } }) => Spec.Name === 'host');
+  if (at < 0 || networks.length === 1) return undefined;
+  return at === 0 ? CONFLICT_SHARED : CONFLICT_HOST;
 }
 
 /** The networks that the node must create for a task; node-local networks already exist. */

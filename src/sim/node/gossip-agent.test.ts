@@ -49,7 +49,7 @@ class Box implements LanPort, GossipLan {
       containers: { findContainer: () => undefined, filesChanged: () => undefined },
       events: { networkEvent: () => undefined },
       address,
-      hostResolvConf: '',
+      host: { resolvConf: '' },
     });
     this.net.boot();
     this.gossip = new GossipAgent(runtime, this, this.net, address);

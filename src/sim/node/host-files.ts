@@ -61,7 +61,8 @@ BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
 /**
- * The docker.service unit file. Unlike Debian's, it omits `-H fd://`, so that daemon.json can set `hosts`.
+ * The docker.service unit file. Unlike Debian's, it omits `-H fd://`, because released labs set `hosts`
+ * in daemon.json. Doing so raises a notice.
  */
 const DOCKER_UNIT = `[Unit]
 Description=Docker Application Container Engine
@@ -157,6 +158,8 @@ export function installHostFiles(
   put('/etc/hostname', `${config.name}\n`);
   writeHostFile(kernel, '/etc/hosts', hostsFile(config.hosts ?? []), 0o644);
   put('/etc/resolv.conf', 'nameserver 192.168.0.100\n');
+  put('/etc/localtime', 'TZif2\nUTC0\n');
+  put('/etc/timezone', 'Etc/UTC\n');
   put('/etc/os-release', OS_RELEASE);
   put('/etc/debian_version', '12.11\n');
   put('/etc/issue', 'Debian GNU/Linux 12 \\n \\l\n\n');

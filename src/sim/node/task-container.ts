@@ -13,6 +13,7 @@ import {
   type StoredTask,
   type TemplateNode,
 } from '../../cluster/swarm';
+import { isStandIn } from './swarm-networks';
 
 export const TASK_LABEL = 'com.docker.swarm.task.id';
 
@@ -26,6 +27,7 @@ export function taskContainer(
 ): { readonly request: CreateRequest; readonly options: CreateOptions } {
   const spec = expandContainer(task, nodeOf(hostname));
   const command = spec.Command ?? [];
+  const [first] = task.NetworksAttachments ?? [];
   const request: CreateRequest = {
     Image: spec.Image ?? '',
     Labels: taskLabels(task),
@@ -40,10 +42,12 @@ export function taskContainer(
     ...(spec.StopSignal === undefined ? {} : { StopSignal: spec.StopSignal }),
     ...(spec.Healthcheck ? { Healthcheck: spec.Healthcheck } : {}),
     ExposedPorts: hostPorts(task).exposed,
-    HostConfig: taskHostConfig(task, spec),
+    HostConfig: {
+      ...taskHostConfig(task, spec),
+      ...(first && isStandIn(first.Network) && { NetworkMode: first.Network.Spec.Name }),
+    },
     NetworkingConfig: { EndpointsConfig: taskEndpoints(task) },
   };
-  const [first] = task.NetworksAttachments ?? [];
   const options: CreateOptions = {
     name: taskName(task),
     platform: '',

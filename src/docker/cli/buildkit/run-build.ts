@@ -62,10 +62,10 @@ export function* runBuildKit(
   const outputs = parseOutputs(flags.list('output'));
   const target = yield* targetOf(outputs[0]);
   const secrets = yield* readSecrets(flags.list('secret'), c.env);
-  yield* checkSsh(flags.list('ssh'), c.env);
-  const offer = { folders: plan.folders, secrets, target };
+  const sshIds = yield* checkSsh(flags.list('ssh'), c.env);
+  const offer = { folders: plan.folders, secrets, sshIds, target };
   const session = toHex(yield* sys.random(16)).slice(0, 25);
-  const server = yield* openSession(c, session, offer, flags.list('ssh').length > 0);
+  const server = yield* openSession(c, session, offer);
   const buildId = toHex(yield* sys.random(32));
   if (plan.body) yield* upload(plan.body, buildId);
   const query = {
@@ -164,17 +164,12 @@ interface OpenSession {
   server: SessionServer;
 }
 
-function* openSession(
-  { name }: Invocation,
-  id: string,
-  offer: SessionOffer,
-  ssh: boolean,
-): Sys<OpenSession> {
+function* openSession({ name }: Invocation, id: string, offer: SessionOffer): Sys<OpenSession> {
   const methods = [CREDENTIALS, HEALTH_CHECK];
   if (offer.folders.size > 0) methods.push(DIFF_COPY);
   if (offer.target) methods.push(SEND_FILES);
   if (offer.secrets.size > 0) methods.push(GET_SECRET);
-  if (ssh) methods.push(CHECK_AGENT);
+  if (offer.sshIds?.length) methods.push(CHECK_AGENT);
   const cwd = yield* sys.getcwd();
   const { fd } = yield* open('POST', '/session', {
     headers: {

@@ -35,6 +35,7 @@ export interface SessionOffer {
   readonly folders: ReadonlyMap<string, { readonly path: string; readonly resetOwner: boolean }>;
   /** Secret contents by ID. */
   readonly secrets: ReadonlyMap<string, Uint8Array>;
+  readonly sshIds?: readonly string[];
   /** The output destination: a directory, or an open file for an archive. */
   readonly target: { readonly folder: string } | { readonly fd: number } | undefined;
   /** An archive that the daemon requests by URL. */
@@ -213,7 +214,10 @@ export class SessionServer {
       case GET_SECRET:
         return yield* this.answerSecret(stream, data);
       case CHECK_AGENT:
-        return yield* this.finish(stream, GRPC_NOT_FOUND, 'unset ssh forward key');
+        if (!this.offer.sshIds?.includes(idOf(data) || 'default'))
+          return yield* this.finish(stream, GRPC_NOT_FOUND, 'unset ssh forward key');
+        this.grpc.message(stream, NO_BYTES);
+        return yield* this.finish(stream);
       case CREDENTIALS:
         this.grpc.message(stream, NO_BYTES);
         return yield* this.finish(stream);
@@ -224,8 +228,7 @@ export class SessionServer {
   }
 
   private *answerSecret(stream: number, data: Uint8Array): Sys<void> {
-    const field = (readProto(data) ?? []).find(({ field: number }) => number === 1);
-    const id = field ? textOf(field) : '';
+    const id = idOf(data);
     const secret = this.offer.secrets.get(id);
     if (!secret) return yield* this.finish(stream, GRPC_NOT_FOUND, `secret ${id} not found`);
     this.grpc.message(stream, new ProtoWriter().bytes(1, secret).finish());
@@ -251,6 +254,11 @@ export class SessionServer {
     const method = this.methods.get(stream);
     if (method === SEND_FILES || method === DIFF_COPY) yield* this.finish(stream);
   }
+}
+
+function idOf(request: Uint8Array): string {
+  const field = (readProto(request) ?? []).find(({ field: number }) => number === 1);
+  return field ? textOf(field) : '';
 }
 
 const ANSWERED = [SEND_FILES, GET_SECRET, CHECK_AGENT, CREDENTIALS, HEALTH_CHECK, DIFF_COPY];

@@ -1,4 +1,5 @@
 /** `--output`, `--secret` and `--ssh` (docker/cli: cli/command/image/build_buildkit.go). */
+import { NOTICES } from '../../../api';
 import { encodeUtf8 } from '../../../lib/base';
 import { splitCsv, goQuote } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -101,13 +102,13 @@ function* readSecret(path: string, fail: (reason: string) => CliError): Sys<Uint
 }
 
 /**
- * Validates the values of `--ssh`. Key files are read only to check them; SSH agent forwarding isn't simulated.
+ * Validates the values of `--ssh`. Key files are read only to check them. Returns the IDs.
  */
 export function* checkSsh(
   items: readonly string[],
   env: Readonly<Record<string, string>>,
   before = `could not parse ssh: [${items.join(' ')}]: `,
-): Sys<void> {
+): Sys<string[]> {
   const fail = (reason: string) => new CliError(`${before}${reason}`);
   for (const item of items) {
     const mark = item.indexOf('=');
@@ -131,6 +132,7 @@ export function* checkSsh(
       if (!/-----BEGIN .*PRIVATE KEY-----/.test(key))
         throw fail(`failed to parse ${path}: ssh: no key found`);
     }
-    throw new CliError('not simulated: forwarding SSH agents and keys', 125);
+    yield* sys.notice('--ssh', NOTICES.sshAgent);
   }
+  return items.map((item) => item.split('=')[0] || 'default');
 }

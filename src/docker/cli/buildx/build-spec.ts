@@ -83,7 +83,7 @@ export function* prepareBuild(
   env: Readonly<Record<string, string>>,
 ): Sys<PreparedBuild> {
   const secrets = yield* readSecrets(spec.secrets, env, '');
-  yield* checkSsh(spec.ssh, env, '');
+  const sshIds = yield* checkSsh(spec.ssh, env, '');
   const output = yield* openOutput(spec.outputs);
   refuse(spec);
   for (const key of spec.outputs.flatMap(({ attributes }) => [...attributes.keys()]))
@@ -103,7 +103,7 @@ export function* prepareBuild(
       attributes,
       exporters,
       offer: {
-        ...{ folders: files.folders, secrets, target },
+        ...{ folders: files.folders, secrets, sshIds, target },
         ...(files.upload ? { upload: files.upload } : {}),
       },
       sharedKey: folder.slice(folder.lastIndexOf('/') + 1),

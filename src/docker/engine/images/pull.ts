@@ -12,6 +12,7 @@ import {
   type ApiError,
   type ImageReference,
 } from '../../../api';
+import { readHostFile } from '../registry/host-file';
 import {
   findManifest,
   hubTags,
@@ -83,6 +84,16 @@ export class Puller implements Wakeable {
     auth: BasicAuth = '',
     isPart = false,
   ): void {
+    const resolvConf = readHostFile(this.host.kernel, '/etc/resolv.conf');
+    if (
+      this.isData(reference) &&
+      resolvConf !== '' &&
+      !resolvConf.includes(NAME_SERVER.split(':')[0]!)
+    )
+      this.runtime.notice(
+        '/etc/resolv.conf',
+        "Pulls from Docker Hub work even if the node's DNS servers don't.",
+      );
     const key = `${familiarString(reference)}${isPart ? ' of all' : ''} ${auth}`;
     let pull = this.running.get(key);
     if (!pull) {

@@ -10,6 +10,7 @@ import type { Runtime } from '../../../lib/base';
 import { newId } from '../ids';
 import { AddressPool, type PoolBook } from './ipam';
 import { isIPv6, subnet6Of } from './ipam6';
+import { bridgeRuleFailure } from './missing-chains';
 import { NameBook } from './name-book';
 import type { NetworkConfiguration } from './network-configuration';
 import type { SavedNetwork } from './network-disk';
@@ -61,6 +62,16 @@ export function makeNetwork(
   if (driver !== 'bridge') return record(id, configuration, pool, gateway, '');
   const bridgeName =
     configuration.options['com.docker.network.bridge.name'] ?? `br-${id.slice(0, 12)}`;
+  const failure = bridgeRuleFailure(
+    maker.stack.host,
+    bridgeName,
+    pool.subnet,
+    configuration.internal,
+  );
+  if (failure) {
+    maker.pools.release(pool);
+    return failure;
+  }
   const network = record(id, configuration, pool, gateway, bridgeName);
   buildBridge(maker, network);
   return network;
@@ -161,7 +172,7 @@ function buildBridge(maker: BridgeMaker, network: NetworkRecord): void {
   }
   if (network.internal) return;
   const subnet = network.pool!.subnet;
-  stack.host.natRules.push({ kind: 'masquerade', subnet, bridge: network.bridgeName });
+  stack.host.dockerNatRules.push({ kind: 'masquerade', subnet, bridge: network.bridgeName });
 }
 
 /** Releases the network's addresses, device and rules. */
@@ -176,7 +187,7 @@ export function removeBridge(maker: BridgeMaker, network: NetworkRecord): void {
   const { host } = maker.stack;
   const device = host.named(network.bridgeName);
   if (device) maker.stack.removeDevice(host, device.index);
-  host.natRules = host.natRules.filter(
+  host.dockerNatRules = host.dockerNatRules.filter(
     (rule) => !('bridge' in rule && rule.kind !== 'publish') || rule.bridge !== network.bridgeName,
   );
 }

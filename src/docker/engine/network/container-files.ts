@@ -58,12 +58,18 @@ export function resolvConf(
   else if (dnsSearch.length === 0) lines.push(...own('search'));
   if (embedded) lines.push('nameserver 127.0.0.11');
   else if (dns.length > 0) lines.push(...dns.map((server) => `nameserver ${server}`));
-  else lines.push(...own('nameserver'));
+  else lines.push(...hostServers(hostResolvConf).map((server) => `nameserver ${server}`));
   const options = dnsOptions.length > 0 ? [...dnsOptions] : own('options').map((l) => l.slice(8));
   if (embedded && !options.some((one) => one.includes('ndots:'))) options.push('ndots:0');
   if (options.length > 0) lines.push(`options ${options.join(' ')}`);
   const servers = own('nameserver').map((line) => line.slice('nameserver '.length));
   return valueIn(release, RESOLV_CONF_NOTES)(`${lines.join('\n')}\n`, embedded, servers);
+}
+
+/** The host's DNS servers that a container can reach, or Google's if there are none. */
+export function hostServers(hostResolvConf: string): string[] {
+  const servers = [...hostResolvConf.matchAll(/^nameserver\s+(?!127\.|::1\b)(\S+)/gm)];
+  return servers.length > 0 ? servers.map(([, server]) => server!) : ['8.8.8.8', '8.8.4.4'];
 }
 
 /** Hosts entries for `--link` on the default network: the other container's address, alias, ID and name. */

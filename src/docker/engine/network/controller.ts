@@ -23,10 +23,8 @@ import {
 } from '../../../api';
 import { type Runtime } from '../../../lib/base';
 import {
-  type NameAnswer,
   type NamespaceFiles,
   type NetworkStack,
-  type RecordType,
   type WallClock,
   parseCidr,
 } from '../../../linux/kernel';
@@ -89,8 +87,8 @@ export interface NetworkOptions {
   readonly events: NetworkEventSink;
   /** The node's LAN address without prefix length; also its VTEP. */
   readonly address: string;
-  /** Contents of the host's /etc/resolv.conf. */
-  readonly hostResolvConf: string;
+  /** Provides the current contents of the host's /etc/resolv.conf. */
+  readonly host: { readonly resolvConf: string };
   /** State that survives a power loss; defaults to an empty disk. */
   readonly disk?: NetworkDisk;
   readonly namespaceFiles?: NamespaceFiles;
@@ -117,7 +115,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   readonly overlays: Overlays;
   readonly services: ServiceRegistry;
   private readonly events: NetworkEventSink;
-  readonly hostResolvConf: string;
+  private readonly host: NetworkOptions['host'];
   readonly release: Release;
   settings: DaemonSettings;
 
@@ -129,7 +127,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     this.directory = options.containers;
     this.events = options.events;
     this.address = options.address;
-    this.hostResolvConf = options.hostResolvConf;
+    this.host = options.host;
     this.release = options.release ?? OLDEST;
     this.disk = options.disk ?? new NetworkDisk();
     const lan = [...this.stack.host.interfaces.values()]
@@ -213,8 +211,8 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return { status: 404, message: `network ${reference} not found` };
   }
 
-  upstreamLookup(name: string, type: RecordType): NameAnswer | undefined {
-    return this.stack.internet?.lookup(name, type);
+  get hostResolvConf(): string {
+    return this.host.resolvConf;
   }
 
   event(action: string, network: NetworkRecord, container?: string): void {

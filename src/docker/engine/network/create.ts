@@ -102,8 +102,16 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
   const { checksIpam, isNameUnique } = valueIn(on.release, NEW_NETWORK);
   if (inSwarm || (known && name !== '' && isNameUnique) || (known && body.CheckDuplicate === true))
     return call.fail({ status: 409, message: `network with name ${name} already exists` });
-  if (body.EnableIPv4 === false && call.speaks('1.48'))
-    return call.fail({ status: 501, message: 'not simulated: networks without IPv4' });
+  if (body.EnableIPv4 === false && call.speaks('1.48')) {
+    if (driver === 'overlay' && role === 'manager')
+      return call.fail({
+        status: 400,
+        message: 'IPv4 cannot be disabled in a Swarm scoped network',
+      });
+    if (driver === 'bridge' && !body.EnableIPv6 && !body.ConfigOnly && !body.ConfigFrom?.Network)
+      return call.fail({ status: 400, message: 'IPv4 or IPv6 must be enabled' });
+    on.runtime.notice('--ipv4=false', NOTICES.ipv4);
+  }
   if (name.trim() === '') return call.fail({ status: 500, message: 'invalid name: ' });
   const inSwarmOnly = driver === 'overlay' && role !== 'manager';
   const badIpam =

@@ -1,17 +1,20 @@
 /**
  * The embedded DNS server at 127.0.0.11 in containers on user-defined networks (libnetwork `resolver.go`,
  * `sandbox.go` ResolveName). Resolves names on the container's own networks and forwards everything else to
- * the LAN's DNS server.
+ * the servers of `--dns`, daemon.json or the host.
  */
 import type { Runtime } from '../../../lib/base';
 import type { NameAnswer, NameServer, RecordType } from '../../../linux/kernel';
+import type { DaemonSettings } from '../settings';
+import { hostServers } from './container-files';
 import type { ContainerState, NetworkRecord } from './records';
 
 /** The part of the network controller that the DNS server needs. */
 export interface NameSource {
   readonly runtime: Runtime;
   networkById(id: string): NetworkRecord | undefined;
-  upstreamLookup(name: string, type: RecordType): NameAnswer | undefined;
+  readonly settings: DaemonSettings;
+  readonly hostResolvConf: string;
 }
 
 export class EmbeddedDns implements NameServer {
@@ -24,9 +27,17 @@ export class EmbeddedDns implements NameServer {
     const bare = name.replace(/\.$/, '');
     if (type === 'PTR') return this.reverse(bare);
     const found = this.resolve(bare);
-    if (!found) return this.source.upstreamLookup(bare, type);
+    if (!found) return undefined;
     const wanted = found.filter((address) => address.includes(':') === (type === 'AAAA'));
     return { addresses: this.shuffle(wanted) };
+  }
+
+  upstreamServers(): readonly string[] {
+    const { settings, hostResolvConf } = this.source;
+    return (
+      [this.container.config.dns, settings.dns ?? []].find(({ length }) => length > 0) ??
+      hostServers(hostResolvConf)
+    );
   }
 
   private reverse(address: string): NameAnswer | undefined {
@@ -34,7 +45,7 @@ export class EmbeddedDns implements NameServer {
       const name = network.names.reverse(address);
       if (name !== undefined) return { addresses: [`${name}.${network.name}`] };
     }
-    return this.source.upstreamLookup(address, 'PTR');
+    return undefined;
   }
 
   /** `--link NAME:ALIAS` on a user-defined network: the alias resolves only in this container. */

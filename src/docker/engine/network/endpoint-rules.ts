@@ -14,7 +14,7 @@ export const CONFLICT_HOST: ApiError = Object.freeze({
   status: 400,
   message: 'container cannot be disconnected from host network or connected to host network',
 });
-const CONFLICT_SHARED: ApiError = Object.freeze({
+export const CONFLICT_SHARED: ApiError = Object.freeze({
   status: 400,
   message:
     'container sharing network namespace with another container or host cannot be connected ' +

@@ -71,7 +71,7 @@ export class Engine implements ContainerDirectory, NetworkEventSink, EndpointTab
       containers: this,
       events: this,
       address: this.address,
-      hostResolvConf: 'nameserver 192.168.0.1\n',
+      host: { resolvConf: 'nameserver 192.168.0.1\n' },
       disk,
     });
   }

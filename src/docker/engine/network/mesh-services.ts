@@ -330,7 +330,10 @@ export class ServiceRegistry {
     const listener = socket instanceof SysError ? undefined : socket;
     this.openPorts.set(key, { listener, users: 1 });
     const to = this.on.overlays.ingressGatewayAddress ?? '';
-    stack.host.natRules.unshift({ kind: 'ingress', protocol, port, to });
+    stack.host.dockerNatRules.unshift({ kind: 'ingress', protocol, port, to });
+    // Unlike its other chains, Docker recreates DOCKER-INGRESS whenever it publishes a port.
+    for (const table of [stack.host.natTable, stack.host.filterTable])
+      table?.restoreDockerRules(/(-N|-j) DOCKER-INGRESS|INGRESS -j RETURN/);
   }
 
   private closePort(protocol: 'tcp' | 'udp', port: number): void {
@@ -340,7 +343,7 @@ export class ServiceRegistry {
     this.openPorts.delete(key);
     open.listener?.close();
     const { host } = this.on.stack;
-    host.natRules = host.natRules.filter(
+    host.dockerNatRules = host.dockerNatRules.filter(
       (rule) => rule.kind !== 'ingress' || rule.protocol !== protocol || rule.port !== port,
     );
   }

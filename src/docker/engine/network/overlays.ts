@@ -151,7 +151,7 @@ export class Overlays {
     overlay.balancerNamespaceId = ns.id;
     overlay.balancerEndpoint = endpoint.id;
     const subnet = network.ipamConfig[0]?.Subnet ?? `${address}/${network.prefixLength}`;
-    ns.natRules.push({ kind: 'ipvs-snat', subnet, source: address });
+    ns.dockerNatRules.push({ kind: 'ipvs-snat', subnet, source: address });
     if (network.ingress) this.openIngress(sandbox);
     this.publishPeer(network, endpoint);
     this.on.services.programNetwork(network);
@@ -175,8 +175,8 @@ export class Overlays {
       device: this.ingressGateway.device,
     });
     const { host } = this.on.stack;
-    if (!host.natRules.some((rule) => rule.kind === 'masquerade-local'))
-      host.natRules.push({ kind: 'masquerade-local', bridge: bridge.bridgeName });
+    if (!host.dockerNatRules.some((rule) => rule.kind === 'masquerade-local'))
+      host.dockerNatRules.push({ kind: 'masquerade-local', bridge: bridge.bridgeName });
   }
 
   // --- endpoints
@@ -185,7 +185,7 @@ export class Overlays {
     const ns = this.on.stack.namespaceOf(container.sandbox!.namespaceId);
     for (const port of network.ingress ? (container.config.service?.ingressPorts ?? []) : []) {
       if (port.Protocol === 'sctp') continue;
-      ns?.natRules.push({
+      ns?.dockerNatRules.push({
         kind: 'redirect',
         protocol: port.Protocol ?? 'tcp',
         address: endpoint.address,
@@ -274,7 +274,7 @@ export class Overlays {
 
   private closeIngress(namespaceId: number): void {
     const { host } = this.on.stack;
-    host.natRules = host.natRules.filter((rule) => rule.kind !== 'masquerade-local');
+    host.dockerNatRules = host.dockerNatRules.filter((rule) => rule.kind !== 'masquerade-local');
     const endpoint = this.ingressGateway;
     const bridge = endpoint && this.on.networkById(endpoint.networkId);
     if (endpoint && bridge) unplug(this.on, { namespaceId }, bridge, endpoint);

@@ -11,6 +11,7 @@ import {
   type TransportProtocol,
 } from '../../../linux/kernel';
 import type { ProxyProcesses } from './contract';
+import { portRuleFailure } from './missing-chains';
 import type { PortMapping } from './records';
 
 /** The ephemeral port range: Linux's default `net.ipv4.ip_local_port_range`. */
@@ -86,14 +87,16 @@ export class PortBook {
     target: PortTarget,
   ): PortMapping | ApiError {
     const proxyPid = this.startProcess(request, hostIp, port, target);
-    const proxy = this.startProxy(request, hostIp, port, target, proxyPid ?? 0);
+    const proxy =
+      portRuleFailure(this.stack.host, request, hostIp, port, target) ??
+      this.startProxy(request, hostIp, port, target, proxyPid ?? 0);
     if ('status' in proxy) {
       this.endProcess(proxyPid);
       this.taken.delete(`${request.protocol}/${hostIp}/${port}`);
       return proxy;
     }
     const { key, protocol, privatePort } = request;
-    this.stack.host.natRules.push({
+    this.stack.host.dockerNatRules.push({
       kind: 'publish',
       protocol,
       hostIp,
@@ -175,7 +178,7 @@ export class PortBook {
     if (!proxy) return;
     proxy.close();
     const { host } = this.stack;
-    host.natRules = host.natRules.filter(
+    host.dockerNatRules = host.dockerNatRules.filter(
       (rule) =>
         rule.kind !== 'publish' ||
         rule.protocol !== protocol ||

@@ -81,7 +81,7 @@ export class TestMachine {
             containers,
             events,
             address: '192.168.0.11',
-            hostResolvConf: 'nameserver 192.168.0.100\n',
+            host: { resolvConf: 'nameserver 192.168.0.100\n' },
             disk: disk.networks,
           }),
       },

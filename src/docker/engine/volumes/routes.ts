@@ -5,6 +5,7 @@ import {
   decodeBody,
   isApiError,
   isFilters,
+  NOTICES,
   queryFilters,
   queryBool,
   route,
@@ -91,9 +92,20 @@ function create(core: EngineCore, call: ApiCall): void {
     Labels?: Labels;
     ClusterVolumeSpec?: object | null;
   };
-  if (body.ClusterVolumeSpec && call.speaks('1.42')) return call.fail(NO_CLUSTER_VOLUMES);
   const { Name: name = '', Driver: driver = '', DriverOpts: options, Labels: labels } = body;
-  const volume = core.volumes.create(name, driver, options ?? null, labels ?? null);
+  const isCluster = Boolean(body.ClusterVolumeSpec) && call.speaks('1.42');
+  if (isCluster) {
+    if (core.swarm?.status().ControlAvailable !== true) return call.fail(NOT_A_MANAGER);
+    if (name === '')
+      return call.fail({
+        status: 400,
+        message: 'rpc error: code = InvalidArgument desc = meta: name must be provided',
+      });
+    core.runtime.notice('cluster volumes', NOTICES.clusterVolume);
+  }
+  const volume = isCluster
+    ? core.volumes.create(name, '', null, labels ?? null)
+    : core.volumes.create(name, driver, options ?? null, labels ?? null);
   if (!isApiError(volume)) return call.json(201, describeVolume(core.disk.root, volume));
   if (!volume.message.endsWith('not found')) return call.fail(volume);
   core.runtime.setTimer(PLUGIN_SEARCH_US, new LateRefusal(call, volume), 'refuse');
@@ -119,6 +131,12 @@ function prune(core: EngineCore, call: ApiCall): void {
   call.json(200, { VolumesDeleted: names, SpaceReclaimed: bytes });
 }
 
+const NOT_A_MANAGER: ApiError = {
+  status: 503,
+  message:
+    'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect ' +
+    'this node to swarm and try again.',
+};
 const CLUSTER_VOLUMES = 'cluster volumes (CSI)';
 const NO_CLUSTER_VOLUMES: ApiError = { status: 501, message: `not simulated: ${CLUSTER_VOLUMES}` };
 

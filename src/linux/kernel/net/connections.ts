@@ -10,6 +10,7 @@ import type { Internet } from './internet';
 import type { NetNamespace } from './namespace';
 import type { Peer } from './packet-filter';
 import { HOP_US, bridgeForward, walkInput, walkOutput, type PathHost, type Verdict } from './path';
+import { lacksMasquerade } from './nat';
 import { PendingConnect, type ConnectHost } from './pending-connect';
 import { HEADER_BYTES, VXLAN_BYTES, type NetPayload, type Packet, type Segment } from './segment';
 import { SiteConnection } from './site';
@@ -127,6 +128,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   /** Sends a connection attempt out through the LAN's router. */
   private leave(pending: PendingConnect, packet: Packet): void {
     const { request } = pending;
+    if (lacksMasquerade(this.on.host, packet)) return;
     const found = this.on.internet?.echo(request.address, this.runtime);
     if (!found) return pending.failLater('ENETUNREACH', 600);
     if (request.protocol !== 'tcp' || request.port !== 80)

@@ -7,6 +7,7 @@ import type { PendingCall, PingRequest } from '../network-calls';
 import type { ConnectionHost, Connections } from './connections';
 import type { NetNamespace } from './namespace';
 import { HOP_US, walkOutput } from './path';
+import { lacksMasquerade } from './nat';
 import { PendingAnswer } from './pending-answer';
 import type { NetPayload, Packet } from './segment';
 
@@ -112,7 +113,8 @@ export class Echoes {
     router: string,
     { address, ttl, timeoutUs }: PingRequest,
   ): void {
-    const { internet, runtime } = this.on;
+    const { internet, runtime, host } = this.on;
+    if (lacksMasquerade(host, packet)) return pending.failLater('ETIMEDOUT', timeoutUs);
     const own = { roundTripUs: GATEWAY_ROUND_TRIP_US, ttl: TTL_FIRST };
     const echo = address === router ? own : internet?.echo(address, runtime);
     if (echo) {

@@ -1,9 +1,10 @@
 /**
- * The iptables filter table of a network namespace, with Docker's rules and the user's. A namespace gets one
- * when its rules are first changed. Until then, path.ts applies Docker's rules directly and counts nothing.
+ * The iptables filter or nat table of a network namespace, with Docker's rules and the user's. A namespace gets
+ * one when its rules are first changed. Until then, path.ts applies Docker's rules directly and counts nothing.
  */
 import { printFilterRules } from './filter-rules';
 import type { NetNamespace } from './namespace';
+import { printNatRules } from './nat';
 import { matchesRule, optionValue, ruleOptions, type Header, type RuleOption } from './rule-match';
 
 interface Counters {
@@ -82,25 +83,47 @@ export class FilterTable {
   /** The rules that Docker has written. As on a real host, Docker doesn't detect that a user has deleted one. */
   private written: readonly string[] = [];
 
-  constructor(private readonly ns: NetNamespace) {
+  constructor(
+    private readonly ns: NetNamespace,
+    private readonly name: 'filter' | 'nat' = 'filter',
+  ) {
     this.update();
   }
 
   /** Updates Docker's rules to match its current networks and published ports. */
   update(): void {
-    const rules = printFilterRules(
-      [...this.ns.interfaces.values()],
-      this.ns.natRules,
-      this.ns.hasForwardChain,
-    );
+    const { interfaces, dockerNatRules, hasForwardChain } = this.ns;
+    const rules =
+      this.name === 'nat'
+        ? printNatRules(dockerNatRules)
+        : printFilterRules([...interfaces.values()], dockerNatRules, hasForwardChain);
     if (rules.join() !== this.written.join()) mergeRules(this.chains, this.written, rules);
     this.written = rules;
   }
 
   /** Adds Docker's missing rules again, as dockerd does when it starts. */
-  restoreDockerRules(): void {
+  restoreDockerRules(only = /./): void {
     this.update();
-    mergeRules(this.chains, [], this.written);
+    mergeRules(
+      this.chains,
+      [],
+      this.written.filter((line) => only.test(line)),
+    );
+  }
+
+  /** Whether a user has deleted this chain of Docker's. */
+  lacks(chain: string): boolean {
+    this.update();
+    return this.written.includes(`-N ${chain}`) && !this.chains.some(({ name }) => name === chain);
+  }
+
+  /** The chains and rules as `iptables -S` prints them. */
+  lines(): string[] {
+    this.update();
+    return [
+      ...this.chains.map(({ name, policy }) => (policy ? `-P ${name} ${policy}` : `-N ${name}`)),
+      ...this.chains.flatMap(({ name, rules }) => rules.map(({ text }) => `-A ${name} ${text}`)),
+    ];
   }
 
   check(hook: Hook, header: Header): Denial | undefined {

@@ -12,6 +12,8 @@ export type RecordType = 'A' | 'AAAA' | 'PTR';
  */
 export interface NameServer {
   lookup(name: string, type: RecordType): NameAnswer | undefined;
+  /** The servers that are asked for the names that this server doesn't know. */
+  upstreamServers?(): readonly string[];
 }
 export interface NameAnswer {
   readonly addresses: readonly string[];

@@ -6,7 +6,7 @@
 import { SharedMap } from '../../../lib/base';
 import type { NetworkNamespace } from '../network-calls';
 import { cidrHas, isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
-import type { IpvsService, MarkRule, NatRule } from './nat';
+import { isInstalled, type IpvsService, type MarkRule, type NatRule } from './nat';
 import type { FilterTable } from './filter-table';
 import type { ListenSocket } from './listen-socket';
 import type { NameServer } from './names';
@@ -66,9 +66,11 @@ export class NetNamespace implements NetworkNamespace {
   readonly overlayNeighbours = new SharedMap<OverlayNeighbour>();
   /** The neighbor table: addresses contacted on the link, with the device used. */
   readonly neighbours = new Map<string, string>();
-  natRules: NatRule[] = [];
+  /** The NAT rules that Docker has written, including those that a user has deleted since. */
+  dockerNatRules: NatRule[] = [];
   markRules: MarkRule[] = [];
   filterTable: FilterTable | undefined;
+  natTable: FilterTable | undefined;
   /** True if Docker writes its filter rules in the layout of Docker 28. */
   hasForwardChain = false;
   /** True for the namespace of an overlay network whose traffic is encrypted. */
@@ -79,8 +81,8 @@ export class NetNamespace implements NetworkNamespace {
   readonly ipvs = new Map<number, IpvsService>();
   readonly listeners = new Set<ListenSocket>();
   readonly sockets = new Set<StreamSocket>();
-  /** Whether the namespace forwards packets between its interfaces (`ip_forward`). */
-  forwarding = false;
+  /** True for the host, which forwards packets unless `ip_forward` is turned off. */
+  isRouter = false;
   /** The DNS server at 127.0.0.11. */
   nameServer: NameServer | undefined;
   nextPort = 32768;
@@ -131,6 +133,18 @@ export class NetNamespace implements NetworkNamespace {
   addLoopback6(): void {
     const { addresses } = this.interfaces.get(1)!;
     if (!addresses.includes('::1/128')) addresses.push('::1/128');
+  }
+
+  /** The NAT rules that apply to packets. */
+  get natRules(): readonly NatRule[] {
+    if (!this.natTable) return this.dockerNatRules;
+    const lines = this.natTable.lines();
+    return this.dockerNatRules.filter((rule) => isInstalled(rule, lines));
+  }
+
+  /** Whether the namespace forwards packets between its interfaces. */
+  get forwarding(): boolean {
+    return this.isRouter && this.settings.get('net/ipv4/ip_forward') !== '0';
   }
 
   /** True if a sysctl has removed ::1. */

@@ -3,6 +3,7 @@
  * only what Docker writes, not a general rule language; `printNatRules` prints them as `iptables -t nat -S`
  * would.
  */
+import type { NetNamespace } from './namespace';
 
 export type TransportProtocol = 'tcp' | 'udp';
 
@@ -140,6 +141,17 @@ export function printNatRules(rules: readonly NatRule[]): string[] {
   if (ingress) lines.push('-A DOCKER-INGRESS -j RETURN');
   return [...new Set(lines)];
 }
+
+/** Whether the lines of `iptables -t nat -S` still include the rule, and the jump to its chain. */
+export function isInstalled(rule: NatRule, lines: readonly string[]): boolean {
+  const line = printRule(rule);
+  const chain = /^-A (DOCKER\S*)/.exec(line)?.[1];
+  return lines.includes(line) && (!chain || lines.includes(`-A PREROUTING ${LOCAL} -j ${chain}`));
+}
+
+/** Whether a packet leaves with a container's address because a user deleted the rule. No reply returns. */
+export const lacksMasquerade = (host: NetNamespace, { src }: { readonly src: string }) =>
+  host.natTable !== undefined && !host.holder(src);
 
 function isMesh(rule: NatRule): boolean {
   return rule.kind === 'ingress' || rule.kind === 'masquerade-local';

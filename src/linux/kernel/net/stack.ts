@@ -36,6 +36,7 @@ import { nameServersOf, searchHosts, searchListOf } from './names';
 import type { RecordType } from './names';
 import { formatAddress6, parseAddress6 } from './ipv6';
 import type { Internet } from './internet';
+import { dnsOutage } from './upstream-dns';
 import { describeNamespace } from './netinfo';
 import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace';
 import { PacketFilter } from './packet-filter'; // deferred
@@ -101,7 +102,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   private readonly namespaces = new Map<number, NetNamespace>();
   private readonly heardFrom = new Set<string>();
   private readonly gateway: string | undefined;
-  private readonly nameServer: string | undefined;
+  readonly nameServer: string | undefined;
   private nextInode = 20001;
   private nextNamespaceId = FIRST_NAMESPACE_ID;
 
@@ -114,7 +115,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     this.host = new NetNamespace(options.hostNamespaceId, options.name);
     this.host.startLoopback();
     this.host.addLoopback6();
-    this.host.forwarding = true;
+    this.host.isRouter = true;
     this.namespaces.set(this.host.id, this.host);
     this.connections = new Connections(this);
     this.echoes = new Echoes(this, this.connections);
@@ -206,7 +207,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       pending.answer({ addresses, server: '' });
       return pending;
     }
-    const server = nameServersOf(resolvConf)[0];
+    const servers = nameServersOf(resolvConf);
+    const [server] = servers;
     if (server === undefined) {
       pending.fail('ENOTFOUND');
       return pending;
@@ -216,10 +218,13 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       pending.fail('EAI_AGAIN');
       return pending;
     }
-    const asked = embedded ? ns.nameServer : this.internet;
+    const asked = embedded ? ns.nameServer : undefined;
+    const upstream = asked?.upstreamServers?.() ?? servers;
+    const outage = this.internet && dnsOutage(this, ns, upstream);
+    const outside = outage === undefined ? this.internet : undefined;
     const suffixes = type === 'PTR' ? [] : searchListOf(resolvConf);
     for (const full of [name, ...suffixes.map((suffix) => `${name}.${suffix}`)]) {
-      const answers = types.map((one) => asked?.lookup(full, one));
+      const answers = types.map((one) => asked?.lookup(full, one) ?? outside?.lookup(full, one));
       if (answers.every((answer) => answer === undefined)) continue;
       const addresses = answers.flatMap((answer) => answer?.addresses ?? []);
       const delay = embedded ? EMBEDDED_LOOKUP_US : UPSTREAM_LOOKUP_US;
@@ -227,7 +232,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       this.hop(`dns ${full}`, { step: 'dns', in: ns.label, server, name: full, addresses });
       return pending;
     }
-    pending.failLater('ENOTFOUND', UPSTREAM_LOOKUP_US);
+    if (outage?.notice) this.runtime.notice('nameserver', outage.notice);
+    pending.failLater(outage ? 'EAI_AGAIN' : 'ENOTFOUND', outage?.waitUs || UPSTREAM_LOOKUP_US);
     const nobody = { in: ns.label, server, name, addresses: undefined };
     this.hop(`dns ${name}`, { step: 'dns', ...nobody });
     return pending;
@@ -248,7 +254,9 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     if ('chains' in change) {
       this.startFilter();
       (ns.filterTable ??= new FilterTable(ns)).chains = copyChains(change.chains);
-    } else if ('ipvsTimeouts' in change) ns.ipvsTimeouts = change.ipvsTimeouts;
+    } else if ('natChains' in change)
+      (ns.natTable ??= new FilterTable(ns, 'nat')).chains = copyChains(change.natChains);
+    else if ('ipvsTimeouts' in change) ns.ipvsTimeouts = change.ipvsTimeouts;
     else {
       const link = ns.named(change.link);
       if (!link) throw new SysError('ENXIO');
@@ -263,8 +271,9 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   }
 
   private mine(namespace: NetworkNamespace): NetNamespace {
-    const ns = this.namespaces.get(namespace.id);
-    if (!ns) throw new SysError('EINVAL');
+    // A deleted namespace lives on, without its devices, in a container that shared it.
+    const ns = this.namespaces.get(namespace.id) ?? namespace;
+    if (!(ns instanceof NetNamespace)) throw new SysError('EINVAL');
     return ns;
   }
 
@@ -350,7 +359,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     if (!ns || ns === this.host) return;
     for (const listener of [...ns.listeners]) listener.close();
     for (const socket of [...ns.sockets]) socket.abort();
-    for (const device of [...ns.interfaces.values()]) this.removeDevice(ns, device.index);
+    for (const device of [...ns.interfaces.values()])
+      if (device.name !== 'lo') this.removeDevice(ns, device.index);
     this.namespaces.delete(id);
   }
 

@@ -5,7 +5,7 @@
 import { decodeUtf8, wordTable } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { timeFields } from '../../shell';
-import { findProgram } from './running';
+import { edited, findProgram } from './running';
 import type { Context, Tool } from '../tool';
 
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
@@ -208,7 +208,7 @@ function* runCrontab(tool: Context): Sys<number> {
     return 0;
   }
   let text: string;
-  if (flags.has('e')) text = yield* edited(tool, there instanceof SysError ? '' : there);
+  if (flags.has('e')) text = yield* edited(tool, 'crontab', there instanceof SysError ? '' : there);
   else {
     const [file = '-'] = operands;
     const bytes = yield* sys.attempt(file === '-' ? sys.readAll(0) : sys.readFile(file));
@@ -244,24 +244,6 @@ function firstFault(text: string): number | undefined {
     return !isSchedule(plain.split(/\s+/).slice(0, 5));
   });
   return at < 0 ? undefined : at + 1;
-}
-
-function* edited(tool: Context, before: string): Sys<string> {
-  const path = `/tmp/crontab.${yield* sys.getpid()}`;
-  yield* sys.writeFile(path, before, 0o600);
-  const editor = tool.env['VISUAL'] ?? tool.env['EDITOR'] ?? 'vi';
-  const program = (yield* findProgram(tool.env, 'sh')) ?? '/bin/sh';
-  const fds: [number, number][] = [0, 1, 2].map((fd) => [fd, fd]);
-  const pid = yield* sys.spawn({
-    path: program,
-    argv: ['sh', '-c', `${editor} ${path}`],
-    env: tool.env,
-    fds,
-  });
-  yield* sys.waitpid(pid);
-  const text = yield* sys.readText(path);
-  yield* sys.unlink(path);
-  return text;
 }
 
 export const CRON_TOOLS: readonly Tool[] = [

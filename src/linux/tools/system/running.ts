@@ -46,6 +46,25 @@ export function* becomeProgram(
   );
 }
 
+/** Opens a temporary file in the user's editor, and returns the edited text. */
+export function* edited(tool: Context, name: string, before: string): Sys<string> {
+  const path = `/tmp/${name}.${yield* sys.getpid()}`;
+  yield* sys.writeFile(path, before, 0o600);
+  const editor = tool.env['VISUAL'] ?? tool.env['EDITOR'] ?? 'vi';
+  const program = (yield* findProgram(tool.env, 'sh')) ?? '/bin/sh';
+  const fds: [number, number][] = [0, 1, 2].map((fd) => [fd, fd]);
+  const pid = yield* sys.spawn({
+    path: program,
+    argv: ['sh', '-c', `${editor} ${path}`],
+    env: tool.env,
+    fds,
+  });
+  yield* sys.waitpid(pid);
+  const text = yield* sys.readText(path);
+  yield* sys.unlink(path);
+  return text;
+}
+
 export function* cannotRun(
   tool: Context,
   name: string,

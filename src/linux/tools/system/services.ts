@@ -7,6 +7,7 @@ import { formatTime } from '../../shell';
 import type { Context, Options, Tool } from '../tool';
 import { journalctl, journalText, messageOf } from './journalctl';
 import { BUILDS, releaseOf, valueIn } from '../../../api/versions';
+import { edited } from './running';
 import { showProperties } from './systemd-properties';
 import { changeClock } from './time-sync';
 
@@ -92,6 +93,22 @@ function* showFiles(tool: Context): Sys<number> {
   return 0;
 }
 
+/** `systemctl edit` changes a drop-in, or with `--full` a copy of the unit file, and reloads the unit. */
+function* editUnit(tool: Context, isFull: boolean, unitFile: string): Sys<number> {
+  const path = isFull ? `/etc/systemd/system/${UNIT}` : `${DROP_INS}/override.conf`;
+  const before = yield* sys.attempt(sys.readText(isFull ? unitFile : path));
+  const text = yield* edited(tool, UNIT, before instanceof SysError ? '' : before);
+  if (text.trim() === '') {
+    yield* tool.say(`Editing "${path}" canceled: temporary file is empty.\n`);
+    return 0;
+  }
+  for (const folder of ['/etc/systemd', '/etc/systemd/system', ...(isFull ? [] : [DROP_INS])])
+    yield* sys.attempt(sys.mkdir(folder, 0o755), 'EEXIST');
+  yield* sys.writeFile(path, text, 0o644);
+  yield* ask('reload-files');
+  return 0;
+}
+
 const isDocker = (unit: string) => /^docker(\.service)?$/.test(unit);
 
 /** Answers `is-active` and similar commands. */
@@ -115,6 +132,8 @@ function* controlDocker(tool: Context, verb: string, options: Options): Sys<numb
       return yield* showStatus(tool);
     case 'cat':
       return yield* showFiles(tool);
+    case 'edit':
+      return yield* editUnit(tool, options.flags.has('l'), files[0]!);
     case 'show':
       return yield* showProperties(tool, options, {
         MainPID: pid,

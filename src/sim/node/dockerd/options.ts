@@ -106,7 +106,7 @@ export const DAEMON_OPTIONS: Readonly<Record<string, DaemonOption>> = wordTable(
     type: 'ips',
     test: NETWORK,
     notice:
-      'The servers are written to resolv.conf, but every DNS server is reachable and gives the same answers.',
+      'Every public DNS server gives the same answers as the server on the LAN. No other server answers.',
   },
   'dns-opts': { type: 'list', flag: 'dns-opt', test: NETWORK },
   'dns-search': { type: 'list', test: NETWORK },

@@ -49,6 +49,10 @@ export function ignoredDirectives({ lines }: Unit): string[] {
     .filter((name) => !SIMULATED.includes(name));
 }
 
+/** Whether the packaged `ExecStart` applies. On a real host, that command includes `-H fd://`. */
+export const hasPackagedCommand = ({ files, lines }: Unit) =>
+  files[0] === PACKAGED && !lines.includes('ExecStart=');
+
 function wordsOf(text: string): string[] {
   return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
     word.replace(/(["'])(.*?)\1/g, '$2'),

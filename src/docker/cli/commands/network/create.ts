@@ -1,6 +1,5 @@
 /** `docker network create`. */
-import { NOTICES } from '../../../../api';
-import { sys, cidrHas, subnetOf } from '../../../../linux/kernel';
+import { cidrHas, subnetOf } from '../../../../linux/kernel';
 import { RANGE_HAS_LENGTH } from '../../../../api/versions';
 import type { Command } from '../../command';
 import { exactly } from '../../command';
@@ -126,6 +125,7 @@ export const networkCreate: Command = {
         CheckDuplicate: true,
         Driver: flags.text('driver'),
         Scope: flags.text('scope'),
+        ...(flags.changed('ipv4') && { EnableIPv4: flags.bool('ipv4') }),
         EnableIPv6: flags.bool('ipv6'),
         IPAM: {
           Driver: flags.text('ipam-driver'),
@@ -142,8 +142,6 @@ export const networkCreate: Command = {
         Name: name,
       },
     });
-    if (flags.changed('ipv4') && !flags.bool('ipv4'))
-      yield* sys.notice('--ipv4=false', NOTICES.ipv4);
     yield* line(created.Id);
   },
 };

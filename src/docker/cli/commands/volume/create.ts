@@ -4,7 +4,7 @@ import { inRelease } from '../../release';
 import type { Command } from '../../command';
 import { atMost } from '../../command';
 import { post } from '../../client';
-import { CliError, notSimulated } from '../../errors';
+import { CliError } from '../../errors';
 import { line } from '../../invocation';
 
 export const volumeCreate: Command = {
@@ -27,8 +27,9 @@ export const volumeCreate: Command = {
   args: atMost(1),
   completes: ['none'],
   *run({ command, flags, args }) {
-    if (command.flags.some(({ name, onManagers }) => onManagers && flags.changed(name)))
-      throw notSimulated('cluster volumes (CSI)');
+    const isCluster = command.flags.some(
+      ({ name, onManagers }) => onManagers && flags.changed(name),
+    );
     let name = flags.text('name');
     if (args.length === 1) {
       if (name !== '')
@@ -41,6 +42,7 @@ export const volumeCreate: Command = {
       flags.changed(flag) || inRelease(SENDS_EMPTY_MAPS) ? flags.map(flag) : null;
     const volume = yield* post<{ Name: string }>('/volumes/create', {
       body: {
+        ...(isCluster && { ClusterVolumeSpec: {} }),
         Driver: flags.text('driver'),
         DriverOpts: mapOrNull('opt'),
         Labels: mapOrNull('label'),

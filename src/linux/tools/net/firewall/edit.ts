@@ -33,8 +33,13 @@ export function* findChain(
   );
 }
 
-export function* commit(tool: Context, chains: readonly FilterChain[]): Sys<void> {
-  if ((yield* sys.attempt(sys.netconfig({ chains }))) instanceof SysError)
+export function* commit(
+  tool: Context,
+  chains: readonly FilterChain[],
+  table = 'filter',
+): Sys<void> {
+  const change = table === 'nat' ? { natChains: chains } : { chains };
+  if ((yield* sys.attempt(sys.netconfig(change))) instanceof SysError)
     yield* kernelError(
       tool,
       'Could not fetch rule set generation id: Permission denied (you must be root)\n',
@@ -54,7 +59,7 @@ export function* commit(tool: Context, chains: readonly FilterChain[]): Sys<void
   )
     yield* sys.notice(
       'iptables OUTPUT',
-      "Firewall rules don't affect DNS lookups, Docker Hub or package downloads.",
+      "Firewall rules don't affect Docker Hub, and affect only the DNS lookups of package downloads.",
     );
 }
 

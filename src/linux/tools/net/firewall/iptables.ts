@@ -1,4 +1,4 @@
-/** iptables, iptables-save and iptables-restore 1.8 (nf_tables). Only the filter table can be changed. */
+/** iptables, iptables-save and iptables-restore 1.8 (nf_tables). Rules can be added only to the filter table. */
 import { decodeUtf8, wordTable } from '../../../../lib/base';
 import { copyChains, mergeRules, newChain, sys, type FilterChain, type Sys } from '../../../kernel';
 import { compareText, formatTime } from '../../../shell';
@@ -80,9 +80,10 @@ function* runIptables(tool: Context): Sys<number> {
   } else if (!change) yield* usageError(tool, 'no command specified');
   const isEmpty = table in EMPTY_TABLES && chains.every(({ rules }) => rules.length === 0);
   if (!change || (isEmpty && 'FXZ'.includes(change))) return 0;
-  if (table !== 'filter') return yield* tool.notSimulated('changes to tables other than filter');
+  if (table !== 'filter' && !(table === 'nat' && /[FXNZ]/.test(change)))
+    return yield* tool.notSimulated('rules in tables other than filter');
   yield* edit(tool, chains, change, args);
-  yield* commit(tool, chains);
+  yield* commit(tool, chains, table);
   return 0;
 }
 

@@ -1,0 +1,52 @@
+/** The reachability of the DNS servers that resolve Internet names. */
+import { SECOND_US } from '../../../lib/base';
+import { isLoopback } from './addresses';
+import type { NetNamespace } from './namespace';
+import { EPHEMERAL_PORT } from './packet-filter';
+import { lacksMasquerade } from './nat';
+import { walkOutput } from './path';
+import type { Packet } from './segment';
+import type { NetworkStack } from './stack';
+
+/** The resolver's default timeout (`RES_TIMEOUT`). */
+const TIMEOUT_US = 5 * SECOND_US;
+const PRIVATE = /^(10|192\.168|172\.(1[6-9]|2\d|3[01]))\./;
+const NO_SERVER = "Only the LAN's DNS server and public DNS servers answer queries.";
+
+interface Outage {
+  readonly waitUs: number;
+  readonly notice?: string;
+}
+
+/** Returns how a lookup fails if none of the servers answers, or undefined if one does. */
+export function dnsOutage(
+  stack: NetworkStack,
+  ns: NetNamespace,
+  servers: readonly string[],
+): Outage | undefined {
+  const outages = servers.map((server) => outageOf(stack, ns, server));
+  return outages.includes(undefined) ? undefined : outages[0];
+}
+
+function outageOf(stack: NetworkStack, ns: NetNamespace, server: string): Outage | undefined {
+  if (isLoopback(server)) return { waitUs: 0, notice: NO_SERVER };
+  if (!ns.lookup(server)) return { waitUs: 0 };
+  // In a large cluster, a node has the address of the LAN's DNS server, so `nameServer` is unset.
+  const isKnown = server === (stack.nameServer ?? server) || stack.isGateway(server);
+  if (PRIVATE.test(server) && !isKnown) return { waitUs: TIMEOUT_US, notice: NO_SERVER };
+  const { host, filter } = stack;
+  if (!filter && !host.natTable && host.forwarding) return undefined;
+  const query: Packet = {
+    ...{
+      kind: 'connect',
+      protocol: 'udp',
+      flow: `dns ${server}`,
+      ttl: 64,
+      costUs: 0,
+      accepted: false,
+    },
+    ...{ src: '', srcPort: EPHEMERAL_PORT, dst: server, dstPort: 53 },
+  };
+  const leaves = walkOutput(stack, ns, query).kind === 'lan' && !lacksMasquerade(host, query);
+  return leaves ? undefined : { waitUs: TIMEOUT_US };
+}
