@@ -17,3 +17,9 @@ export function* fileEnv(env: ProcessStart['env'], name: string, otherwise = '')
     ? { wrong: `${path}: ${errnoText(text.errno)}` }
     : { value: text.replace(/\n+$/, '') };
 }
+
+/** The entrypoint's error message. bash reports an unreadable file with the script's `line`. */
+export const fileEnvError = (wrong: string, line: number): string =>
+  wrong.startsWith('both')
+    ? `error: ${wrong} (but are exclusive)\n`
+    : `/usr/local/bin/docker-entrypoint.sh: line ${line}: ${wrong}\n`;

@@ -2,6 +2,7 @@
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { catchSignals } from './http-server';
 import { converse, type Client, type SocketServer, type Turn } from './socket-server';
+import { reportIgnored } from './ignored-settings';
 
 interface Item {
   readonly flags: string;
@@ -40,6 +41,10 @@ export function* memcached(start: ProcessStart): Sys<number> {
       return 64;
     }
     yield* catchSignals(['TERM', 'INT']);
+    yield* reportIgnored(
+      'memcached',
+      start.argv.filter((arg) => /^-(?![pu]$)/.test(arg)),
+    );
     const at = start.argv.indexOf('-p');
     const port = at < 0 ? 11211 : Number(start.argv[at + 1]);
     const listener = yield* sys.attempt(sys.listen('*', port));

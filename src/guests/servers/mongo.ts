@@ -1,78 +1,65 @@
 /** mongod and its entry script: the server starts, logs, listens and ends as the real one. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { fileEnv } from './file-env';
-import { findUser } from './gosu';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { fileEnv, fileEnvError } from './file-env';
 import { catchSignals } from './http-server';
 import { STORE, answer, loadStore, saveStore, type World } from './mongo/server';
-import { converse, type SocketServer } from './socket-server';
-import { inBash, lastExec } from './last-exec';
-import { which } from './which';
+import { converse, listenOn, type SocketServer } from './socket-server';
+import { inBash, lastExec, spawn } from './last-exec';
+import { reportIgnored } from './ignored-settings';
+import { runInitScripts, SCRIPTS } from './init-scripts';
+import { isRoot, switchUser, takeOwnership } from './privileges';
 
 const PORT = 27017;
 const DATA = '/data/db';
+const IGNORED = /^-(?!-(port|bind_ip(_all)?|(no)?auth|dbpath=\/data\/db)(=|$))/;
 
 export function* mongoEntrypoint(start: ProcessStart): Sys<number> {
   const given = start.argv.slice(1);
   const args = given[0]?.startsWith('-') === true ? ['mongod', ...given] : given;
   const names = ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'];
+  const isServer = args[0] === 'mongod';
+  // Unlike the other database images, this one drops root before it reads secrets.
+  if (isServer && (yield* isRoot()))
+    if (!(yield* takeOwnership('mongodb', [DATA])) || !(yield* switchUser('mongodb'))) return 1;
+  const env = { ...start.env };
   let set = 0;
   for (const name of names) {
     const found = yield* fileEnv(start.env, name);
     if ('wrong' in found) {
-      yield* sys.write(2, `error: ${found.wrong} (but are exclusive)\n`);
+      yield* sys.write(2, fileEnvError(found.wrong, 46));
       return 1;
     }
     if (found.value !== '') set++;
+    env[name] = found.value;
   }
-  const isServer = args[0] === 'mongod';
   if (isServer && set === 1) {
     const rule = 'both must be specified for a user to be created';
     yield* sys.write(2, `\nerror: missing '${names.join("' or '")}'\n       ${rule}\n\n`);
     return 1;
   }
-  const account = yield* findUser('mongodb');
-  if (isServer && (yield* sys.getuid()).uid === 0 && typeof account === 'object') {
-    yield* sys.chown(DATA, account.identity.uid, account.identity.gid);
-    yield* sys.setuid(account.identity);
-  }
-  const path = yield* which(args[0] ?? '', start.env['PATH'] ?? '');
-  if (isServer && path !== undefined) yield* runScripts(start, path);
-  // Who sets an owner wants passwords to count.
-  const rest =
-    isServer && !args.some((arg) => arg.startsWith('--bind_ip')) ? ['--bind_ip_all'] : [];
-  return yield* lastExec(inBash(420), [...args, ...rest], start.env);
+  const code = isServer ? yield* runScripts({ ...start, env }) : 0;
+  if (code !== 0) return code;
+  const rest = isServer && set ? ['--auth'] : [];
+  if (isServer && !args.some((arg) => arg.startsWith('--bind_ip'))) rest.push('--bind_ip_all');
+  return yield* lastExec(inBash(420), [...args, ...rest], env);
 }
 
-const SCRIPTS = '/docker-entrypoint-initdb.d';
-
-/** The first start runs what lies there, by a server for itself. */
-function* runScripts({ env }: ProcessStart, path: string): Sys<void> {
+/** The first start runs the init scripts against a temporary server. */
+function* runScripts(start: ProcessStart): Sys<number> {
   const names = yield* sys.attempt(sys.readdir(SCRIPTS));
-  const isOld = !((yield* sys.attempt(sys.stat(STORE))) instanceof SysError);
-  if (names instanceof SysError || isOld) return;
-  const scripts = names.map(({ name }) => name).filter((name) => /\.(js|sh)$/.test(name));
-  if (scripts.length === 0) return;
-  const fds = [0, 1, 2].map((fd) => [fd, fd] as const);
-  const server = yield* sys.spawn({ path, argv: ['mongod', '--bind_ip', '127.0.0.1'], env, fds });
+  if (names instanceof SysError || (yield* sys.exists(STORE))) return 0;
+  if (!names.some(({ name }) => /\.(js|sh)$/.test(name))) return 0;
+  const server = yield* spawn(start, ['mongod']);
   yield* sys.sleep(300_000);
-  const [user = '', password = ''] = [
-    env['MONGO_INITDB_ROOT_USERNAME'],
-    env['MONGO_INITDB_ROOT_PASSWORD'],
-  ];
-  const owner = user === '' ? [] : ['-u', user, '-p', password];
-  const shell = yield* which('mongosh', env['PATH'] ?? '');
-  for (const name of scripts.sort()) {
-    const file = `${SCRIPTS}/${name}`;
-    yield* sys.write(1, `\n/usr/local/bin/docker-entrypoint.sh: running ${file}\n`);
-    const isShell = name.endsWith('.sh');
-    const database = env['MONGO_INITDB_DATABASE'] ?? 'test';
-    const argv = isShell ? ['sh', file] : ['mongosh', '--quiet', ...owner, database, file];
-    const program = isShell ? '/bin/sh' : (shell ?? '/usr/bin/mongosh');
-    yield* sys.waitpid(yield* sys.spawn({ path: program, argv, env, fds }));
-  }
+  const shell = parseFloat(start.env['MONGO_VERSION'] ?? '7') < 6 ? 'mongo' : 'mongosh';
+  const client = `${shell} --quiet "\${MONGO_INITDB_DATABASE:-test}"`;
+  const say = (text: string) => sys.write(1, `\n${text}\n`);
+  const code = yield* runInitScripts(start, { files: /\.js$/, client, input: '', line: 386, say });
+  if (code !== 0) return code;
   yield* sys.kill(server, 'TERM');
   yield* sys.waitpid(server);
   yield* sys.write(1, '\nMongoDB init process complete; ready for start up.\n\n');
+  return 0;
 }
 
 export function* mongod(start: ProcessStart): Sys<number> {
@@ -83,23 +70,35 @@ export function* mongod(start: ProcessStart): Sys<number> {
   }
   let server = start.resume as SocketServer<World> | undefined;
   if (!server) {
+    const flags = start.argv.filter((arg) => IGNORED.test(arg));
+    yield* reportIgnored('mongod', flags);
+    const given = (name: string) =>
+      new RegExp(` --${name}[= ](\\S+)`).exec(start.argv.join(' '))?.[1];
+    const port = Number(given('port') ?? PORT);
+    const host = start.argv.includes('--bind_ip_all')
+      ? '0.0.0.0'
+      : (given('bind_ip') ?? '127.0.0.1');
     yield* catchSignals(['TERM', 'INT']);
     const { nodename } = yield* sys.uname();
     const pid = yield* sys.getpid();
-    const place = { pid, port: PORT, dbPath: DATA, architecture: '64-bit', host: nodename };
+    const place = { pid, port, dbPath: DATA, architecture: '64-bit', host: nodename };
     yield* log('CONTROL', 4_615_611, 'initandlisten', 'MongoDB starting', place);
     yield* log('CONTROL', 23_403, 'initandlisten', 'Build Info', { buildInfo: { version } });
-    const listener = yield* sys.attempt(sys.listen('0.0.0.0', PORT));
+    const listener = yield* sys.attempt(listenOn(host.split(','), port, '0.0.0.0'));
     if (listener instanceof SysError) {
       const text = 'Failed to set up listener';
-      yield* log('CONTROL', 20_568, 'initandlisten', text, { error: 'Address already in use' });
+      yield* log('CONTROL', 20_568, 'initandlisten', text, { error: errnoText(listener.errno) });
       return 48;
     }
-    for (const address of ['/tmp/mongodb-27017.sock', '0.0.0.0'])
+    for (const address of [`/tmp/mongodb-${port}.sock`, ...host.split(',')])
       yield* log('NETWORK', 23_015, 'listener', 'Listening on', { address });
-    const facts = { port: PORT, ssl: 'off' };
+    const facts = { port, ssl: 'off' };
     yield* log('NETWORK', 23_016, 'listener', 'Waiting for connections', facts);
-    server = { listener, clients: [], world: yield* loadStore(start.env) };
+    server = {
+      listener,
+      clients: [],
+      world: yield* loadStore(start.env, start.argv.includes('--auth')),
+    };
   }
   const { signal, server: ended } = yield* converse(server, answer, start.resume !== undefined);
   yield* saveStore(ended.world);

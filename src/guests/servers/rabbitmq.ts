@@ -10,6 +10,7 @@ import { converse, type Client, type SocketServer, type Turn } from './socket-se
 import { timeText } from './time-text';
 import { runPlaceholder } from './unsimulated-server';
 import { inBash, lastExec } from './last-exec';
+import { reportIgnored, variablesMatching } from './ignored-settings';
 
 const PORT = 5672;
 const MANAGEMENT_PORT = 15_672;
@@ -44,6 +45,12 @@ export function* rabbitmqServer(start: ProcessStart): Sys<number> {
   let server = start.resume as SocketServer<null> | undefined;
   if (!server) {
     yield* catchSignals(['TERM', 'INT']);
+    const ignored = variablesMatching(
+      start.env,
+      /^RABBITMQ_(?!VERSION|HOME|DATA_DIR|DEFAULT_USER)/,
+    );
+    if (yield* sys.exists('/etc/rabbitmq/rabbitmq.conf')) ignored.push('rabbitmq.conf');
+    yield* reportIgnored('rabbitmq', ignored);
     const { nodename } = yield* sys.uname();
     yield* log(`Starting RabbitMQ ${version} on Erlang 25.3.2.7 [jit]`);
     yield* sys.write(1, banner(version));

@@ -41,8 +41,18 @@ export interface Turn<World> {
 /** What the end of a connection makes of the world. A module-level function. */
 export type Leave<World> = (world: World, session: unknown) => World;
 
-/** Reads as many requests as there are. Module-level functions only. */
-export type Conversation<World> = (world: World, client: Client) => Sys<Turn<World>>;
+/** Work that is due at a time, in Unix microseconds. `Infinity` sets no timer. */
+export interface Job<World> {
+  readonly dueAtUs: (world: World) => number;
+  readonly run: (world: World) => Sys<World>;
+}
+
+/** Reads as many requests as there are. `others` counts the other clients. Module-level functions only. */
+export type Conversation<World> = (
+  world: World,
+  client: Client,
+  others: number,
+) => Sys<Turn<World>>;
 
 /** Plain data, which is never changed in place. */
 export interface SocketServer<World> {
@@ -53,19 +63,34 @@ export interface SocketServer<World> {
   readonly world: World;
 }
 
+/** Opens one socket for a list of addresses. If any of them isn't loopback, the socket takes all interfaces. */
+export function* listenOn(hosts: readonly string[], port: number, all = '*'): Sys<number> {
+  const outer = hosts.filter((host) => !/^(127\.0\.0\.1|localhost|-?::1|)$/.test(host));
+  // Fails for an address that isn't the container's.
+  for (const host of outer)
+    if (/^[1-9][\d.]+$/.test(host)) yield* sys.close(yield* sys.listen(host, port));
+  return yield* sys.listen(outer.length > 0 ? all : '127.0.0.1', port);
+}
+
 /** Serves until a signal that is caught arrives. */
 export function* converse<World>(
   begin: SocketServer<World>,
   conversation: Conversation<World>,
   resumed: boolean,
   leave: Leave<World> = (world) => world,
+  job?: Job<World>,
 ): Sys<{ readonly signal: Signal; readonly server: SocketServer<World> }> {
   let server = begin;
   for (let first = resumed; ; first = false) {
     if (!first) yield* sys.checkpoint(server);
     const interrupted = yield* sys.attempt(function* () {
       const fds = [server.listener, ...server.clients.map((client) => client.fd)];
-      const patience = yield* patienceOf(server);
+      const dueAtUs = job?.dueAtUs(server.world) ?? Infinity;
+      const patience = yield* patienceOf(server.clients, dueAtUs);
+      if (job && patience === 0 && dueAtUs <= (yield* sys.clock()).unixUs) {
+        server = { ...server, world: yield* job.run(server.world) };
+        return;
+      }
       const ready = yield* sys.poll(
         fds.map((fd) => ({ fd, read: true })),
         patience,
@@ -82,11 +107,11 @@ export function* converse<World>(
 }
 
 /** How long to wait for clients: somebody may have to be told that there is nothing for him. */
-function* patienceOf({ clients }: SocketServer<unknown>): Sys<number | undefined> {
-  const times = clients.flatMap(({ wakeAtUs }) => wakeAtUs ?? []);
-  if (times.length === 0) return undefined;
+function* patienceOf(clients: readonly Client[], dueAtUs: number): Sys<number | undefined> {
+  const first = Math.min(dueAtUs, ...clients.flatMap(({ wakeAtUs }) => wakeAtUs ?? []));
+  if (first === Infinity) return undefined;
   const { unixUs } = yield* sys.clock();
-  return Math.max(0, Math.min(...times) - unixUs);
+  return Math.max(0, first - unixUs);
 }
 
 function* attend<World>(
@@ -121,7 +146,7 @@ function* converseOnce<World>(
 ): Sys<SocketServer<World>> {
   const { fd } = client;
   const others = server.clients.filter((entry) => entry.fd !== fd);
-  const turn = yield* conversation(server.world, client);
+  const turn = yield* conversation(server.world, client, others.length);
   const isThere = yield* say(fd, turn.reply);
   for (const { fd: other, reply } of turn.others ?? []) yield* say(other, reply);
   const { held, session = client.session, isWaiting = false, wakeAtUs } = turn;

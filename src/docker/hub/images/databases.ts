@@ -153,8 +153,8 @@ const mysql: Family = {
     only: mysqlOn('debian:%-slim', ['-debian']),
   },
   releases: `
-8.2.0 8.2 8 innovation latest; 2023-10-25; oracle:8 619.2/174.6; EL=el8 SHELL=8.2.1-1.el8
-8.4.3 8.4 lts; 2024-10-15; oracle:9 601.1/170.6; EL=el9 SHELL=8.4.3-1.el9
+8.2.0 8.2 innovation latest; 2023-10-25; oracle:8 619.2/174.6; EL=el8 SHELL=8.2.1-1.el8
+8.4.3 8.4 8 lts; 2024-10-15; oracle:9 601.1/170.6; EL=el9 SHELL=8.4.3-1.el9
 8.0.35 11..34 8.0; 2023-10-25; oracle:8 591.1/171.5; only:bullseye 599/170; EL=el8 SHELL=8.0.35-1.el8
 5.7.44 10..43 5.7 5; 2023-10-25; oracle:7 501.3/140.5; EL=el7 SHELL=8.0.35-1.el7
 5.6.51 5.6; 2021-12-21; debian:buster 303/100.6; EL=debian9
@@ -215,8 +215,8 @@ CMD ["mariadbd"]`,
     health: (layer) => layer.file('/usr/local/bin/healthcheck.sh', HEALTH_CHECK, 0o755),
   },
   releases: `
-11.1.2 11.1 11 latest; 2023-10-13; ubuntu:jammy 404.6/121.6; UBU=ubu2204
-11.4.4 11.4 lts; 2024-11-05; ubuntu:noble 407.1/119.5; UBU=ubu2404
+11.1.2 11.1 latest; 2023-10-13; ubuntu:jammy 404.6/121.6; UBU=ubu2204
+11.4.4 11.4 11 lts; 2024-11-05; ubuntu:noble 407.1/119.5; UBU=ubu2404
 10.11.5 2..4 10.11 10; 2023-10-13; ubuntu:jammy 402.8/121.1; UBU=ubu2204
 10.6.15 1..14 10.6; 2023-10-13; ubuntu:focal 395.4/121.3; UBU=ubu2004
 10.5.22 1..21 10.5; 2023-10-13; ubuntu:focal 394.5/120.3; UBU=ubu2004

@@ -112,8 +112,8 @@ RUN apk add --no-cache \t\t'su-exec>=0.2' \t\ttzdata
     entry: (layer) => layer.file('/usr/local/bin/docker-entrypoint.sh', REDIS_ENTRYPOINT, 0o755),
   },
   releases: `
-7.2.3 0..2 7.2 7 latest; 2023-11-01T20:13:02Z; debian:bookworm 137.8/51.4; alpine:3.18 40.9/16.9; GOSU=1.16 SHA=3e2b196d6eb4ddb9e743088bfc2915ccbb42d40f5a8a3edd8cb69c716ec34be7
-7.4.2 7.4; 2025-01-07; debian:bookworm 117/45.2; alpine:3.21 41.4/17.2; GOSU=1.17
+7.2.3 0..2 7.2 latest; 2023-11-01T20:13:02Z; debian:bookworm 137.8/51.4; alpine:3.18 40.9/16.9; GOSU=1.16 SHA=3e2b196d6eb4ddb9e743088bfc2915ccbb42d40f5a8a3edd8cb69c716ec34be7
+7.4.2 7.4 7; 2025-01-07; debian:bookworm 117/45.2; alpine:3.21 41.4/17.2; GOSU=1.17
 7.0.14 0..13 7.0; 2023-11-01; debian:bookworm 130.5/49.1; alpine:3.18 30/12.6; GOSU=1.16 SHA=7e1cdf347f4970ea39d5b7fdb19aedec4c21942e202de65bdeb782d38d2f299f
 6.2.14 0..13 6.2 6; 2023-11-01; debian:bookworm 127.5/47.9; alpine:3.18 28.2/11.6; GOSU=1.16 SHA=34e74856cbd66fdb3a684fb349d93961d8c7aa668b06f81fd93ff267d09bc277
 6.0.20 0..19 6.0; 2023-11-01; debian:bookworm 126.5/47.3; alpine:3.18 31.6/10.9; GOSU=1.16 SHA=173d4c5f44b5d7186da96c4adc5cb20e8018b50ec3a8dfe0d191dbbab53952f0

@@ -8,6 +8,7 @@ import { readServerTls } from './secure';
 import { SERVER_DIRECTIVES, type Common, type Draft, type Here } from './server-directives';
 import type { RewriteCondition, Section, Server, Settings } from './settings';
 import { ConfigFault, faultAt, type Directive, type Reading } from './syntax';
+import { reportIgnored } from '../ignored-settings';
 
 export interface Read {
   readonly settings: Settings;
@@ -31,6 +32,7 @@ export function* readSettings(reading: Reading): Sys<Read> {
   for (const directive of later) common.hosts.push(yield* readHost(directive, main, common));
   const { ports, hosts, overrideFiles, tokens, keepsAlive, balancers } = common;
   for (const server of [main, ...hosts]) yield* checkLogs(server);
+  yield* reportIgnored('httpd', ignoredIn(reading.directives));
   const last = (wanted: string) =>
     reading.directives.findLast(({ name }) => name.toLowerCase() === wanted)?.args[0];
   const settings: Settings = {
@@ -42,6 +44,14 @@ export function* readSettings(reading: Reading): Sys<Read> {
   };
   return { settings, warnings: [...reading.warnings, ...common.warnings] };
 }
+
+/** Accepted directives whose missing effect a client would see. */
+const IGNORED =
+  /^((Timeout (?!300)|TraceEnable (?!off)|Listen (127\.|localhost)|ProxyRequests On)|(LimitRequest(Line|Field\w+)|Protocols|ProxyTimeout|ErrorLogFormat|AllowEncodedSlashes|AddOutputFilter\w*|UseCanonicalName|SSL(Protocol|CipherSuite|Verify\w+|CACert\w+)|PassEnv|MaxRequestWorkers|MaxClients) )/i;
+const ignoredIn = (list: readonly Directive[]): string[] =>
+  list.flatMap(({ name, args, block }) =>
+    block ? ignoredIn(block) : IGNORED.test(`${name} ${args[0]}`) ? [name] : [],
+  );
 
 function emptyServer(root: string, errorLog: string): Draft {
   return {

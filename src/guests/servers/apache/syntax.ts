@@ -3,7 +3,7 @@
  * file is read: `Include`, `LoadModule`, `Define`, `ServerRoot`, and sections like `<IfModule>`.
  */
 import { LinearRegExp } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
 
 export interface Place {
   readonly file: string;
@@ -97,8 +97,7 @@ export class ConfigReader {
   private *file(file: string, list: Directive[]): Sys<void> {
     const text = yield* sys.attempt(sys.readText(file));
     if (text instanceof SysError) {
-      const why = text.errno === 'EACCES' ? 'Permission denied' : 'No such file or directory';
-      throw new ReadingFault(`Could not open configuration file ${file}: ${why}`);
+      throw new ReadingFault(`Could not open configuration file ${file}: ${errnoText(text.errno)}`);
     }
     if (++this.files > FILES_MAX)
       throw new ReadingFault(
@@ -232,7 +231,7 @@ export class ConfigReader {
     const entries = yield* sys.attempt(sys.readdir(folder));
     if (entries instanceof SysError) {
       if (isOptional) return [];
-      const why = `Could not open directory ${folder}: No such file or directory`;
+      const why = `Could not open directory ${folder}: ${errnoText(entries.errno)}`;
       throw readingAt(`Include/IncludeOptional: ${why}`, place);
     }
     const name = wildcard(pattern);

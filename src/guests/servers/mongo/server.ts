@@ -4,7 +4,7 @@
  * Drivers speak the real protocol; to the shell here a request and its answer are a line of JSON each.
  */
 import { decodeGoJson, recordOf } from '../../../lib/base';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { packed, textOfBytes, unpacked, type Client, type Turn } from '../socket-server';
 import { EMPTY_STORE, carryOut, type Store } from './store';
 import type { Doc, Value } from './values';
@@ -30,7 +30,7 @@ export const STORE = '/data/db/collections.json';
 /** Larger ones are written when the server ends. */
 const DOCS_MAX = 2000;
 
-export function* loadStore(env: Readonly<Record<string, string>>): Sys<World> {
+export function* loadStore(env: ProcessStart['env'], isGuarded: boolean): Sys<World> {
   const text = yield* sys.attempt(sys.readText(STORE));
   const kept = text instanceof SysError ? undefined : recordOf(decodeGoJson(text));
   const known = kept?.['databases'] ? (kept as unknown as Store) : undefined;
@@ -39,7 +39,7 @@ export function* loadStore(env: Readonly<Record<string, string>>): Sys<World> {
   return {
     store: known ?? { ...EMPTY_STORE, users },
     version: env['MONGO_VERSION'] ?? '7.0.3',
-    ...{ isGuarded: user !== '', count: 0 },
+    ...{ isGuarded, count: 0 },
   };
 }
 
@@ -54,13 +54,16 @@ const isSmall = ({ databases }: Store) =>
 
 const OPEN = /^(ping|hello|isMaster|ismaster|buildInfo|newId|authenticate)$/;
 
+/** With `--auth` but no users, the first user can still be created. */
+const isGuarded = (world: World) => world.isGuarded && Object.keys(world.store.users).length > 0;
+
 function refusal(world: World, request: Readonly<Record<string, unknown>>, name: string) {
   const { user, password } = request;
   const isNamed = typeof user === 'string' && user !== '';
   const { users } = world.store;
   if (isNamed && (!Object.hasOwn(users, user) || users[user] !== password))
     return { ok: 0, errmsg: 'Authentication failed.', code: 18, codeName: 'AuthenticationFailed' };
-  if (!world.isGuarded || isNamed || OPEN.test(name)) return undefined;
+  if (!isGuarded(world) || isNamed || OPEN.test(name)) return undefined;
   const errmsg = `Command ${name} requires authentication`;
   return { ok: 0, errmsg, code: 13, codeName: 'Unauthorized' };
 }
@@ -98,7 +101,7 @@ function* drivers(
       const entered = logIn(session, command, world.store.users, noise);
       ({ session } = entered);
       own = entered.reply;
-    } else if (world.isGuarded && session.user === undefined && !OPEN.test(name)) {
+    } else if (isGuarded(world) && session.user === undefined && !OPEN.test(name)) {
       const errmsg = `Command ${name} requires authentication`;
       own = { ok: 0, errmsg, code: 13, codeName: 'Unauthorized' };
     } else {

@@ -54,7 +54,13 @@ export function* mysql(start: ProcessStart): Sys<number> {
   };
   if (statement !== undefined) return yield* script(client, statement);
   if (yield* sys.isatty(0)) return yield* prompt({ ...client, manner: mannerOf(options, true) });
-  return yield* script(client, decodeUtf8(yield* sys.readAll(0)));
+  const input = yield* sys.attempt(sys.readAll(0), 'EISDIR');
+  if (input instanceof Uint8Array) return yield* script(client, decodeUtf8(input));
+  yield* sys.write(
+    2,
+    "ERROR: Can't initialize batch_readline - may be the input source is a directory or a block device.\n",
+  );
+  return 1;
 }
 
 const mannerOf = ({ plain }: Options, isFramed: boolean): Manner => ({

@@ -9,10 +9,14 @@ import { QUERY, takeReply, type Reply } from './protocol';
 
 export type Target = Pick<Options, 'user' | 'password' | 'host' | 'port'>;
 
+/** Stands in for the server's socket. It holds the port on which local clients reach the server. */
+export const PORT_FILE = '/var/run/mysqld/mysqld.sock';
+
 /** A connection, or what the program says of there being none. */
 export function* open(target: Target, database: string): Sys<number | string> {
-  const { host, port, user, password } = target;
+  const { host, user, password } = target;
   const isHere = host === 'localhost';
+  const port = (isHere && Number(yield* sys.attempt(sys.readText(PORT_FILE)))) || target.port;
   const found = yield* sys.attemptExcept(sys.resolve(isHere ? '127.0.0.1' : host), 'EINTR');
   if (found instanceof SysError)
     return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;

@@ -4,16 +4,21 @@
  */
 import { toRadix } from '../../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { fileEnv } from '../file-env';
+import { fileEnv, fileEnvError } from '../file-env';
 import { isRoot, scriptStep, switchUser, takeOwnership } from '../privileges';
 import { timeText } from '../time-text';
-import { loadCluster, saveCluster } from '../sql/data-files';
+import { loadCluster } from '../sql/data-files';
 import { inBash, lastExec, run, spawn } from '../last-exec';
-import { readServerOptions } from './startup';
+import { reportIgnored, variablesMatching } from '../ignored-settings';
+import { SCRIPTS, runInitScripts } from '../init-scripts';
+import { flavourOf } from './flavour';
+import { readServerOptions } from './server-options';
 
-const SCRIPTS = '/docker-entrypoint-initdb.d';
+const IGNORED =
+  /^(MYSQL|MARIADB)_(ROOT_HOST|ONETIME_|AUTO_UPGRADE|REPLICATION_|MASTER_|MYSQL_LOCALHOST_|HEALTHCHECK_|.*PASSWORD_HASH)/;
 const RETRY_US = 50_000;
 
+const ROOT_AS_USER = `MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user`;
 const NO_PASSWORD = {
   MySQL: `Database is uninitialized and password option is not specified
     You need to specify one of the following as an environment variable:
@@ -58,12 +63,15 @@ function* prepare(start: ProcessStart, args: readonly string[], product: Product
     const chosen = 'value' in maria && maria.value === '' ? own : maria;
     if ('wrong' in chosen) {
       const text = chosen.wrong.replace('both', 'Both');
-      yield* note(text.startsWith('Both') ? `${text} (but are exclusive)` : text, 'ERROR');
+      if (text.startsWith('Both')) yield* note(`${text} (but are exclusive)`, 'ERROR');
+      else yield* sys.write(2, fileEnvError(text, 39));
       return 1;
     }
     settings.set(name, chosen.value);
   }
-  const options = yield* readServerOptions(args);
+  const { options } = yield* readServerOptions(flavourOf(env), args);
+  const ignored = variablesMatching(env, IGNORED).filter((name) => env[name] !== '%');
+  yield* reportIgnored('mysql', ignored);
   const folder = options.get('datadir')!;
   const directories = [folder, options.get('socket')!.replace(/\/[^/]*$/, '')];
   for (const path of directories)
@@ -82,8 +90,12 @@ function* prepare(start: ProcessStart, args: readonly string[], product: Product
     yield* note(NO_PASSWORD[product], 'ERROR');
     return 1;
   }
+  if (settings.get('USER') === 'root' && product === 'MySQL') {
+    yield* note(ROOT_AS_USER, 'ERROR');
+    return 1;
+  }
   if (!(yield* scriptStep('ls', `${SCRIPTS}/`, sys.readdir(SCRIPTS)))) return 2;
-  return yield* initialize(start, args, product, settings, has(isRandom), folder);
+  return yield* initialize(start, args, product, settings, has(isRandom));
 }
 
 function* initialize(
@@ -92,7 +104,6 @@ function* initialize(
   product: Product,
   settings: ReadonlyMap<string, string>,
   isRandom: boolean,
-  folder: string,
 ): Sys<number> {
   yield* note('Initializing database files');
   const status = yield* run(start, [...args, '--initialize-insecure']);
@@ -116,45 +127,35 @@ function* initialize(
     yield* note(`GENERATED ROOT PASSWORD: ${password}`);
   }
   const database = settings.get('DATABASE')!;
+  const user = settings.get('USER')!;
+  let sql = `SET PASSWORD FOR root = '${password}';`;
   if (database !== '') {
     yield* note(`Creating database ${database}`);
-    yield* run(start, [client, '-e', `CREATE DATABASE IF NOT EXISTS \`${database}\``]);
+    sql += `CREATE DATABASE IF NOT EXISTS \`${database}\`;`;
   }
-  const code = yield* runScripts(start, [client, ...(database === '' ? [] : [database])]);
-  const user = settings.get('USER')!;
-  const isUser = user !== '' && settings.get('PASSWORD') !== '';
-  if (isUser) {
+  if (user !== '' && user !== 'root' && settings.get('PASSWORD') !== '') {
     yield* note(`Creating user ${user}`);
+    sql += `CREATE USER '${user}'@'%' IDENTIFIED BY '${settings.get('PASSWORD')}';`;
     if (database !== '') yield* note(`Giving user ${user} access to schema ${database}`);
+    if (database !== '') sql += `GRANT ALL ON \`${database}\`.* TO '${user}'@'%';`;
   }
+  const env: Record<string, string> = { ...start.env };
+  for (const [name, value] of new Map(settings).set('ROOT_PASSWORD', password))
+    env[`MYSQL_${name}`] = env[`MARIADB_${name}`] = value;
+  const own = { ...start, env: { ...env, MYSQL_PWD: '' } };
+  let code = yield* run(own, [client, '-uroot', '-e', sql]);
+  code ||= yield* runInitScripts(own, {
+    ...{ files: /\.sql(\.(gz|bz2|xz|zst))?$/, input: '<', line: 72 },
+    client: `MYSQL_PWD=$MYSQL_ROOT_PASSWORD ${client} -uroot $MYSQL_DATABASE`,
+    say: (text) => note(text, text.includes(': ignoring') ? 'Warn' : 'Note'),
+  });
+  if (code !== 0) return code;
   yield* note('Stopping temporary server');
   yield* sys.kill(server, 'TERM');
   yield* sys.waitpid(server);
   yield* note('Temporary server stopped');
-  if (code !== 0) return code;
-  const kept = yield* loadCluster(folder);
-  const roles = { root: password, ...(isUser ? { [user]: settings.get('PASSWORD')! } : {}) };
-  if (kept) yield* saveCluster(folder, { ...kept, roles });
   yield* sys.write(1, '\n');
   yield* note(`${product} init process done. Ready for start up.`);
   yield* sys.write(1, '\n');
-  return 0;
-}
-
-function* runScripts(start: ProcessStart, client: readonly string[]): Sys<number> {
-  const name = '/usr/local/bin/docker-entrypoint.sh';
-  for (const file of (yield* sys.readdir(SCRIPTS)).map((entry) => entry.name).sort()) {
-    const path = `${SCRIPTS}/${file}`;
-    if (!/\.(sh|sql)$/.test(file)) {
-      yield* note(`${name}: ignoring ${path}`, 'Warn');
-      continue;
-    }
-    yield* note(`${name}: running ${path}`);
-    const isScript = file.endsWith('.sh');
-    const input = isScript ? 0 : yield* sys.open(path, { read: true });
-    const code = yield* run(start, isScript ? ['sh', path] : client, true, input);
-    if (!isScript) yield* sys.close(input);
-    if (code !== 0) return code;
-  }
   return 0;
 }

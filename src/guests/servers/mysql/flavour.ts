@@ -47,11 +47,6 @@ export const FAILURES = {
     'Failed to find valid data directory.',
     `Could not open mysql.plugin table: "Table 'mysql.plugin' doesn't exist"`,
   ],
-  port: [
-    10262,
-    "Can't start server: Bind on TCP/IP port: Address already in use",
-    "Can't start server: Bind on TCP/IP port. Got error: 98: Address already in use",
-  ],
 } as const;
 
 export function* abort(flavour: Flavour, code: number, text: string, other = text): Sys<number> {

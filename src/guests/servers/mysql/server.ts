@@ -4,10 +4,17 @@
  *
  * Knowingly different: clients on the machine come over the loopback, not over a socket of the filesystem.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { timeText } from '../time-text';
-import { converse, type Client, type SocketServer, type Turn, unpacked } from '../socket-server';
+import {
+  converse,
+  listenOn,
+  type Client,
+  type SocketServer,
+  type Turn,
+  unpacked,
+} from '../socket-server';
 import { changeCluster, type Cluster } from '../sql/cluster';
 import { loadCluster, saveChange } from '../sql/data-files';
 import { textOf } from '../sql/text-of';
@@ -46,15 +53,10 @@ import { joined, parted, qualified } from './schemas';
 import { shown } from './show';
 import { settingOf, variablesOf } from './variables';
 import { failureOf } from './words';
-import { isRoot, switchUser } from '../privileges';
-import {
-  environmentError,
-  idleBytes,
-  initializeData,
-  openData,
-  readServerOptions,
-  socketError,
-} from './startup';
+import { isRoot, numberedError, switchUser } from '../privileges';
+import { environmentError, idleBytes, initializeData, openData, socketError } from './startup';
+import { applyOptions, readServerOptions, type ServerOptions } from './server-options';
+import { PORT_FILE } from './connection';
 
 interface World {
   readonly folder: string;
@@ -62,6 +64,8 @@ interface World {
   readonly flavour: Flavour;
   readonly isStopping: boolean;
   readonly method: Method;
+  /** The system variables that options set. */
+  readonly variables: Session['variables'];
   /** How many connections there were. */
   readonly threads: number;
 }
@@ -103,7 +107,9 @@ export function* mysqld(start: ProcessStart): Sys<number> {
 
 function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> | number> {
   const pid = yield* sys.getpid();
-  const options = yield* readServerOptions(start.argv);
+  const read = yield* readServerOptions(flavour, start.argv);
+  yield* sys.write(2, read.warnings);
+  const { options } = read;
   const folder = options.get('datadir')!;
   if (yield* isRoot()) {
     const user = options.get('user');
@@ -111,7 +117,7 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
     if (!(yield* switchUser(user))) return 1;
   }
   yield* sys.memory(idleBytes(flavour, options), 0);
-  let error = yield* environmentError(flavour, options);
+  let error = read.error ?? (yield* environmentError(flavour, options));
   if (options.has('initialize-insecure')) {
     error ??= yield* initializeData(flavour, options);
     if (!error) return 0;
@@ -121,30 +127,38 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   if (error) return yield* abort(flavour, ...error);
   const cluster = yield* loadCluster(folder);
   if (!cluster) return yield* abort(flavour, ...FAILURES.empty);
-  const isPrivate = start.argv.includes('--skip-networking');
+  const isPrivate = options.has('skip-networking');
+  const port = Number(options.get('port')) || 3306;
+  const hosts = isPrivate ? [] : (options.get('bind-address') ?? '*').split(',');
   yield* catchSignals(['TERM', 'INT']);
   yield* log(flavour, 'opened');
-  const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '::', 3306));
-  if (listener instanceof SysError) return yield* abort(flavour, ...FAILURES.port);
+  const listener = yield* sys.attempt(listenOn(hosts, port, '::'));
+  if (listener instanceof SysError) {
+    const reason = flavour.isMaria
+      ? `. Got error: ${numberedError(listener)}`
+      : `: ${errnoText(listener.errno)}`;
+    return yield* abort(flavour, 10262, `Can't start server: Bind on TCP/IP port${reason}`);
+  }
+  yield* sys.attempt(sys.writeFile(PORT_FILE, String(port)));
   yield* sys.keepalive(listener, {});
-  yield* log(flavour, 'ready', isPrivate ? '0' : '3306');
-  const method = methodOf(start, flavour);
-  const world = { folder, cluster, flavour, isStopping: false, method, threads: 8 };
+  yield* log(flavour, 'ready', isPrivate ? '0' : String(port));
+  const variables = yield* applyOptions(flavour, options);
+  const method = methodOf(options, flavour);
+  const world = { folder, cluster, flavour, isStopping: false, method, variables, threads: 8 };
   return { listener, clients: [], world, greets: true };
 }
 
 /** How passwords are proved, if the command line does not say otherwise. */
-function methodOf({ argv }: ProcessStart, { isMaria, version }: Flavour): Method {
-  const given = argv.find((arg) =>
-    /^--(default-authentication-plugin|authentication-policy)=/.test(arg),
-  );
+function methodOf(options: ServerOptions, { isMaria, version }: Flavour): Method {
+  const given =
+    options.get('default-authentication-plugin') ?? options.get('authentication-policy');
   const isOld = isMaria || version.startsWith('5.');
   return isOld || given?.includes('native') === true
     ? 'mysql_native_password'
     : 'caching_sha2_password';
 }
 
-function* answer(begun: World, client: Client): Sys<Turn<World>> {
+function* answer(begun: World, client: Client, others: number): Sys<Turn<World>> {
   if (client.session === undefined) return yield* greet(begun, client);
   let world = begun;
   let session = client.session as Session | Greeted;
@@ -162,7 +176,7 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
     const { body, sequence } = taken;
     if ('noise' in session) {
       const { nodename } = yield* sys.uname();
-      const entered = admit(world, client, session, body, nodename);
+      const entered = admit(world, client, session, body, nodename, others);
       reply += numbered(entered.reply, sequence + 1);
       if (!entered.session) return { world, reply, held, isOver: true };
       ({ session } = entered);
@@ -235,11 +249,12 @@ function* execution(world: World, session: Session, body: string): Sys<Done> {
 
 /** A session, or the packet that refuses it or asks on. */
 function admit(
-  { cluster, flavour, method }: World,
+  { cluster, flavour, method, variables: given }: World,
   { peer }: Client,
   { noise, login: before }: Greeted,
   body: string,
   host: string,
+  others: number,
 ): { readonly session?: Session | Greeted; readonly reply: string } {
   // A second packet has only the proof that was asked for.
   const login = before ? { ...before, secret: body, method } : readLogin(body);
@@ -248,21 +263,30 @@ function admit(
   const known = Object.hasOwn(cluster.roles, user) ? cluster.roles[user] : undefined;
   if (login.method !== method && known !== '')
     return { session: { noise, expected, login }, reply: switchTo(method, noise) };
-  if (known === undefined || secret !== secretOf(known, noise, login.method)) {
+  const variables = { ...variablesOf(flavour, host), ...given };
+  // One more connection is reserved for an administrator.
+  if (others >= Number(variables['@@max_connections']) + Number(user === 'root'))
+    return { reply: failure({ code: 1040, state: '08004', text: 'Too many connections' }) };
+  const isRight = known !== undefined && secret === secretOf(known, noise, login.method);
+  if (!isRight && given['@@skip_grant_tables'] !== 1) {
     const from = peer === '127.0.0.1' ? 'localhost' : peer;
     const using = secret === '' ? 'NO' : 'YES';
     const text = `Access denied for user '${user}'@'${from}' (using password: ${using})`;
     return { reply: failure({ code: 1045, state: '28000', text }) };
   }
+  if (database !== '' && !isAllowed(cluster, user, database))
+    return { reply: failure({ code: 1044, state: '42000', text: denied(user, database) }) };
   if (database !== '' && !Object.hasOwn(cluster.databases, database))
     return {
       reply: failure({ code: 1049, state: '42000', text: `Unknown database '${database}'` }),
     };
-  const variables = variablesOf(flavour, host);
   const session = { user, database, variables, transaction: undefined, prepared: [] };
   const enough = method === 'caching_sha2_password' && known !== '' ? ENOUGH : '';
   return { session, reply: enough + done(0) };
 }
+
+const denied = (user: string, database: string) =>
+  `Access denied for user '${user}'@'%' to database '${database}'`;
 
 interface Done {
   readonly world: World;
@@ -281,6 +305,10 @@ function* query(world: World, session: Session, text: string): Sys<Done> {
     seed: bytes.reduce((sum, byte) => sum * 256 + byte, 0),
   };
   const { user, database } = session;
+  if (/^\s*set\s+(@@)?global\b/i.test(text))
+    yield* sys.notice('mysql', 'SET GLOBAL changes only the current session.');
+  if (/^\s*create\s+user\b[^@]*@(?!\W?%)/i.test(text))
+    yield* sys.notice('mysql', "An account's host has no effect. Users can connect from anywhere.");
   const scope = { user, database, isMaria: flavour.isMaria };
   const guarded: Surroundings = {
     ...{ ...around, cluster: world.cluster },
@@ -320,14 +348,13 @@ function step(world: World, session: Session, statement: Statement, around: Surr
     if (!Object.hasOwn(cluster.databases, statement.name))
       throw new SqlError('no-database', statement.name);
     if (!isAllowed(cluster, session.user, statement.name))
-      throw said(
-        '1044',
-        `Access denied for user '${session.user}'@'%' to database '${statement.name}'`,
-      );
+      throw said('1044', denied(session.user, statement.name));
     return { world, session: { ...session, database: statement.name }, reply: done(0) };
   }
   if (statement.kind === 'set') return set(world, session, statement, around);
   if (statement.kind === 'transaction') return bounded(world, session, statement);
+  if (statement.kind === 'create-database' && !isAllowed(cluster, session.user, statement.name))
+    throw said('1044', denied(session.user, statement.name));
   const changed = changeCluster(cluster, statement);
   if (changed) {
     const isGone = statement.kind === 'drop-database' && statement.name === database;

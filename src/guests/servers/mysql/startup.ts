@@ -5,34 +5,13 @@ import { errorOf, numberedError, tryCreate } from '../privileges';
 import { newCluster } from '../sql/cluster';
 import { saveCluster } from '../sql/data-files';
 import { logError, type Flavour } from './flavour';
+import type { ServerOptions } from './server-options';
 
-export type ServerOptions = ReadonlyMap<string, string>;
 /** An error's number in MySQL 8, and its text. */
 export type StartError = readonly [code: number, text: string];
 type Check = Sys<StartError | undefined>;
 
 const INITIALIZE_US = 4 * SECOND_US;
-const INCLUDED = '/etc/mysql/conf.d';
-const DEFAULTS = ['datadir=/var/lib/mysql', 'socket=/var/run/mysqld/mysqld.sock', 'tmpdir=/tmp'];
-
-/** Reads the server's sections of the option files, and then the command line. */
-export function* readServerOptions(argv: readonly string[]): Sys<ServerOptions> {
-  const entries = yield* sys.attempt(sys.readdir(INCLUDED));
-  const included =
-    entries instanceof SysError ? [] : entries.map(({ name }) => `${INCLUDED}/${name}`);
-  let lines = DEFAULTS;
-  for (const path of ['/etc/my.cnf', '/etc/mysql/my.cnf', ...included.sort()]) {
-    const text = path.endsWith('.cnf') ? yield* sys.attempt(sys.readText(path)) : '';
-    for (const section of text instanceof SysError ? [] : text.split(/^\[/m))
-      if (/^(mysqld|mariadbd?|server)\]/.test(section)) lines = lines.concat(section.split('\n'));
-  }
-  const options = new Map<string, string>();
-  for (const line of [...lines, ...argv.slice(1)]) {
-    const [, name, value = ''] = /^[\s-]*(\w[\w-]*)\s*(?:=\s*["']?([^\s"']*))?/.exec(line) ?? [];
-    if (name !== undefined) options.set(name.replaceAll('_', '-'), value);
-  }
-  return options;
-}
 
 /** 8.0.35 is 80035. */
 const versionId = (version: string) =>
@@ -56,9 +35,6 @@ function* writeError({ isMaria }: Flavour, path: string): Check {
 
 /** Errors that stop both initialization and a normal start. */
 export function* environmentError(flavour: Flavour, options: ServerOptions): Check {
-  const removed = 'default-authentication-plugin';
-  if (!flavour.isMaria && versionId(flavour.version) >= 80400 && options.has(removed))
-    return [67, `unknown variable '${removed}=${options.get(removed)}'.`];
   const probe = flavour.isMaria ? 'ddl_recovery.log' : 'is_writable';
   return (
     (yield* writeError(flavour, `${options.get('datadir')}/${probe}`)) ??

@@ -7,6 +7,7 @@ import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { passwordFits } from '../password-hashes';
 import type { AccessRule, Location } from './settings';
 import { fillIn, isInNetwork, type Visit } from './visit';
+import { numberedError } from '../privileges';
 
 export interface Refusal {
   readonly status: number;
@@ -39,7 +40,10 @@ function* byPassword(visit: Visit): Sys<Refusal | undefined> {
   const path = file.startsWith('/') ? file : `/etc/nginx/${file}`;
   const text = yield* sys.attempt(sys.readText(path));
   if (text instanceof SysError)
-    return { status: 403, text: `open() "${path}" failed (2: No such file or directory)` };
+    return {
+      status: text.errno === 'ENOENT' ? 403 : 500,
+      text: `open() "${path}" failed (${numberedError(text)})`,
+    };
   const line = text.split('\n').find((one) => one.startsWith(`${user}:`));
   if (line === undefined) return { ...ask, text: `user "${user}" was not found in "${path}"` };
   const fits = passwordFits(

@@ -5,6 +5,7 @@
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { PACKAGED_SITE } from '../../../docker/hub';
 import { lastExec } from '../last-exec';
+import { reportIgnored, variablesMatching } from '../ignored-settings';
 
 const NAME = '/docker-entrypoint.sh';
 const FOLDER = '/docker-entrypoint.d/';
@@ -29,6 +30,8 @@ function* say(env: Env, text: string): Sys<void> {
 }
 
 function* configure(env: Env): Sys<number> {
+  const ignored = /^NGINX_(ENTRYPOINT_(WORKER|LOCAL)_|ENVSUBST_(STREAM_|FILTER))/;
+  yield* reportIgnored('nginx', variablesMatching(env, ignored));
   const files = yield* filesIn(FOLDER);
   if (files.length === 0) {
     yield* say(env, `${NAME}: No files found in ${FOLDER}, skipping configuration`);

@@ -13,13 +13,14 @@ import {
   type WaitStatus,
 } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
-import { checkBlock } from './directives';
+import { checkBlock, ignoredIn } from './directives';
 import { readSettings } from './read-settings';
 import type { Settings } from './settings';
 import { COMMAND_LINE, ConfigFault, parse, readFile, type Directive } from './syntax';
 import { ERROR_LOG, errorTime, logLine, openLog, report } from './logs';
 import { createPaths, must, touch } from './startup';
 import { numberedError } from '../privileges';
+import { reportIgnored } from '../ignored-settings';
 
 const CONFIG = '/etc/nginx/nginx.conf';
 
@@ -69,6 +70,7 @@ function* readConfig(file: string, args: readonly string[]): Sys<Settings> {
     throw new ConfigFault(`not simulated: nginx: the directive "${absent}"`);
   if (!main.some(({ name }) => name === 'events'))
     throw new ConfigFault('no "events" section in configuration');
+  yield* reportIgnored('nginx', [...args.filter((arg) => /^-[pe]$/.test(arg)), ...ignoredIn(main)]);
   // Frozen settings are shared by the master, its workers and their checkpoints.
   return deepFreeze(yield* readSettings(main));
 }

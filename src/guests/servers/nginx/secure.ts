@@ -1,5 +1,5 @@
 /** Certificates: `ssl_certificate` and its key, and whom `proxy_ssl_verify` trusts, read at the start (`ngx_http_ssl_module.c`, `ngx_event_openssl.c`). */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
 import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
 import { isOn, valueIn, type ProxyTls, type Scopes } from './settings';
 import { ConfigFault, faultAt, type Directive } from './syntax';
@@ -49,8 +49,9 @@ function* readPem(file: string, what: string): Sys<string> {
   const path = pathOf(file);
   const text = yield* sys.attempt(sys.readText(path));
   if (!(text instanceof SysError)) return text;
+  const isDenied = text.errno === 'EACCES';
   throw new ConfigFault(
-    `cannot load ${what} "${path}": BIO_new_file() failed (SSL: error:80000002:system library::` +
-      `No such file or directory:calling fopen(${path}, r) error:10000080:BIO routines::no such file)`,
+    `cannot load ${what} "${path}": BIO_new_file() failed (SSL: error:8000000${isDenied ? 'D' : '2'}:system library::` +
+      `${errnoText(text.errno)}:calling fopen(${path}, r) error:${isDenied ? '10080002:BIO routines::system lib' : '10000080:BIO routines::no such file'})`,
   );
 }

@@ -9,7 +9,7 @@ import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kerne
 import { ask, connectTo, type Target } from './connection';
 import type { DumpOptions } from './dump-text';
 import { splitOptions, targetOf, type Given, type OptionWords } from './psql-options';
-import { connectionError } from './psql-session';
+import { fileError, connectionError } from './psql-session';
 import { psql } from './psql';
 
 const CONNECTION = { username: 'U', host: 'h', port: 'p', dbname: 'd' };
@@ -128,7 +128,7 @@ function* put({ name, all }: Called, text: string): Sys<number> {
   }
   const done = yield* sys.attempt(sys.writeFile(file, text));
   if (!(done instanceof SysError)) return 0;
-  const why = done.errno === 'EACCES' ? 'Permission denied' : 'No such file or directory';
+  const why = fileError(done);
   yield* sys.write(2, `${name}: error: could not open output file "${file}": ${why}\n`);
   return 1;
 }
@@ -191,7 +191,7 @@ export function* pgRestore(start: ProcessStart): Sys<number> {
     return 1;
   };
   if (bytes instanceof SysError)
-    return yield* complain(`could not open input file "${file}": No such file or directory`);
+    return yield* complain(`could not open input file "${file}": ${fileError(bytes)}`);
   const text = decodeUtf8(bytes);
   if (!text.startsWith(MAGIC)) {
     const isText = text.startsWith('--\n-- PostgreSQL');

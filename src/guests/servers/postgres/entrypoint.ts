@@ -4,7 +4,9 @@
  */
 import { MILLISECOND_US, wordTable } from '../../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { fileEnv } from '../file-env';
+import { fileEnv, fileEnvError } from '../file-env';
+import { reportIgnored, variablesMatching } from '../ignored-settings';
+import { SCRIPTS, runInitScripts } from '../init-scripts';
 import { scriptStep } from '../privileges';
 import { initdbError, majorOf, oldDatabases, prepareDirectories } from './data-directory';
 import { newCluster } from '../sql/cluster';
@@ -18,8 +20,8 @@ import {
   initdbText,
   oldDatabasesText,
 } from './entrypoint-text';
+import { LOCAL_RULES } from './configuration';
 
-const SCRIPTS = '/docker-entrypoint-initdb.d';
 /** What initdb needs. */
 const INITDB_US = 1_400_000;
 
@@ -45,7 +47,7 @@ function* prepare(start: ProcessStart, args: readonly string[]): Sys<number> {
   const { env } = start;
   const settings = yield* settingsOf(env);
   if (typeof settings === 'string') {
-    yield* sys.write(2, `error: ${settings}\n`);
+    yield* sys.write(2, settings);
     return 1;
   }
   const folder = env['PGDATA'] ?? '/var/lib/postgresql/data';
@@ -66,16 +68,23 @@ function* prepare(start: ProcessStart, args: readonly string[]): Sys<number> {
   if (settings.isTrusting)
     yield* sys.write(2, 'POSTGRES_HOST_AUTH_METHOD' in start.env ? TRUST_WARNING : OPEN_WARNING);
   if (!(yield* scriptStep('ls', `${SCRIPTS}/`, sys.readdir(SCRIPTS)))) return 2;
-  return yield* initialize(start, args, settings, folder);
+  const ignored = settings.isTrusting ? /^POSTGRES_INITDB_/ : /^POSTGRES_(INITDB|HOST_AUTH)_/;
+  yield* reportIgnored('postgres', variablesMatching(env, ignored));
+  const exported = {
+    POSTGRES_USER: settings.user,
+    POSTGRES_DB: settings.database,
+    POSTGRES_PASSWORD: settings.password,
+  };
+  return yield* initialize({ ...start, env: { ...env, ...exported } }, args, settings, folder);
 }
 
 function* settingsOf(env: ProcessStart['env']): Sys<Settings | string> {
   const password = yield* fileEnv(env, 'POSTGRES_PASSWORD');
-  if ('wrong' in password) return exclusive(password.wrong);
+  if ('wrong' in password) return fileEnvError(password.wrong, 21);
   const user = yield* fileEnv(env, 'POSTGRES_USER', 'postgres');
-  if ('wrong' in user) return exclusive(user.wrong);
+  if ('wrong' in user) return fileEnvError(user.wrong, 21);
   const database = yield* fileEnv(env, 'POSTGRES_DB', user.value);
-  if ('wrong' in database) return exclusive(database.wrong);
+  if ('wrong' in database) return fileEnvError(database.wrong, 21);
   return {
     password: password.value,
     user: user.value,
@@ -95,9 +104,6 @@ function asksForPassword(version: string): boolean {
   if (series.startsWith('9.') && !Object.hasOwn(ASKING, series)) return false;
   return Number(release) >= (ASKING[series] ?? 0);
 }
-
-const exclusive = (text: string) =>
-  text.startsWith('both') ? `${text} (but are exclusive)` : text;
 
 function* initialize(
   start: ProcessStart,
@@ -122,7 +128,7 @@ function* initialize(
   const method = isTrusting ? 'trust' : 'scram-sha-256';
   yield* sys.writeFile(
     `${folder}/pg_hba.conf`,
-    `local all all trust\nhost all all 127.0.0.1/32 trust\n\nhost all all all ${method}\n`,
+    `${LOCAL_RULES}host all all all ${method}\n`,
     0o600,
   );
   yield* saveCluster(
@@ -133,7 +139,13 @@ function* initialize(
   yield* sys.write(2, says.warning);
   yield* sys.write(1, says.hint);
   yield* sys.write(1, 'waiting for server to start....');
-  const server = yield* spawn(start, [...args, '-c', 'listen_addresses=']);
+  const server = yield* spawn(start, [
+    ...args,
+    '-c',
+    'listen_addresses=',
+    '-p',
+    start.env['PGPORT'] || '5432',
+  ]);
   if (!(yield* untilReady(start, user, server))) {
     yield* sys.write(1, ' stopped waiting\n');
     yield* sys.write(2, 'pg_ctl: could not start server\nExamine the log output.\n');
@@ -144,12 +156,20 @@ function* initialize(
   if (database !== 'postgres')
     yield* run(start, [...psql, '--dbname', 'postgres', '-c', `CREATE DATABASE "${database}"`]);
   yield* sys.write(1, '\n');
-  const code = yield* runScripts(start, [...psql, '--dbname', database]);
+  if ((yield* sys.readdir(SCRIPTS)).length === 0)
+    yield* sys.write(1, `\n/usr/local/bin/docker-entrypoint.sh: ignoring ${SCRIPTS}/*\n\n`);
+  const code = yield* runInitScripts(start, {
+    files: /\.sql(\.(gz|xz|zst))?$/,
+    input: '-f',
+    line: 177,
+    client: 'PGHOST= psql -v ON_ERROR_STOP=1 -w -U "$POSTGRES_USER" -d "$POSTGRES_DB"',
+    say: (text) => sys.write(1, `${text}\n`),
+  });
+  if (code !== 0) return code;
   yield* sys.write(1, 'waiting for server to shut down....');
   yield* sys.kill(server, 'INT');
   yield* sys.waitpid(server);
   yield* sys.write(1, ' done\nserver stopped\n');
-  if (code !== 0) return code;
   yield* sys.write(1, PROGRESS.complete);
   return 0;
 }
@@ -161,23 +181,4 @@ function* untilReady(start: ProcessStart, user: string, server: number): Sys<boo
     if (yield* sys.waitpidNow(server)) return false;
   }
   return true;
-}
-
-function* runScripts(start: ProcessStart, psql: readonly string[]): Sys<number> {
-  const name = '/usr/local/bin/docker-entrypoint.sh';
-  const files = (yield* sys.readdir(SCRIPTS)).map((entry) => entry.name).sort();
-  if (files.length === 0) yield* sys.write(1, `\n${name}: ignoring ${SCRIPTS}/*\n\n`);
-  for (const file of files) {
-    const path = `${SCRIPTS}/${file}`;
-    const isScript = file.endsWith('.sh');
-    if (!isScript && !file.endsWith('.sql')) {
-      yield* sys.write(1, `${name}: ignoring ${path}\n\n`);
-      continue;
-    }
-    yield* sys.write(1, `${name}: running ${path}\n`);
-    const code = yield* run(start, isScript ? ['sh', path] : [...psql, '-f', path]);
-    yield* sys.write(1, '\n\n');
-    if (code !== 0) return code;
-  }
-  return 0;
 }

@@ -1,6 +1,6 @@
 /** What psql knows while it works, and how it asks the server. */
 import { decodeUtf8 } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { answer, type Answer, type ConnectFailure, type Target } from './connection';
 import type { Format } from './psql-options';
 import { errorText, resultText } from './psql-print';
@@ -53,9 +53,7 @@ export function* say({ source }: Psql, text: string): Sys<void> {
   );
 }
 
-export const fileError = ({ errno }: SysError) =>
-  ({ EACCES: 'Permission denied', EISDIR: 'Is a directory' })[errno as string] ??
-  'No such file or directory';
+export const fileError = ({ errno }: SysError) => errnoText(errno);
 
 /** In place of a descriptor. */
 export const NOT_CONNECTED = -1;
@@ -166,7 +164,7 @@ End with a backslash and a period on a line by itself, or an EOF signal.
 export function connectionError({ host, port }: Target, why: ConnectFailure): string {
   const isHere = host === '127.0.0.1';
   const place = isHere
-    ? 'connection to server on socket "/var/run/postgresql/.s.PGSQL.5432" failed'
+    ? `connection to server on socket "/var/run/postgresql/.s.PGSQL.${port}" failed`
     : `connection to server at "${host}", port ${port} failed`;
   if (why === 'unknown-host')
     return `could not translate host name "${host}" to address: Name does not resolve`;

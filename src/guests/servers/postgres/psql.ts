@@ -6,7 +6,7 @@ import { scriptText } from './encoding';
 import { command, shellOut, type Verdict } from './psql-commands';
 import { optionsOf, type Options } from './psql-options';
 import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script';
-import { connectionError, runText, say, type Psql, type Source } from './psql-session';
+import { fileError, connectionError, runText, say, type Psql, type Source } from './psql-session';
 
 /** `given` is read in place of standard input. */
 export function* psql(start: ProcessStart, given?: string): Sys<number> {
@@ -54,8 +54,13 @@ function* actions(session: Psql, { actions: all, isSingle }: Options): Sys<numbe
   for (const [kind, value] of all) {
     if (kind === 'file') {
       const verdict = yield* include(session, value);
-      if (verdict === 'missing') {
-        yield* sys.write(2, `psql: error: ${value}: No such file or directory\n`);
+      if (verdict instanceof SysError) {
+        yield* sys.write(
+          2,
+          verdict.errno === 'EISDIR'
+            ? `psql:${value}: error: could not read from input file: Is a directory\n`
+            : `psql: error: ${value}: ${fileError(verdict)}\n`,
+        );
         return 1;
       }
       code = codeOf(verdict);
@@ -79,9 +84,9 @@ function* single(session: Psql, text: string): Sys<boolean> {
   return piece.kind === 'open' || (yield* act(session, piece)) !== 'failed';
 }
 
-function* include(session: Psql, file: string): Sys<Verdict | 'missing'> {
+function* include(session: Psql, file: string): Sys<Verdict | SysError> {
   const bytes = yield* sys.attempt(file === '-' ? sys.readAll(0) : sys.readFile(file));
-  if (bytes instanceof SysError) return 'missing';
+  if (bytes instanceof SysError) return bytes;
   const { source } = session;
   session.source = sourceOf(scriptText(bytes), file === '-' ? '<stdin>' : file);
   const verdict = yield* script(session);
@@ -149,8 +154,8 @@ function* act(session: Psql, piece: Exclude<Piece, { kind: 'open' }>): Sys<Verdi
     const isBeside = name.includes('r') && !given.startsWith('/') && source.file !== undefined;
     const file = isBeside ? source.file.replace(/[^/]*$/, '') + given : given;
     const verdict = yield* includeAgain(session, file);
-    if (verdict !== 'missing') return verdict;
-    yield* say(session, `error: ${args[0]}: No such file or directory`);
+    if (!(verdict instanceof SysError)) return verdict;
+    yield* say(session, `error: ${args[0]}: ${fileError(verdict)}`);
     return 'failed';
   }
   const verdict = yield* command(session, name, args, buffer);
@@ -164,7 +169,7 @@ function* act(session: Psql, piece: Exclude<Piece, { kind: 'open' }>): Sys<Verdi
 /** Files may name each other in a circle. */
 const FILES_MAX = 50;
 
-function* includeAgain(session: Psql, file: string): Sys<Verdict | 'missing'> {
+function* includeAgain(session: Psql, file: string): Sys<Verdict | SysError> {
   const depth = Number(session.variables[' depth'] ?? 0) + 1;
   if (depth > FILES_MAX) {
     yield* say(session, `error: ${file}: Too many open files`);
@@ -197,7 +202,7 @@ function* copy(session: Psql, line: string): Sys<Verdict> {
   }
   const rows = yield* sys.attempt(sys.readFile(file));
   if (rows instanceof SysError) {
-    yield* say(session, `error: ${file}: No such file or directory`);
+    yield* say(session, `error: ${file}: ${fileError(rows)}`);
     return 'failed';
   }
   const { source } = session;

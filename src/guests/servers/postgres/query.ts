@@ -50,6 +50,11 @@ export function* query(world: World, begun: Session, given: string, isRaw = fals
     if (parts.length === 0) progress = { ...progress, reply: message('I', '') };
     for (const { part, statement } of parts) {
       ({ at } = part);
+      if (statement.kind === 'plain' && statement.tag === 'ALTER SYSTEM')
+        yield* sys.notice(
+          'postgres',
+          'ALTER SYSTEM has no effect. Use postgresql.conf or -c instead.',
+        );
       isCommit = statement.kind === 'transaction' && statement.does === 'commit';
       if (
         statement.kind === 'copy' &&

@@ -6,7 +6,14 @@
  */
 import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
-import { converse, unpacked, type Client, type SocketServer, type Turn } from '../socket-server';
+import {
+  converse,
+  listenOn,
+  unpacked,
+  type Client,
+  type SocketServer,
+  type Turn,
+} from '../socket-server';
 import { loadCluster } from '../sql/data-files';
 import { timeText } from '../time-text';
 import {
@@ -26,7 +33,7 @@ import {
 import { EXTENDED, extended } from './extended';
 import { copied, log, query, type Done } from './query';
 import { leave, newSession, type Session, type World } from './session';
-import { errorOf } from '../privileges';
+import { readConfiguration } from './configuration';
 import { SOCKETS, createLockFile, openDataDirectory } from './data-directory';
 
 /** Approximate memory use of an idle server. */
@@ -69,38 +76,35 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   }
   const folder = start.env['PGDATA'] ?? '/var/lib/postgresql/data';
   const cluster = yield* loadCluster(folder);
+  const settings = yield* readConfiguration(start, folder, version);
+  if (typeof settings === 'number') return settings;
   if (!cluster) {
-    const place = `"${folder}/postgresql.conf"`;
-    yield* sys.write(2, `postgres: could not access the server configuration file ${place}: `);
-    const error = yield* errorOf(sys.readFile(`${folder}/postgresql.conf`));
-    yield* sys.write(2, `${errnoText(error?.errno ?? 'ENOENT')}\n`);
+    yield* sys.write(2, 'postgres: could not find the database system\n');
     return 2;
   }
+  const { port, listen_addresses: addresses = '' } = settings;
   const lockFiles = [`${folder}/postmaster.pid`];
   const hasCrashed = yield* sys.exists(lockFiles[0]!);
   if (!(yield* openDataDirectory(folder, version.replace(/^\S+ | on .*/g, '')))) return 1;
   yield* sys.memory(IDLE_BYTES, 0);
-  // The entry script sets the database up with a server that only the machine itself reaches.
-  const isPrivate = start.argv.includes('listen_addresses=');
+  const listed = addresses.replace('*', '0.0.0.0,::').replace('localhost', '127.0.0.1');
+  const hosts = listed.match(/[^\s,]+/g) ?? [];
   yield* catchSignals(['TERM', 'INT', 'QUIT']);
   yield* log(`starting ${version}`);
-  const listener = yield* sys.attempt(sys.listen(isPrivate ? '127.0.0.1' : '*', 5432));
+  const listener = yield* sys.attempt(listenOn(hosts, Number(port)));
   if (listener instanceof SysError) {
-    yield* log('could not bind IPv4 address "0.0.0.0": Address in use');
+    yield* log(`could not bind IPv4 address "${hosts[0]}": ${errnoText(listener.errno)}`);
     yield* log('could not create any TCP/IP sockets', 'FATAL');
     return 1;
   }
-  const idle = /tcp.keepalives.idle=(\d+)/.exec(start.argv.join(' '))?.[1];
-  yield* sys.keepalive(listener, { time: Number(idle ?? 0) });
-  if (!isPrivate) {
-    yield* log('listening on IPv4 address "0.0.0.0", port 5432');
-    yield* log('listening on IPv6 address "::", port 5432');
-  }
-  const sockets = /unix_socket_directories=['"]?([^\s'"]*)/.exec(start.argv.join(' '))?.[1];
+  yield* sys.keepalive(listener, { time: Number(settings['tcp_keepalives_idle'] ?? 0) });
+  for (const host of hosts)
+    yield* log(`listening on IPv${host.includes(':') ? 6 : 4} address "${host}", port ${port}`);
+  const sockets = settings['unix_socket_directories'];
   for (const directory of (sockets ?? SOCKETS).split(',').filter((path) => path !== '')) {
-    lockFiles.push(`${directory}/.s.PGSQL.5432.lock`);
+    lockFiles.push(`${directory}/.s.PGSQL.${port}.lock`);
     if (!(yield* createLockFile(lockFiles.at(-1)!))) return 1;
-    yield* log(`listening on Unix socket "${directory}/.s.PGSQL.5432"`);
+    yield* log(`listening on Unix socket "${directory}/.s.PGSQL.${port}"`);
   }
   const { unixUs } = yield* sys.clock();
   if (hasCrashed)
@@ -108,7 +112,7 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   else yield* log(`database system was shut down at ${timeText(unixUs).slice(0, 19)} UTC`);
   yield* log('database system is ready to accept connections');
   const world = { cluster, folder, lockFiles, version, sessions: 0, open: [], notifications: [] };
-  return { listener, clients: [], world };
+  return { listener, clients: [], world: { ...world, settings } };
 }
 
 const AS_ROOT = `"root" execution of the PostgreSQL server is not permitted.
@@ -121,15 +125,15 @@ more information on how to properly start the server.
  * Copies of the machine share what is frozen. Transactions tell what has changed by its being another object, so
  * they have to be shared with the cluster.
  */
-function* answer(world: World, client: Client): Sys<Turn<World>> {
-  const turn = yield* answerMessages(world, client);
+function* answer(world: World, client: Client, others: number): Sys<Turn<World>> {
+  const turn = yield* answerMessages(world, client, others);
   Object.freeze(turn.world.cluster);
   for (const { transaction } of turn.world.open) Object.freeze(transaction);
   Object.freeze((turn.session as Session | undefined)?.transaction);
   return turn;
 }
 
-function* answerMessages(begun: World, client: Client): Sys<Turn<World>> {
+function* answerMessages(begun: World, client: Client, others: number): Sys<Turn<World>> {
   let world = begun;
   let session = client.session as Session | undefined;
   let { held } = client;
@@ -149,7 +153,11 @@ function* answerMessages(begun: World, client: Client): Sys<Turn<World>> {
       if (code === SSL_REQUEST) reply += 'N';
       if (code !== PROTOCOL) continue;
       world = { ...world, sessions: world.sessions + 1 };
-      session = startSession(body, world.sessions);
+      session = { ...startSession(body, world.sessions), settings: world.settings };
+      if (others >= Number(world.settings['max_connections'] ?? 100)) {
+        reply += yield* fatal('53300', 'sorry, too many clients already');
+        return { world, reply, held, isOver: true };
+      }
       // pg_hba.conf trusts who is on the machine itself.
       const isOpen = client.peer === '127.0.0.1' || world.cluster.roles[session.user] === '';
       if (!isOpen) reply += PASSWORD_WANTED;
@@ -210,11 +218,13 @@ function startSession(body: string, id: number): Session {
   return newSession(id, user, database);
 }
 
-function* refuse({ user }: Session): Sys<string> {
-  const text = `password authentication failed for user "${user}"`;
+function* fatal(code: string, text: string): Sys<string> {
   yield* log(text, 'FATAL');
-  return errorMessage({ S: 'FATAL', C: '28P01', M: text });
+  return errorMessage({ S: 'FATAL', C: code, M: text });
 }
+
+const refuse = ({ user }: Session) =>
+  fatal('28P01', `password authentication failed for user "${user}"`);
 
 function* letIn(world: World, { user, database }: Session): Sys<string> {
   const { databases, roles } = world.cluster;
@@ -223,10 +233,7 @@ function* letIn(world: World, { user, database }: Session): Sys<string> {
     : Object.hasOwn(databases, database)
       ? undefined
       : `database "${database}" does not exist`;
-  if (missing !== undefined) {
-    yield* log(missing, 'FATAL');
-    return errorMessage({ S: 'FATAL', C: '3D000', M: missing });
-  }
+  if (missing !== undefined) return yield* fatal('3D000', missing);
   const number = world.version.split(' ')[1]!;
   const facts = {
     server_version: number,

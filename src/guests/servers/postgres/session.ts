@@ -20,6 +20,7 @@ export interface Notification {
   readonly pid: number;
 }
 export interface World {
+  readonly settings: Settings;
   readonly cluster: Cluster;
   readonly folder: string;
   /** Removed on a clean shutdown. */

@@ -301,7 +301,11 @@ function setOption(progress: Progress, { name, value }: Of<'set-option'>): Progr
       : value === null
         ? without(session.settings, name)
         : withEntry(session.settings, name, value);
-  return { ...progress, session: { ...session, settings }, reply: done(tag) };
+  return {
+    ...progress,
+    session: { ...session, settings: { ...world.settings, ...settings } },
+    reply: done(tag),
+  };
 }
 
 /** Settings, and psql's own questions. */

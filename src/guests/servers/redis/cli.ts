@@ -285,7 +285,7 @@ class Client {
   *evaluate(path: string, args: readonly string[]): Sys<number> {
     const source = yield* sys.attempt(sys.readText(path));
     if (source instanceof SysError) {
-      yield* sys.write(2, `Can't open file '${path}': No such file or directory\n`);
+      yield* sys.write(2, `Can't open file '${path}': ${errnoText(source.errno)}\n`);
       return 1;
     }
     const at = args.indexOf(',');

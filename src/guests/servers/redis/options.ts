@@ -1,11 +1,13 @@
 /** The options of redis-server and its configuration file. */
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
 import { Dict } from './dict';
 import { isSetting, readSetting } from './settings';
 import { splitLine } from './words';
+import { reportIgnored } from '../ignored-settings';
+import { errorOf } from '../privileges';
 
-/** Directives that are no settings, and change nothing here. */
-const QUIET = new Set(['locale-collate', 'loadmodule', 'user', 'rename-command', 'include']);
+/** Directives that aren't settings. They raise a notice. */
+const IGNORED = new Set(['loadmodule', 'user', 'rename-command', 'include']);
 
 export interface Options {
   readonly settings: Dict<string>;
@@ -40,16 +42,19 @@ export function* readOptions(args: readonly string[], version: string): Sys<Opti
   if (hasFile) {
     const text = yield* sys.attempt(sys.readText(path));
     const whole = path.startsWith('/') ? path : `${yield* sys.getcwd()}/${path}`.replace('//', '/');
-    if (text instanceof SysError)
-      return { text: `Fatal error, can't open config file '${whole}': No such file or directory` };
-    lines = text.split('\n').map((own, i) => ({ number: i + 1, text: own.trim() }));
+    // Docker creates a directory for a missing bind source. Redis opens it and reads nothing.
+    if (text instanceof SysError && text.errno !== 'EISDIR')
+      return { text: `Fatal error, can't open config file '${whole}': ${errnoText(text.errno)}` };
+    if (typeof text === 'string')
+      lines = text.split('\n').map((own, i) => ({ number: i + 1, text: own.trim() }));
   }
   const all = [...lines, ...linesOf(args.slice(Number(hasFile)), lines.length + 2)];
+  const ignored: string[] = [];
   let settings = Dict.ordered<string>();
   for (const { number, text } of all) {
     if (text === '' || text.startsWith('#')) continue;
     const words = splitLine(text) ?? [];
-    const fault = faultOf(words);
+    const fault = faultOf(words) ?? (yield* pathFault(words));
     if (fault !== undefined)
       return {
         text:
@@ -58,18 +63,28 @@ export function* readOptions(args: readonly string[], version: string): Sys<Opti
       };
     const [name = '', ...values] = words;
     const key = name.toLowerCase();
-    if (QUIET.has(key)) continue;
+    if (IGNORED.has(key)) ignored.push(key);
+    if (!isSetting(key)) continue;
     const value = values.join(' ');
     const isMore = key === 'save' && value !== '' && (settings.get('save') ?? '') !== '';
     const read = readSetting(key, value) as { readonly value: string };
     settings = settings.with(key, isMore ? `${settings.get('save')!} ${value}` : read.value);
   }
+  yield* reportIgnored('redis', ignored);
   return { settings, hasFile, isPlain: args.length === 0 };
+}
+
+/** Redis enters `dir` and tries `logfile` while it reads the configuration. */
+function* pathFault([name, path = '']: readonly string[]): Sys<string | undefined> {
+  if (path === '' || (name !== 'dir' && name !== 'logfile')) return undefined;
+  const mode = { write: true, append: true, create: true };
+  const error = yield* errorOf(name === 'dir' ? sys.chdir(path) : sys.open(path, mode, 0o644));
+  return error && `${name === 'dir' ? '' : "Can't open the log file: "}${errnoText(error.errno)}`;
 }
 
 function faultOf([name = '', ...values]: readonly string[]): string | undefined {
   const key = name.toLowerCase();
-  if (QUIET.has(key)) return undefined;
+  if (IGNORED.has(key)) return undefined;
   if (/^(replicaof|slaveof)$/.test(key)) return 'not simulated: replication';
   if (!isSetting(key)) return 'Bad directive or wrong number of arguments';
   if (values.length === 0) return 'wrong number of arguments';

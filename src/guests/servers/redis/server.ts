@@ -1,15 +1,23 @@
 /** redis-server: its log, its clients, and when it writes its files. */
 import { MONTH_NAMES } from '../../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
-import { converse, type Client, type SocketServer, type Turn } from '../socket-server';
+import {
+  converse,
+  listenOn,
+  type Job,
+  type Client,
+  type SocketServer,
+  type Turn,
+} from '../socket-server';
 import { Dict } from './dict';
 import { readOptions, type Options } from './options';
 import { EMPTY, keepCommands, load, loadErrors, rewriteLog, saveSnapshot } from './persistence';
 import { requestOf, parseCommand } from './protocol';
 import { Talk, type Session } from './session';
-import { settingOf } from './settings';
+import { ignoredSettings, settingOf } from './settings';
 import type { World } from './work';
+import { reportIgnored } from '../ignored-settings';
 
 export function* redisServer(start: ProcessStart): Sys<number> {
   const version = start.env['REDIS_VERSION'] ?? '7.2.3';
@@ -33,8 +41,39 @@ export function* redisServer(start: ProcessStart): Sys<number> {
     if (typeof begun === 'number') return begun;
     server = begun;
   }
-  const { server: ended } = yield* converse(server, answer, start.resume !== undefined, leave);
-  return yield* end(ended.world);
+  for (let resumed = start.resume !== undefined; ; resumed = false) {
+    ({ server } = yield* converse<World>(server, answer, resumed, leave, PERIODIC_SAVE));
+    if (yield* end(server.world)) return 0;
+  }
+}
+
+/** The `save` point that is reached first. Without changes there is none, so an idle server sets no timer. */
+function nextSavePoint(world: World): { atUs: number; text: string } | undefined {
+  const retryAt = world.saveFailed === true ? (world.triedAt ?? 0) + RETRY_MS : 0;
+  return [...settingOf(world, 'save').matchAll(/(\d+) (\d+)/g)]
+    .filter(([, , changes]) => world.changes >= Number(changes))
+    .map(([, seconds, changes]) => ({
+      atUs: Math.max(world.savedAt + (Number(seconds) + 1) * 1000, retryAt) * 1000,
+      text: `${changes} changes in ${seconds} seconds. Saving...`,
+    }))
+    .sort((a, b) => a.atUs - b.atUs)[0];
+}
+const RETRY_MS = 6000;
+
+const PERIODIC_SAVE: Job<World> = {
+  dueAtUs: (world) => nextSavePoint(world)?.atUs ?? Infinity,
+  *run(world) {
+    yield* say('M', '*', nextSavePoint(world)!.text);
+    return yield* backgroundSave(world);
+  },
+};
+
+function* backgroundSave(world: World): Sys<World> {
+  yield* say('M', '*', 'Background saving started by pid 20');
+  const saved = yield* saveSnapshot(world, (mark, text) => say('C', mark, text, 20));
+  if (saved.saveFailed === true) yield* say('M', '#', 'Background saving error');
+  else yield* say('M', '*', 'Background saving terminated with success');
+  return { ...saved, triedAt: Math.floor((yield* sys.clock()).unixUs / 1000) };
 }
 
 /** Time for the server to listen, which the real one takes before it leaves. */
@@ -49,17 +88,21 @@ function* detach({ argv, env }: ProcessStart): Sys<number> {
   return 0;
 }
 
-function* end(world: World): Sys<number> {
+/** Returns false if the server keeps running, because it can't save its data. */
+function* end(world: World): Sys<boolean> {
   if (world.isEnding === undefined) yield* say('M', '*', 'Received SIGTERM scheduling shutdown...');
   yield* say('M', '*', 'User requested shutdown...');
   if (settingOf(world, 'appendonly') === 'yes')
     yield* say('M', '*', 'Calling fsync() on the AOF file.');
   if (settingOf(world, 'save') !== '' && world.isEnding !== 'unsaved') {
     yield* say('M', '*', 'Saving the final RDB snapshot before exiting.');
-    yield* saveSnapshot(world, sayAsServer);
+    if ((yield* saveSnapshot(world, sayAsServer)).saveFailed === true) {
+      yield* say('M', '#', "Error trying to save the DB, can't exit.");
+      return false;
+    }
   }
   yield* say('M', markOf(world.version), 'Redis is now ready to exit, bye bye...');
-  return 0;
+  return true;
 }
 
 const isNewer = (version: string) => Number(version.split('.').slice(0, 2).join('.')) >= 7.2;
@@ -86,9 +129,11 @@ function* begin(version: string, options: Options): Sys<SocketServer<World> | nu
   else yield* say('C', mark, 'Configuration loaded');
   yield* say('M', '*', 'monotonic clock: POSIX clock_gettime');
   const port = Number(settingOf(world, 'port'));
-  const listener = yield* sys.attempt(sys.listen('*', port));
+  yield* reportIgnored('redis', ignoredSettings(world));
+  const hosts = settingOf(world, 'bind').split(' ');
+  const listener = yield* sys.attempt(listenOn(hosts, port));
   if (listener instanceof SysError) {
-    const place = `tcp *:${port}: bind: Address already in use`;
+    const place = `${hosts[0]}:${port}: bind: ${errnoText(listener.errno)}`;
     yield* say('M', '#', `Warning: Could not create server TCP listening socket ${place}`);
     return 1;
   }
@@ -96,8 +141,6 @@ function* begin(version: string, options: Options): Sys<SocketServer<World> | nu
   if (time > 0) yield* sys.keepalive(listener, { time, intvl: time / 3, probes: 3 });
   yield* say('M', '*', `Running mode=standalone, port=${port}.`);
   yield* say('M', mark, 'Server initialized');
-  const folder = options.settings.get('dir');
-  if (folder !== undefined) yield* sys.attempt(sys.chdir(folder));
   const errors = yield* loadErrors(world);
   for (const text of errors) yield* say('M', '#', text);
   if (errors.length > 0) return 1;
@@ -106,9 +149,9 @@ function* begin(version: string, options: Options): Sys<SocketServer<World> | nu
   return { listener, clients: [], world: loaded };
 }
 
-function* say(role: 'C' | 'M', mark: string, text: string): Sys<void> {
+function* say(role: 'C' | 'M', mark: string, text: string, child?: number): Sys<void> {
   const { unixUs } = yield* sys.clock();
-  const pid = yield* sys.getpid();
+  const pid = child ?? (yield* sys.getpid());
   const at = new Date(Math.floor(unixUs / 1000));
   const iso = at.toISOString();
   const stamp = `${iso.slice(8, 10)} ${MONTH_NAMES[at.getUTCMonth()]!} ${iso.slice(0, 4)} ${iso.slice(11, 23)}`;
@@ -136,7 +179,14 @@ function arrived(world: World, client: Client, now: number): readonly [World, Se
   ];
 }
 
+const DENIED =
+  'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user. In this mode connections are only accepted from the loopback interface.';
+
 function* answer(begun: World, client: Client): Sys<Turn<World>> {
+  const isProtected =
+    settingOf(begun, 'protected-mode') === 'yes' && !settingOf(begun, 'requirepass');
+  if (isProtected && !/^(127\.|::1$)/.test(client.peer))
+    return { world: begun, reply: `-${DENIED}\r\n`, held: '', isOver: true };
   const { unixUs } = yield* sys.clock();
   const now = Math.floor(unixUs / 1000);
   const known = client.session as Session | undefined;
@@ -152,7 +202,10 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
     else if (parsed.words.length > 0) talk.hear(parsed.words);
   }
   if (talk.waiting) held = requestOf(talk.waiting) + held;
+  const appends = (own: World) => settingOf(own, 'appendonly') === 'yes';
+  if (appends(talk.world) && !appends(begun)) talk.wish ??= 'rewrite';
   let next = yield* kept(talk);
+  if (next.settings !== begun.settings) yield* reportIgnored('redis', ignoredSettings(next));
   if (talk.wish === 'save' && next.saveFailed) {
     // A failed SAVE returns an error, but doesn't block writes as a failed BGSAVE does.
     talk.reply = talk.reply.replace(/\+OK\r\n$/, '-ERR\r\n');
@@ -171,8 +224,8 @@ function* kept({ world, changes, wish }: Talk): Sys<World> {
   if (changes.length > 0 && settingOf(world, 'appendonly') === 'yes')
     yield* keepCommands(world, changes);
   if (wish === 'rewrite') yield* rewriteLog(world);
-  if (wish === 'save-aside') yield* say('M', '*', 'Background saving started by pid 20');
-  if (wish === 'save' || wish === 'save-aside') return yield* saveSnapshot(world, sayAsServer);
+  if (wish === 'save-aside') return yield* backgroundSave(world);
+  if (wish === 'save') return yield* saveSnapshot(world, sayAsServer);
   if (wish === 'end' || wish === 'end-unsaved') {
     yield* sys.kill(yield* sys.getpid(), 'TERM');
     return { ...world, isEnding: wish === 'end' ? 'saved' : 'unsaved' };

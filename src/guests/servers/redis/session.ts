@@ -138,7 +138,8 @@ export class Talk {
     if (this.world.commands % 256 === 0) work.sweep();
     const settled = settledArgs(work, words);
     const reply = execute(work, settled);
-    if (work.changed?.length !== 0 && refusesWrites(this.world)) this.say(MISCONF);
+    if ((work.changed?.length !== 0 || words[0] === 'PING') && refusesWrites(this.world))
+      this.say(MISCONF);
     else if (!isBlocked(reply)) this.finish(work, words, reply);
     else {
       const { until = reply.blockMs === 0 ? Infinity : this.now + reply.blockMs } = this.session;

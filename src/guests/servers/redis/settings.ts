@@ -50,6 +50,7 @@ const NEW = `
   replica-ignore-maxmemory yes; replica-lazy-flush no; replica-priority 100;
   replica-read-only yes; replica-serve-stale-data yes; replicaof; requirepass;
   sanitize-dump-payload no; save 3600 1 300 100 60 10000; server_cpulist;
+  set-max-listpack-entries 128; set-max-listpack-value 64; locale-collate;
   set-max-intset-entries 512; set-proc-title yes; shutdown-on-sigint default;
   shutdown-on-sigterm default; shutdown-timeout 10; slave-announce-ip; slave-announce-port 0;
   slave-ignore-maxmemory yes; slave-lazy-flush no; slave-priority 100; slave-read-only yes;
@@ -90,6 +91,15 @@ const SIZES =
 const UNITS: Readonly<Record<string, number>> = wordTable({
   ...{ '': 1, b: 1, k: 1e3, kb: 1024, m: 1e6, mb: 1024 ** 2, g: 1e9, gb: 1024 ** 3 },
 });
+
+const SIMULATED =
+  /^(appendonly|bind|daemonize|dbfilename|dir|port|protected-mode|requirepass|save|stop-writes-on-bgsave-error|tcp-keepalive)$/;
+
+/** The settings that differ from their defaults, but have no effect here. */
+export const ignoredSettings = ({ settings }: World): string[] =>
+  settings
+    .keys()
+    .filter((name) => !SIMULATED.test(name) && settings.get(name) !== DEFAULTS.get(name));
 
 export const isSetting = (name: string): boolean => DEFAULTS.has(name);
 export const settingOf = ({ settings }: World, name: string): string =>
@@ -137,6 +147,7 @@ function set(work: Work, args: readonly string[]): Reply {
     if (FIXED.test(name)) return failure(`${about}can't set immutable config`);
     if (name === 'notify-keyspace-events' && args[i + 1] !== '')
       return failure('ERR keyspace notifications are not simulated');
+    if (/^(bind|port|dir)$/.test(name)) return failure(`ERR CONFIG SET ${name} is not simulated`);
     const read = readSetting(name, args[i + 1]!);
     if ('fault' in read) return failure(about + read.fault);
     settings = settings.with(name, read.value);

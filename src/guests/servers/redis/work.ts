@@ -49,7 +49,9 @@ export interface World {
   readonly savedAt: number;
   /** The last background save failed. */
   readonly saveFailed?: boolean;
-  /** Changes since then. */
+  /** When the last background save started. */
+  readonly triedAt?: number;
+  /** Changes since the last successful save. */
   readonly changes: number;
   readonly commands: number;
   readonly visits: number;

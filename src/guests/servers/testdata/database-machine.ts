@@ -36,8 +36,10 @@ export class DatabaseMachine {
       inode.fs.setAttributes(inode, { uid: SERVER_UID, mode: 0o700 });
     }
     kernel.makeDirectories('/tmp', 0o1777);
-    if (server === 'postgres')
+    if (server === 'postgres') {
       this.write(`${folder}/PG_VERSION`, majorOf(this.env['PG_VERSION'] ?? '16'));
+      this.write(`${folder}/postgresql.conf`, "listen_addresses = '*'\n");
+    }
     const role = server === 'postgres' ? 'postgres' : 'root';
     this.write(`${folder}/cluster.json`, JSON.stringify(newCluster(databases, { [role]: '' })));
     this.start(server, [], '', SERVER_UID);

@@ -20,6 +20,7 @@ import {
 import { optionsOf, type Options } from './options';
 import { findRoutes, type Router, type Routes } from './provider';
 import { parseRule } from './rule';
+import { reportIgnored, variablesMatching } from '../ignored-settings';
 
 const API_PORT = 8080;
 
@@ -32,6 +33,11 @@ export function* traefik(start: ProcessStart): Sys<number> {
   }
   let state = start.resume as ServerState | undefined;
   if (!state) {
+    const ignored = variablesMatching(start.env, /^TRAEFIK_/);
+    for (const type of ['yml', 'yaml', 'toml'])
+      for (const path of [`/etc/traefik/traefik.${type}`, `/traefik.${type}`])
+        if (yield* sys.exists(path)) ignored.push(path);
+    yield* reportIgnored('traefik', ignored);
     yield* catchSignals(['TERM', 'INT']);
     yield* log('info', 'Configuration loaded from flags.');
     const ports = options.entries.map(({ port }) => port);
