@@ -115,6 +115,7 @@ function* begin(start: ProcessStart, version: string): Sys<SocketServer<World> |
   return { listener, clients: [], world: { ...world, settings } };
 }
 
+const TOO_MANY = 'sorry, too many clients already';
 const AS_ROOT = `"root" execution of the PostgreSQL server is not permitted.
 The server must be started under an unprivileged user ID to prevent
 possible system security compromise.  See the documentation for
@@ -154,10 +155,8 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       if (code !== PROTOCOL) continue;
       world = { ...world, sessions: world.sessions + 1 };
       session = { ...startSession(body, world.sessions), settings: world.settings };
-      if (others >= Number(world.settings['max_connections'] ?? 100)) {
-        reply += yield* fatal('53300', 'sorry, too many clients already');
-        return { world, reply, held, isOver: true };
-      }
+      if (others >= Number(world.settings['max_connections'] ?? 100))
+        return { world, reply: yield* fatal('53300', TOO_MANY), held, isOver: true };
       // pg_hba.conf trusts who is on the machine itself.
       const isOpen = client.peer === '127.0.0.1' || world.cluster.roles[session.user] === '';
       if (!isOpen) reply += PASSWORD_WANTED;
@@ -197,12 +196,8 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       if (done.isWaiting === true) return { world, reply, held: whole, session, isWaiting: true };
       reply += done.reply;
     } else {
-      const fields = {
-        S: 'ERROR',
-        C: '08P01',
-        M: `invalid frontend message type ${type.charCodeAt(0)}`,
-      };
-      reply += errorMessage(fields) + ready('I');
+      const text = `invalid frontend message type ${type.charCodeAt(0)}`;
+      reply += errorMessage({ S: 'ERROR', C: '08P01', M: text }) + ready('I');
     }
   }
 }
