@@ -81,7 +81,7 @@ export function ignoredByMethod(
 
 /** Each request has its own interpreter, so the node remembers what a web server has already logged. */
 export function* report(ignored: readonly string[]): Sys<void> {
-  for (const what of ignored)
-    if (yield* sys.notice('php', `${what} has no effect`))
-      yield* sys.attempt(sys.write(2, `php: not simulated: ${what} has no effect\n`));
+  for (const text of ignored.map((what) => `${what} has no effect`))
+    if (yield* sys.notice('php', text))
+      yield* sys.attempt(sys.write(2, `php: not simulated: ${text}\n`));
 }

@@ -14,7 +14,7 @@ import type { Vm } from './vm';
 const HARMLESS = nameSet(`
   bufsize buffering blocksize chunksize page_size batch_size poll_interval cached_statements count
   usedforsecurity deterministic target_is_directory future doc help_text option_string max_size
-  auto_created serialize preserve_default`);
+  auto_created serialize preserve_default chunk_size sizehint generation loop deep authenticate.request`);
 /** Hooks whose keyword arguments are data, and are ignored by the real ones too. */
 const HOOKS = /^(__new__|__call__|_(de)?serialize|handle|get|post|dispatch|options|fresh)$/;
 /** Options that a constructor stores in an attribute that nothing reads. A test keeps this table complete. */
@@ -106,6 +106,7 @@ export class IgnoredOptions {
       if (!unread.includes(at < 0 ? '**' : name) || (at < 0 && HOOKS.test(code.name))) continue;
       const isUtf8 = typeof value === 'string' && /^utf-?8(mb4)?$/i.test(value);
       if (value === null || value === fallbacks[at] || isUtf8 || HARMLESS.has(name)) continue;
+      if (HARMLESS.has(`${code.name}.${name}`)) continue;
       if (this.call.keywords.get(name) !== (typeof value === 'object' ? null : value)) continue;
       const [module = ''] = (globals.get('__name__') as string)
         .replace(/^_(more\.)?/, '')

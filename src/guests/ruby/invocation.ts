@@ -101,7 +101,7 @@ export abstract class Invocation extends World {
 
   private *ignoreKeywords({ entries }: Hash, method: string): Sys<void> {
     for (const [key, value] of entries.values()) {
-      const name = key instanceof Text ? key.text : String(key);
+      const name = (yield* this.textOf(key)).text;
       const isUtf8 = value instanceof Text && /^utf-?8$/i.test(value.text);
       if (value === null || isUtf8 || (value === false && !ON_BY_DEFAULT.has(name))) continue;
       yield* this.ignore('ruby', `the option ${name} of ${method}`);

@@ -17,7 +17,10 @@ export interface Subject {
 const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing|scripts)\//, ''],
   [/^guests\/servers\/(unsimulated-server|greeters|packages|wordpress|voting|coins)/, ''],
-  [/^guests\/(builders|go|placeholder)\/|^linux\/tools\/host-programs/, ''],
+  [
+    /^guests\/(builders|go|placeholder)\/|^guests\/interpreter\/ignored|^linux\/tools\/host-programs/,
+    '',
+  ],
   [/^(lib\/base\/allocation|guests\/interpreter\/heap)/, 'memory'],
   [/^docker\/cli\/(compose|commands\/compose)\//, 'docker compose'],
   [/^docker\/cli\/(bake|buildx|buildkit|commands\/buildx)\//, 'docker buildx'],
