@@ -5,7 +5,7 @@
  */
 import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { PLAIN_HTTP_ANSWER } from '../../lib/pki';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,
@@ -82,7 +82,7 @@ function* begin(start: ProcessStart, path: string): Sys<State | number> {
     sys.readText(path === '' ? (env['REGISTRY_CONFIGURATION_PATH'] ?? '') : path),
   );
   if (text instanceof SysError) {
-    const reason = path === '' ? 'configuration path unspecified' : noSuch(path);
+    const reason = path === '' ? 'configuration path unspecified' : cannotOpen(path, text);
     yield* sys.write(2, `configuration error: ${reason}\n${SERVE_USAGE}`);
     return 1;
   }
@@ -136,7 +136,8 @@ const SERVE_USAGE =
   'Usage:\n  registry serve <config> [flags]\nFlags:\n  -h, --help=false: help for serve\n\n\n' +
   'Additional help topics:\n\n';
 
-const noSuch = (path: string) => `open ${path}: no such file or directory`;
+const cannotOpen = (path: string, { errno }: SysError) =>
+  `open ${path}: ${errnoText(errno).toLowerCase()}`;
 
 /** Settings that would make it another registry than is modelled. */
 function unsupported(env: Readonly<Record<string, string>>, text: string): string | undefined {

@@ -338,8 +338,8 @@ const rabbitmq: Family = {
       layer.file('/etc/rabbitmq/enabled_plugins', '[rabbitmq_management,rabbitmq_prometheus].\n'),
   },
   releases: `
-3.12.8 3.12 3 latest; 2023-11-02; ubuntu:jammy 226.4/104.9; alpine:3.18 151.6/82.8; web:jammy 245.8/115.9; small:3.18 168.8/93.3
-3.13.7 3.13; 2024-08-26; ubuntu:noble 217/98.2; alpine:3.20 142.9/76.7; web:noble 251/115.4; small:3.20 176.5/93.9
+3.12.8 3.12 latest; 2023-11-02; ubuntu:jammy 226.4/104.9; alpine:3.18 151.6/82.8; web:jammy 245.8/115.9; small:3.18 168.8/93.3
+3.13.7 3.13 3; 2024-08-26; ubuntu:noble 217/98.2; alpine:3.20 142.9/76.7; web:noble 251/115.4; small:3.20 176.5/93.9
 3.11.25 3.11; 2023-11-02; ubuntu:jammy 224.6/103.9; alpine:3.18 150.4/81.9; web:jammy 243.4/114.7; small:3.18 167.2/92.3
 3.9.29 3.9; 2023-07-31; ubuntu:jammy 221.5/102.5; alpine:3.18 145.1/79.6; web:jammy 239.8/112.9; small:3.18 161.2/89.7
 3.8.34 3.8; 2022-08-02; ubuntu:focal 221/104; alpine:3.16 147/80; web:focal 250/118; small:3.16 164/90

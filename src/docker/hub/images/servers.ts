@@ -230,10 +230,10 @@ RUN set -eux; \taddgroup --gid 99 --system haproxy; \tadduser \t\t--disabled-pas
     },
   },
   releases: `
-2.8.3 2.8 lts latest; 2023-09-07T11:13:22Z; debian:bullseye 103.4/40.8; alpine:3.18 25.9/10.6; SHA=9ecc6ffe67a977d1ed279107bbdab790d73ae2a626bc38eee23fa1f6786a759e
+2.8.3 2.8 2 lts latest; 2023-09-07T11:13:22Z; debian:bullseye 103.4/40.8; alpine:3.18 25.9/10.6; SHA=9ecc6ffe67a977d1ed279107bbdab790d73ae2a626bc38eee23fa1f6786a759e
 2.4.24 2.4; 2023-08-19; debian:bullseye 97.9/38.8; alpine:3.18 23.2/9.6
 2.3.21 2.3; 2022-07-27; debian:bullseye 97/38.4; alpine:3.16 23/9.5
-2.0.31 2.0 2; 2023-02-14; debian:bullseye 95/37.8; alpine:3.17 22/9.1
+2.0.31 2.0; 2023-02-14; debian:bullseye 95/37.8; alpine:3.17 22/9.1
 1.8.30 1.8 1; 2022-11-12; debian:bullseye 89.6/35.6; alpine:3.16 19/7.9
 1.7.14 1.7; 2021-03-30; debian:buster 85/33.8; alpine:3.13 17/7.2
 `,

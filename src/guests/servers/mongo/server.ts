@@ -98,6 +98,8 @@ function* drivers(
       const noise = textOfBytes(yield* sys.random(18)).replace(/[^!-+\--~]/g, (c) =>
         String.fromCharCode(48 + (c.charCodeAt(0) % 10)),
       );
+      if (database !== 'admin')
+        yield* sys.notice('mongod', 'authSource has no effect. Users log in through any database.');
       const entered = logIn(session, command, world.store.users, noise);
       ({ session } = entered);
       own = entered.reply;
