@@ -65,7 +65,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'HCL template directives': 'Bake: HCL template directives',
     'expressions nested more than 300 levels deep':
       'Bake: expressions nested more than 300 levels deep',
-    'forwarding SSH agents and keys': 'Forwarding SSH agents and keys (`--ssh`)',
     'grouping in HCL for expressions': 'Bake: grouping in HCL `for` expressions',
     'groups or targets that depend on more than 100 others':
       'Bake: groups or targets that depend on more than 100 others',

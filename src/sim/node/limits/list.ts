@@ -1,19 +1,17 @@
 /** Features that are not simulated. Do not edit: `npx vitest run scripts/limits -u` generates this file. */
 export const LIMITS = `
-docker: Build contexts and archives larger than 512 MiB; Cluster volumes (CSI); copying files to
-or from a plugin volume; Creating engine plugins; docker plugin push; docker plugin upgrade;
-docker system dial-stdio to another node; External certificate authorities for a swarm; Generating
-shell completion scripts with docker completion; Importing a context from a zip file; Kubernetes
-endpoints in contexts
+docker: Build contexts and archives larger than 512 MiB; copying files to or from a plugin volume;
+Creating engine plugins; docker plugin push; docker plugin upgrade; docker system dial-stdio to
+another node; External certificate authorities for a swarm; Generating shell completion scripts
+with docker completion; Importing a context from a zip file; Kubernetes endpoints in contexts
 
 engine: A request body when starting a container (API versions before 1.24); Archives compressed
 with zstd; Archives larger than 512 MiB; Container logs of unlimited length (older lines are
 dropped); Copying files to or from a plugin volume; Creating plugins; Image archives without a
 manifest.json; Image layers with a file larger than 512 MiB; IPv6 subnets on overlay networks;
-Networks without IPv4; NFS, CIFS and Ceph volumes; Per-interface sysctls
-(com.docker.network.endpoint.sysctls); Profiling the engine (GET /debug/pprof/NAME); Pushing
-plugins; Registry authentication other than HTTP Basic; Sparse files larger than 256 MiB in tar
-archives; Upgrading plugins
+NFS, CIFS and Ceph volumes; Per-interface sysctls (com.docker.network.endpoint.sysctls); Profiling
+the engine (GET /debug/pprof/NAME); Pushing plugins; Registry authentication other than HTTP
+Basic; Sparse files larger than 256 MiB in tar archives; Upgrading plugins
 
 swarm: More than 20,000 tasks in a swarm; Services that run plugins; Very large overlay networks
 in a swarm of over 100 nodes (the number of tasks on a network times the number of nodes on it,
@@ -32,11 +30,11 @@ build context; Bake: very long strings; bcrypt; Building with a builder from doc
 byteslen; bytesslice; Cache backends such as local, gha and s3; can; chunklist; cidrhost;
 cidrnetmask; cidrsubnet; cidrsubnets; coalescelist; convert; csvdecode; Descriptor files for
 imagetools create --file; docker buildx create --bootstrap; docker buildx history filters other
-than status and ref; formatdate; formatlist; Forwarding SSH agents and keys (--ssh); indent;
-index; log; parseint; regex; regex_replace; regexall; rsadecrypt; sethaselement; setintersection;
-setproduct; setsubtract; setsymmetricdifference; setunion; Showing a docker buildx history record
-in a format other than pretty; signum; The .Image, .SBOM and .Provenance fields in imagetools
-inspect --format; timeadd; try; uuidv4; uuidv5
+than status and ref; formatdate; formatlist; indent; index; log; parseint; regex; regex_replace;
+regexall; rsadecrypt; sethaselement; setintersection; setproduct; setsubtract;
+setsymmetricdifference; setunion; Showing a docker buildx history record in a format other than
+pretty; signum; The .Image, .SBOM and .Provenance fields in imagetools inspect --format; timeadd;
+try; uuidv4; uuidv5
 
 docker compose: docker compose bridge; docker compose build with --builder, --check, --sbom or
 --provenance; docker compose publish; Remote Compose files
@@ -302,7 +300,7 @@ makestep; chroot --userspec with names instead of numeric IDs; chrt, ionice and 
 running process (-p); cowsay with animals other than the default cow; cpio -p; curl --help; dig
 and host without a name to look up; dockerd --help; dpkg queries about the packages of the base
 system; drill queries other than address lookups; fallocate with an offset past the end of the
-file; file -i; httping with HTTPS; iptables changes to tables other than filter; journalctl -k;
+file; file -i; httping with HTTPS; iptables rules in tables other than filter; journalctl -k;
 journalctl with match arguments; ldd for anything but one Go program; linuxkit build pulling an
 image when the node already has a locally built image of the same name; linuxkit build with a URL;
 linuxkit build with some configuration keys; linuxkit commands other than build, and booting the
