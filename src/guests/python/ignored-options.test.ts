@@ -7,11 +7,13 @@ import LIBRARY from './texts.json';
 import type { Expr, Stmt } from './tree';
 
 /** Attributes that are there for the program to read, or that only tune performance. */
-const DATA = `BadPayload.original_error BadTimeSignature.date_signed Column.doc DBAPIError.connection_invalidated
-  Example.indent FileStorage.name FrameSummary.locals FrameSummary.lookup_line FunctionTestCase.description
-  JSONEncoder.check_circular LogRecord.func ModuleSpec.loader_state Node.end_mark Policy.name
-  Route.include_in_schema TimeoutExpired.output TypeAliasType.type_params UploadFile.size ValidationError.data
-  WarningMessage.file WarningMessage.source _Variable.bound _Variable.default`;
+const DATA = `
+  BadPayload.original_error BadTimeSignature.date_signed Column.doc
+  DBAPIError.connection_invalidated Example.indent FileStorage.name FrameSummary.locals
+  FrameSummary.lookup_line FunctionTestCase.description JSONEncoder.check_circular LogRecord.func
+  ModuleSpec.loader_state Node.end_mark Policy.name Route.include_in_schema TimeoutExpired.output
+  TypeAliasType.type_params UploadFile.size ValidationError.data WarningMessage.file
+  WarningMessage.source _Variable.bound _Variable.default`;
 
 function nodesOf(tree: unknown, found: (Expr | Stmt)[] = []): (Expr | Stmt)[] {
   if (typeof tree !== 'object' || tree === null) return found;
@@ -60,6 +62,6 @@ test('options that are only stored are reported', () => {
     if (file.endsWith('.py')) groups.set(group, [...(groups.get(group) ?? []), text]);
   }
   expect([...groups.values()].flatMap(swallowedIn).sort().join(' ')).toBe(
-    DATA.split(/\s+/).join(' '),
+    DATA.trim().split(/\s+/).join(' '),
   );
 });

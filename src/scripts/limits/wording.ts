@@ -16,7 +16,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       'Build contexts and archives larger than 512 MiB',
     'upgrading plugins': '`docker plugin upgrade`',
     'pushing plugins': '`docker plugin push`',
-    'cluster volumes (CSI)': 'Cluster volumes (CSI)',
   },
   engine: {
     'image layers with a file larger than 512 MiB': 'Image layers with a file larger than 512 MiB',

@@ -4,7 +4,7 @@
  */
 import type { ApiError } from '../../../api';
 import type { NetNamespace } from '../../../linux/kernel';
-import type { PortRequest, PortTarget } from './ports';
+import type { PortRequest, PortTarget } from './records';
 
 const SETUP = 'Failed to Setup IP tables: ';
 const STAGE_1 = 'DOCKER-ISOLATION-STAGE-1';

@@ -12,31 +12,13 @@ import {
 } from '../../../linux/kernel';
 import type { ProxyProcesses } from './contract';
 import { portRuleFailure } from './missing-chains';
-import type { PortMapping } from './records';
+import type { PortMapping, PortRequest, PortTarget } from './records';
 
 /** The ephemeral port range: Linux's default `net.ipv4.ip_local_port_range`. */
 const EPHEMERAL_FIRST = 32768;
 const EPHEMERAL_LAST = 60999;
 /** The maximum number of attempts to allocate a host port (libnetwork's `maxAllocatePortAttempts`). */
 const ATTEMPTS_MAX = 10;
-
-/** One requested binding of one container port. */
-export interface PortRequest {
-  /** The container port and protocol, such as "80/tcp". */
-  readonly key: string;
-  readonly protocol: TransportProtocol;
-  readonly privatePort: number;
-  /** The host address to bind to; '' for all addresses. */
-  readonly hostIp: string;
-  /** The binding gets the first free host port from `first` to `last`; 0 means any port. */
-  readonly first: number;
-  readonly last: number;
-}
-
-export interface PortTarget {
-  readonly address: string;
-  readonly bridge: string;
-}
 
 export class PortBook {
   /** The host ports in use, each as protocol, address and port: "tcp/0.0.0.0/80". */

@@ -4,7 +4,7 @@
  */
 import type { SharedMap } from '../../../lib/base';
 import type { Labels } from '../../../api';
-import type { ListenSocket } from '../../../linux/kernel';
+import type { ListenSocket, TransportProtocol } from '../../../linux/kernel';
 import type { ContainerNetworking, PeerRecord } from './contract';
 import type { AddressPool } from './ipam';
 import type { Subnet6 } from './ipam6';
@@ -142,4 +142,22 @@ export interface SandboxState {
   readonly hosts: string[];
   /** Endpoint on docker_gwbridge. */
   gateway: EndpointState | undefined;
+}
+
+/** One requested binding of one container port. */
+export interface PortRequest {
+  /** The container port and protocol, such as "80/tcp". */
+  readonly key: string;
+  readonly protocol: TransportProtocol;
+  readonly privatePort: number;
+  /** The host address to bind to; '' for all addresses. */
+  readonly hostIp: string;
+  /** The binding gets the first free host port from `first` to `last`; 0 means any port. */
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface PortTarget {
+  readonly address: string;
+  readonly bridge: string;
 }
