@@ -11,6 +11,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'contexts in zip files': 'Importing a context from a zip file',
     'dial-stdio to another node': '`docker system dial-stdio` to another node',
     'creating engine plugins': 'Creating engine plugins',
+    'copying files to or from a plugin volume': '',
     'Kubernetes endpoints in contexts': 'Kubernetes endpoints in contexts',
     'more than 512 MiB in a build context or an archive (... MiB)':
       'Build contexts and archives larger than 512 MiB',

@@ -1,9 +1,9 @@
 /** Features that are not simulated. Do not edit: `npx vitest run scripts/limits -u` generates this file. */
 export const LIMITS = `
-docker: Build contexts and archives larger than 512 MiB; copying files to or from a plugin volume;
-Creating engine plugins; docker plugin push; docker plugin upgrade; docker system dial-stdio to
-another node; External certificate authorities for a swarm; Generating shell completion scripts
-with docker completion; Importing a context from a zip file; Kubernetes endpoints in contexts
+docker: Build contexts and archives larger than 512 MiB; Creating engine plugins; docker plugin
+push; docker plugin upgrade; docker system dial-stdio to another node; External certificate
+authorities for a swarm; Generating shell completion scripts with docker completion; Importing a
+context from a zip file; Kubernetes endpoints in contexts
 
 engine: A request body when starting a container (API versions before 1.24); Archives compressed
 with zstd; Archives larger than 512 MiB; Container logs of unlimited length (older lines are
