@@ -28,7 +28,7 @@ const now = isSampling
       pathOf: (tag) => (tag === '@git-url' ? 'src/scripts/package' : undefined),
     });
 const later = LONG.filter((files) => !now.includes(String(files))).flat();
-/** The other files all run in the full suite. */
+/** The files of short tests, which all run in the full suite. */
 const SHORT = readdirSync(new URL('e2e', import.meta.url))
   .flatMap((file) => /^(.*)[.]spec[.]ts$/.exec(file)?.[1] ?? [])
   .filter((name) => !LONG.flat().includes(name));
@@ -70,7 +70,8 @@ export default defineConfig({
   expect: { timeout: 30_000 },
   // Tests spend as much time waiting for virtual time as using the CPU.
   workers: 3,
-  // A busy machine can stall a page. The test driver names every test that needed its retry.
+  // Retry a failed test, because a busy computer can stall a page. The final report names every test that was
+  // retried.
   retries: 1,
   fullyParallel: true,
   reporter: 'list',
@@ -79,7 +80,8 @@ export default defineConfig({
     // Without this, a button that never appears would block a worker for the test's whole timeout.
     actionTimeout: 60_000,
     viewport: { width: 1440, height: 900 },
-    // Continuous animations cost as much CPU as a cluster. The first-visit test (page.spec.ts) covers them.
+    // Turn off continuous animations, which cost as much CPU as a cluster. The first-visit test (page.spec.ts)
+    // covers them.
     contextOptions: { reducedMotion: 'reduce' },
     // Block the service worker, because tests inject faults into the page's requests. offline.spec.ts covers
     // the service worker.

@@ -142,12 +142,12 @@ export default defineConfig({
     target: 'es2022',
     chunkSizeWarningLimit: 10_000,
     manifest: true,
-    // A strict Content-Security-Policy blocks `data:` URLs.
+    // Don't inline assets as `data:` URLs, which a strict Content-Security-Policy blocks.
     assetsInlineLimit: 0,
-    // Plugin timing warnings only mean that the computer is busy, which is no news to the person starting the
-    // page.
+    // Hide the warnings about slow plugins, which only mean that the computer is busy.
     rolldownOptions: {
-      // A module that is merged into the guide's chunk is still imported lazily by the rest of the page.
+      // Don't warn about ineffective dynamic imports: a module that is merged into the lab guide's chunk is still
+      // imported lazily by the rest of the page.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
       input: ['index.html', 'stage.html'],
     },

@@ -8,7 +8,8 @@ import { expect, type Page } from '@playwright/test';
  */
 export async function accessible(page: Page, level: 'serious' | 'all' = 'serious'): Promise<void> {
   await settled(page);
-  // Skipping the extra page for cross-origin frames (there are none) halves the run time.
+  // Don't let axe open its extra page for cross-origin frames. There are none, and skipping it halves the run
+  // time.
   const { violations } = await new AxeBuilder({ page })
     .exclude('.xterm')
     .setLegacyMode()

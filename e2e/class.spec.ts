@@ -78,7 +78,7 @@ async function newPage(browser: Browser, address: string): Promise<Page> {
   return page;
 }
 
-/** Returns the student's port. */
+/** Starts the web server lab, and returns the published port in this student's variant of the lab. */
 async function startServing(page: Page): Promise<string> {
   await button(page, 'Start A web server').click();
   await expect(page.locator('.guide h1')).toHaveText('Start it');

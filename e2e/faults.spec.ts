@@ -105,7 +105,7 @@ test("a view that fails to render doesn't affect the others", async ({ page }) =
   await openPage(page);
   await prompt(page);
   await openView(page, 'Raft');
-  // A malformed record: any component that renders it throws.
+  // Inject a malformed Raft state, so that any component that renders it throws.
   await plantScreen(page, 'node3', { raft: { role: 'leader' } });
   await expect(page.locator('.boundary')).toContainText('because of a bug in Drydock');
   await page.screenshot({ path: 'test-results/fault-view.png' });

@@ -2,7 +2,7 @@
 import { renumberStep } from '../src/labs/editions';
 import { ownLab } from '../src/testing/own-labs';
 
-/** The title of the step that replaced a first-edition step, counted from 0. */
+/** Given a step's index (from 0) in a lab's first edition, returns the title of the corresponding step today. */
 export function replacementOf(id: string, step: number): string {
   const { steps, renumbered } = ownLab(id);
   return steps[renumberStep(step, renumbered, steps.length)]!.title;

@@ -33,7 +33,7 @@ const overhang = (page: Page) =>
     const place = screen.getBoundingClientRect();
     const lines = [...screen.querySelectorAll('.xterm-rows > div')];
     const line = lines.find(({ textContent }) => /^0+$/.test(textContent));
-    // The terminal is redrawn when its container is resized.
+    // The line may be missing for a moment, because the terminal is redrawn when its container is resized.
     if (!line) return Infinity;
     const text = document.createRange();
     text.selectNodeContents(line);

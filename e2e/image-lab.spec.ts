@@ -67,7 +67,7 @@ test('an image can be written, built, run and pushed', async ({ page }) => {
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(2);
   await page.getByRole('button', { name: 'Next step' }).click();
   await type(page, 'node1', 'docker run -p 5001:5000 -d python-hello-world', /\n[0-9a-f]{64}\n/);
-  // A real user would take longer to type the next line than Flask takes to start.
+  // Wait for Flask to start. A real user would take longer than that to type the next line.
   await type(page, 'node1', 'sleep 2');
   await type(page, 'node1', 'curl localhost:5001', /\nhello World!/);
   const list = await type(page, 'node1', 'docker container ls', '0.0.0.0:5001->5000/tcp');

@@ -52,7 +52,7 @@ function measure(root: Element): { labels: Label[]; objects: Drawn[] } {
     const { width, height } = element.getBoundingClientRect();
     const { offsetWidth, offsetHeight } = element as HTMLElement;
     const zoom = Math.hypot(width, height) / Math.hypot(offsetWidth, offsetHeight);
-    // `offsetWidth` is rounded, so measure a short label by its container.
+    // `offsetWidth` is rounded, which makes the zoom of a narrow element imprecise, so use its parent's zoom.
     return offsetWidth < 100 && element !== root ? zoomOf(element.parentElement!) : zoom;
   };
   const isShown = (element: Element) =>

@@ -19,7 +19,7 @@ test('a notice appears once, and chaos limits still lists it after it is dismiss
   await expect(notice).toContainText('--cpu-shares');
   await accessible(page);
   await notice.getByRole('button', { name: 'Dismiss notices' }).click();
-  // Dismissing returns the focus to the terminal.
+  // Dismissing the notice has returned the focus to the terminal, so these keys go there.
   await page.keyboard.type(`${CREATE}; chaos limits --used\n`);
   await shows(page, '--cgroupns private: ');
   await expect(notice).toBeHidden();

@@ -42,7 +42,7 @@ test('a third-party lab runs nothing on real nodes until it has been shown and a
   await expect(page.locator('.stage-lab')).toHaveCount(0);
   await page.getByRole('button', { name: 'Show the current cluster' }).click();
   await page.keyboard.press('Escape');
-  // Terminal output makes the guide evaluate its checks.
+  // Run a command, because terminal output is what makes the guide evaluate its checks.
   await prompt(page);
   await page.locator('.xterm-helper-textarea').focus();
   await enter(page, 'date');

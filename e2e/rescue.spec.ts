@@ -56,7 +56,7 @@ test('input waits for the setup, and Run offers to write a missing file', async 
   await button(page, 'Write it and run').click();
   await expect(passed(page)).toHaveCount(1);
 
-  // Reset works after a reload, and the learner's own version of the file counts.
+  // The Reset button works after a reload, and the learner's own version of the file passes the check.
   await page.reload();
   await button(page, 'Reset this step').click();
   await expect(passed(page)).toHaveCount(0);
@@ -86,7 +86,7 @@ test('"Do it for me" undoes mistakes, and a rebuild those of earlier steps', asy
   await button(page, 'Rebuild from the lab’s start').click();
   await expect(heading(page, 'Crash')).toBeVisible();
 
-  // Going back and forward again repeats nothing.
+  // Going back a step and forward again must not repeat any command.
   await button(page, 'Back').click();
   await expect(passed(page)).toHaveCount(1);
   await button(page, 'Next step').click();

@@ -106,7 +106,7 @@ test("an assignment is made, handed in and graded under default-src 'self'", asy
 });
 
 async function expectNoViolation(page: Page): Promise<void> {
-  // One deliberate violation shows that reports arrive.
+  // Violate the Content-Security-Policy once on purpose, to show that violation reports do arrive.
   await page.evaluate(() => document.body.setAttribute('style', 'top: 0'));
   const deliberate = { 'document-uri': page.url(), 'effective-directive': 'style-src-attr' };
   await expect.poll(() => site.violations).toMatchObject([{ 'csp-report': deliberate }]);

@@ -19,11 +19,11 @@ for (const lab of sample('labs skipped in the browser', ALL, ONE)) {
     const marks = page.locator('.guide-progress button');
     const enabled = (selector: string) => page.locator(`${selector}[aria-disabled="false"]`);
     for (const [i, { title, solution }] of lab.steps.entries()) {
-      // A real click would wait for several frames.
+      // Dispatch the event directly, because Playwright's click() would wait for several frames.
       await enabled('.guide-next').dispatchEvent('click');
       const left = marks.nth(i).and(page.locator(':not([aria-current])'));
       await left.or(failure).first().waitFor({ timeout: 120_000 });
-      // Back is enabled once the next step's setup has run, which has to succeed too.
+      // The Back button is enabled once the next step's setup has run. That setup has to succeed too.
       await enabled('.step-actions nav > :first-child').or(failure).first().waitFor();
       expect(await failure.allTextContents(), title).toEqual([]);
       // A step is labeled "solved for you" only if all its checks passed.

@@ -121,7 +121,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await press(page, ...Array<string>(4).fill('PageDown'));
   await expect(caption(page)).toContainText('docker ps');
   await shows(page, /nginx .* Up .* web/);
-  // A view that the text mentions is opened.
+  // The stage opens the view that the lab's next paragraph mentions.
   await press(page, 'PageDown');
   await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
   // The next step opens its own view.

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { serveSlowly } from '../src/testing/slow-site';
 import { enter, front, openPage, prompt, shows } from './terminal';
 
-/** Gzipped bytes of every kind, including styles and fonts. */
+/** The limit on the gzipped bytes that the page downloads at startup, including styles and fonts. */
 const BUDGET = 900_000;
 
 test('the first commands need no deferred code, and a failed download is reported', async ({

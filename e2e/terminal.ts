@@ -18,7 +18,7 @@ const CLASSROOM = '/?nodes=3';
 /** Opens the page with the DOM terminal renderer instead of WebGL, so that the text can be read. */
 export async function openPage(page: Page, address = CLASSROOM): Promise<void> {
   await page.addInitScript(() => {
-    // The simulated browser's frame has no storage.
+    // Skip the frame of the page's built-in browser, which has no access to localStorage.
     if (location.href !== 'about:srcdoc') localStorage.setItem('drydock.renderer', 'dom');
   });
   await page.goto(address);

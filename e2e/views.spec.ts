@@ -6,7 +6,7 @@ import { enter, openPage, prompt, shows, speed, type } from './terminal';
 import { inThird } from './thirds';
 import { openView } from './views';
 
-/** `dropped:1`: one layer with /etc/greeting, as `docker save` writes it, gzipped. */
+/** A gzipped `docker save` archive of the image `dropped:1`, which has one layer with /etc/greeting. */
 const ARCHIVE =
   'H4sIAAAAAAACA+3bTWvbMBgH8Jz3KYzOWyvLeolzzXWwMXrZRih6c+LhRMFWYCHku09KG2jLRkpZvRX+PwyOJdmyeP' +
   'zYlyed3vv+Kup+8npoIjk/7ZMne8YftN23KyHFpKCTEeyGvHg6ylz/IR/t9WvPkYOqhPhD/H/3WwpGJ4VA/EeJ/7L3' +

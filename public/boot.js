@@ -17,7 +17,7 @@
     document.getElementById(location.protocol === 'file:' ? 'no-server' : served).hidden = false;
     document.getElementById('try-again').onclick = () => location.reload();
   };
-  // A script can fail before the messages have been parsed.
+  // A script can fail before the HTML with the error messages has been parsed. In that case, wait for the HTML.
   const fail = () =>
     document.readyState === 'loading' ? addEventListener('DOMContentLoaded', tell) : tell();
   addEventListener('error', ({ target }) => (target === window || target.src) && fail(), true);

@@ -9,9 +9,9 @@ import { picturesOfClass } from './class';
 import { openView, type VIEWS } from '../views';
 
 const FOLDER = new URL('../../docs/pictures/', import.meta.url);
-/** A palette makes the files several times smaller. */
+/** The number of colors in a screenshot. A limited palette makes the files several times smaller. */
 const COLORS = 128;
-/** The caption would quote the wrapper that `run` puts around a command. */
+/** Hides the caption, which would otherwise show the shell code that the `run` helper wraps around a command. */
 const NO_CAPTION = '.canvas-foot { visibility: hidden }';
 
 /** Writes screenshots as one PNG file, which is animated if there are several. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readAssignment } from '../../src/labs/class';
 import { doAssignment, handIn } from '../../src/testing/class/scripted-student';
 
-/** Each student's slip, as a text and its replacement. */
+/** The typo that each student makes, as the correct text and its misspelling. */
 const SLIPS: readonly (readonly [string, string] | undefined)[] = [
   ...[undefined, undefined, ['80:80 nginx:1.29', '80:80 ngnix:1.29'], undefined],
   ...[['80:80 nginx:1.29', '80:80 ngnix:1.29'], undefined, ['-v pages:', '-V pages:'], undefined],

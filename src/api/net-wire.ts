@@ -64,7 +64,7 @@ export type Segment =
  * lets a node tell the visits apart if one connection passes through it twice.
  */
 export type NetPayload =
-  /** Shows that the host is up, although its firewall dropped a connection attempt. */
+  /** An ARP reply, which shows that the host is up although its firewall dropped a connection attempt. */
   | { readonly net: 'arp' }
   | {
       readonly net: 'connect';

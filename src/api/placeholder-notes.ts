@@ -38,7 +38,7 @@ export function labeled<Config extends Labeled>(config: Config, notes: readonly 
   return { ...config, Labels: { ...config.Labels, [NOTES_LABEL]: [...all].join(SEPARATOR) } };
 }
 
-/** A note that says that an image lacks files that it would have in real Docker. */
+/** Builds the note for an image that lacks files that it would have in real Docker. */
 export const incomplete = (why: string): string => `incomplete: ${why}`;
 export const isIncomplete = (notes: readonly string[]): boolean =>
   notes.some((note) => note.startsWith(incomplete('')));

@@ -18,7 +18,10 @@ export interface ReplacedApp {
   readonly name: string;
   /** Why the app can't run. */
   readonly reason: string;
-  /** `image`: the server of a public image. `compiled`: a build result. `script`: its sources are in the container. */
+  /**
+   * The kind of app: the server of a public `image`, a `compiled` program, or a `script` whose sources are in the
+   * container.
+   */
   readonly kind: 'image' | 'compiled' | 'script';
   /** Where the app listens by default, each as `PORT` or `ADDRESS:PORT`. */
   readonly ports: readonly string[];

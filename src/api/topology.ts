@@ -3,7 +3,7 @@
 export const MAX_NODES = 5000;
 /** Each node takes an address on the ingress network, which is a /24 by default. */
 export const MAX_DEFAULT_SWARM_NODES = 250;
-/** Copying a larger cluster takes too much time and memory. */
+/** The largest cluster that may be copied. Copying a larger one takes too much time and memory. */
 export const MAX_COPIED_NODES = 200;
 export const RACK_SIZE = 25;
 export const ZONES = ['a', 'b', 'c', 'd'] as const;

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The command `drydock`: plain words for a Node that cannot read the rest. */
+/** Launcher for the `drydock` command. Prints a clear error if Node.js is too old to load the program. */
 import { existsSync } from 'node:fs';
 
 const program = new URL('../../programs/drydock.js', import.meta.url);

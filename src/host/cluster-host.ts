@@ -91,7 +91,7 @@ export interface NodeState {
   readonly isCutOff?: boolean;
 }
 
-/** The latest gossip about a node. The lists have one item for each node of the cluster. */
+/** The spread of the latest gossip about one node. Each list has one item for each node of the cluster. */
 export interface Rumor {
   readonly about: string;
   readonly state: MemberEntry['state'];

@@ -3,8 +3,8 @@ import type { NodeScreen, Service, Task } from '../api';
 import type { NodeState } from './cluster-host';
 
 /**
- * `unreachable`: the node has power, but it's frozen, cut off from the leader or listed as Down. `outside`: it
- * isn't in the swarm. The other states describe its tasks.
+ * The state of a node's dot. `unreachable`: the node has power, but it's frozen, cut off from the leader or listed
+ * as Down. `outside`: it isn't in the swarm. The other states describe the node's tasks.
  */
 export type Dot = 'off' | 'unreachable' | 'outside' | 'idle' | 'running' | 'old' | 'starting';
 
@@ -50,13 +50,14 @@ export function dotsOf(
   services = countServices(records),
 ): Dot[] {
   const byId = new Map<string | undefined, Dot>();
-  // If a node has tasks in several states, `starting` takes precedence over `old`, and `old` over `running`.
+  // A node's dot shows one state. If its tasks differ, `starting` takes precedence over `old` (not yet updated),
+  // and `old` over `running`.
   for (const { current } of services) for (const { NodeID } of current) byId.set(NodeID, 'running');
   for (const { old } of services) for (const { NodeID } of old) byId.set(NodeID, 'old');
   for (const { starting } of services) for (const t of starting) byId.set(t.NodeID, 'starting');
   const byName = new Map<string, Dot>();
   for (const { ID, Description, Status } of records?.nodes ?? []) {
-    // A node that left and rejoined has two records.
+    // A node that left and rejoined has two records, so prefer the one that isn't down.
     if (Status.State !== 'down') byName.set(Description.Hostname, byId.get(ID) ?? 'idle');
     else if (!byName.has(Description.Hostname)) byName.set(Description.Hostname, 'unreachable');
   }

@@ -275,8 +275,8 @@ export class ClusterDriver implements ClusterControl {
       void this.runner.perform(() => {
         if (number <= this.outdated) return;
         if (!changesNothing(message)) this.seeker.branch();
-        // Resizing a terminal doesn't branch the run, but it changes the output, so later checksums no longer
-        // apply.
+        // Resizing a terminal doesn't start a new branch of the run, but it changes the terminal's output, so the
+        // saved checksums of later output no longer apply.
         else if ('terminal' in message)
           this.runner.marks.leave(this.runner.loop.now, this.runner.terminals);
         if (input.kind === 'terminal-data')

@@ -39,7 +39,7 @@ const count = (dot: string) =>
   dotsOf(last.nodes, clusterOf({ screens, printed: {} })).filter((each) => each === dot).length;
 
 beforeAll(async () => {
-  // The number of updates must not depend on the computer's speed.
+  // Turn off periodic updates, so that the number of updates doesn't depend on the computer's speed.
   vi.spyOn(UpdateMaker.prototype, 'waitMs').mockReturnValue(Infinity);
   host.subscribe(
     (update) => Object.assign(screens, (last = update).screens),
@@ -82,8 +82,8 @@ it.each([
   // The first few gossip hops are very random, so measure the time between reaching 10% and 90% of the nodes.
   const rise = (times.at(-8)! - times[7]!) / 1000;
   const { shareAt, seconds } = theoryOf(times.length, last.outline!);
-  // With so few nodes, the measured spread time may differ from theory by a factor of 1.6. That still detects
-  // a wrong fan-out, since the default one would differ by 1.9 or more.
+  // With so few nodes, the time for gossip to spread may differ from theory by a factor of 1.6. The test still
+  // fails if the fan-out setting is ignored, because the default fan-out gives a factor of 1.9 or more.
   expect(shareAt((seconds + rise * 1.6) / 2)).toBeGreaterThan(0.9);
   expect(shareAt((seconds + rise / 1.6) / 2)).toBeLessThan(0.9);
 });

@@ -6,7 +6,7 @@ import type { Fleet } from './fleet';
 
 /** Gossip states by precedence: for the same incarnation (version of a member's record), later ones win. */
 const STATES: readonly MemberEntry['state'][] = ['alive', 'suspect', 'dead', 'left'];
-/** The number of other nodes that are asked for the gossip name of a node that is off. */
+/** When a node is powered off, this many other nodes are asked for the name that it used in gossip. */
 const WITNESSES = 3;
 
 const rankOf = ({ incarnation, state }: MemberEntry) =>

@@ -174,7 +174,7 @@ export class Runner {
       let isHeld = false;
       const ends = () => done() || (isHeld = this.flowControl.isFull);
       const reached = await this.advance(until, performance.now() + SLICE_MS, ends);
-      // Without this, each rewind in a loaded run would replay it from the start.
+      // Take snapshots while a saved run replays. Otherwise, each rewind would replay the run from the start.
       if (this.known) this.history.consider(this.loop, this.terminals);
       this.flush();
       if (this.updateWait() <= 0) await this.sendUpdate();

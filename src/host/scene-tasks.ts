@@ -8,7 +8,10 @@ export interface SceneTask {
    * managers don't know yet.
    */
   readonly state: 'running' | 'starting' | 'pending' | 'failed' | 'lost' | 'stale';
-  /** The reason why the task failed or is pending. Otherwise its image tag if tasks have different tags, or ''. */
+  /**
+   * The note shown on a task: why it failed or is pending, or else its image tag if tasks have different tags, or
+   * ''.
+   */
   readonly label: string;
 }
 
@@ -17,7 +20,7 @@ export interface SceneService {
   /** Replica counts, as the managers see them. */
   readonly running: number;
   readonly desired: number;
-  /** The state of the service's last update. If there is none, the service's memory limit, or ''. */
+  /** The note shown on a service: the state of its last update, or else its memory limit, or ''. */
   readonly update: string;
   readonly pending: readonly SceneTask[];
 }

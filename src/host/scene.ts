@@ -46,7 +46,10 @@ export interface SceneNode {
 }
 
 export interface Scene {
-  /** A large cluster's nodes, and how many are listed as Down. It has no `partitions` or `cuts`. */
+  /**
+   * Set only for a large cluster: its nodes, and how many are listed as Down. Such a scene has no `partitions` or
+   * `cuts`.
+   */
   readonly racks?: { readonly dots: readonly Dot[]; readonly down: number };
   /** The groups of nodes that a network partition separates. Without a partition, all nodes are in one group. */
   readonly partitions: readonly (readonly SceneNode[])[];

@@ -1,7 +1,8 @@
 /**
- * A fleet that starts before the simulator's deferred code has loaded (lib/base/deferred.ts). It records every
- * call until then. If a node needs the code early, the fleet discards its nodes, waits for the code, and repeats
- * the calls on new nodes. Nodes are deterministic, so the run doesn't depend on when the code arrives.
+ * A fleet (the host of a cluster's nodes) that starts before the simulator's lazy-loaded code has arrived
+ * (lib/base/deferred.ts). It records every call until then. If a node needs the code early, the fleet discards its
+ * nodes, waits for the code, and repeats the calls on new nodes. Nodes are deterministic, so the run doesn't
+ * depend on when the code arrives.
  */
 import type { ApiRequest, MachineConfig, MemberQuery } from '../api';
 import { deepClone, deferred, type DeferredCode } from '../lib/base';
@@ -35,8 +36,8 @@ export class StagedFleet implements Fleet {
   ) {
     this.fleet = makeFleet((job) => {
       if (code.loaded) return compute(job);
-      // A job can contact the outside world, so it must not run twice. Skip it for now: it runs when the
-      // nodes are recreated, once all simulator code has loaded.
+      // A job that a node requests, such as a download, can contact the outside world, so it must not run twice.
+      // Skip it for now: it runs when the nodes are recreated, once all simulator code has loaded.
       code.wasMissed = true;
       return new Promise(() => undefined);
     });

@@ -197,6 +197,6 @@ function stateOf(clock: ClockState, loop: SimulationLoop): string {
     const faults = loop.faults(config.name).map(({ text }) => text);
     return `${index}${power}${frozen}${faults.join()}`;
   });
-  // A seek can move a paused clock without running any node.
+  // While paused, include the time, because a seek can change it without running any node.
   return `${clock.speed} ${clock.paused && clock.now} ${words.join(' ')}`;
 }

@@ -25,6 +25,9 @@ declare const DRYDOCK_LABS: readonly LabEntry[];
 
 export const LAB_CATALOG: readonly LabEntry[] = DRYDOCK_LABS;
 
-/** The page reopens the lab from the user's last visit, unless it is an incident or needs a large cluster. */
+/**
+ * Whether a lab opens only when the user asks for it. The page normally reopens the lab from the last visit, but
+ * not an incident or a lab that needs a large cluster.
+ */
 export const startsOnRequest = (lab: LabEntry | undefined): boolean =>
   lab !== undefined && (lab.managers !== undefined || isIncident(lab));

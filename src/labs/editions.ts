@@ -5,7 +5,10 @@
  */
 export const EDITION = 2;
 
-/** The step that replaced a first-edition step, both counted from 0. A finished lab is at step `stepCount`. */
+/**
+ * Converts a step's index in a lab's first edition to its current index. Indexes start at 0, and a finished lab is
+ * at index `stepCount`.
+ */
 export function renumberStep(
   step: number,
   renumbered: readonly number[] | undefined,

@@ -16,7 +16,7 @@ export interface LabCard {
   readonly sketch: LabSketch;
 }
 
-/** The actions that show in a thumbnail, and the commands that perform them. */
+/** The actions that a lab's thumbnail can depict, and the commands that perform them. */
 const ACTIONS = {
   build: /docker build/,
   push: /docker push/,
@@ -47,7 +47,7 @@ export function cardOf(lab: Lab): LabCard {
   const parts = lab.steps.flatMap((step) => step.parts);
   const lines = [
     ...parts.flatMap((part) => (part.kind === 'command' ? part.command.text : [])),
-    // A search result would give away an incident's fix.
+    // Don't make an incident's solution searchable, because a search result would give away the fix.
     ...(isIncident(lab) ? [] : solutionOf(lab)).flatMap((line) => {
       if (line.kind === 'chaos') return `chaos ${line.line}`;
       return line.kind === 'command' ? line.command.text : [];

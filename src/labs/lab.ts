@@ -187,7 +187,7 @@ export interface LabAlternative {
 }
 
 export interface LabVariation {
-  /** Counted from 1. */
+  /** The number of this variation of the lab, counted from 1. */
   readonly number: number;
   readonly count: number;
   /** The number of choices in the first line of the `vary` block. Variations 1 to `cases` cover each choice once. */

@@ -2,13 +2,19 @@
 import type { Lab } from './lab';
 
 export interface LabPlay {
-  /** Such as "variation 2, rejects: Restart the container". Empty for the solution of a lab without variations. */
+  /**
+   * The name of this test run, such as "variation 2, rejects: Restart the container". Empty for the solution of a
+   * lab without variations.
+   */
   readonly name: string;
   /** The lab to pass to `verifyLab`, on new nodes. */
   readonly lab: Lab;
 }
 
-/** `read` returns a variation of the lab by its number. Alternatives are played once for each case. */
+/**
+ * Lists the test runs for a lab. `read` returns a variation of the lab by its number. Each `accept` and `reject`
+ * block runs once for each choice on the first line of the `vary` block.
+ */
 export function playsOf(read: (variation: number) => Lab): LabPlay[] {
   const { count = 1, cases = 1 } = read(1).variation ?? {};
   return Array.from({ length: count }, (_, i) => read(i + 1)).flatMap((lab, i) =>
@@ -19,7 +25,10 @@ export function playsOf(read: (variation: number) => Lab): LabPlay[] {
   );
 }
 
-/** Each alternative replaces the solution of its step, and the lab ends after that step. */
+/**
+ * Creates a test run for each `accept` and `reject` block. The block replaces the solution of its step, and the
+ * lab ends after that step.
+ */
 function alternativesOf(lab: Lab): LabPlay[] {
   return lab.steps.flatMap((step, i) =>
     (step.alternatives ?? []).map(({ title, mustFail, solution }) => ({

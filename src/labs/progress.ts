@@ -181,7 +181,8 @@ function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabVi
   const run = progress.runs?.[command];
   // The learner may have injected the fault with the mouse instead of running the `chaos` command.
   if (!run) return before === 'unmet' && isFault(step.parts[command]!) ? 'known' : undefined;
-  // If the `expect` check was true all along, the outcome is known only once the command has finished.
+  // If the prediction's `expect` check was true from the start, wait for the command to finish before revealing
+  // the outcome.
   if (expect) return before === 'unmet' || hasFinished(run) ? 'known' : undefined;
   return hasFinished(run) && !lacksPrerequisite(step, at, run) ? 'known' : undefined;
 }

@@ -107,7 +107,7 @@ export const LAUNCHERS: readonly string[] = [
   'src/headless/package/command.js',
 ];
 
-/** Modules in which type imports still form cycles. Names are only ever removed from this list. */
+/** Modules in which type imports still form cycles. Don't add to this list: break the new cycle instead. */
 export const TYPE_CYCLES_ALLOWED = [
   LOOP,
   NODE,

@@ -1,4 +1,4 @@
-/** A test kernel with Python, whose host answers requests for packs. */
+/** A test kernel that runs Python, and can load the archive of CPython's library modules. */
 import { computeHere } from '../host/node/beside';
 import { Bench } from '../linux/kernel/harness';
 import { python } from '../guests/python/python';

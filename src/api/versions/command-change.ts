@@ -7,7 +7,7 @@ export interface AddedFlag {
   readonly type: 'bool' | 'int' | 'string' | 'strings' | 'map' | 'duration' | 'bytes' | 'list';
   readonly help: string;
   readonly check?: 'not-negative';
-  /** The flag raises this notice (api/notices.ts). */
+  /** The name of the "not simulated" notice that using this flag raises (api/notices.ts). */
   readonly notice?: 'apiSocket' | 'platformVariant';
   /** The help lists the flag only on a swarm manager. */
   readonly onManagers?: true;

@@ -215,7 +215,9 @@ export const HOST_DEFAULTS: ByRelease<{
   },
 };
 
-/** Whether an endpoint lists its names in `DNSNames`, which leaves only the requested ones in `Aliases`. */
+/**
+ * Whether an endpoint lists all its names in `DNSNames`. If so, `Aliases` has only the aliases that the user set.
+ */
 export const HAS_DNS_NAMES: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Fields that come earlier in a container's `inspect` output than in 20.10, keyed by the field they follow. */

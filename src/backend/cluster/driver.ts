@@ -82,7 +82,7 @@ export interface Body {
 export interface Driver {
   /** The `chaos` subcommands that these nodes don't support, with the reasons. */
   readonly refuses: Refusals;
-  /** Whether the kernel that runs the nodes can delay packets. */
+  /** Whether the kernel that runs the nodes has netem, which is needed to delay packets. */
   readonly netem: boolean;
   /**
    * Opens a session's LAN. It may already exist, in which case `left` describes what an earlier backend left

@@ -22,7 +22,7 @@ import type { UserNamespace } from './user-namespace';
 /** The resources that all nodes on this host share. */
 export interface Ground {
   readonly groups: ControlGroups;
-  /** Whether the kernel can delay packets. */
+  /** Whether the kernel has netem, which is needed to delay packets. */
   readonly netem: boolean;
 }
 

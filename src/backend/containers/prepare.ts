@@ -207,7 +207,8 @@ async function findImage(host: DockerHost, seed: string, log: (text: string) => 
 
 /** A cache key for the node image: a hash of everything that goes into it. */
 function keyOf(seed: string): string {
-  // The image trusts the Hub certificate that was generated for this particular template disk (seed.ts).
+  // Include the template disk (seed.ts), because the node image trusts the Hub certificate that was generated for
+  // that disk.
   const hash = createHash('sha256').update(readFileSync(join(seed, 'hub.crt')));
   hash.update(process.version);
   for (const name of readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).toSorted()) {

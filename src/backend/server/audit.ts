@@ -15,7 +15,7 @@ export class Audit {
     this.written = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   }
 
-  /** A full disk stops the logging, not the action being logged. */
+  /** Appends to the audit log. If the disk is full, the entry is lost, but the logged action still goes ahead. */
   note(member: string, what: string, about = ''): void {
     try {
       this.write(member, what, about);

@@ -27,7 +27,7 @@ const [said, ended] = [vi.fn<(text: string) => void>(), vi.fn<(id: string) => vo
 const own = vi.fn<(member: string) => void>();
 const guest = vi.fn<(member: string) => void>();
 const session = { room: () => Promise.reject(new Error('none')), touch: () => undefined };
-/** The members who have a running cluster. */
+/** The lab progress of each user who has a running cluster. */
 const running = new Map<string, Progress>();
 const clusters = {
   kindFor: () => 'rooms',
@@ -94,7 +94,7 @@ function connect(cookie: string, path: string, origin?: string): Promise<number>
   const options = { headers, rejectUnauthorized: false };
   const socket = new WebSocket(`wss://localhost:${port}${path}`, options);
   return new Promise((resolve) => {
-    // A rejected client is disconnected before the pong arrives.
+    // Ping to find out whether the client was accepted: a rejected client is disconnected before the pong arrives.
     socket.on('open', () => socket.ping());
     socket.on('pong', () => socket.close(1000));
     socket.on('close', resolve);

@@ -14,7 +14,7 @@ export interface Terms {
   readonly total: number;
   /** How long the cluster can still be restored after it expires; 0 means not at all. */
   readonly keep: number;
-  /** The student's deadline. */
+  /** The time limit that the teacher has set for this student, if any. */
   readonly deadline?: Deadline | undefined;
 }
 

@@ -287,8 +287,8 @@ export class Sessions implements Clusters {
       this.audit.note(held.member, 'leave');
       runs = true;
     }
-    // Stop the remaining clusters: they are still being created or changed, so they can't be left running
-    // without a backend.
+    // Stop the clusters that are still being created or changed, because they can't be left running without a
+    // backend.
     await Promise.all([...this.sessions.keys()].map((member) => this.rest(member, STOPPED)));
     return runs;
   }

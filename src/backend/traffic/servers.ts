@@ -37,7 +37,7 @@ interface Server {
 export type Routes = (request: FinishedRequest) => string | undefined;
 
 export class Servers {
-  /** The most recently seen container comes first. */
+  /** The containers seen so far, most recent first. */
   private known: readonly Server[] = [];
   /** The service that publishes the port on the routing mesh, as a manager last reported it. */
   private service: { readonly id: string; readonly port: number } | undefined;

@@ -115,7 +115,7 @@ it('finds the task that the routing mesh picked', () => {
   expect(outcome({})).toBe('shop:v2');
   expect(outcome({ localPort: 4001 })).toBe('unknown image');
   expect(outcome({ reason: '5xx', status: 500 })).toMatchObject({ where: 'web.2' });
-  // The routing mesh keeps using a task for a while after its node has crashed.
+  // The routing mesh keeps sending requests to a task for a while after the task's node has crashed.
   servers.update(screens.slice(0, 1), 2);
   expect(outcome({ reason: 'timeout', isConnected: false })).toMatchObject({
     why: 'The routing mesh on node1 sent the request to a task on node2, but no response arrived.',

@@ -86,7 +86,7 @@ export class Classroom {
       return this.welcome(peer, known, message.seen);
     }
     if (message.type === 'decline') return void this.passRun(student!, undefined);
-    // A status for an earlier assignment is no longer of interest.
+    // Ignore a student's status if it is for an earlier assignment.
     if (message.status.assignment === this.state.assignment?.id) {
       student!.status = message.status;
       await this.store.save();

@@ -102,7 +102,7 @@ export class BroadcastQueue<M> {
 const goesFirst = <M>(a: Item<M>, b: Item<M>) =>
   a.bytes > b.bytes || (a.bytes === b.bytes && a.id > b.id);
 
-/** Counts the items before index `end` whose size is at most `room` bytes. They come first in their group. */
+/** Counts the items before index `end` that fit in `room` bytes. `tier` must be sorted by size, smallest first. */
 function countFitting<M>(tier: readonly Item<M>[], end: number, room: number): number {
   if (end === 0 || tier[end - 1]!.bytes <= room) return end;
   let low = 0;

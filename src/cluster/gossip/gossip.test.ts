@@ -97,7 +97,7 @@ describe('members', () => {
     net.run(5 * SECOND);
     const before = net.messages;
     net.run(100 * SECOND);
-    // One ping and its ack per second and node, and little else.
+    // Each node should send about two messages per second: one ping and one ack.
     const perNode = (net.messages - before) / 100 / 4;
     expect(perNode).toBeGreaterThan(1.9);
     expect(perNode).toBeLessThan(2.4);

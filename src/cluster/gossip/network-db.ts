@@ -203,7 +203,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     if (!memberMask || !this.baseline || this.hosts.base || !this.memberlist.isRunning) return;
     this.adoptMembers(this.baseline, memberMask, attachmentMask);
     for (const networkId of this.own.keys()) this.syncNetwork(networkId);
-    // Entries that the node wrote while it had no peers haven't been gossiped.
+    // Gossip the entries that this node wrote while it had no peers.
     for (const entry of this.entries.values())
       if (entry.owner === this.name) this.tellEntry(this.newsOf(entry));
   }

@@ -110,7 +110,7 @@ export class Roster {
     const news: MemberRecord[] = [];
     let at = 0;
     for (const record of records) {
-      // Each node's list omits the node itself, so the two lists can be offset by one record.
+      // Our member list and the peer's can be offset by one record, because each node omits itself from its list.
       if (own[at] !== record && own[at + 1] === record) at++;
       if (own[at] === record) {
         at++;

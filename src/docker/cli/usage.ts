@@ -14,7 +14,7 @@ export function checkArguments(path: string, command: Command, args: readonly st
   throw new CliError(inRelease(WRONG_NUMBER_OF_ARGUMENTS)(called(path, command), min, max));
 }
 
-/** The command's name as shown in errors. */
+/** The command's name, usage line and summary, for use in usage errors. */
 export function called(path: string, command: Command) {
   return { path, usage: useLine(path, command), summary: command.summary };
 }

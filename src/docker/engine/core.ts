@@ -131,7 +131,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly engineVersion: string;
   readonly stack: NamespaceFinder & Dialler;
   warnings: readonly string[];
-  /** Replaced when the daemon reloads its configuration. */
+  /** The daemon's current settings. The object is replaced when the daemon reloads its configuration. */
   settings: DaemonSettings;
   readonly swarm: SwarmFace | undefined;
   readonly hub: Hub;

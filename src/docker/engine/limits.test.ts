@@ -18,7 +18,7 @@ function run(script: string, config: object = {}): readonly [number | undefined,
   machine.call('PUT', '/containers/c1/archive?path=/', writeTar([file]));
   const started = machine.call('POST', '/containers/c1/start').head?.status;
   machine.run(1_000_000);
-  // Skip the binary frame header.
+  // Skip the 8-byte header that the API puts before each chunk of log output.
   const log = machine.call('GET', '/containers/c1/logs?stderr=1').text.slice(8);
   const { value } = machine.json('GET', '/containers/c1/json');
   return [started, log, (value as { State: { ExitCode: number } }).State.ExitCode];

@@ -61,7 +61,10 @@ export interface DaemonSettings extends Partial<
   readonly runtimes?: Readonly<Record<string, unknown>>;
 }
 
-/** Adds the defaults that are stored in a container when it is created. Later changes don't affect it. */
+/**
+ * Adds the daemon's defaults to a new container's settings. They are stored with the container, so later changes
+ * to the defaults don't affect it.
+ */
 export function withCreateDefaults(
   settings: DaemonSettings,
   host: HostConfig,

@@ -68,7 +68,7 @@ test('an idle minute stays within its budget of messages and node activations', 
 test.each([2, 40])('nodes that are off for %i s rejoin and serve requests', (seconds) => {
   const cluster = formed.clone();
   const lost = cluster.nodes.slice(-4);
-  // Peers still track these connections after the reboot.
+  // Send requests before the reboot, so that peers still track the old connections afterward.
   expectServing(cluster, lost);
   for (const node of lost) cluster.power(node, 'off');
   cluster.runFor(seconds * SECOND_US);

@@ -25,6 +25,9 @@ function isExpected(message: string, step: LabStep | undefined): boolean {
   );
 }
 
-/** A message without its IDs, numbers and variant suffixes, so that the same mistake reads the same for everyone. */
+/**
+ * Strips IDs, numbers and per-student name suffixes from an error message, so that the same mistake gives the same
+ * text for every student.
+ */
 export const errorKind = (message: string): string =>
   message.replace(/\b[a-z\d]{25,}\b|\b[\da-f]{12,}\b|(?<=\w)-[a-z\d]{3}\b|\d+/g, '');

@@ -21,7 +21,7 @@ import { shortened, stepAt, type StepError, type StepWork } from './work';
 const LOOKS = [0, -0.5, 0.25, 1, 4, 16, 64, 256];
 /** How many seconds after the student enters a command to look for an error message in its output. */
 const ERROR_LOOK = 2;
-/** The seconds to replay after the last input. */
+/** The number of seconds that the replay continues after the student's last input. */
 const TAIL = 30;
 
 /**

@@ -23,7 +23,7 @@ export const LIMITS = {
   noticeLength: 500,
 } as const;
 
-/** WebSocket close codes. After `REFUSED`, a client doesn't try again. */
+/** WebSocket close codes. After `REFUSED`, a client doesn't reconnect. */
 export const REFUSED = 4000;
 export const TRY_LATER = 4001;
 
@@ -49,7 +49,7 @@ export type Status = z.infer<typeof STATUS>;
 
 export const FROM_STUDENT = z.discriminatedUnion('type', [
   z.object({ type: z.literal('join'), code: text(20), name: NAME }),
-  /** `seen` is the ID of the last notice that the student got. */
+  /** `seen` is the ID of the last message from the teacher that the student received. */
   z.object({ type: z.literal('resume'), token: text(64), seen: z.number() }),
   z.object({ type: z.literal('status'), number: z.number(), status: STATUS }),
   z.object({ type: z.literal('decline') }),

@@ -52,7 +52,7 @@ export const terminalNodes = ({ inputs }: SavedRun) =>
     ),
   );
 
-/** The inputs that end a line in a terminal. */
+/** Lists the inputs of a run in which the user pressed Enter in a terminal. */
 export const returnsIn = ({ inputs }: SavedRun) =>
   inputs.flatMap(({ id, at, action }) =>
     action.kind === 'input' &&

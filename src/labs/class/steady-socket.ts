@@ -4,7 +4,9 @@ import { REFUSED } from './protocol';
 export interface SocketHandlers<In> {
   opened(): void;
   received(message: In): void;
-  /** `refusal` is the server's reason, if the socket won't reconnect. */
+  /**
+   * Called when the connection closes. If the server refused it, `refusal` is the reason, and there is no retry.
+   */
   closed(refusal: string | undefined): void;
 }
 

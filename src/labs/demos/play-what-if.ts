@@ -35,8 +35,8 @@ export async function playSide(
   const request = requestOf(whatIf, isChanged, value);
   const fork = await host.fork(request);
   if (typeof fork === 'string') throw new Error(fork);
-  // Two kinds of command must succeed: those that start before `whatIf.from`, and those that make the change
-  // being compared. Others may fail because of the injected fault.
+  // Two kinds of command must succeed: setup commands, which start before the visible comparison, and those that
+  // make the change being compared. Others may fail because of the injected fault.
   const isChange = (text: string) =>
     whatIf.actions.some(
       (each) => each.isChange && fillParameter(whatIf, each.text, value) === text,

@@ -5,7 +5,7 @@ import { parseLine } from '../../sim/loop/demos/script';
 import { Problems } from '../format/problems';
 
 export interface WhatIf {
-  /** The titles of the unchanged and the changed side. */
+  /** The titles of the two clusters being compared: the unchanged one and the changed one. */
   readonly titles: readonly [string, string];
   /** A number that the user can adjust by dragging. Its value replaces `{NAME}` in the titles and actions. */
   readonly parameter?: Parameter;

@@ -11,7 +11,7 @@ import { adviseOnCharacters } from './plain-text';
 import type { Problems } from './problems';
 import { shellOf } from './shell';
 
-/** Checks that need state which the page doesn't get from a large cluster. */
+/** Lab checks that don't work in a large cluster, where the page doesn't receive every node's state. */
 const NEEDS_ALL_NODES = /^\d+ managers? \w+ committed /;
 
 export interface Reading {

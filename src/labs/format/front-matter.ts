@@ -152,7 +152,8 @@ function valuesOf(lines: readonly string[], problems: Problems) {
   const values = new Map<Field, Value>();
   const start = firstContent(lines);
   if (!MARK.test(lines[start] ?? '')) return { values, length: 0 };
-  // If the `---` is not on the file's first line, it may instead be a horizontal rule above the text.
+  // If the `---` is not on the file's first line, it may be a horizontal rule instead of the start of front
+  // matter.
   const first = lines.slice(start + 1).find((line) => !isBlank(line) || line.startsWith('## '));
   if (start > 0 && !SETTING.test(first ?? '')) return { values, length: 0 };
   const end = lines.findIndex((line, i) => i > start && MARK.test(line));

@@ -22,8 +22,8 @@ const SPELL_CHECKED = [
   'picture',
 ] as const;
 /**
- * All lab block types. The others aren't spell-checked, because existing labs may use similar words as code
- * languages: `bash` would be reported as a typo of `task`.
+ * All lab block types. Only those in `SPELL_CHECKED` are used to detect typos, because the rest resemble the names
+ * of code languages: `bash` would be reported as a typo of `task`.
  */
 export const BLOCKS = [
   ...SPELL_CHECKED,
@@ -71,7 +71,8 @@ export function piecesOf(
 ): { title: string | undefined; pieces: (Step | Block | Prose)[] } {
   const headings = nodes.filter((node): node is Heading => node.kind === 'heading' && !node.parent);
   const second = headings.filter(({ level }) => level === 2);
-  // If the text has `##` headings, a `---` line below a paragraph is more likely meant as a horizontal rule.
+  // If the text has `##` headings, a `---` line below a paragraph is more likely meant as a horizontal rule than
+  // as the underline of a heading.
   const marked = second.filter(({ isUnderlined }) => !isUnderlined);
   const steps = marked.length > 0 ? marked : second;
   const isStep = new Set<MarkdownNode>(steps);

@@ -5,7 +5,7 @@
 import type { LabVariation } from '../lab';
 import type { Problems } from './problems';
 
-/** Every variation gets verified, so their number is limited. */
+/** The limit on a lab's variations, which keeps verifying all of them practical. */
 const MAX_VARIATIONS = 100;
 const MAX_LINE_LENGTH = 200;
 const NAME = /^[a-z][a-z-]*$/;
@@ -15,7 +15,10 @@ const CONDITION = /^\{if ([^}]+)\} ?(.*)$/;
 
 interface Row {
   readonly names: readonly string[];
-  /** Each choice has one value for each name. */
+  /**
+   * The `|`-separated choices on this line of the `vary` block. Each has one value for each of the line's
+   * variables.
+   */
   readonly choices: readonly (readonly string[])[];
 }
 
@@ -71,7 +74,10 @@ function readRow(text: string, line: number, problems: Problems): Row | undefine
   );
 }
 
-/** Empties the lines that belong to other cases: `{if CASE} text`, and those between `{if CASE}` and `{end}`. */
+/**
+ * Blanks out the conditional lines that don't apply to this variation of the lab: `{if CASE} text`, and the lines
+ * between `{if CASE}` and `{end}`.
+ */
 function selectCase(lines: string[], cases: string[], chosen: string, problems: Problems) {
   let section: { line: number; isKept: boolean } | undefined;
   const selected = lines.map((line, i) => {

@@ -90,7 +90,7 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
 function takeScripts(lab: LabText, page: Page, textOf: TextOf): string[] {
   const lines: string[] = [];
   const seen = [page.code, page.foreground];
-  // Foreground scripts often wait for the results of background scripts.
+  // Run a scenario's background scripts first, because its foreground scripts often wait for their results.
   for (const name of new Set([page.courseData, page.background, ...seen])) {
     const text = textOf(name);
     if (text === undefined) continue;

@@ -15,7 +15,7 @@ export interface Imported {
   readonly left: readonly string[];
 }
 
-/** Older lessons use python, but nodes have python3. */
+/** A command that makes `python` run python3, because older lessons use that name. */
 export const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bin/python';
 
 /** Matches the types of lab block that prepare the nodes before the first step. */
@@ -52,7 +52,7 @@ export class LabText {
   private folded: string[] | undefined;
   /** Working directory of the first node's first shell. */
   private folder = '/root';
-  /** The file that the last command created empty or opened in an editor. */
+  /** The file that the last command created as an empty file or opened in an editor. */
   begun: string | undefined;
 
   /** Resolves a file name against the current working directory. */

@@ -5,7 +5,7 @@ import { byHeadings, fencesOf, withoutComments } from './markdown';
 import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
 
-/** Number of preceding characters to search for the IDs that a command uses. */
+/** How many characters of the post before a command are searched for the IDs that the command uses. */
 const IN_MIND = 20_000;
 const COMMANDS = /^ *(```+|~~~+) *\{?\.term\d[^]*?\1/gm;
 

@@ -102,7 +102,7 @@ export class Kernel {
   forks = 0;
   /** The whole cgroup tree as a filesystem. */
   readonly cgroupFs: CgroupFileSystem;
-  /** /proc/sys/kernel/random/boot_id */
+  /** The contents of /proc/sys/kernel/random/boot_id. */
   readonly bootId: string;
   private lastInode = FIRST_ANONYMOUS_INODE;
   private lastNamespace = FIRST_NEW_NAMESPACE;

@@ -152,7 +152,8 @@ export class Lifecycle {
       const line = this.firstLine(walker, file);
       if (line === undefined) throw new SysError('ENOEXEC');
       const [interpreter, argument] = splitLine(line);
-      // The program `script:NAME` replaces a well-known shell script that would download a tool.
+      // If a simulated program `script:NAME` exists, run it instead of the shell script NAME. This covers
+      // well-known scripts that would download a tool.
       const script = interpreter === '/bin/sh' && `script:${baseName(file)}`;
       if (interpreter === 'drydock' || (script && this.kernel.programs.has(script))) {
         const name = script || (argument ?? '');

@@ -28,7 +28,7 @@ export class NamespaceFiles {
         dir.fs.create(dir, name, { type: 'file', mode: 0o444, uid: 0, gid: 0 });
       this.bindings.set(namespace.id, { namespace, dir, name, inode });
     } catch (error) {
-      // A user can fill or damage /run. The namespace then works without its file.
+      // Ignore a failure to create the file, as when a user has filled /run. The namespace works without its file.
       if (!(error instanceof SysError)) throw error;
     }
   }

@@ -454,7 +454,8 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // Images have links only for real applets, so a link tells an unimplemented applet from an unknown one.
+      // The applet isn't implemented here. If the image has a file with its name, it is a real BusyBox applet.
+      // Otherwise, the name is unknown to real BusyBox too.
       const path = argv === start.argv ? undefined : yield* appletPath(name);
       if (path !== undefined) return yield* sys.exec(path, argv, start.env);
       const isReal = argv === start.argv;

@@ -96,7 +96,7 @@ export function deferredImports(): Plugin {
     apply: 'build',
     enforce: 'pre',
     async buildStart({ input }) {
-      // Other workers share modules with the simulator, but have no way to load deferred code.
+      // Split only the simulator's worker. Other workers share modules with it, but can't load deferred code.
       isSimulator = Object.values(input).some((file) => /workers[\\/]cluster\.ts$/.test(file));
       if (!isSimulator) return;
       const all = allMarked();
@@ -104,7 +104,8 @@ export function deferredImports(): Plugin {
       precomputed = all.filter(({ mark }) => mark === 'precomputed');
       values = await evaluate(precomputed);
     },
-    // One file for all startup code. The entry point stays apart, so that no lazy chunk has to import it.
+    // Bundle all startup code into one file. Keep the entry point separate, so that no lazy chunk has to import
+    // it.
     outputOptions: (options) => ({ ...options, codeSplitting: { groups: [STARTUP] } }),
     load: { filter: { id: /\/sim\/node\/deferred-code\.ts$/ }, handler: () => moduleOf(deferred) },
     transform: {

@@ -9,7 +9,10 @@ import { normalizePath, type Plugin } from 'vite';
 export const SOON = ['src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 const GUIDE = ['src/ui/guide/LabGuide.tsx', 'src/labs/texts.ts'];
 
-/** The chunks in the order in which they're needed. A module goes to the first one whose roots import it. */
+/**
+ * The chunks, in the order in which the page needs them. Each module goes into the first chunk whose root modules
+ * import it.
+ */
 const CHUNKS = { 'first-session': ['src/main.tsx'], 'first-page': SOON, 'first-guide': GUIDE };
 
 /** Pages that share a few modules with the main page, and must not get its styles. */
@@ -42,7 +45,7 @@ export function firstChunks(): Plugin {
     },
     outputOptions: (options) => ({
       ...options,
-      // A module still runs only when it's imported, whatever else is in its file.
+      // Run a module only when it's imported, even if it shares a bundle file with modules that load earlier.
       strictExecutionOrder: true,
       codeSplitting: {
         includeDependenciesRecursively: false,

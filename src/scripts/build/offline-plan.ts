@@ -25,7 +25,8 @@ function seldomLoaded(bundle: Rolldown.OutputBundle): ReadonlySet<string> {
     if (chunk?.type !== 'chunk' || ON_DEMAND.test(file)) continue;
     for (const next of [...chunk.imports, ...chunk.dynamicImports]) usual.add(next);
   }
-  // Workers' scripts are assets here. A worker chunk that is identical to a page chunk shares its file.
+  // The bundler lists worker scripts as assets, not chunks. Search their text too, because a worker can import the
+  // same chunk file as the page.
   const workerScripts = Object.values(bundle).flatMap((each) =>
     each.type === 'asset' && each.fileName.endsWith('.js') ? [Buffer.from(each.source)] : [],
   );

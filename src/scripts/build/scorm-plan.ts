@@ -25,7 +25,8 @@ function filesFrom(roots: readonly string[], chunks: ReadonlyMap<string, Chunk>)
   const files = new Set(roots);
   const isOptional = (file: string) => {
     const chunk = chunks.get(file)!;
-    // A chunk that also exports code to other chunks has no facade module.
+    // Identify a chunk by its entry (facade) module. A chunk that also exports code to other chunks has none, so
+    // use all of its modules.
     const sources = chunk.facadeModuleId ? [chunk.facadeModuleId] : chunk.moduleIds;
     return [PART, LAB, UNUSED].some((pattern) => sources.some((id) => pattern.test(id)));
   };

@@ -19,7 +19,10 @@ const HELD: readonly string[] = [
   ...['method-override', 'debug', 'async', 'uuid', 'dotenv-16', 'dotenv', 'ejs', 'pg', 'redis-4'],
   ...['redis-3', 'socket.io', 'stoppable', 'mysql2', 'wait-port'],
 ];
-/** Archived last, in this order. Append new packages, so that releases can still share the earlier archives. */
+/**
+ * The npm packages that are archived last, in this order. Add new packages to the end, so that the existing
+ * archives don't change and can be shared between releases.
+ */
 const APPENDED: readonly string[] = [
   ...['react-18', 'react-dom-18', 'react-17', 'react-dom-17', 'react-16', 'react-dom-16'],
   ...['react-router-dom-5', 'react-router-dom-7', 'react-query-4', 'react-bootstrap'],
@@ -42,7 +45,10 @@ export function packsIn(text: string): readonly string[] {
   return [...new Set(versions.map(({ pack }) => pack))].sort();
 }
 
-/** The site's path to the pack of CPython's files. Whatever includes the Python runtime includes this too. */
+/**
+ * The URL path of the archive of CPython's library files. Every build that includes the Python runtime also
+ * includes this archive.
+ */
 export const pythonPackFile = (): string =>
   `packs/${packsIn(readFileSync(PYTHON_LIST, 'utf8'))[0]!}.pack`;
 

@@ -28,7 +28,9 @@ export interface Condition {
   readonly blocked: string;
   /** The largest packet that the network carries to or from the node; 0 for no limit. */
   readonly pathMtu: number;
-  /** A setting rather than a fault, so `chaos mend` keeps it. */
+  /**
+   * Whether `chaos placeholder on` is in effect. This is a setting rather than a fault, so `chaos mend` keeps it.
+   */
   readonly allowsPlaceholders: boolean;
   readonly placeholderFaults: readonly PlaceholderFault[];
 }

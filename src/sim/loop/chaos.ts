@@ -122,7 +122,10 @@ export class Chaos {
     this.undoStack.push(...steps);
   }
 
-  /** Applies to a newly added node any fan-out, registry outage or rate limit that all the other nodes have. */
+  /**
+   * Applies to a newly added node any gossip fan-out setting, registry outage or rate limit that all the other
+   * nodes have.
+   */
   welcome(name: string): ChaosEffect['entries'] {
     if (this.conditions.size === 0) return [];
     const others = this.names().filter((other) => other !== name);

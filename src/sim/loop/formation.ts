@@ -12,11 +12,14 @@ const STAGES = ['init', 'managers', 'workers', 'list', 'labels', 'report', 'base
 const ID_PREFIX = 'formation-';
 /** Workers join evenly over this time, so that their probes and heartbeats don't all coincide. */
 const JOINING_US = 2 * SECOND_US;
-/** The leader commits one write at a time. If requests came faster than this, they would queue and time out. */
+/**
+ * The minimum time between requests to the leader. The leader commits one write at a time. If requests came faster
+ * than this, they would queue and time out.
+ */
 const MIN_GAP_US = 5000;
 /** The time that the last node needs to set up its ingress network, in any Docker version. */
 const SETTLING_US = 1.5 * SECOND_US;
-/** Every node takes an address on the ingress network, so the default /24 would run out. */
+/** Every node takes an address on the ingress network, so a large swarm needs more than the default /24. */
 const ADDRESS_POOL = '--default-addr-pool 10.0.0.0/8 --default-addr-pool-mask-length 16';
 
 /** An input for the node with this index. */

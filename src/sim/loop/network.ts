@@ -33,8 +33,8 @@ export class Network {
   private minDelay: number | undefined;
 
   /**
-   * Gossip eventually uses every pair of nodes. If the network `isLarge`, a node therefore sends its gossip
-   * through one queue, instead of creating a link to each peer.
+   * If the network `isLarge`, each node sends all its gossip through one queue. Otherwise gossip, which eventually
+   * reaches every peer, would create a link for every pair of nodes.
    */
   constructor(
     private readonly seed: number,

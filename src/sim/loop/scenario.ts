@@ -98,7 +98,7 @@ export function machineConfig(
     epochUs: scenario.epochUs,
     engineVersion: scenario.engineVersion,
     hosts,
-    // A /19 has room for the largest cluster.
+    // If the nodes don't fit in 192.168.0.0/24, use a /19, which has room for the largest cluster.
     ...(!nodeAddress(scenario.nodes).startsWith('192.168.0.') && { prefixLength: 19 }),
     ...(scenario.managers !== undefined && { awaitsBaseline: true }),
   };

@@ -131,7 +131,7 @@ export class SimulationLoop {
   forming(): { readonly done: number; readonly total: number } | undefined {
     const { formation, nodes, scenario } = this;
     if (!formation) return undefined;
-    // Joining the swarm takes about three times as long as creating a node.
+    // Weight the progress: joining the swarm takes about three times as long as creating a node.
     return { done: nodes.length + 3 * formation.joined, total: 4 * scenario.nodes };
   }
 

@@ -8,7 +8,7 @@ import { endBackground, startBackground, type ProxyProcesses } from '../../docke
 import type { ProcessListener } from '../../linux/kernel';
 import type { DockerService } from './docker-service';
 
-/** RestartSec of docker.service. */
+/** The delay before systemd restarts dockerd (`RestartSec` in docker.service). */
 const RESTART_US = 2 * SECOND_US;
 
 export class DaemonProcesses implements ProcessListener, ProxyProcesses, Wakeable {

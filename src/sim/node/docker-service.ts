@@ -119,7 +119,7 @@ export class DockerService implements Completion {
     runtime.log('info', 'Starting up');
     const { detached } = this;
     if (detached && !detached.canReattach(settings)) {
-      // The containers that were left running have to stop first.
+      // The containers that `live-restore` left running can't continue with the new settings, so stop them first.
       this.stop();
       this.startAgain = true;
       return true;

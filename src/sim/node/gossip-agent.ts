@@ -59,7 +59,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     if (!this.baseline) runtime.setTimer(DIAL_TIMEOUT_US, this, 'first', this.db);
   }
 
-  /** Logs an error for as long as no manager has answered. */
+  /** Logs a "Failed to join" error if this node is still the only member of its gossip cluster. */
   wake(tag: string, db: unknown): void {
     const peers = this.remotes.filter((address) => address !== this.address);
     if (db !== this.db || this.db?.memberlist.members.size !== 1 || peers.length === 0) return;
@@ -129,7 +129,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     };
   }
 
-  /** Values that change whenever `screen` does. */
+  /** Values that change whenever the gossip state shown on the page (`screen`) changes. */
   revision(): unknown[] {
     const list = this.db?.memberlist;
     return [this.db, list?.members.size, list?.roster.records()];
@@ -152,7 +152,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
   }
 
   onNode(event: 'join' | 'leave' | 'failed', name: string, address: string): void {
-    // In a large swarm, every node would report every change.
+    // Don't log membership changes in a large swarm, where every node would report every change.
     if (this.baseline) return;
     this.runtime.log(
       'info',

@@ -36,7 +36,8 @@ export class HostClock implements Wakeable {
   private set(seconds: number): void {
     if (seconds * SECOND_US === this.disk.skewUs) return;
     this.skew(seconds * SECOND_US);
-    // The simulation loop lists a wrong clock among the faults, and applies it again after a reboot.
+    // Report the new offset as a `chaos skew` command, so that the simulation loop lists it among the faults and
+    // applies it again after a reboot.
     this.outbox.put({
       kind: 'chaos',
       chaos: -1,

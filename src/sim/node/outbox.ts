@@ -14,7 +14,8 @@ export class Outbox {
 
   put(output: WithoutCause<Output>): void {
     const { cause } = this.runtime;
-    // Most outputs are messages, and an object literal is several times faster than a spread.
+    // Build message outputs, the most common kind, with an object literal, which is several times faster than a
+    // spread.
     if (output.kind === 'send')
       this.outputs.push({ kind: 'send', envelope: output.envelope, cause });
     else this.outputs.push({ ...output, cause } as Output);

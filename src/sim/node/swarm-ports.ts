@@ -74,7 +74,7 @@ export class SwarmPorts implements Wakeable {
       );
     const connected = this.connected[way];
     if (filter) {
-      // A node that joins starts by requesting the root certificate.
+      // A request for the root certificate is the first message of a join, so it always opens a new connection.
       const state = connected.has(peer) && wire.service !== 'ca.root' ? 'ORIGINAL' : 'NEW';
       const port = Number(wire.port ?? this.managerPort(way === 'INPUT', peer));
       const denial = this.check(way, peer, 'tcp', port, state);

@@ -35,7 +35,8 @@ export class Writes implements Wakeable {
   persist(writer: Writer, bytes: number, token: number): void {
     const { disk, runtime } = this.node.kernel;
     if (disk.freeBytes === 0 || this.held.length > 0) {
-      // The end of the disk-full fault triggers a retry, but deleting a file doesn't.
+      // If files have filled the disk, poll for free space, because deleting a file doesn't trigger a retry. An
+      // injected disk-full fault needs no polling: clearing the fault triggers one.
       if (!disk.full && this.held.length === 0) runtime.setTimer(SECOND_US, this, 'retry');
       this.held.push({ writer, bytes, token });
       return;

@@ -80,7 +80,7 @@ function checkContainer(shell: Shell, now: Container, earlier: Container | undef
   if (Status === 'running' && Health?.Status === 'unhealthy') return fails('is unhealthy');
   const label = PLACEHOLDER.exec(logs)?.[0];
   if (label !== undefined) return { result: 'placeholder', reason: label.slice(0, 160) };
-  // A file watcher such as nodemon keeps its container running.
+  // Look for a crash in the logs, because a file watcher such as nodemon keeps the container running after one.
   return /app crashed.*\s*$/.test(logs) ? fails('crashed') : APP;
 }
 

@@ -17,9 +17,9 @@ export type Status =
 export interface Option {
   /** A flag, a flag and one of its fields, or the path of a key. */
   readonly name: string;
-  /** The option as the case writes it. */
+  /** The option as it is written in the test case. */
   readonly text: string;
-  /** The case's command without this option. */
+  /** The test case's command without this option, which must fail the test. */
   readonly control: string;
 }
 

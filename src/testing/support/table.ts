@@ -1,4 +1,4 @@
-/** The support table (docs/support.md). Each entry comes from a test case, so none is without a test. */
+/** The generator of docs/support.md. Each entry comes from a test case, so every listed option is tested. */
 import { NOTICES, type NoticeName } from '../../api';
 import { DAEMON_OPTIONS } from '../../sim/node/dockerd/options';
 import type { Case, Option, Status } from './cases';
@@ -35,7 +35,10 @@ export const entriesOf = (cases: readonly Case[]): Entry[] =>
     }),
   );
 
-/** The declared options without an entry. A key that has no effect also stands for the keys below it. */
+/**
+ * Lists the flags and keys that have no entry in the support table. If a Compose key has no effect, its entry also
+ * covers the keys nested in it.
+ */
 export function missingFrom(entries: readonly Entry[]): string[] {
   const covers = ({ name, status }: Entry, option: string) =>
     name === option ||

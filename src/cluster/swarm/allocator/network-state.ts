@@ -75,7 +75,7 @@ export class NetworkState {
     const wanted = requested?.Driver;
     const allocated: StoredNetwork = {
       ...network,
-      // swarmkit writes the gateway into the requested subnets too.
+      // As in swarmkit, if the user specified subnets, the allocated gateways are also written into the spec.
       Spec: requested?.Configs
         ? { ...network.Spec, IPAMOptions: { ...requested, Configs: ipam.configs } }
         : network.Spec,

@@ -63,7 +63,8 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   if (!body) return;
   const force = body.ForceNewCluster ?? false;
   if (owner.life && !force) return call.fail(texts.ERR_SWARM_EXISTS);
-  // This includes a manager that couldn't start because its certificate has expired.
+  // Only a running manager can force a new cluster. A manager that couldn't start because its certificate has
+  // expired gets the same error as a worker.
   if (owner.life && !owner.life.manager) return call.fail(texts.ERR_NOT_MANAGER_WORKER);
   if (owner.parts.host.hasLiveRestore)
     return call.fail({ status: 500, message: texts.NO_LIVE_RESTORE });

@@ -143,7 +143,8 @@ class Renewal implements RpcReply {
     const { owner } = this.changes;
     // A swarm's only manager is its own certificate authority.
     const own = owner.isManager ? owner.advertiseAddress : undefined;
-    // Other managers reject an expired certificate, but a manager's local socket needs none.
+    // Renew an expired certificate through this node's own manager, whose local socket needs no certificate. Other
+    // managers would reject the connection.
     const remote = owner.isExpired ? own : (owner.otherManager() ?? own);
     if (remote === undefined) return this.changes.renewalFailed(this);
     const publicKey = this.changes.owner.certificateRequest();

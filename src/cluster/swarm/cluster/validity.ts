@@ -41,7 +41,7 @@ export function rootError(pem: string, unixUs: number): string | undefined {
   return error && `error while validating Root CA Certificate: ${error}`;
 }
 
-/** The error for a node's own certificate. */
+/** The error that a node reports when its own certificate has expired or isn't valid yet. */
 export function chainError(pem: string, nodeId: string, unixUs: number): string | undefined {
   const found = violation(validityOf(pem), unixUs);
   if (!found) return undefined;

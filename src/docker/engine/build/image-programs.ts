@@ -38,7 +38,8 @@ export class ImagePrograms {
       const isNative = elfKind(bytes) === 'native';
       const head = decodeUtf8(isNative ? bytes.subarray(ELF_HEADER_BYTES) : bytes);
       const own = /^#!drydock (\S+)/.exec(head)?.[1];
-      // These servers start as `unsimulated-server`, which hands over to their simulation.
+      // Don't report these servers as unsimulated. Their executable is the generic `unsimulated-server` program,
+      // but that program hands over to a working simulation.
       if (/\n(PHP|\S+\/(nginx-proxy|php\d*-fpm)) /.test(head)) return [];
       if (own !== undefined) return [own];
       return isNative ? programNames(found.path) : [];

@@ -165,7 +165,8 @@ export class ContainerLog {
       const woken = writtenAt + (stream === 'stderr' ? STDERR_LATER_US : 0);
       return Math.max(woken, Math.min(previous + COPIED_US, woken + LAG_US_MAX));
     }
-    // The stream that was written first is drained first. Real engines race, and this is the most common result.
+    // Log the lines of whichever stream (stdout or stderr) was written first before those of the other. On real
+    // engines the two streams race, and this is the most common order.
     const other = this.copiedAt[stream === 'stdout' ? 'stderr' : 'stdout'];
     const isSameBurst = writtenAt - previous <= LAG_US_MAX;
     const at = isSameBurst ? previous + 1 : Math.max(writtenAt, other + LAG_US_MAX / 2);

@@ -156,7 +156,10 @@ export class Puller implements Wakeable {
     );
   }
 
-  /** Raises a notice if Drydock lacks the image, because the registry's error says that it doesn't exist. */
+  /**
+   * Raises a notice if a pull failed only because Drydock lacks the image. The registry's error alone would
+   * suggest that the image doesn't exist.
+   */
   explain(reference: ImageReference): void {
     if (!this.lacks(reference)) return;
     const name = familiarString({ ...reference, digest: undefined });

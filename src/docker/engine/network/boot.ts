@@ -61,7 +61,7 @@ export function bootNetworks(on: BootHost): string | undefined {
   }
   const ipamConfig =
     addressesOf(settings) ?? (isFirst && !pools ? [{ Subnet: '172.17.0.0/16' }] : []);
-  // The ID is kept, because stopped containers refer to it.
+  // Reuse the old bridge network's ID, because stopped containers refer to it.
   const made = on.addNetwork(
     { ...plainConfiguration('bridge', 'bridge', now), options, ipamConfig },
     oldId,

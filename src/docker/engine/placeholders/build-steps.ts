@@ -69,7 +69,8 @@ export class RunNotes {
     const text = decodeUtf8(data);
     this.notes = withNotes(this.notes, text);
     this.noteHost(UNREACHABLE.exec(text)?.[1]);
-    // Record placeholder packages, because any module or command that is missing later could belong to one.
+    // Record the packages that were installed as empty placeholders, because they may explain why a later step
+    // can't find a module or command.
     const packages = /WARNING: not simulated: (.+): installed as a placeholder/.exec(text)?.[1];
     if (packages) this.add(`${PIP_NOTE} ${packages}`);
     const page = /a placeholder page replaces the output of ([\w-]+)/.exec(text)?.[1];

@@ -1,4 +1,7 @@
-/** The engine's part in running placeholders: which failed processes they replace, and their health checks. */
+/**
+ * The engine's support for placeholder servers, which replace apps that Drydock can't run. Decides which failed
+ * processes get replaced, and which of their health checks pass.
+ */
 import {
   isIncomplete,
   notesOf,
@@ -18,7 +21,10 @@ const MISSING_FILE =
   /not found|No such file|Cannot find module|No module named|Unable to access|Could not open input|\.dll' does not exist/i;
 const SHELL = /^(ba|da|a|z)?sh$/;
 const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|built-program|go)/;
-/** Simulated servers that need a placeholder for unsupported settings. They have no source to search for ports. */
+/**
+ * Simulated servers that a placeholder replaces if their configuration isn't supported. Unlike apps, they have no
+ * source code in which to look for the port to listen on.
+ */
 const PROXY = /^(traefik|nginx|httpd|registry)$/;
 const SERVER =
   /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|php-fpm|apache2|(run)?server?|start)\b|^init$/;
@@ -51,7 +57,7 @@ function isPartOfApp(process: Process, { running }: Container): boolean {
 }
 
 function commandOf({ argv }: Process): string[] {
-  // Leave out the interpreter of an installed script, such as gunicorn.
+  // For an installed script such as gunicorn, omit the interpreter, so that the command starts with the script.
   const [program = '', ...args] = /^\/.*bin\//.test(argv[1] ?? '') ? argv.slice(1) : argv;
   return [program.replace(/.*\//, ''), ...args];
 }
@@ -79,7 +85,8 @@ export function rescue(
   const isBuilding = isBuildStep(core, process);
   if (process.replaces || !(isBuilding || (container && isPartOfApp(process, container))))
     return undefined;
-  // A server such as gunicorn holds the port and exits after its worker does, so the server is replaced.
+  // Don't replace a forked worker. Its parent, such as gunicorn, holds the port and exits next, so the placeholder
+  // replaces the parent instead.
   if (process.parent && process.copies > 0 && RUNTIME.test(process.program)) {
     if (exitCode === NOT_SIMULATED) process.parent.workerError = process.lastError;
     return undefined;
@@ -89,7 +96,7 @@ export function rescue(
   );
   const words = commandOf(process);
   const command = words.join(' ');
-  // Later arguments may contain passwords.
+  // Name the app by at most the first two words of its command, because later arguments may contain passwords.
   const name = words
     .slice(0, /^[\w./:-]{1,40}$/.test(words[1] ?? '') && !words[1]!.startsWith('-') ? 2 : 1)
     .join(' ');

@@ -257,7 +257,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const { toServer, segment, drops = 0 } = due;
     if (tag === 'reset' || this.passes(track, toServer, segment))
       this.deliver(track, toServer, segment);
-    // Sockets don't retransmit within a node.
+    // Retry a segment that the firewall dropped, because simulated sockets retransmit only between nodes.
     else if (drops < LOCAL_RETRIES)
       this.runtime.setTimer(SECOND_US * 2 ** drops, this, 'segment', { ...due, drops: drops + 1 });
   }

@@ -11,7 +11,7 @@ import type { LanPort } from './connections';
 import { NetworkStack } from './stack';
 import { SysError } from '../syscalls';
 
-/** Latency of the wire. */
+/** The latency of the test network that connects the stacks. */
 export const WIRE_US = 200;
 
 export class Wire implements Wakeable {

@@ -149,7 +149,10 @@ export function isInstalled(rule: NatRule, lines: readonly string[]): boolean {
   return lines.includes(line) && (!chain || lines.includes(`-A PREROUTING ${LOCAL} -j ${chain}`));
 }
 
-/** Whether a packet leaves with a container's address because a user deleted the rule. No reply returns. */
+/**
+ * Whether a packet leaves the host with a container's source address, because a user deleted Docker's MASQUERADE
+ * rule. Such a packet gets no reply.
+ */
 export const lacksMasquerade = (host: NetNamespace, { src }: { readonly src: string }) =>
   host.natTable !== undefined && !host.holder(src);
 

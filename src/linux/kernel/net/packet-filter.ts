@@ -104,7 +104,7 @@ export class PacketFilter {
   private crosses(way: Direction, { address, vni }: Peer, inner: Header, flow?: string): boolean {
     const isInbound = way === 'INPUT';
     if (vni === undefined) {
-      // The node knows its own MTU, so it sends smaller packets.
+      // Outgoing data is sent in packets that fit the node's own MTU, so cap the size at that MTU.
       if (!isInbound) return this.fits(Math.min(inner.bytes, this.linkMtu), flow);
       return this.fits(inner.bytes, flow) && !this.isBlocked(inner, flow);
     }

@@ -70,7 +70,7 @@ function matches({ name, value }: RuleOption, header: Header): boolean {
     case '--ctdir':
       return isReply === (value === 'REPLY');
     case '--tcp-flags':
-      // iptables accepts only the flags that `--syn` stands for.
+      // The simulated iptables accepts only the TCP flags of `--syn`, which match a connection's first packet.
       return state === 'NEW';
     case '--icmp-type':
       return value === 'any' || value === (isReply ? '0' : '8');

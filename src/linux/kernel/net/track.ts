@@ -52,7 +52,7 @@ export interface Track {
 
 /** Time for which entries of finished connections are kept, to handle retransmitted segments (TIME_WAIT). */
 const LINGER_US = 120 * SECOND_US;
-/** net.netfilter.nf_conntrack_max */
+/** The maximum number of tracked connections (net.netfilter.nf_conntrack_max). */
 const TRACKS_MAX = 65536;
 
 export class TrackTable {

@@ -31,7 +31,8 @@ export function dnsOutage(
 function outageOf(stack: NetworkStack, ns: NetNamespace, server: string): Outage | undefined {
   if (isLoopback(server)) return { waitUs: 0, notice: NO_SERVER };
   if (!ns.lookup(server)) return { waitUs: 0 };
-  // In a large cluster, a node has the address of the LAN's DNS server, so `nameServer` is unset.
+  // Any address counts as known if `nameServer` is unset. That happens in a large cluster, where a node has taken
+  // the address of the LAN's DNS server.
   const isKnown = server === (stack.nameServer ?? server) || stack.isGateway(server);
   if (PRIVATE.test(server) && !isKnown) return { waitUs: TIMEOUT_US, notice: NO_SERVER };
   const { host, filter } = stack;

@@ -276,7 +276,7 @@ function* runDockerd(tool: Context): Sys<number> {
   }
   for (const signal of ['INT', 'TERM', 'QUIT'] as const) yield* sys.sigaction(signal, 'catch');
   const cwd = yield* sys.getcwd();
-  // The daemon resolves paths from the root directory.
+  // Make a relative --config-file path absolute, because the daemon doesn't share this working directory.
   const args = tool.args
     .flatMap((arg) => (arg.startsWith('--config-file=') ? arg.split(/=(.*)/, 2) : arg))
     .map((arg, i, all) =>

@@ -101,7 +101,7 @@ export class Clients implements Wire, TrafficSource {
     return this.plan && this.tally.report(this.plan);
   }
 
-  // --- for the simulation loop
+  // --- methods that the simulation loop calls
 
   /** The minimum delay before a packet that a node sends reaches the simulated clients. */
   minDelayUs(): number {

@@ -5,7 +5,10 @@ import { ChaosError, Words } from '../chaos-words';
 import { CHECK_EVERY_US, type TrafficPlan } from './balancer';
 import { TIMEOUT_US } from './request';
 
-/** Requests per second. Every request is simulated packet by packet, so more would slow the clock down. */
+/**
+ * The maximum requests per second. Every request is simulated packet by packet, so more would slow the simulation
+ * down.
+ */
 export const MAX_RATE = 100;
 const MAX_PORT = 65535;
 

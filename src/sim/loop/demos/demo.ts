@@ -38,7 +38,7 @@ export interface Demo {
   readonly whatIf: string;
 }
 
-/** The scenario settings of a new cluster for a demo. A large one starts as a swarm. */
+/** Returns the settings of a new cluster for a demo. A large cluster starts with its swarm already formed. */
 export function clusterFor({ seed, managers, workers }: Demo) {
   const nodes = managers + workers;
   return { seed, nodes, ...(isLarge(nodes) && { managers }) };

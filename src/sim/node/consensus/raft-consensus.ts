@@ -126,7 +126,8 @@ export class RaftConsensus implements Consensus, Wakeable {
     const { snapshot } = this.disk.stored!;
     this.startCause = this.runtime.cause;
     if (snapshot.index > 0) this.loadSnapshot(snapshot);
-    // Daemons do not start in lockstep: nodes that boot at the same instant tick at different times.
+    // Offset each node's first Raft tick, because real daemons that boot at the same instant don't tick in
+    // lockstep.
     const phaseUs = this.runtime.random('ticks').below(TICK_US);
     this.timer = this.runtime.setTimer(TICK_US + phaseUs, this, 'tick');
     this.pump();
@@ -573,7 +574,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     }
   }
 
-  // --- display
+  // --- state shown on the page
 
   screen(nameOf: (nodeId: string) => string): RaftScreen {
     return raftScreen(this.node, this.raftId, this.leaderSince, this.members(), nameOf);

@@ -49,7 +49,7 @@ export function ignoredDirectives({ lines }: Unit): string[] {
     .filter((name) => !SIMULATED.includes(name));
 }
 
-/** Whether the packaged `ExecStart` applies. On a real host, that command includes `-H fd://`. */
+/** Whether the unit still has its original `ExecStart`. On a real host, that command includes `-H fd://`. */
 export const hasPackagedCommand = ({ files, lines }: Unit) =>
   files[0] === PACKAGED && !lines.includes('ExecStart=');
 

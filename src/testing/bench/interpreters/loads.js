@@ -1,4 +1,4 @@
-// Six small loads for comparing interpreters. `at(name)` is told before and after each.
+// Six small workloads for comparing interpreters. `at(name)` is called before and after each one.
 const loads = {
   calls() {
     const fib = (n) => (n < 2 ? n : fib(n - 1) + fib(n - 2));

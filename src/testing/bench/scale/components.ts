@@ -14,7 +14,7 @@ const TASKS = [100, 1000, 10_000];
  * the steady state.
  */
 const WARM_UP_SECONDS = effort(360, 3);
-/** Background load only adds time, so the best of many short rounds counts. */
+/** The number of short rounds. Only the fastest counts, because background load can only slow a round down. */
 const ROUNDS = effort(250);
 const ROUND_SECONDS = 3;
 const WORKERS = 10;

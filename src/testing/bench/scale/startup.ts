@@ -51,7 +51,7 @@ async function visit(context: BrowserContext, site: Site) {
   return { ms, kilobytes };
 }
 
-/** Visits the site with a new profile on disk, as users have. */
+/** Visits the site with a new browser profile that is stored on disk, like a real user's. */
 async function withProfile<T>(use: (context: BrowserContext) => Promise<T>): Promise<T> {
   const profile = mkdtempSync(join(tmpdir(), 'drydock-profile-'));
   const context = await chromium.launchPersistentContext(profile, {
@@ -86,7 +86,7 @@ export const measureStartup: Measurement = async () => {
   const sites = await Promise.all(folders.map((folder) => serveSlowly(folder, BITS_PER_SECOND)));
   const rounds = sites.map(() => [] as Awaited<ReturnType<typeof round>>[]);
   try {
-    // The server compresses each file on its first request, which must not be timed.
+    // Make an untimed visit first, because the server compresses each file the first time that it is requested.
     for (const site of sites) await withProfile((context) => visit(context, site));
     for (let i = 0; i < ROUNDS; i++)
       for (const [at, site] of sites.entries()) rounds[at]!.push(await round(site));

@@ -44,7 +44,10 @@ const FIGURES = [
   ['peak memory', ({ idle }: PeerRun) => idle.megabytes, ' MB', ''],
 ] as const;
 
-/** Webernetes idles in real time, so it runs only once for each size. */
+/**
+ * Measures Webernetes, the simulator used for comparison. It runs in real time, so each size is measured only
+ * once.
+ */
 export const measureWebernetes: Measurement = async () => {
   if (!existsSync(INSTALLED)) {
     const value = `not installed: npm install --prefix ${FOLDER} ${PACKAGE}@0.3.5`;

@@ -54,7 +54,10 @@ function readOutputs(call: ApiCall): { readonly list: BuildKitExport[] } | ApiEr
   return { list: outputs.map(({ Type = '', Attrs = {} }) => ({ type: Type, attributes: Attrs })) };
 }
 
-/** Only buildx can set these. The `/build` endpoint of Docker 20.10 doesn't pass them on to BuildKit. */
+/**
+ * Reads the resource limits for RUN steps. Only buildx can set them, because the `/build` endpoint of Docker 20.10
+ * doesn't pass them on to BuildKit.
+ */
 export function stepResources({
   frontend,
   shmSize,

@@ -7,7 +7,10 @@ import { commit, edit, findChain } from './edit';
 import { listChain, ruleLines } from './listing';
 import { usageError, VERSION } from './rule';
 
-/** The built-in chains of the tables that are empty, apart from the load balancers' mangle rules. */
+/**
+ * The built-in chains of the raw, mangle and security tables. These tables have no rules, except for the mangle
+ * rules of Swarm's load balancers.
+ */
 const EMPTY_TABLES: Readonly<Record<string, readonly string[]>> = wordTable({
   raw: ['PREROUTING', 'OUTPUT'],
   mangle: ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'],

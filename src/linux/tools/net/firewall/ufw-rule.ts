@@ -19,11 +19,14 @@ export interface UfwRule {
   comment: string;
   /** The command that added the rule. */
   readonly command: string;
-  /** The IPv6 copy of a rule is only listed, because nodes have no IPv6 address on the LAN. */
+  /**
+   * True for the IPv6 copy of a rule. Such a copy is listed but has no effect, because nodes have no IPv6 address
+   * on the LAN.
+   */
   readonly isV6: boolean;
 }
 
-/** The only application profile. */
+/** The only ufw application profile that is simulated, as in `ufw allow OpenSSH`. */
 export const OPENSSH = 'OpenSSH';
 
 /** Parses "[route] ACTION ...". Returns ufw's error message if the rule is invalid. */
