@@ -1,5 +1,5 @@
-# The first process of a node, in its own user, mount, process, network, UTS, IPC and control group
-# namespaces: mounts what belongs to them, and from then on only buries the dead.
+# A node's init process, which runs in the node's own user, mount, PID, network, UTS, IPC and cgroup namespaces.
+# It mounts /proc, /sys and the other kernel filesystems, and then only reaps zombie processes.
 set -e
 exec 9<&-
 mount -t proc proc /proc

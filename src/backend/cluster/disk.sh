@@ -1,11 +1,11 @@
 #!/bin/sh
-# Makes the disk that all nodes start from, without images: a Debian's settings, nothing of this host's own.
-# Runs in a mount namespace of its own.
+# Creates the template disk that all nodes start from. The disk has Debian's standard configuration, but no
+# Docker images and nothing specific to this host. Runs in its own mount namespace.
 #
 #   disk.sh FOLDER OWNER BYTES FILES
 #
-# makes FOLDER/disk.img, as large as BYTES but taking only the room that is used; FILES is a folder that is
-# copied onto it; OWNER is the host's number for the nodes' root.
+# The result is FOLDER/disk.img, a sparse file of size BYTES. FILES is a folder to copy onto the disk. OWNER is
+# the host UID that the nodes' root user maps to.
 set -e
 folder=$1 owner=$2 files=$4
 truncate -s "$3" "$folder/disk.img"
@@ -22,10 +22,10 @@ for path in alternatives bash.bashrc bash_completion.d debian_version ethertypes
   if [ -e "/etc/$path" ]; then cp -a "/etc/$path" etc/; fi
 done
 cp -R "$files/." .
-# All that these machines can reach over TLS is the Hub of their LAN.
+# Trust only the local Docker Hub's certificate, because the nodes can reach no other TLS server.
 mkdir -p etc/ssl/certs
 cp "$folder/hub.crt" etc/ssl/certs/ca-certificates.crt
-# Tools that this host has not (ping, vi, ...) are busybox's.
+# Use BusyBox for the tools that this host lacks, such as ping and vi.
 for tool in $(busybox --list); do
   if ! [ -e "/usr/bin/$tool" ] && ! [ -e "/usr/sbin/$tool" ]; then
     ln -s /usr/bin/busybox "usr-local/bin/$tool"

@@ -1,17 +1,18 @@
-# Makes the IPVS services of this network what its arguments say, each "MARK=TASK,TASK". By socket options
-# (linux/ip_vs.h), which root of a user namespace may use; engines and ipvsadm use netlink, which it may not.
+# Sets this network namespace's IPVS services to those in the arguments. Each argument is a firewall mark and
+# its tasks' addresses: "MARK=ADDRESS,ADDRESS". The script uses socket options (linux/ip_vs.h), because root in
+# a user namespace may not use the netlink interface that Docker and ipvsadm use.
 use strict;
 use Socket;
 
 my ($ADD, $DELETE, $ADD_TASK, $DELETE_TASK) = map { 1152 + $_ } 2, 4, 7, 8;
-# Lower marks are the engine's own.
+# The lowest firewall mark that this script manages. Lower marks belong to the Docker engine.
 my $LOWEST = 1 << 24;
 socket(my $kernel, AF_INET, SOCK_DGRAM, 0) or die "socket: $!\n";
 
 sub change {
   my ($option, $mark, $task) = @_;
   my $value = pack('S x10 L Z16 x8 L', 6, $mark, 'rr', 0xffffffff);
-  # Translated to its address with the same port, and a weight of 1.
+  # Append the destination: NAT to the task's address, with the port unchanged and a weight of 1.
   $value .= pack('a4 x8 l x8', inet_aton($task), 1) if defined $task;
   setsockopt($kernel, 0, $option, $value) or die "IPVS: $!\n";
 }

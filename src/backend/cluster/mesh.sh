@@ -1,10 +1,13 @@
-# Does in a machine what its engine leaves undone without IPVS, with the same chains.
+# Sets up Swarm's load balancing and routing mesh on a node whose Docker engine can't use IPVS. The iptables
+# chains have the same names as Docker's.
 #
 #   mesh.sh SANDBOX ADDRESSES PORTS [PROGRAM SERVICES] <RULES
 #
-# SANDBOX is the file of a network's namespace, which may be gone by now; ADDRESSES stand for services and are the
-# sandbox's; RULES lead on from there (mesh.ts). PORTS ("tcp:80 udp:53") are the machine's, and lead to the sandbox of
-# the ingress network. PROGRAM (ipvs.pl) sets up SERVICES, where RULES only mark packets.
+# SANDBOX names a network namespace in /run/docker/netns, which may no longer exist. ADDRESSES are the services'
+# virtual IPs, which are assigned to that namespace. RULES are nftables rules (from mesh.ts) that forward the
+# services' traffic to tasks. PORTS ("tcp:80 udp:53") are the node's published ports, which are forwarded to the
+# ingress sandbox. If PROGRAM (the source of ipvs.pl) is given, it configures the IPVS SERVICES, and RULES only
+# mark packets.
 sandbox=/run/docker/netns/$1 addresses=$2 ports=$3
 at=
 if [ -e "$sandbox" ]; then
@@ -18,7 +21,8 @@ if [ -e "$sandbox" ]; then
     exec nft -f -' sh "$addresses" "$4" "$5" || exit 1
   at=$(nsenter --net="$sandbox" ip -4 -o addr show eth1 2>/dev/null | sed 's|.*inet \([0-9.]*\)/.*|\1|')
 elif [ -n "$addresses" ]; then
-  # A node that joins hears of services before its engine has made the sandbox. What fails is tried again.
+  # Fail, so that the caller retries. A joining node learns about services before its engine has created the
+  # network's sandbox.
   exit 1
 fi
 if [ "$1" != ingress_sbox ]; then exit 0; fi
@@ -41,7 +45,7 @@ if [ -n "$ports" ] && [ -z "$at" ]; then exit 1; fi
   echo '-A DOCKER-INGRESS -j RETURN'
   echo COMMIT
 } | iptables-restore --noflush || exit 1
-# Puts a rule first in a chain, once.
+# Inserts a rule at the top of a chain, unless the chain already has that rule.
 first() {
   table=$1 chain=$2
   shift 2
@@ -53,8 +57,8 @@ first nat POSTROUTING -o docker_gwbridge -m addrtype --src-type LOCAL -j MASQUER
 first filter FORWARD -j DOCKER-INGRESS
 if [ -n "$at" ]; then echo 1 >/proc/sys/net/ipv4/conf/docker_gwbridge/route_localnet; fi
 
-# The engine keeps a published port by a socket that never answers. By IPv6, which `curl localhost` tries first, that is
-# all there is: so it is refused.
+# Reject IPv6 connections to published ports, so that clients fall back to IPv4. Otherwise `curl localhost`,
+# which tries IPv6 first, would hang on the socket that the engine opens only to reserve the port.
 {
   printf '%s\n' 'table ip6 drydock' 'delete table ip6 drydock' 'table ip6 drydock { chain refuse {'
   echo 'type filter hook input priority 0;'

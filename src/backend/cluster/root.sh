@@ -1,25 +1,27 @@
 #!/bin/sh
-# Builds what a node sees as its root and boots the node there. Runs as the host's root in a mount and a
-# process namespace of its own, which die with the node; nothing is mounted where the host could see it.
-# What is mounted here is locked for the node, for it lives in another user namespace.
+# Builds a node's root filesystem and boots the node in it. Runs as the host's root user, in mount and PID
+# namespaces that end with the node, so the host sees none of the mounts. The node runs in a different user
+# namespace, so the kernel locks these mounts against it.
 #
 #   root.sh FOLDER USERS OWNER NAME [CONTROLLER=GROUP...]
 #
-# FOLDER holds disk.img and an empty folder `root`; USERS is a process in the nodes' user namespace; OWNER is
-# the host's number for the nodes' root. GROUP is the node's part of a control group hierarchy; without a
-# name before it, it is that of version 2.
+# FOLDER holds disk.img and an empty folder named `root`. USERS is the PID of a process in the nodes' user
+# namespace. OWNER is the host UID that the nodes' root user maps to. GROUP is the node's cgroup in the
+# hierarchy of CONTROLLER. An empty CONTROLLER means cgroup v2.
 set -e
 folder=$1 owner=$3 name=$4
 exec 9<"/proc/$2/ns/user"
 shift 4
 
 mount -t tmpfs -o "size=1m,mode=755,uid=$owner,gid=$owner" root "$folder/root"
-# A host that lost its power has left it in the middle of a change. One in good order is not read.
+# Repair the filesystem, in case the host lost power during a write. e2fsck skips a filesystem that is clean.
 e2fsck -y "$folder/disk.img" >/dev/null 2>&1 || true
-# What is deleted takes no room of the host's any more. Without nodev, which the engine could not keep when it binds a folder again (BuildKit does); nobody in there
-# can make a device.
+# Mount with `discard`, so that deleting files frees space on the host. Don't use `nodev`, because the engine
+# can't preserve that flag when it bind-mounts a folder again, as BuildKit does. This is safe because no process
+# in a node can create device files.
 mount -o loop,discard "$folder/disk.img" "$folder/disk"
-# A copy of the seed's disk still belongs to the user that made it. Nobody in there sees this folder itself.
+# Give the files to the node's root user if the disk is a fresh copy of the template, which has a different
+# owner. The disk's top folder is a reliable test for that, because the node can't access the folder itself.
 if [ "$(stat -c %u "$folder/disk")" != "$owner" ]; then chown -hR "$owner:$owner" "$folder/disk"; fi
 cd "$folder/root"
 mkdir boot dev proc run sys usr
@@ -27,7 +29,7 @@ for link in bin sbin lib lib32 lib64 libx32; do
   if [ -L "/$link" ]; then ln -s "usr/$link" "$link"; fi
 done
 
-# The system is the host's own, for reading; what a node writes is on its own disk.
+# Share the host's /usr read-only, and mount the writable folders from the node's own disk.
 mount --rbind /usr usr
 mount -o remount,bind,ro usr
 for path in etc home mnt opt root srv tmp var; do
@@ -47,7 +49,8 @@ ln -s pts/ptmx dev/ptmx
 ln -s /proc/self/fd dev/fd
 for at in 0:stdin 1:stdout 2:stderr; do ln -s "fd/${at%%:*}" "dev/${at#*:}"; done
 
-# Linux lets a user namespace mount proc and sysfs only where it sees whole ones already.
+# Provide /proc and /sys now. Linux lets a user namespace mount its own proc and sysfs only if complete ones are
+# already visible to it.
 mount -t proc proc proc
 mount --bind /sys sys
 mkdir boot/groups boot/old

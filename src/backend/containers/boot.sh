@@ -1,6 +1,6 @@
 #!/bin/sh
-# The first program of a machine that is a container: gives it a disk with an end, and the settings that Docker
-# puts its own in place of, and from then on only buries the dead.
+# The init process of a node that runs as a container. It mounts a disk of size BYTES, restores the /etc/hosts
+# and /etc/resolv.conf that Docker has replaced, and then only reaps zombie processes.
 #
 #   init BYTES
 set -e
@@ -9,11 +9,11 @@ if ! [ -e "$disk" ]; then
   truncate -s "$1" "$disk"
   mkfs.ext4 -q -F -m 0 -O ^has_journal -E lazy_itable_init=1,nodiscard "$disk"
 fi
-# The host's devices are there for this moment only. A machine that has lost its power may still be letting go of
-# the disk: mounted twice, it would be destroyed.
+# Attach the disk to a loop device, in a temporary mount namespace that has the host's devices. First wait until
+# the node's previous boot has released the disk, because mounting it twice would corrupt it.
 attach='mount -t devtmpfs dev /dev
 while [ -n "$(losetup -j "$0")" ]; do sleep 0.05; done
-# A host that lost its power has left it in the middle of a change.
+# Repair the filesystem, in case the host lost power during a write.
 e2fsck -y "$0" >/dev/null 2>&1
 losetup -f --show "$0"'
 loop=$(unshare --mount sh -c "$attach" "$disk")
@@ -34,7 +34,8 @@ for path in /sys $(sed -nE 's#^[^ ]+ (/sys/fs/cgroup[^ ]*) .*#\1#p' /proc/mounts
 done
 groups=/sys/fs/cgroup
 if [ -e "$groups/cgroup.controllers" ]; then
-  # In version 2 no process may live in a group that is divided.
+  # Move all processes to a child cgroup. In cgroup v2, a cgroup that contains processes can't enable
+  # controllers for its children.
   mkdir -p "$groups/init"
   xargs -rn1 <"$groups/cgroup.procs" >"$groups/init/cgroup.procs" || true
   sed -e 's/ / +/g' -e 's/^/+/' <"$groups/cgroup.controllers" >"$groups/cgroup.subtree_control"

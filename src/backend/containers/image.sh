@@ -1,10 +1,11 @@
 #!/bin/sh
-# Writes the root of a machine as an archive, for Docker hosts that can pull no image: this host's own engine and
-# tools with the libraries that they need, and what the seed's disk holds.
+# Writes a node's root filesystem as a tar archive, for Docker hosts that can't pull images. The archive holds
+# this host's Docker engine and tools, their libraries, and the files of the template disk.
 #
 #   image.sh SEED NODE >ARCHIVE
 #
-# SEED is the folder of the seed, NODE the program that runs the backend. Runs in a mount namespace of its own.
+# SEED is the folder of the template disk. NODE is the Node.js executable that runs the backend. Runs in its own
+# mount namespace.
 set -e
 seed=$1 node=$2 own=$(dirname "$(realpath "$0")")
 packages='docker.io docker-cli docker-ce docker-ce-cli containerd containerd.io runc
@@ -14,18 +15,19 @@ packages='docker.io docker-cli docker-ce docker-ce-cli containerd containerd.io 
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 
-# What of these packages is a program, a library or a setting of theirs; /bin and the like lead to /usr/bin.
+# List the packages' programs, libraries and support files. Use the paths under /usr, because /bin, /sbin and
+# /lib are symlinks into /usr.
 for package in $packages; do dpkg-query -L "$package" 2>/dev/null || true; done |
   sed -nE 's#^/(usr/)?((s?bin|lib|lib64|libexec)/.*|share/(bash-completion|terminfo|nano)/.*)$#usr/\2#p' |
   sort -u >"$root/named"
-# Debian's choices among programs (iptables, awk, vi) belong to no package.
+# Add the symlinks of Debian's alternatives system (iptables, awk, vi), which no package lists.
 find /usr/bin /usr/sbin -type l -lname '/etc/alternatives/*' | while read -r link; do
   if grep -qxF "$(realpath "$link" | cut -c2-)" "$root/named"; then echo "$link" | cut -c2-; fi
 done >"$root/chosen"
 cat "$root/named" "$root/chosen" | grep -vE '/(dnet|ovrouter)$' | while read -r file; do
   if [ -f "/$file" ] || [ -L "/$file" ]; then echo "$file"; fi
 done >"$root/files"
-# Libraries, by the names that programs ask for and the files that these lead to.
+# Add the shared libraries that the programs need, both the symlinks and their targets.
 grep -E '^usr/(s?bin|lib/.*/xtables|libexec)/|\.so' "$root/files" | sed "s#^#/#; \$a $node" | xargs -r ldd 2>/dev/null |
   sed -nE 's#.*(=> |^\t)(/[^ ]+) \(0x.*#\2#p' | sort -u |
   while read -r library; do

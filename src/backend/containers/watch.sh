@@ -1,10 +1,13 @@
 #!/bin/sh
-# Waits until the backend is gone, then until another one has taken its clusters over. If none comes, it switches
-# their machines off; disks stay. On a Swarm it reaches the nodes by the launchers, and then removes these.
+# A watchdog that waits for the backend to exit, and then gives a new backend SECONDS to take over its clusters.
+# If none does, the watchdog kills the containers that run the clusters' nodes. Disks are kept. If those
+# containers are spread over a swarm, it reaches each host's engine from the container GATE, through PORT of the
+# service LAUNCHERS, and then removes that container and service.
 #
 #   watch.sh CLAIM SECONDS OWNER [GATE LAUNCHERS PORT]
 #
-# The next backend takes the file CLAIM away, and with it the clusters. OWNER is the label of all that it has made.
+# A new backend takes over the clusters by removing the file CLAIM. OWNER is the label on every Docker object
+# that the backend has created.
 claim=$1 seconds=$2 mine="label=$3" gate=$4
 read -r word wanted
 case $word in

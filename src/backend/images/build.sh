@@ -1,17 +1,17 @@
 #!/bin/sh
-# Builds the labs' images inside a node, from the host's own programs: no network is needed. Runs in the folder
-# that holds it, and prints what the images really are.
+# Builds the labs' images inside a node from the host's programs, without network access, and prints which
+# software each image really contains. Run it from the folder that contains this script.
 set -e
 exec 3>&1 >/dev/null
 tell() { echo "  $*" >&3; }
-# Copies programs and the libraries that they need, with their paths.
+# Copies programs and their shared libraries into the folder $1, preserving their paths.
 copy_with_libraries() {
   to=$1
   shift
   cp -L --parents "$@" "$to"
   ldd "$@" 2>/dev/null | grep -o '/lib[^ ]*' | grep -v ':$' | sort -u | xargs -r cp -L --parents -t "$to"
 }
-# A class can do without one of the larger images: make_NAME may fail.
+# Runs make_NAME to build an optional image. A failure is reported but doesn't stop the script.
 try() {
   set +e
   (set -e; "make_$1") 2>why
@@ -35,7 +35,8 @@ printf 'root:x:0:\nnobody:x:65534:\n' >"$root/etc/group"
 tar -C "$root" -c . | docker import --change 'CMD ["sh"]' - busybox:1.35
 docker tag busybox:1.35 busybox:latest
 
-# What says Alpine here is busybox too, with the getent that Alpine has: its package manager is missing.
+# Build a placeholder for Alpine from BusyBox plus getent, which Alpine also has. The image has no package
+# manager.
 echo 'Welcome to Alpine!' >"$root/etc/motd"
 printf 'Welcome to Alpine Linux 3.18\nKernel \\r on an \\m (\\l)\n\n' >"$root/etc/issue"
 printf 'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.18.0\nPRETTY_NAME="Alpine Linux v3.18"\n' >"$root/etc/os-release"
@@ -67,7 +68,7 @@ make_python() {
   printf '#!/usr/bin/python3\nfrom pip._internal.cli.main import main\nraise SystemExit(main())\n' \
     >python/root/usr/bin/pip
   chmod 755 python/root/usr/bin/pip
-  # pip 25 does not start without somebody to trust.
+  # Add CA certificates, because pip 25 doesn't start without any.
   mkdir -p python/root/etc/ssl/certs
   cat /usr/share/ca-certificates/mozilla/*.crt >python/root/etc/ssl/certs/ca-certificates.crt
   wheels=$("$python" python/wheels.py python/root/usr/share/wheels)

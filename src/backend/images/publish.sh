@@ -1,6 +1,6 @@
 #!/bin/sh
-# Puts every image that Docker Hub could have onto the LAN's, and takes it off this disk: machines pull what they
-# need. Images of other registries stay.
+# Pushes every image with a Docker Hub name to the local Docker Hub, and removes the image from this disk, so
+# that nodes pull what they need. Images from other registries stay on the disk.
 #
 #   publish.sh NAME PASSWORD
 set -e

@@ -1,6 +1,6 @@
 #!/bin/sh
-# debian.sh 12|13: a fresh Debian with its own kernel and engine, made once and kept, and in its /opt/drydock a copy of
-# Node, of the backend and of the proofs as they are now. Prints its folder.
+# debian.sh 12|13: creates a Debian root filesystem with its own kernel and Docker engine, and prints its path.
+# The filesystem is cached. Each run copies Node.js, the backend and the integration tests to its /opt/drydock.
 set -e
 root=$(cd "$(dirname "$0")/../../.." && pwd)
 case $1 in
@@ -22,7 +22,7 @@ if [ "$(cat "$tree/packages" 2>/dev/null)" != "$packages" ]; then
   mv "$tree.new" "$tree"
 fi
 
-# Bundled, for to translate TypeScript would take an emulated processor minutes.
+# Bundle the programs now, because compiling TypeScript would take minutes on an emulated CPU.
 own=$tree/opt/drydock
 rm -rf "$own"
 cd "$root"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# enter.sh TREE COMMAND...: runs a program of another Debian on this host's kernel. Where DRYDOCK_SHARED names a
-# folder of this host, it is in there too.
+# enter.sh TREE COMMAND...: runs COMMAND in the Debian root filesystem TREE, on this host's kernel. If
+# DRYDOCK_SHARED names a folder on this host, that folder is mounted at the same path inside TREE.
 unset NODE_EXTRA_CA_CERTS
 cd "$1" && shift && exec unshare --mount sh -ec '
   mount --bind . .

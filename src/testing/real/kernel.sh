@@ -1,10 +1,10 @@
 #!/bin/sh
-# `npm run real:kernel [-- 12|13 [PROOF...]]`: proofs in an emulated host, a fresh Debian with its own kernel. It has
-# no network card, and nothing of this host but a copy of Node and of the proofs. Its time runs by instructions, not by
-# the clock: no load of this host can make anything in there late.
+# `npm run real:kernel [-- 12|13 [TEST...]]`: runs integration tests in a QEMU virtual machine with a fresh
+# Debian and its own kernel. The VM has no network interface, and gets only copies of Node.js and the tests from
+# this host. Its clock advances by instruction count, so load on this host can't cause timeouts in the VM.
 #
-# PROOF is kernel, isolation or power-cut; all if none is named. The Debian is made once and kept.
-# With DRYDOCK_LAST=5, isolation makes only its last five attempts.
+# TEST is kernel, isolation or power-cut. By default, all three run. The Debian root filesystem is cached. With
+# DRYDOCK_LAST=5, the isolation test runs only its last five escape attempts.
 set -e
 here=$(dirname "$0")
 debian=${1:-13}
@@ -20,7 +20,8 @@ tree=$(sh "$here/debian.sh" "$debian")
 work=${tree%/*} own=$tree/opt/drydock
 state=/var/lib/drydock-emulated
 
-# To build images would take an emulated processor minutes: that Debian's programs do it on this host's kernel.
+# Build the images before booting the VM, by running its programs on this host's kernel. The build would take
+# minutes on an emulated CPU.
 DRYDOCK_PROOF_STATE=$state unshare --net sh "$here/enter.sh" "$tree" /opt/drydock/node /opt/drydock/programs/seed.js
 
 cat >"$own/init" <<EOS
@@ -34,7 +35,7 @@ busybox poweroff -f
 EOS
 chmod +x "$own/init"
 
-# Boots it for one proof. Its power goes when that asks for it.
+# Boots the VM to run one test. If the test prints "Cut the power now.", kills QEMU to simulate a power cut.
 boot() {
   qemu-system-x86_64 -accel tcg -icount shift=0,sleep=off -m 3000 -nodefaults -nic none -nographic -serial stdio \
     -no-reboot -smbios type=1,product=drydock-emulated-host -pidfile "$work/pid" \

@@ -4,7 +4,7 @@ import sys
 import zipfile
 from importlib import metadata
 
-# Debian's own metadata has left out what a package needs.
+# Each package's dependencies, which Debian omits from the Python metadata.
 NEEDS = {
     "flask": ["werkzeug", "jinja2", "itsdangerous", "click"],
     "werkzeug": ["markupsafe"],

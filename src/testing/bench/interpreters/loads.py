@@ -1,4 +1,4 @@
-# Six small loads for comparing interpreters, as in loads.js. `at(name)` is told before and after each.
+# Six small workloads for comparing interpreters, as in loads.js. `at(name)` is called before and after each.
 def calls():
     def fib(n):
         return n if n < 2 else fib(n - 1) + fib(n - 2)
