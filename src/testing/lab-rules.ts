@@ -59,7 +59,8 @@ function incidentRules({ steps, setup, variation, recap = '' }: Lab) {
     'has one step, which starts with a quoted report':
       steps.length === 1 && textsOf(parts)[0]!.startsWith('> '),
     'shows no command': parts.every(({ kind }) => kind !== 'command'),
-    // A check stays passed, so with several checks, a learner could finish without ever satisfying all at once.
+    // Require a single check. A check stays passed once it has passed, so with several, a learner could finish
+    // without ever satisfying all of them at once.
     'has a single check script': checks.length === 1 && checks[0]!.script !== undefined,
     'has three hints': hints.length === 3 && !hints.includes(''),
     'has variations and evidence': variation !== undefined && evidence.length > 0,

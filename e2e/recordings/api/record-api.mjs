@@ -206,7 +206,7 @@ try {
 const { steps: _, ...head } = scn;
 let doc = JSON.stringify({ ...head, steps }, null, 1) + '\n';
 for (const [i, h] of (process.env.HUB_NAMES || '').split(',').entries())
-  doc = doc.replaceAll(h, ['⟨HUB⟩', '⟨HUBAUTH⟩', '⟨HUBINDEX⟩'][i]); // host names of the public hub stay out of the files
+  doc = doc.replaceAll(h, ['⟨HUB⟩', '⟨HUBAUTH⟩', '⟨HUBINDEX⟩'][i]); // Keep Docker Hub's hostnames out of the recordings.
 fs.writeFileSync(args.out, doc);
 console.error(
   `${scn.name}: ${count} requests, ${Math.round((Date.now() - t0) / 1000)} s${bad ? `, ${bad} PROBLEMS` : ''}`,

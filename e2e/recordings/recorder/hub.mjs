@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 const [, , ADDR, STORE, KEY, CERT] = process.argv;
 const root = path.join(STORE, 'docker/registry/v2');
-const HUB = process.env.HUB_NAMES.split(','); // the hosts the engine asks for: the hub's registry, its token service, its index; the certificate must name them
+const HUB = process.env.HUB_NAMES.split(','); // The hostnames of Docker Hub's registry, token service and index. The TLS certificate must list all three.
 
 const blobFile = (d) => path.join(root, 'blobs', 'sha256', d.slice(7, 9), d.slice(7), 'data');
 const json = (res, code, obj, headers = {}) => {

@@ -124,7 +124,10 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly volumes: Volumes;
   readonly ids: RandomStream;
   readonly registry: RegistryState = { down: false, limited: false };
-  /** The page watches this count to detect a new placeholder server, which causes no Docker event. */
+  /**
+   * The number of placeholder servers started so far. The page watches this count, because starting a
+   * placeholder causes no Docker event.
+   */
   placeholdersStarted = 0;
   readonly networks: Networks;
   readonly name: string;

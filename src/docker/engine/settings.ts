@@ -79,7 +79,10 @@ export function withCreateDefaults(
   };
 }
 
-/** `log-opts` apply only to containers that use the default driver (moby `mergeAndVerifyLogConfig`). */
+/**
+ * Returns a container's log driver and options. The daemon's `log-opts` apply only if the container uses the
+ * default driver (moby `mergeAndVerifyLogConfig`).
+ */
 export function logConfigOf(
   settings: DaemonSettings,
   { LogConfig: own }: Partial<HostConfig>,

@@ -158,7 +158,8 @@ export function toBase64(bytes: Uint8Array): string {
     codes[n++] = i + 1 < bytes.length ? BASE64_CODES[((b & 15) << 2) | (c >> 6)]! : PADDING_CODE;
     codes[n++] = i + 2 < bytes.length ? BASE64_CODES[c & 63]! : PADDING_CODE;
   }
-  // Building the string one character at a time would create gigabytes of garbage for megabytes of input.
+  // Convert the character codes in bulk. Building the string one character at a time would create gigabytes of
+  // garbage for megabytes of input.
   return textOfBytes(codes);
 }
 

@@ -6,7 +6,10 @@
 /** A set of positions in a `SharedBase`, stored as bits. */
 export type Mask = readonly number[];
 
-/** The bits used in each number of a mask. JavaScript engines store integers of this size without boxing. */
+/**
+ * The number of bits in each element of a bitmask. JavaScript engines store integers of this size without
+ * boxing.
+ */
 const BITS = 30;
 
 const isSet = (mask: Mask, at: number) =>

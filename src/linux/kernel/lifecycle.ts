@@ -184,7 +184,8 @@ export class Lifecycle {
     const kind = elfKind(bytes);
     if (kind === 'foreign') return undefined;
     const linkage = linkageOf(bytes) ?? 'static';
-    // A missing loader gives ENOENT, although the executable exists. The host always has glibc.
+    // Check that the executable's dynamic loader exists. If it doesn't, exec fails with ENOENT. Skip the check
+    // for a glibc program on the host, which always has glibc.
     const usesHostLibc = linkage === 'glibc' && walker.namespace === this.kernel.namespaces.mnt;
     if (linkage !== 'static' && !usesHostLibc) find(walker, LOADERS[linkage]);
     const head = decodeUtf8(kind === 'native' ? bytes.subarray(ELF_HEADER_BYTES) : bytes);

@@ -1,6 +1,6 @@
 /** The load average: the number of runnable processes, decayed over 1, 5 and 15 minutes. */
 
-/** Sampled every 5 seconds, with decay factors in units of 1/2048 (include/linux/sched/loadavg.h). */
+/** The sampling interval, and the three averages' decay factors in units of 1/2048 (linux/sched/loadavg.h). */
 const SAMPLE_US = 5_000_000;
 const FIXED = 2048;
 const DECAY: readonly number[] = [1884, 2014, 2037];

@@ -87,7 +87,7 @@ function apiOver(process: Process, call: Call<'api'>, over: number): unknown {
 
 const SOCKET = '/var/run/docker.sock';
 
-/** A process needs write access to the socket, and a container needs the socket to be mounted into it. */
+/** Throws unless the process can write to the Docker socket. In a container, the socket must be mounted. */
 function requireSocket(kernel: Kernel, process: Process): void {
   const isOnHost = process.namespaces.mnt === kernel.namespaces.mnt;
   if (isOnHost && process.credentials.uid === 0) return;

@@ -188,7 +188,10 @@ export function chown(_kernel: Kernel, process: Process, call: Call<'chown'>): v
   });
 }
 
-/** ATTR_KILL_SUID and ATTR_KILL_SGID: changing the owner clears the set-ID bits, even when root does it. */
+/**
+ * Returns a file's mode after a chown, which clears the set-ID bits even when root does it (ATTR_KILL_SUID and
+ * ATTR_KILL_SGID).
+ */
 function withoutSetId(mode: number): number {
   return (mode & 0o010) === 0 ? mode & ~0o4000 : mode & ~0o6000;
 }

@@ -146,7 +146,7 @@ export class Process implements Waiter {
   oomKilled = false;
   /** The latest write to stderr, which explains a failure. */
   lastError: Uint8Array | undefined;
-  /** The `lastError` of a forked worker that needed something that isn't simulated. */
+  /** The last error output of a forked child that failed because it needed something that isn't simulated. */
   workerError: Uint8Array | undefined;
   /** Set if the process is a placeholder server. */
   replaces: ReplacedApp | undefined;

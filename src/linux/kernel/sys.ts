@@ -311,7 +311,8 @@ export const connect = (
     ...(timeoutUs === undefined ? {} : { timeoutUs }),
   });
 /**
- * `::` is one socket for IPv6 and IPv4. `*` and `localhost` stand for a pair of sockets, one for each family.
+ * Opens a listening socket. The address `::` gives one socket for both IPv6 and IPv4. `*` and `localhost` give
+ * a pair of sockets, one for each address family.
  */
 export const listen = (address: string, port: number, protocol: 'tcp' | 'udp' = 'tcp') =>
   call<number>({ call: 'listen', address, port, protocol });

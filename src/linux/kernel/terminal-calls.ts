@@ -63,7 +63,7 @@ export function tcsetpgrp(kernel: Kernel, process: Process, call: Call<'tcsetpgr
   if (terminal.session !== process.session) throw new SysError('ENOTTY');
   if (!terminal.mayUse(process, 'TTOU')) return waitOn(process, terminal.waitQueue);
   terminal.foreground = kernel.lifecycle.findGroup(process, call.pgid);
-  // A process that blocked because it was in the background may now be in the foreground.
+  // Wake the terminal's waiters: a process that blocked in the background may now be in the foreground.
   terminal.waitQueue.wakeAll();
   return undefined;
 }

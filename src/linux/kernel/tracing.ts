@@ -116,7 +116,7 @@ export function ptrace(kernel: Kernel, process: Process, call: Call<'ptrace'>): 
   const target = kernel.visibleProcess(process, call.pid);
   const isOwn = target.credentials.uid === process.credentials.uid;
   const isAllowed = isOwn || capable(process.credentials, 'SYS_PTRACE');
-  // A tracer cannot be traced, because two tracers could deadlock on each other.
+  // Reject a target that is already traced or is itself a tracer. Two tracers could deadlock on each other.
   const isTaken = target.tracedBy !== undefined || target.tracing !== undefined;
   if (!isAllowed || isTaken || target === process || !target.isAlive) throw new SysError('EPERM');
   process.tracing ??= new Tracing(process, call.follows);

@@ -70,7 +70,10 @@ export function linearRegex(translated: string, flags: string): LinearRegExp {
   }
 }
 
-/** `warn` is called for operators with nothing to repeat, in dialects where that is not an error. */
+/**
+ * Translates a POSIX regex to JavaScript syntax. `warn` is called for each operator with nothing to repeat, in
+ * dialects where that is not an error.
+ */
 export function translateRegex(
   source: string,
   dialect: Dialect,

@@ -31,7 +31,7 @@ function ratioRows(): Row[] {
   cluster.exec('node1', PULL);
   const [lines, large] = [`yes | head -c ${BYTES}`, `head -c ${BYTES} /dev/zero`];
   const inContainer = (command: string) => `docker run --rm alpine sh -c '${command}' > /dev/null`;
-  // `yes` and `head` write large blocks, whereas `dd` makes system calls for every 100 bytes.
+  // Use `dd` to make 100-byte writes, because `yes` and `head` write large blocks.
   const pieces = `dd bs=100 count=${BYTES / 100} 2>/dev/null`;
   const row = (what: string, small: string, one: string) => ratioRow(cluster, what, small, one);
   return [

@@ -5,7 +5,7 @@ import { SECOND_US } from '../../lib/base';
 import { run } from './cluster';
 import { cpuSeconds, effort } from './row';
 
-/** The conntrack tables grow for two minutes before their first entries expire. */
+/** The warm-up time before measuring. The conntrack tables grow for two minutes before any entries expire. */
 const WARM_UP_US = effort(120) * SECOND_US;
 const SAMPLE_US = effort(40) * SECOND_US;
 

@@ -58,7 +58,8 @@ async function measure(side: Side, disturb: (line: string) => Promise<void>): Pr
   await time('partition healed, until all three agree', 'heal', ({ stdout }) =>
     /node1 \w+ Reachable/.test(stdout),
   );
-  // A partitioned manager returns with a higher term, so there may be one more election.
+  // Let the swarm settle. The partitioned manager rejoins with a higher Raft term, which may cause another
+  // election.
   await side.runSeconds(SETTLE_SECONDS);
   const { stdout: settled } = await side.exec('node2', LIST);
   const leader = /(\w+) \w+ Leader/.exec(settled)![1]!;

@@ -59,7 +59,7 @@ async function play(ground: Prepared, { name, lab }: LabPlay): Promise<void> {
   const limit = REAL_LIMITS.get(lab.id);
   if (name.includes('accepts') && JSON.stringify(solutionOf(lab)).includes('systemctl'))
     return console.log(`skip   ${id}: the nodes do not have systemctl`);
-  // Real mode can't start a large swarm, so the page would run such a lab on its usual three nodes.
+  // Run a lab for a large swarm on three nodes, as the page does, because real mode can't start a large swarm.
   const cluster = await makeCluster(ground, `lab-${++started}`, lab.managers ? 3 : lab.nodes);
   try {
     for await (const { title, failures } of verifyLab(lab, realMachines(cluster))) {

@@ -1,4 +1,4 @@
-"""Packs Debian's Python packages into wheels, as pip installs them: wheels.py FOLDER. Prints the main one."""
+"""wheels.py FOLDER: packs Debian's Python packages into wheels for pip, and prints the main package."""
 import pathlib
 import sys
 import zipfile

@@ -105,7 +105,7 @@ export class RestartSupervisor implements Wakeable, Writer {
       oldStopped: !wait,
       starting: false,
       restartAfter: false,
-      // Even without a delay, the start is a separate transaction after the current one.
+      // Use a timer even if the delay is 0, so that the task starts in a later store transaction than this one.
       delayTimer: runtime.setTimer(delayUs, this, 'delay', newTaskId),
       oldTimer: wait ? runtime.setTimer(OLD_TASK_TIMEOUT_US, this, 'old', newTaskId) : undefined,
     };

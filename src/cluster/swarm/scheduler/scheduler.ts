@@ -43,7 +43,10 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
   private debounceStart = 0;
   private timer: TimerHandle | undefined;
   private decisions: Decision[] = [];
-  /** A batch of decisions is being written to the store; the next round waits for it. */
+  /**
+   * True while a batch of scheduling decisions is being written to the store. The next round waits for that
+   * write.
+   */
   private applying = false;
   private scheduleAgain = false;
 

@@ -18,7 +18,8 @@ export const startupRoot = group(
   shortcut('ps', containerLs),
   shortcut('images', imageLs),
   shortcut('info', systemInfo),
-  // Differences between Docker versions are keyed by full command name, so `ps` also needs `container ls`.
+  // Also register the full command names, such as `container ls` for `ps`, because the differences between
+  // Docker versions are looked up by full name.
   group('container', containerLs),
   group('image', imageLs),
   group('system', systemInfo),

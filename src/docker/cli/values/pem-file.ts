@@ -6,7 +6,10 @@ import { CliError, messageOf } from '../errors';
 import { readUserFile } from '../files';
 import { inRelease } from '../release';
 
-/** The file is read during flag parsing, so a bad file is an invalid argument (`swarm/opts.go` PEMFile). */
+/**
+ * Reads the PEM file that a flag names. A bad file is reported as an invalid argument, because the real client
+ * reads the file during flag parsing (`swarm/opts.go` PEMFile).
+ */
 export function* readPemFile(path: string, name: string, file: string): Sys<string> {
   const bad = (why: string) => {
     const problem = `invalid argument ${goQuote(file)} for "--${name}" flag: ${why}`;

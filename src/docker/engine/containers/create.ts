@@ -468,7 +468,10 @@ function makeSource(core: EngineCore, path: string): ApiError | undefined {
   return { status: 500, message };
 }
 
-/** The network name "default" refers to the daemon's default network (`updateContainerNetworkSettings`). */
+/**
+ * Returns the request's endpoint settings by network name. In the default network mode, the name "default" is
+ * replaced with "bridge" (moby `updateContainerNetworkSettings`).
+ */
 function endpointsOf({ NetworkingConfig: networking }: CreateRequest, mode: string) {
   const endpoints = networking?.EndpointsConfig ?? {};
   if (mode !== 'default' || !Object.hasOwn(endpoints, mode)) return endpoints;

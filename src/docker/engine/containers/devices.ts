@@ -22,7 +22,10 @@ interface DeviceMapping {
 
 const ROOT = { uid: 0, gid: 0 };
 
-/** `--device` creates device nodes that match the host's. A privileged container gets all of them. */
+/**
+ * Creates the host's device nodes in a container's /dev: those given by `--device`, or all of them for a
+ * privileged container.
+ */
 export function addDevices(
   kernel: Kernel,
   dev: MemoryFileSystem,
@@ -41,7 +44,7 @@ export function addDevices(
   return undefined;
 }
 
-/** `--gpus` always fails, because no node has a vendor hook to provide GPUs. */
+/** Returns the error for `--gpus`, which always fails because no node has a vendor hook to provide GPUs. */
 function noDriver({ Driver = '', Capabilities }: DeviceRequest): ApiError {
   const sets = (Capabilities ?? []).map((set) => `[${set.join(' ')}]`).join(' ');
   const message = `could not select device driver "${Driver}" with capabilities: [${sets}]`;

@@ -90,8 +90,9 @@ export class Lifecycle implements Wakeable {
     container.starting = true;
     forgetRestarts(container);
     const { runtime } = this.core;
-    // Starting is CPU-bound, so containers queue. Standalone containers that are requested together start
-    // together, because Compose services without depends_on expect to find each other.
+    // Queue container starts one after another, because starting is CPU-bound. Standalone containers that are
+    // requested together start as one batch, because Compose services without depends_on expect to find each
+    // other.
     const isTask = container.config.Labels?.['com.docker.swarm.task.id'] !== undefined;
     if (isTask || !this.core.inRelease(STARTS_TOGETHER) || runtime.now >= this.batchOpenUntil) {
       this.startingUntil = Math.max(this.startingUntil, runtime.now) + START_US;

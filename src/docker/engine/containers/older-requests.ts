@@ -52,7 +52,7 @@ function forgetLater(call: ApiCall, request: CreateRequest, host: Partial<HostCo
   if (!call.speaks('1.44') && request.Healthcheck)
     delete (request.Healthcheck = { ...request.Healthcheck }).StartInterval;
   if (call.speaks('1.42') || !host.Mounts) return;
-  // API versions before 1.42 ignored options that belong to another mount type.
+  // Drop the options that belong to another mount type, because API versions before 1.42 ignored them.
   host.Mounts = host.Mounts.map((mount) => {
     const { VolumeOptions: volume, TmpfsOptions: tmpfs, ...rest } = mount;
     return {

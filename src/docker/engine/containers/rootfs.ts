@@ -51,7 +51,7 @@ export function initLayer(madeUs: number): LayerNode {
   return latestInit.layer;
 }
 
-/** Containers that are created in the same second share their `-init` layer. */
+/** The most recent `-init` layer, cached so that containers created in the same second share it. */
 let latestInit: { readonly at: number; readonly layer: LayerNode } | undefined;
 
 function buildInitLayer(at: number): LayerNode {

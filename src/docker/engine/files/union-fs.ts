@@ -383,7 +383,8 @@ export class UnionFs implements FileSystem {
     if (inode.upper) return inode.upper;
     const above: UnionInode[] = [];
     for (let at = inode; !at.upper; at = at.parent) {
-      // The inode was unlinked, so its name in the upper directory is gone or belongs to another file.
+      // Fail if the inode was unlinked. It can't be copied up, because its name in the upper directory is gone
+      // or belongs to another file.
       if (!at.parent) throw new SysError(at.type === 'dir' ? 'ENOENT' : 'EEXIST');
       above.push(at);
     }

@@ -260,7 +260,8 @@ function prune(on: NetworkHost, call: ApiCall): void {
   if (unknown) return call.fail(unknown);
   const until = untilFilter(filters, on.clock.now());
   if (typeof until === 'object') return call.fail({ status: 500, ...until });
-  // The only way to learn whether a swarm network is still in use is to try removing it.
+  // Try to remove every swarm network that matches the filters, since that is the only way to learn which ones
+  // are still in use.
   const unwanted = swarmNetworks(on)
     .filter(({ Spec }) => Spec.Ingress !== true)
     .filter(({ Spec, CreatedAt }) => isChosen(Spec.Labels, CreatedAt, filters, on.clock.now()))

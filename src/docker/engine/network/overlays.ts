@@ -102,7 +102,10 @@ export class Overlays {
     return undefined;
   }
 
-  /** The managers don't know a node's local networks, so only the node can detect an overlap with one. */
+  /**
+   * Reserves an overlay network's subnets on this node, or returns an error if one overlaps a local network.
+   * The managers can't detect such an overlap, because they don't know a node's local networks.
+   */
   private reserveSubnets({ ID, IPAMOptions }: Network): ApiError | undefined {
     if (this.subnets.has(ID)) return undefined;
     const pools: AddressPool[] = [];
@@ -157,7 +160,7 @@ export class Overlays {
     this.on.services.programNetwork(network);
   }
 
-  /** ingress-sbox has a second interface on docker_gwbridge, where traffic from the host arrives. */
+  /** Connects the ingress sandbox (ingress-sbox) to docker_gwbridge, where traffic from the host arrives. */
   private openIngress(sandbox: { namespaceId: number; nextDevice: number }): void {
     const bridge = this.on.gatewayBridge();
     if (isApiError(bridge)) return;

@@ -159,7 +159,10 @@ export function joinNetwork(
   return chooseGateway(on, container);
 }
 
-/** `--mac-address` applies to the network that the container was started with. */
+/**
+ * Returns the MAC address that the user requested for this endpoint, if any. In older Docker releases,
+ * `--mac-address` applies only to the network that the container was started with.
+ */
 function wantedMac(
   { release }: SandboxHost,
   { config }: ContainerState,

@@ -6,7 +6,10 @@ import { offerPlaceholder } from '../../../linux/kernel';
 
 const HOST = String.raw`((?:[a-z\d-]{1,63}\.){1,6}(?!local|internal|test|invalid|example|lan\b)[a-z]{2,24})(?![\w.-])`;
 const PUBLIC_URL = new RegExp(`^https?://${HOST}`);
-/** A download can fail silently, as in `curl -s URL | sh`, so the command is checked as well as its output. */
+/**
+ * Matches a curl or wget command that downloads from the internet. Checking a step's output isn't enough,
+ * because a download can fail silently, as in `curl -s URL | sh`.
+ */
 const DOWNLOAD = new RegExp(String.raw`\b(?:curl|wget) [^|;&\n]{0,200}https://${HOST}`);
 const UNREACHABLE = new RegExp(
   String.raw`(?:resolve host(?: address)?:?|bad address|ENOTFOUND|EAI_AGAIN|getaddrinfo for|connect to|unable to access) ['‘]?(?:https?://)?${HOST}`,

@@ -110,7 +110,8 @@ export function rescue(
     : `It stopped with "not simulated: ${missing}".`;
   if (isBuilding || !container)
     return missing && offerPlaceholder(core.kernel, name, reason) ? 'skip' : undefined;
-  // A test runner in watch mode never exits, so its placeholder can't be mistaken for passing tests.
+  // Allow a placeholder for a test runner only in watch mode. Such a runner never exits, so its placeholder
+  // can't be mistaken for passing tests.
   const isWatching = /--watch(All)?( |$)/.test(command) || missing?.endsWith('in watch mode');
   if (!isWatching && (isProxy ? words.includes('-t') : TEST.test(command) && !SERVER.test(command)))
     return undefined;

@@ -35,7 +35,8 @@ export function infoFor(call: ApiCall, info: Readonly<Fields>): Fields {
     for (const gone of ['BridgeNfIptables', 'BridgeNfIp6tables']) delete shown[gone];
     return shown;
   }
-  // The real daemon adds legacy fields by converting the response to a Go map, which sorts its keys.
+  // Sort the keys, as the real daemon does when it converts the response to a Go map to add these legacy
+  // fields.
   return sortedDeeply({ ...shown, BridgeNfIptables: false, BridgeNfIp6tables: false }) as Fields;
 }
 

@@ -28,7 +28,8 @@ export class LinearRegExp extends RegExp {
 
   /** `longest`: use leftmost-longest matching, as grep, sed and awk do. */
   constructor(pattern: string | RegExp, flags?: string, longest = false) {
-    // The native parser is limited by its stack, so it must not be given deeply nested patterns.
+    // Validate the pattern before the native RegExp parses it, because deep nesting would overflow that
+    // parser's stack.
     super(typeof pattern === 'string' ? portable(pattern) : pattern, flags);
     if (pattern instanceof LinearRegExp && bare(pattern.flags) === bare(this.flags)) {
       this.longest = pattern.longest;

@@ -119,7 +119,8 @@ class Executor {
     const names = statement.pipe.declares;
     const items = rangeItems(value);
     if (!items) this.fail(`range can't iterate over ${printValue(value)}`);
-    // `range $i, $v := ...` has already declared its variables once, but each iteration gets its own copies.
+    // Remember how many variables are in scope, so that those declared in the loop body can be dropped after
+    // each iteration.
     const base = this.vars.length;
     for (const [key, item] of items) {
       if (++this.steps > STEPS_MAX) this.fail("exceeded Drydock's step limit");

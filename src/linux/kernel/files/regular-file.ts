@@ -110,7 +110,8 @@ export class RegularFile implements OpenFile {
     if (!fs.allocate) throw new SysError('ENOTSUP');
     const error = attempt(() => fs.allocate!(this.data, size));
     if (!(error instanceof SysError)) return;
-    // ext4 keeps the blocks that it got before it ran out, which leaves the disk full. tmpfs gives them back.
+    // If the space ran out, allocate whatever is left, because a failed fallocate on ext4 keeps its blocks and
+    // leaves the disk full. tmpfs frees them instead.
     if (error.errno === 'ENOSPC' && fs.type !== 'tmpfs')
       fs.allocate(this.data, Math.min(size, this.stat().size + fs.usage().freeBytes));
     throw error;

@@ -20,7 +20,7 @@ export class ListenSocket extends Listener<StreamSocket> {
   hangsUp = false;
   /** The IPv6 address on which the server listens in addition to `address`. */
   address6: '::' | '::1' | undefined;
-  /** True if one IPv6 socket serves both addresses. Otherwise, tools list two sockets. */
+  /** True if one IPv6 socket serves both IPv4 and IPv6. Otherwise, tools such as `ss` list two sockets. */
   isDualStack = false;
   /** The keepalive options that accepted connections inherit. */
   keepalive: KeepaliveOptions | undefined;

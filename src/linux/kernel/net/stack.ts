@@ -271,7 +271,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   }
 
   private mine(namespace: NetworkNamespace): NetNamespace {
-    // A deleted namespace lives on, without its devices, in a container that shared it.
+    // Fall back to the caller's reference if the namespace was deleted. A container that shared the namespace
+    // keeps using it, without its devices.
     const ns = this.namespaces.get(namespace.id) ?? namespace;
     if (!(ns instanceof NetNamespace)) throw new SysError('EINVAL');
     return ns;

@@ -162,7 +162,9 @@ function filesUnder(prefix: string): readonly DirEntry[] {
   return list;
 }
 
-/** The permissions of a link to an open file reflect the mode it was opened in. */
+/**
+ * Returns a symlink's permissions. In /proc/PID/fd, they show whether the file is open for reading or writing.
+ */
 function linkMode(node: Node): { readonly mode: number; readonly size?: number } {
   const description = node.parent?.name === 'fd' && node.data?.descriptors.find(Number(node.name));
   if (!description) return { mode: 0o777 };

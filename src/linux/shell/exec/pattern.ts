@@ -42,7 +42,10 @@ export function unescapePattern(pattern: string): string {
   return pattern.replace(/\\([\s\S])/g, '$1');
 }
 
-/** `lastClose` is the index of the pattern's last `]`. It avoids rescanning the pattern for every unclosed `[`. */
+/**
+ * Finds the end of the bracket expression that starts at `at`; undefined if it is unclosed. `lastClose`, the
+ * index of the pattern's last `]`, avoids rescanning the pattern for every unclosed `[`.
+ */
 function bracketEnd(pattern: string, at: number, lastClose: number): number | undefined {
   if (lastClose <= at) return undefined;
   let i = at + 1;

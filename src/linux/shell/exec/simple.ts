@@ -131,8 +131,8 @@ function* assignAll(sh: Shell, node: SimpleNode): Sys<number> {
 }
 
 /**
- * If a command is prefixed with an assignment to a readonly variable, bash prints an error and runs the
- * command without that assignment.
+ * Prints an error and returns true if the variable is readonly. Used for an assignment in front of a command,
+ * where bash skips the assignment but still runs the command.
  */
 function* isLocked(sh: Shell, name: string): Sys<boolean> {
   if (!sh.vars.lookup(name)?.readonly) return false;
@@ -172,7 +172,8 @@ function* withEnvironment(
 }
 
 /**
- * DEBUG and RETURN traps are suspended inside a function unless `set -T` is on. The function may set its own.
+ * Suspends the DEBUG and RETURN traps for a function call, unless `set -T` is on, and returns the suspended
+ * traps. The function may set its own.
  */
 function hideTraps(sh: Shell): ReadonlyMap<string, string> {
   const hidden = new Map<string, string>();

@@ -55,7 +55,10 @@ function options(sh: Shell, place: Placement) {
   };
 }
 
-/** bash doubles its retry delay up to this limit, then gives up (`FORKSLEEP_MAX`). */
+/**
+ * The limit on the delay between retries of a failed fork. bash doubles the delay up to this limit, then gives
+ * up (`FORKSLEEP_MAX`).
+ */
 const FORK_PAUSE_MAX_US = 16_000_000;
 
 /**

@@ -350,7 +350,8 @@ function* showDirectory(
   titled: boolean,
   first: boolean,
 ): Sys<void> {
-  // A listing of /proc/self/fd includes the descriptor that ls has open on that directory.
+  // Keep /proc/self/fd open while listing it, so that the listing includes ls's own descriptor for the
+  // directory, as on Linux.
   const isOwn = /^\/(proc\/self|dev)\/fd\/?$/.test(path);
   const held = isOwn ? yield* sys.attempt(sys.open(path, { read: true })) : undefined;
   yield* showEntries(tool, path, settings, titled, first);

@@ -75,7 +75,10 @@ function* runChmod(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** GNU tools distinguish a file that they can't reach from one that they can't change. */
+/**
+ * Formats GNU's error for a failed mode or owner change. The wording depends on whether the file couldn't be
+ * reached or couldn't be changed.
+ */
 function gnuError(what: string, path: string, reason: string): string {
   const isRefused = /not permitted|Read-only/.test(reason);
   return `${isRefused ? `changing ${what} of` : 'cannot access'} '${path}': ${reason}`;

@@ -27,7 +27,7 @@ const RECORD_BYTES = 20 * 512;
 
 const HINT = "Try 'tar --help' or 'tar --usage' for more information.\n";
 
-/** GNU tar continues after errors and reports at the end that there were some. */
+/** Prints an error and sets the exit status without exiting, because tar continues after such errors. */
 function* complain(tool: Context, text: string): Sys<void> {
   yield* tool.warn(text);
   tool.status = tool.busybox ? 1 : 2;

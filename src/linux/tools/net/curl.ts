@@ -125,7 +125,10 @@ function* prepareOutput(t: Transfer): Sys<void> {
   t.resumesAt = size;
 }
 
-/** The output file is opened on the first byte, so a transfer that fails earlier leaves it untouched. */
+/**
+ * Returns the output descriptor, opening the output file on first use. A transfer that fails before its first
+ * byte therefore leaves the file untouched.
+ */
 function* output(t: Transfer): Sys<number> {
   const path = outputPath(t);
   if (path === undefined) return 1;

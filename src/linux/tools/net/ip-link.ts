@@ -25,7 +25,10 @@ export function linkState(i: Interface, all: readonly Interface[]): string {
   return i.up && hasCarrier(i, all) ? 'UP' : 'DOWN';
 }
 
-/** The kernel assigns IDs to other network namespaces in the order it encounters them. */
+/**
+ * Formats `link-netnsid N` for an interface whose peer is in another network namespace. As in the kernel,
+ * namespaces are numbered in the order in which they are first seen.
+ */
 function namespaceId(i: Interface, all: readonly Interface[]): string {
   if (i.peerNamespace === undefined) return '';
   const known = [

@@ -2,7 +2,10 @@
 import { sys, SysError, type Sys } from '../../kernel';
 import type { Context } from '../tool';
 
-/** Alpine's BusyBox takes ::1 if the container has that address. Other builds prefer IPv4. */
+/**
+ * Resolves a host to the one address that BusyBox connects to. For a name such as `localhost`, Alpine's BusyBox
+ * picks ::1 if the container has that address. Other builds prefer IPv4.
+ */
 export function* busyboxAddress(tool: Context, host: string): Sys<string> {
   const [address = host] = (yield* sys.resolve(host)).addresses;
   if (tool.debianBuild || address !== '127.0.0.1' || address === host) return address;

@@ -34,7 +34,10 @@ export function messageOf({ text, record, unixUs }: JournalLine): string {
     .join(' ');
 }
 
-/** dockerd logs to stderr, so the journal gives even its errors the priority "info". */
+/**
+ * Returns a journal entry's syslog priority. dockerd logs to stderr, so even its errors get the priority
+ * "info".
+ */
 function priorityOf({ program, text }: JournalLine): number {
   if (program === 'dockerd') return 6;
   return /^Failed|Refusing/.test(text) ? 3 : text.includes('Failed') ? 4 : 6;
@@ -105,7 +108,8 @@ function filterOf(flag: string, value: string, nowUs: number, boot: number): Fil
 }
 
 function readOptions(tool: Context): Sys<Options> {
-  // The values of -b and -n are optional, but may still be separate arguments.
+  // Join `-b` and `-n` with a value that follows (`-n 5` becomes `-n5`). Their values are optional, so the
+  // option parser wouldn't take them from a separate argument.
   const args: string[] = [];
   for (const arg of tool.args) {
     const last = args.at(-1) ?? '';

@@ -73,7 +73,7 @@ export const measureRewind: Measurement = async () => {
   return [live, loaded];
 };
 
-/** The heap over a day that starts with a busy hour, and continues with `nextHour`. */
+/** Measures the heap size over a virtual day. The first hour is busy, and `nextHour` plays each later hour. */
 const dayRow = (what: string, nextHour: (host: Host) => Promise<void>) =>
   withHost(async (host): Promise<Row> => {
     setFlagsFromString('--expose-gc');
@@ -93,6 +93,6 @@ const dayRow = (what: string, nextHour: (host: Host) => Promise<void>) =>
 
 export const measureDay: Measurement = async () => [
   await dayRow('heap of 7 idle nodes with snapshots, hours 7 to 24', (host) => playHour(host)),
-  // The Raft log keeps growing until it has 10,000 entries, as in a real swarm.
+  // Expect the heap to grow here: as in a real swarm, the Raft log isn't compacted until it has 10,000 entries.
   await dayRow('the same, with an update and a crash every hour', (host) => playHour(host, 60)),
 ];

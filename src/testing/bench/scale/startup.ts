@@ -67,7 +67,9 @@ async function withProfile<T>(use: (context: BrowserContext) => Promise<T>): Pro
   }
 }
 
-/** A cold visit, and a warm one from the HTTP cache. Chromium caches compiled code on the visit between them. */
+/**
+ * Times a first visit (cold) and a third visit (warm). The second visit lets Chromium cache the compiled code.
+ */
 const round = (site: Site) =>
   withProfile(async (context) => {
     const { ms: cold, kilobytes } = await visit(context, site);

@@ -20,7 +20,7 @@ type PeerRun = Pick<SwarmRun, 'deploy' | 'idle'>;
 export async function runWebernetes(nodes: number): Promise<PeerRun> {
   const outDir = mkdtempSync(join(tmpdir(), 'drydock-webernetes-'));
   try {
-    // Node can't load the package as it is, because its imports have no file extensions.
+    // Bundle the package first. Node.js can't load it directly, because its imports have no file extensions.
     await build({
       ...{ root: FOLDER, configFile: false, publicDir: false, logLevel: 'error' },
       ssr: { noExternal: true },

@@ -274,8 +274,8 @@ export class ClusterRun {
   }
 
   private checkHistory(): void {
-    // A deposed leader that does not know it yet answers from its own store, as in real Docker, so reads from
-    // that period may be stale.
+    // Don't check reads that a deposed leader may have answered. Until it learns of its successor, it answers
+    // from its own store, as in real Docker, so those reads may be stale.
     const judged = this.history.filter(
       ({ effect, calledAt, answeredAt = this.cluster.now }) =>
         effect.kind === 'swap' || !this.raft.hadStaleLeader(calledAt, answeredAt),

@@ -43,8 +43,8 @@ function createService(random: RandomStream): Draft {
   if (random.chance(1, 4)) words.push(`--update-parallelism ${random.below(3)}`);
   if (random.chance(1, 5)) words.push('--endpoint-mode dnsrr');
   words.push(random.pick(IMAGES));
-  // Routing mesh ports and dnsrr are mutually exclusive. Such a command is rejected, which is still a useful
-  // test.
+  // The command may combine a routing mesh port with `--endpoint-mode dnsrr`. Docker rejects that combination,
+  // which is still a useful test.
   return { line: words.join(' '), makes: { kind: 'service', name } };
 }
 

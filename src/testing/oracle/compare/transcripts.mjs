@@ -194,7 +194,7 @@ export class Normaliser {
     t = t.replace(/⟨([A-Z0-9]+)#(\d+)⟩/g, (_, k, i) => {
       if (!blank) this.seen.push(found[i]);
       return `⟨${k}⟩`;
-    }); // records the values in the order in which they appear
+    }); // This pass recorded the replaced values in the order in which they appear in the text.
     if (VARIABLE.test(t))
       t = t
         .split('\n')

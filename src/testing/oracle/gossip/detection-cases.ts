@@ -195,8 +195,8 @@ export function lossyCrowdCases(records: readonly LossRecord[]): GossipCase[] {
   return records.map(({ n, loss }) => ({
     name: `simulated.lossArithmetic.n=${n}.loss=${loss}.probes`,
     run: () => {
-      // The member count does not affect the result, as long as three members are always available for
-      // indirect probes.
+      // Simulate between 20 and 100 members. The count doesn't affect the result, as long as three members are
+      // always available for indirect probes.
       const members = Math.max(20, Math.min(n, 100));
       const config = { ...LAN_CONFIG, tcpPings: false };
       const crowd = new Crowd({ members, seed: n, loss, config });

@@ -86,7 +86,7 @@ function* makeCidFile(path: string): Sys<void> {
   }
 }
 
-/** The client parses the image and the platform before it sends the request. */
+/** Validates the image reference and the platform, as the real client does before it sends the request. */
 function checkImage(image: string, platform: string): void {
   const reference = /^[a-f0-9]{64}$/.test(image) ? undefined : parseReference(image, { inRelease });
   if (reference && isReferenceError(reference)) throw new CliError(reference.referenceError);

@@ -86,7 +86,8 @@ export function displayPorts(ports: readonly PortSummary[]): string {
     else {
       if (group) done.push(text(group));
       const next = { ip, type: port.Type, first: current, last: current };
-      // Start a new range of consecutive ports. It keeps the finished range's position in the map's order.
+      // Start a new range of consecutive ports. Reusing the map key gives it the previous range's place in the
+      // order.
       groups.set(key, next);
     }
   }

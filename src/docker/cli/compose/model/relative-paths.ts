@@ -24,7 +24,7 @@ const plain: Resolve = (value, context) => {
   return path === '' || path.startsWith('/') ? path : joinPath(context.folder, path);
 };
 
-/** A Windows path also counts as absolute, since the engine may run on Windows. */
+/** Makes a path absolute. An absolute Windows path is left unchanged, since the engine may run on Windows. */
 const foreign: Resolve = (value, context) => {
   if (typeof value !== 'string') return value;
   const path = expandHome(value, context.home);

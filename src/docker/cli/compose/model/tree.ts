@@ -72,7 +72,7 @@ export function placesOf<T>(items: Readonly<Record<string, T>>): TreePath<T> {
   return new TreePath(top);
 }
 
-/** Nesting depth is limited during parsing, so these functions can safely recurse. */
+/** Deep-copies a YAML tree. Recursion is safe, because nesting depth is limited during parsing. */
 export function cloneTree(value: Tree): Tree {
   if (Array.isArray(value)) return value.map(cloneTree);
   if (!isDict(value)) return value;

@@ -9,7 +9,7 @@ export interface BuildRecord {
   readonly ref: string;
   readonly attributes: ReadonlyMap<string, string>;
   readonly exporters: readonly string[];
-  /** When the build was created. This and the following time are in Unix microseconds. */
+  /** When the build was created, in Unix microseconds. `completedAt` has the same unit. */
   readonly createdAt: number;
   completedAt: number | undefined;
   /** The build's error message; '' if there was no error. */

@@ -217,7 +217,7 @@ function parseCopy(line: Line, kind: 'add' | 'copy', original: string): Instruct
     throw new BuildFailure(`${kind.toUpperCase()} ${what}. Destination could not be determined`);
   }
   const names = kind === 'add' ? ['chown', 'chmod'] : ['chown', 'from', 'chmod'];
-  // --link does not change the resulting files. It only affects what the cache can reuse.
+  // Accept `--link` but ignore it. It affects only what the cache can reuse, not the resulting files.
   const { text, list } = parseFlags(line, {
     text: names,
     modern: {

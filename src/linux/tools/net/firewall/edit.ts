@@ -63,7 +63,10 @@ export function* commit(
     );
 }
 
-/** `command` is the letter of the command, and `args` start with the chain's name. */
+/**
+ * Applies one iptables command to `chains`. `command` is its letter, such as `A` for `-A`, and `args` start
+ * with the chain's name.
+ */
 export function* edit(
   tool: Context,
   chains: FilterChain[],

@@ -13,7 +13,7 @@ const MAWK_TEXTS: Partial<Record<RegexFault['code'], string>> = {
 
 const regexes = new Map<string, RegExp>();
 
-/** Compiled regexes are cached, since a program has few and uses them often. */
+/** Compiles an awk regex. The result is cached, since a program has few regexes and uses them often. */
 export function awkRegex(source: string, wide: boolean, flags = '', line = 1): RegExp {
   const key = `${wide}${flags}/${source}`;
   let regex = regexes.get(key);
