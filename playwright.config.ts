@@ -42,7 +42,10 @@ const laterTags = [
   ...(isSampling ? [FULL_ONLY.tag] : []),
 ];
 
-/** Chromium renders its own toolbar as web pages, again for each test. That wastes a second of CPU time. */
+/**
+ * Chromium features to disable. With them, Chromium renders its own toolbar as web pages for each test, which
+ * wastes a second of CPU time.
+ */
 const UNSEEN = [
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'InitialWebUI'],
   ...['WebUIReloadButton', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'],

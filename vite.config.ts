@@ -73,8 +73,8 @@ const fetchFirst: Plugin = {
 };
 
 /**
- * Built file names change with their content, so browsers can cache them without revalidating. Only then does
- * Chromium also cache their compiled code.
+ * Makes the preview server mark built files as immutable, which is safe because their names change with their
+ * content. Only then does Chromium also cache their compiled code.
  */
 const keepAssets: Plugin = {
   name: 'drydock-keep-assets',
@@ -82,7 +82,8 @@ const keepAssets: Plugin = {
     middlewares.use((request, response, next) => {
       if (/^\/(assets|machines|packs)\//.test(request.url ?? ''))
         response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
-      // Compressing the simulator takes a second of CPU time, which pays off only over a network.
+      // Don't compress responses to local clients. Compressing the simulator takes a second of CPU time, which
+      // pays off only over a network.
       if (/^(::1|(::ffff:)?127\..*)$/.test(request.socket.remoteAddress ?? ''))
         delete request.headers['accept-encoding'];
       next();
@@ -90,7 +91,7 @@ const keepAssets: Plugin = {
   },
 };
 
-/** Files that are not committed: guest libraries, released simulator builds and npm packs. */
+/** Generates the files that aren't committed: guest libraries, released simulator builds and npm packs. */
 const generate: Plugin = {
   name: 'drydock-generate',
   config() {
@@ -99,7 +100,7 @@ const generate: Plugin = {
   },
 };
 
-/** A simulator build has a name, which saved runs record; during development it has none. */
+/** Injects the simulator build's name, which saved runs record. A development build has no name. */
 const nameMachines: Plugin = {
   name: 'drydock-name-machines',
   apply: 'build',

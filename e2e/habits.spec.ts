@@ -116,7 +116,8 @@ test('^C copies the selection, or else interrupts within two frames of output; ^
   await page.waitForFunction(() => window.lines > 200_000);
   await page.keyboard.press('Control+c');
   await prompt(page);
-  // A simulated terminal prints 2 MB/s and a line is three bytes: 11,000 lines per frame.
+  // Expect less than two frames of output after Ctrl-C. A simulated terminal prints 2 MB/s and each line is
+  // three bytes, so a frame has 11,000 lines.
   const late = await page.evaluate(() => window.lines);
   expect(late).toBeGreaterThan(0);
   expect(late).toBeLessThan(22_000);

@@ -56,7 +56,7 @@ test('an old run can be opened with the current simulator build', async ({ page 
   await accessible(page);
   await about.getByRole('button', { name: 'Replay on the current version' }).click();
   await expect(about).toBeHidden();
-  // Keys typed before the replay has finished would go to the earlier build.
+  // Wait for the replay to finish. Keys typed before then would go to the earlier simulator build.
   await expect(page.locator('.rewind')).toHaveAttribute('aria-busy', 'false');
   await type(page, 'node1', 'docker service ls --format "{{.Name}}"', /\nblue\n/);
   await expect(older).toBeHidden();

@@ -1,7 +1,10 @@
 /** The size limits of a cluster, and the division of its nodes into zones and racks. */
 
 export const MAX_NODES = 5000;
-/** Each node takes an address on the ingress network, which is a /24 by default. */
+/**
+ * The most nodes that a swarm can have with the default address pool. Each node takes an address on the ingress
+ * network, which is a /24 by default.
+ */
 export const MAX_DEFAULT_SWARM_NODES = 250;
 /** The largest cluster that may be copied. Copying a larger one takes too much time and memory. */
 export const MAX_COPIED_NODES = 200;

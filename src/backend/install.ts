@@ -56,7 +56,7 @@ function raiseLimits(clusters: number): void {
     // Write one file per setting. A later `--install` for more students may raise only some settings, and
     // must not drop the others.
     write(`/etc/sysctl.d/60-drydock-${setting}.conf`, `${setting} = ${least}\n`);
-    // The conntrack setting exists only once the nf_conntrack module is loaded.
+    // Load the nf_conntrack module at boot, because the conntrack setting doesn't exist without it.
     if (setting.includes('conntrack')) write('/etc/modules-load.d/drydock.conf', 'nf_conntrack\n');
     must(['sysctl', '-w', `${setting}=${least}`]);
   }

@@ -44,7 +44,10 @@ function optionsOf(args: readonly string[], usage: string) {
   }
 }
 
-/** `cache` is the Cache-Control header of files whose names don't change with their content. */
+/**
+ * Serves the page's static files. `cache` is the Cache-Control header for files without a content hash in their
+ * name.
+ */
 export async function servePageFiles(server: FastifyInstance, cache = 'no-cache'): Promise<void> {
   await server.register(files, {
     root: PAGE,

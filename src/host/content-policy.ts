@@ -9,7 +9,7 @@
  */
 export type ContentPolicy = (directive: string, ...sources: string[]) => boolean;
 
-/** `header` may hold several policies, separated by commas. All of them apply. */
+/** Parses a Content-Security-Policy header. It may hold several comma-separated policies, all of which apply. */
 export function parseContentPolicy(header: string): ContentPolicy {
   const policies = header
     .toLowerCase()

@@ -67,7 +67,10 @@ export class WebHasher {
   private own = new Scratch();
   private others = new Scratch();
   private rest: ReturnType<typeof setTimeout> | undefined;
-  /** Several nodes may send jobs at once, but the worker handles one task at a time. */
+  /**
+   * The most recent hash job, which the next one waits for. Several nodes may send jobs at once, but the worker
+   * handles one at a time.
+   */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly spawn: () => WorkerLike) {}

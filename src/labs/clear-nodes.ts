@@ -8,6 +8,6 @@ docker volume ls -q | xargs -r docker volume rm
 docker system prune -af
 rm -rf /srv/*`;
 
-/** The first node is cleared last, because it is usually the swarm's manager. */
+/** Returns the actions that clear these nodes. The first node comes last, because it is usually the manager. */
 export const clearNodes = (nodes: readonly string[]): LabAct[] =>
   nodes.toReversed().map((node) => ({ kind: 'script', node, text: SCRIPT }));

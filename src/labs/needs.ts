@@ -104,7 +104,8 @@ export function needsScript(lab: Lab): string {
       fetching.join('\n').match(SITES) ?? [],
       'curl -s -m 1 -o /dev/null $x || echo "the site $x"',
     ),
-    // An installed package or image may be only a placeholder. Running it then prints a message that says so.
+    // Run each installed program and image, to find those that are only placeholders. A placeholder says so in
+    // its output.
     each(
       programs.filter((name) => installed.has(name)),
       'apt-get install -y $x >/dev/null 2>&1; ' +

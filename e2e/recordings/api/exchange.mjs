@@ -1,8 +1,12 @@
-// One raw HTTP exchange over a unix socket, and how an answer is written into a recording. Used by record-api.mjs; a simulator's runner may use it too.
+// Raw HTTP exchanges over a Unix socket, and the format of their responses in a recording. Used by
+// record-api.mjs.
 import net from 'node:net';
 const sleep = (ms) => new Promise((r) => setTimeout(r, ms));
 
-/** One request on a connection of its own. Returns {status, reason, headers: [[name, value]], body: Buffer, framing, cut}. */
+/**
+ * Sends one request on a new connection. Returns {status, reason, headers: [[name, value]], body: Buffer,
+ * framing, cut}.
+ */
 export function http(
   sock,
   { method, path, headers = {}, body },
@@ -191,7 +195,7 @@ export function tarList(b) {
   }
   return r;
 }
-/** The "response" of a recording, from what http() returned. */
+/** Converts the result of http() to the "response" field of a recorded step. */
 export function answer(r, step) {
   const drop = ['date', 'content-length', 'transfer-encoding'];
   const headers = {};
@@ -235,9 +239,9 @@ export function answer(r, step) {
   }
   return o;
 }
-/** The value that a "save" names, from a "response". */
+/** Extracts a value from a recorded response, so that a step can save it for later steps. */
 export function pick(o, p) {
-  // $.a.b[0].c in the body, %Header-Name, or * = the whole body as bytes
+  // The path is `$.a.b[0].c` for a field of the body, `%Header-Name` for a header, or `*` for the raw body.
   if (p.startsWith('%')) return o.headers[p.slice(1)];
   let v = o.ndjson || o.body;
   for (const m of p.matchAll(/\.([A-Za-z0-9_-]+)|\[(-?\d+)\]|\[\?([A-Za-z]+)=([^\]]+)\]/g))

@@ -1,5 +1,6 @@
 // HUB_NAMES=... node record-api.mjs --prefix orcp --dir WORKDIR --assets ASSETS --out OUT.json SCENARIO.json
-// Sends the requests of one scenario (a recording, or one whose answers are still missing) to fresh real engines and writes the recording. See README.md.
+// Sends a scenario's requests to fresh real engines and writes the recording. The scenario has the format of a
+// recording, with or without the responses. See README.md.
 import fs from 'node:fs';
 import { Cluster, sleep } from '../recorder/cluster.mjs';
 import { http, answer, pick } from './exchange.mjs';

@@ -1,4 +1,5 @@
-// Several Docker engines on one Linux machine, one per network + mount + uts namespace, on an isolated LAN.
+// Several Docker engines on one Linux host, on an isolated LAN. Each has its own network, mount and UTS
+// namespaces.
 import { spawn, execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -119,7 +120,7 @@ export class Cluster {
     throw new Error(`daemon ${i} did not start`);
   }
   pids(i) {
-    // everything that lives in this node: processes of its mount namespace and of its containers' cgroup
+    // List the node's processes: those in its mount namespace, and those in its containers' cgroups.
     const out = [];
     const mine = fs.readlinkSync(`/proc/${this.holders[i]}/ns/mnt`);
     for (const d of fs.readdirSync('/proc')) {
@@ -135,7 +136,7 @@ export class Cluster {
     return out;
   }
   killNode(i, sig = 'SIGKILL') {
-    // power loss: daemon, shims and containers at once
+    // Simulate a power loss by killing the daemon, the shims and the containers at once.
     for (let k = 0; k < 3; k++)
       for (const p of this.pids(i)) {
         try {
@@ -150,7 +151,7 @@ export class Cluster {
     return +sh(`nsenter -t ${this.holders[i]} -m cat /var/run/docker.pid`);
   }
   async stopDaemon(i) {
-    // orderly: SIGTERM
+    // Stop the daemon gracefully, with SIGTERM.
     const pid = this.daemonPid(i);
     process.kill(pid, 'SIGTERM');
     this.stopped.add(i);

@@ -1,8 +1,8 @@
-// A stand-in for the public image hub on the isolated LAN, plus a tiny DNS server.
+// A mock of Docker Hub on the isolated LAN, plus a tiny DNS server.
 //   HUB_NAMES=a,b,c node hub.mjs ADDRESS STORE KEY CERT
-// STORE is the storage directory of a registry ("docker/registry/v2/...") that was filled before.
-// It answers the registry HTTP API v2 (pull only) over TLS with bearer-token auth; repositories that are
-// not in STORE answer 401 DENIED, unknown tags 404 MANIFEST_UNKNOWN, pushes are denied.
+// STORE is the storage directory of a registry ("docker/registry/v2/...") that already holds the images. The
+// mock serves the registry HTTP API v2 over TLS, with bearer tokens. A repository that isn't in STORE gets 401
+// DENIED, an unknown tag gets 404 MANIFEST_UNKNOWN, and pushes are denied.
 import https from 'node:https';
 import dgram from 'node:dgram';
 import fs from 'node:fs';

@@ -1,4 +1,5 @@
-// The scenario language (see ../README.md) -> {name, title, topic, nodes, preamble, normalise, steps}
+// Parser for the scenario language (see ../README.md). The result is {name, title, topic, nodes, preamble,
+// normalise, steps}.
 export function parse(text) {
   const s = { name: '', title: '', topic: '', nodes: 1, preamble: '', normalise: [], steps: [] };
   const lines = text.split('\n');

@@ -24,7 +24,7 @@ const q = async (n, cmd) => (await c.exec(idx(n), cmd)).stdout.trim();
 const TERMINAL = ['Shutdown', 'Failed', 'Complete', 'Rejected', 'Orphaned', 'Remove'];
 
 async function running(n, svc) {
-  // how many tasks run, or -1 while anything of the service is still on its way
+  // Count the service's running tasks. The result is -1 while any task is still starting or stopping.
   const rows = (
     await q(
       n,

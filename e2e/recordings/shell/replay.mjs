@@ -1,4 +1,4 @@
-// Runs recorded script and tool cases against a real shell and compares: a proof that the recording is stable.
+// Replays the recorded script and tool cases on a real shell, to verify that the recordings are reproducible.
 //   sudo node replay.mjs --gnu ROOT --busybox ROOT [--dir DIR] [--only REGEX] [--times 2]
 // ROOT is a root file system holding the shells and tools (see README.md). Exit 1 on any difference.
 import { execFile } from 'node:child_process';
@@ -96,7 +96,8 @@ function run(c, who) {
     '/tmp/case.sh',
   ];
   return new Promise((done) => {
-    // Node gives sockets, which /dev/stdout cannot open; bash's process substitution makes them pipes.
+    // Use bash's process substitution to give the case pipes. Node.js would give it sockets, which can't be
+    // opened through /dev/stdout.
     const pipes = ['-c', 'exec "$@" < <(cat) > >(cat) 2> >(cat >&2)', 'bash', 'unshare', ...words];
     const child = execFile(
       'bash',

@@ -89,7 +89,8 @@ export function attempt(
     child.on('error', reject);
     child.on('exit', () => {
       clearTimeout(timer);
-      // Background processes that the program started may hold its pipes open forever.
+      // Close the pipes after a delay, because background processes that the program started may hold them open
+      // forever.
       const pipes = [child.stdout, child.stderr];
       setTimeout(() => pipes.forEach((pipe) => pipe.destroy()), REST_MS);
     });

@@ -315,7 +315,9 @@ function pidsIn(group: string): number[] {
     .filter((pid) => pid > 0);
 }
 
-/** A v1 cpuset starts out empty, and accepts no processes until it has CPUs and memory nodes. */
+/**
+ * Copies the parent's CPUs and memory nodes to a new cgroup v1 cpuset, which accepts no processes without them.
+ */
 function inheritProcessors(folder: string, { controllers }: Hierarchy): void {
   if (!controllers.includes('cpuset')) return;
   for (const file of ['cpuset.cpus', 'cpuset.mems']) {

@@ -92,7 +92,7 @@ export class ContainerBody implements Body {
     const pid = await this.host.processOf(this.containerPlan.container);
     if (pid === 0) return false;
     if (pid !== this.left?.process?.pid) {
-      // The node's container was started by something other than the backend, so it has no link to the
+      // Power the node off. Something other than the backend started its container, so it has no link to the
       // cluster's LAN.
       await this.powerOff();
       return false;

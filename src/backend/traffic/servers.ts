@@ -10,7 +10,7 @@ import type { ConnectionTables } from '../engine/cluster';
 import { readConnections } from '../engine/requests';
 import type { HttpResult } from './client';
 
-/** A container is remembered after it is gone, because the routing mesh may still send requests to it. */
+/** How long a container is remembered after it is gone, since the routing mesh may still send requests to it. */
 const REMEMBER_US = 30 * SECOND_US;
 const UNKNOWN_IMAGE = 'unknown image';
 
@@ -89,7 +89,10 @@ export class Servers {
     return { path, outcome: { ...failure, why } };
   }
 
-  /** The kernel forgets a refused connection at once, so the task that refused it is unknown. */
+  /**
+   * Describes a failed request whose task is unknown. That happens when a task refuses the connection, because
+   * conntrack forgets a refused connection at once.
+   */
   private explainUntraced({ entry, isConnected }: FinishedRequest): string {
     if (!this.isRunning())
       return `The routing mesh on ${entry} had no task to send the request to.`;

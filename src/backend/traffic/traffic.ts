@@ -20,7 +20,10 @@ import { Servers, routesIn, type FinishedRequest } from './servers';
 
 /** The maximum requests per second, kept low because all students of a class share one host. */
 const MAX_RATE = 20;
-/** Results are counted in batches, because tracing them runs a program on every node. */
+/**
+ * The interval at which finished requests are counted. They are batched because tracing them runs a program on
+ * every node.
+ */
 const COUNT_MS = 1000;
 
 export interface TrafficNode extends ChaosNode {

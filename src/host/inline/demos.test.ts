@@ -43,7 +43,7 @@ describe('a built-in demo', () => {
     const broken = new Set<string>();
     const stills: string[] = [];
     const onTick = (cluster: InlineCluster) => {
-      // Seven nodes cover all managers: only a large-cluster demo has more nodes, and those are workers.
+      // Check only the first seven nodes, which include all managers. Any further nodes in a demo are workers.
       const screens = Object.fromEntries(
         cluster.nodes.slice(0, 7).map((name) => [name, cluster.screen(name)]),
       );

@@ -110,7 +110,8 @@ function readLists(values: ReadonlyMap<Field, Value>, problems: Problems) {
     const items = text.toLowerCase() === 'none' ? [] : listOf(text);
     return items.flatMap((item) => read(item) ?? (problems.error(line, why(item)), []));
   };
-  // One view's name contains a comma, so splitting the list yields two items. Both map back to that view.
+  // Find the one view whose name contains a comma. Splitting the list cuts that name in two, so both halves
+  // must map back to the view.
   const orchestrators = VIEW_NAMES.find((name) => name.includes(','))!;
   const views = list(
     'views',

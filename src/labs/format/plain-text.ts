@@ -24,8 +24,8 @@ export function plainText(source: string, problems: Problems): string {
 }
 
 /**
- * A shell treats curly quotes and long dashes as ordinary characters, which is rarely intended in a pasted
- * command.
+ * Warns about curly quotes and long dashes in commands. A shell treats them as ordinary characters, which the
+ * author rarely intends.
  */
 export function adviseOnCharacters(
   lines: readonly string[],

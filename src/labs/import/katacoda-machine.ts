@@ -16,8 +16,8 @@ const FILES = [
 ] as const;
 
 /**
- * Podman gets its own network, so that its containers don't take the IP addresses that a lesson expects Docker
- * containers to have.
+ * Creates a `podman` shim that runs `docker`. Its containers get their own network, so that they don't take the
+ * IP addresses that a lesson expects Docker containers to have.
  */
 const PODMAN = String.raw`docker network create --subnet 10.88.0.0/16 podman
 cat > /usr/local/bin/podman <<'END'

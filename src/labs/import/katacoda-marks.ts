@@ -161,7 +161,8 @@ function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): 
   if (/no-newline/i.test(rest) && !text.includes('\n'))
     return press(`Type \`${text}\` without pressing Enter.`, JSON.stringify(text));
   if (/interrupt/i.test(rest)) press('First press Ctrl+C.', '^C');
-  // Images have had no `ContainerConfig` field since Docker 26, and BuildKit left it empty before that.
+  // Replace `.ContainerConfig` with `.Config` in `docker inspect` templates. Docker 26 removed that image
+  // field, and BuildKit left it empty before that.
   const today = text.replace(/(?<=\bdocker .*inspect .*\.)ContainerConfig(?=\.)/g, 'Config');
   if (today !== text) lab.changes.add('the image field `.ContainerConfig` is now `.Config`');
   lab.block(`run ${node}`, today);

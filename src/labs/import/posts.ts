@@ -63,7 +63,7 @@ exec apt-get install -y $(printf '%s\n' "$@" | sed '/^-/d; s/^bridge$/bridge-uti
 END
 chmod +x /usr/local/bin/apk`;
 
-/** BusyBox's `adduser -D` doesn't prompt; Debian's adduser doesn't support the flag. */
+/** Creates an `adduser` shim that accepts BusyBox's `-D` (don't prompt), which Debian's adduser lacks. */
 const ADDUSER = `cat > /usr/local/bin/adduser <<'END'
 #!/bin/sh
 test "$1" = -D || exec /usr/sbin/adduser "$@"

@@ -113,7 +113,10 @@ async function buildWorker(name: string): Promise<string> {
   })()`;
 }
 
-/** Older simulator builds are served next to a hosted page; the single file contains only the current one. */
+/**
+ * Empties the list of older simulator builds. They are served next to a hosted page, but the single-file page
+ * contains only the current build.
+ */
 const leaveOlderMachines: Plugin = {
   name: 'drydock-leave-older-machines',
   enforce: 'pre',

@@ -63,7 +63,8 @@ export function repack(name: string): Map<string, Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-repack-'));
   try {
     const packer = extract(name, 'packing/', folder).find((path) => basename(path) === PACKER)!;
-    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down to nested npm commands.
+    // Override the flags that an outer `npm install --global` or `npm pack --dry-run` passes down to nested npm
+    // commands.
     const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
     execFileSync(process.execPath, [packer], { env, stdio: ['ignore', 'ignore', 'inherit'] });
     const packs = join(folder, 'packing/public/packs');

@@ -95,7 +95,7 @@ class Trial {
   /** Milliseconds without a leader. */
   run(): number {
     const heartbeatUs = (this.range.fromMs * 1000) / 2;
-    // The last heartbeat went to all followers at once; the leader died before the next one.
+    // The leader sends one last heartbeat to all followers, then crashes at a random time before the next one.
     const crashedAt = new RandomStream(this.seed, 'crash').below(heartbeatUs);
     for (const to of SURVIVORS) this.send(heartbeat(to));
     const end = crashedAt + GIVEN_UP_MS * 1000;

@@ -106,7 +106,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     this.awaitNodeAddresses(run);
   }
 
-  /** The node needs an address of its own on each overlay network. It gets none if the subnet is full. */
+  /**
+   * Waits until this node has its own address on each of the task's overlay networks, then prepares the
+   * container. The node gets no address if the subnet is full.
+   */
   private awaitNodeAddresses(run: TaskRun): void {
     if (run.stopping) return;
     const { task } = run;

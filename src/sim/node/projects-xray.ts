@@ -25,7 +25,8 @@ export function projectsXray(system: System, query: ReadonlyMap<string, string>)
     lookAtProjects(wanted, origins, (place) => isWorkedOn(system, place)),
   );
   if (!xray.shown) return xray;
-  // The container summaries for the page say which containers run a placeholder. The Engine API doesn't.
+  // Take the labels from the page's container summaries. Unlike the Engine API, they mark the containers that
+  // run a placeholder.
   const labels = new Map(
     system.daemon?.engine.containerSummaries().map(({ Id, Labels }) => [Id, Labels]),
   );

@@ -92,7 +92,7 @@ export class System implements KernelOutside, CallTaker {
     this.apiCalls = new ApiCalls(this, outbox);
   }
 
-  /** ufw loads its rules at boot, whereas rules added with iptables are lost. */
+  /** Reloads ufw's saved rules at boot. Rules that were added directly with iptables don't survive a reboot. */
   private startUfw(): void {
     const { kernel } = this;
     if (readHostFile(kernel, '/etc/ufw/settings.json') === '') return;

@@ -64,7 +64,8 @@ export class Peers {
     const peer = this.peers.get(raftId);
     if (!peer) return false;
     peer.waitingSince = undefined;
-    // The peer's messages arrive over its own connection, so our connection to the peer may still be down.
+    // Keep the peer unreachable if it refused our connection. Its messages arrive over its own connection, so
+    // they don't prove that ours works.
     const wasLost = !peer.active && !peer.refused;
     if (wasLost) peer.active = true;
     return wasLost;

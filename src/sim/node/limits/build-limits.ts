@@ -39,7 +39,7 @@ const NO_LINES: Lines = [0, 0];
 export function buildLimits(engine: Engine, question: BuildLimitsQuestion): readonly BuildLimit[] {
   const { dockerfile, files, args, target, service } = question;
   const plan = stagesAhead(engine.core, dockerfile, new Map(Object.entries(args)), target);
-  // Outside a project report, the build itself reports an invalid Dockerfile.
+  // List an invalid Dockerfile only in a project report. Before a build, leave the error to the build itself.
   if (plan instanceof Error)
     return service
       ? [{ lines: plan.lines ?? NO_LINES, text: plan.message, stops: true, verdict: 'mistake' }]
