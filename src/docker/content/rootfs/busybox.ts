@@ -20,6 +20,7 @@ export function alpineRoot(layer: LayerBuilder, version: string): LayerBuilder {
   layer.symlink('/var/run', '/run').program('/bin/busybox');
   for (const applet of [...APPLETS, ...ALPINE_APPLETS])
     layer.symlink(`${alpineFolder(applet)}/${applet}`, '/bin/busybox');
+  layer.program('/usr/bin/getent');
   layer.program('/sbin/apk').file('/etc/alpine-release', `${version}\n`);
   const release = version.split('.').slice(0, 2).join('.');
   layer.file(

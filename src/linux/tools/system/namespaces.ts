@@ -309,7 +309,11 @@ function* lookUpHosts(tool: Context, database: string, keys: readonly string[]):
       continue;
     }
     const { addresses } = found;
-    if (database === 'hosts') yield* tool.print(`${addresses[0]!.padEnd(15)} ${name}\n`);
+    // Alpine's getent prints only the first address, and repeats the name as an alias.
+    if (database === 'hosts' && (yield* sys.exists('/etc/alpine-release')))
+      yield* tool.print(`${addresses[0]!.padEnd(16)}  ${name}  ${name}\n`);
+    else if (database === 'hosts')
+      for (const address of addresses) yield* tool.print(`${address.padEnd(15)} ${name}\n`);
     else
       for (const address of addresses) {
         for (const kind of ['STREAM', 'DGRAM', 'RAW']) {
