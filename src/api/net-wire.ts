@@ -78,7 +78,7 @@ export type NetPayload =
       readonly leg: number;
       readonly toServer: boolean;
       readonly segment: Segment;
-      /** The MTU of the sending node, if it may have been changed. */
+      /** The size of the largest packet that the node sends, if its MTU may have been changed. */
       mtu?: number;
     }
   | {
@@ -93,4 +93,6 @@ export type NetPayload =
       readonly ttl: number;
       readonly costUs: number;
       readonly unreachable: boolean;
+      /** The size of the largest fragment that the replying node sends. */
+      readonly mtu?: number;
     };

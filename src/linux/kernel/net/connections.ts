@@ -345,8 +345,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       const label = segment.kind === 'data' && bytes > 0 ? `data ${bytes} B` : segment.kind;
       const { flow } = track;
       const payload: NetPayload = { net: 'segment', flow, leg: end.leg, toServer, segment };
-      if (this.on.filter && end.vni === undefined && bytes > 0)
-        payload.mtu = this.on.filter.linkMtu;
+      if (this.on.filter && bytes > 0) payload.mtu = this.on.filter.sendMtu(end.vni);
       this.sendLan(end, label, bytes, payload);
     } else {
       const due: SegmentDue = { key: track.key, toServer, segment };

@@ -92,14 +92,13 @@ export class Echoes {
   ): boolean {
     const { filter } = this.on;
     if (!filter) return false;
-    const mtu = filter.linkMtu;
-    if (vni === undefined && packet.bytes! > mtu) {
-      if (request.dontFragment) {
-        const from = ns.lookup(request.address)?.gateway ?? packet.src;
-        pending.answerLater({ roundTripUs: 0, ttl: TTL_FIRST, from, mtu }, packet.costUs);
-        return true;
-      }
-      packet.mtu = Math.min(mtu, packet.mtu ?? mtu);
+    const mtu = filter.sendMtu(vni);
+    if (request.dontFragment && packet.bytes! > mtu) {
+      // A tunnel reports the error with the destination's address.
+      const from =
+        vni === undefined ? (ns.lookup(request.address)?.gateway ?? packet.src) : request.address;
+      pending.answerLater({ roundTripUs: 0, ttl: TTL_FIRST, from, mtu }, packet.costUs);
+      return true;
     }
     if (filter.passesFirst('OUTPUT', { address: to, vni }, packet)) return false;
     pending.failLater('ETIMEDOUT', request.timeoutUs);
@@ -140,7 +139,7 @@ export class Echoes {
     const payload: NetPayload = {
       net: 'echo',
       vni: to.vni,
-      packet: { ...packet, costUs: 0 },
+      packet: { ...fragmented(packet, this.on.filter?.sendMtu(to.vni)), costUs: 0 },
       bytes: request.bytes,
     };
     this.sendLan(to.to, to.vni, request.bytes, 'ping', payload);
@@ -177,6 +176,7 @@ export class Echoes {
       ttl: TTL_FIRST - (ttl - packet.ttl),
       costUs: packet.costUs,
       unreachable: false,
+      ...(filter && { mtu: filter.sendMtu(payload.vni) }),
     });
   }
 
@@ -185,12 +185,17 @@ export class Echoes {
     if (!echo) return;
     this.underWay.delete(payload.flow);
     const peer = { address: from, vni: echo.vni };
-    if (this.on.filter?.passesEchoReply('INPUT', peer, echo.ns, echo.packet) === false) return;
+    const packet = fragmented(echo.packet, payload.mtu);
+    if (this.on.filter?.passesEchoReply('INPUT', peer, echo.ns, packet) === false) return;
     const own = 2 * (echo.costUs + payload.costUs);
     const roundTripUs = this.on.runtime.now - echo.pending.startedAt + own;
     const answer = { roundTripUs, ttl: payload.ttl, from: echo.address };
     if (!echo.pending.isSettled) echo.pending.answerLater(answer, own);
   }
+}
+
+function fragmented(packet: Packet, mtu: number | undefined): Packet {
+  return mtu === undefined ? packet : { ...packet, mtu: Math.min(mtu, packet.mtu ?? mtu) };
 }
 
 /** Fails with whichever comes first: the caller's timeout or EHOSTUNREACH. */

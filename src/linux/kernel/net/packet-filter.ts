@@ -2,7 +2,7 @@
  * The checks that can drop a node's packets: iptables, the MTU of its link, and the faults of `chaos block` and
  * `chaos mtu`. A node gets a filter when one of these first changes, so other nodes skip all the checks.
  *
- * Differs: VXLAN packets that exceed the MTU are always lost, as on a network that drops IP fragments.
+ * Differs: senders adapt to their own node's MTU at once, without losing a packet to path MTU discovery.
  */
 import type { DropCause } from '../../../api';
 import type { Denial, Hook } from './filter-table';
@@ -36,8 +36,21 @@ export class PacketFilter {
 
   constructor(private readonly stack: NetworkStack) {}
 
-  get linkMtu(): number {
+  private get linkMtu(): number {
     return this.stack.host.named('eth0')!.mtu;
+  }
+
+  /**
+   * The largest packet that the node sends to the LAN or into a VXLAN tunnel. Linux reports a tunnel's limit to the
+   * sending container with ICMP, just as a router does.
+   */
+  sendMtu(vni: number | undefined): number {
+    return this.linkMtu - this.overhead(vni);
+  }
+
+  private overhead(vni: number | undefined): number {
+    if (vni === undefined) return 0;
+    return VXLAN_BYTES + (this.stack.overlayOf(vni)?.isEncrypted ? ESP_BYTES : 0);
   }
 
   /** Checks a connection's first packet, or an echo request, at one netfilter hook. */
@@ -103,14 +116,12 @@ export class PacketFilter {
 
   private crosses(way: Direction, { address, vni }: Peer, inner: Header, flow?: string): boolean {
     const isInbound = way === 'INPUT';
-    if (vni === undefined) {
-      // Outgoing data is sent in packets that fit the node's own MTU, so cap the size at that MTU.
-      if (!isInbound) return this.fits(Math.min(inner.bytes, this.linkMtu), flow);
-      return this.fits(inner.bytes, flow) && !this.isBlocked(inner, flow);
-    }
+    // Outgoing data is sent in packets that fit the node's own MTU, so cap the size at that MTU.
+    const bytes = Math.min(inner.bytes + this.overhead(vni), isInbound ? Infinity : this.linkMtu);
+    if (!this.fits(bytes, flow)) return false;
+    if (vni === undefined) return !isInbound || !this.isBlocked(inner, flow);
     const { host, vxlanPort } = this.stack;
     const isEncrypted = this.stack.overlayOf(vni)?.isEncrypted;
-    const bytes = inner.bytes + VXLAN_BYTES + (isEncrypted ? ESP_BYTES : 0);
     const own = host.sourceOf('eth0', address);
     const [src, dst] = isInbound ? [address, own] : [own, address];
     // Both directions are sent to the VXLAN port, so conntrack never sees a reply.
@@ -123,12 +134,6 @@ export class PacketFilter {
       state: 'NEW',
       bytes,
     };
-    if (!isInbound && bytes > this.linkMtu)
-      this.stack.runtime.notice(
-        'IP fragments',
-        'VXLAN packets that exceed the MTU are lost. Some real networks deliver them as fragments.',
-      );
-    if (!this.fits(bytes, flow)) return false;
     if (!isEncrypted) return !this.checkHost(way, udp, flow);
     // iptables sees an encrypted packet twice: as ESP and as plain VXLAN.
     const state = inner.state === 'NEW' ? 'NEW' : 'ORIGINAL';
