@@ -37,6 +37,8 @@ export interface ServiceState {
   /** True if the requested action succeeded. */
   readonly done: boolean;
   readonly active: 'active' | 'inactive' | 'failed';
+  /** Why the unit last failed. */
+  readonly result: 'exit-code' | 'resources';
   /** Unix time in microseconds. */
   readonly sinceUs: number;
   /** Version of the installed engine. */

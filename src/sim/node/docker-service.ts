@@ -16,6 +16,8 @@ import {
   environmentOf,
   hasPackagedCommand,
   ignoredDirectives,
+  lacksEnvironmentFile,
+  otherProgram,
   readUnit,
   valuesOf,
   type Unit,
@@ -31,6 +33,8 @@ const DESCRIPTION = 'docker.service - Docker Application Container Engine';
 const HOSTS_CONFLICT =
   'On a real host, docker.service passes -H fd://, so "hosts" in daemon.json keeps the daemon from ' +
   'starting. Override ExecStart with "systemctl edit docker" to remove that flag.';
+const NO_SOCKETS =
+  'failed to load listeners: no sockets found via socket activation: make sure the service was started by systemd';
 
 interface Waiting {
   readonly token: number;
@@ -45,6 +49,7 @@ export class DockerService implements Completion {
   private listeners: ApiListeners | undefined;
   private metrics: ApiListeners | undefined;
   private active: ServiceState['active'] = 'inactive';
+  private result: ServiceState['result'] = 'exit-code';
   private sinceUs = 0;
   private stopping = false;
   /** A start was requested while the unit was still stopping. */
@@ -96,15 +101,42 @@ export class DockerService implements Completion {
       const value = environment.get(name.toUpperCase()) ?? environment.get(name);
       if (value) proxies[key] = value;
     }
-    if (this.commands.length !== 1) return false;
+    if (this.commands.length !== 1 || !this.canSpawn()) return false;
     const isStarted = this.start(argumentsOf(this.unit, environment), proxies);
-    if (this.hasOwnHosts && hasPackagedCommand(this.unit))
+    if (this.hasHostsInFile && hasPackagedCommand(this.unit))
       this.system.runtime.notice('dockerd hosts', HOSTS_CONFLICT);
     return isStarted;
   }
 
-  private get hasOwnHosts(): boolean {
-    return this.daemon?.engine.core.settings.hosts !== undefined;
+  private get hasHostsInFile(): boolean {
+    return (
+      this.daemon?.engine.core.settings.hosts !== undefined &&
+      !this.args.some((arg) => /^(-H|--host(=|$))/.test(arg))
+    );
+  }
+
+  /** Fails the unit if a file that it names is missing. */
+  private canSpawn(): boolean {
+    const { kernel, runtime } = this.system;
+    const logMissing = (step: string) =>
+      this.log('systemd', `docker.service: Failed ${step}: No such file or directory`);
+    if (lacksEnvironmentFile(kernel, this.unit)) {
+      logMissing('to load environment files');
+      logMissing("to run 'start' task");
+      return this.enterFailed('resources');
+    }
+    const program = otherProgram(kernel, this.unit);
+    if (program?.isMissing) {
+      logMissing(`to locate executable ${program.path}`);
+      logMissing(`at step EXEC spawning ${program.path}`);
+      return this.exited('203/EXEC');
+    }
+    if (program)
+      runtime.notice(
+        'docker.service ExecStart',
+        'The unit always runs dockerd, even if it names another program.',
+      );
+    return true;
   }
 
   /** Starts the daemon and returns whether it is now running. */
@@ -198,9 +230,18 @@ export class DockerService implements Completion {
 
   private fail(why: string): false {
     this.exit();
-    this.log('dockerd', why);
-    this.log('systemd', 'docker.service: Main process exited, code=exited, status=1/FAILURE');
-    this.log('systemd', "docker.service: Failed with result 'exit-code'.");
+    for (const line of why.split(/\n+/)) this.log('dockerd', line);
+    return this.exited('1/FAILURE');
+  }
+
+  private exited(status: string): false {
+    this.log('systemd', `docker.service: Main process exited, code=exited, status=${status}`);
+    return this.enterFailed('exit-code');
+  }
+
+  private enterFailed(result: ServiceState['result']): false {
+    this.result = result;
+    this.log('systemd', `docker.service: Failed with result '${result}'.`);
     this.log('systemd', `Failed to start ${DESCRIPTION}.`);
     this.enter('failed');
     this.system.outbox.put({ kind: 'power', on: false });
@@ -291,10 +332,11 @@ export class DockerService implements Completion {
     if (typeof settings === 'string') return this.answer(token, false, { exitText: settings });
     if (settings.validate) return this.answer(token, true, { exitText: 'configuration OK' });
     if (this.daemon) {
-      const exitText =
-        'failed to start daemon: pid file found, ensure docker is not running or delete /var/run/docker.pid';
+      const exitText = `failed to start daemon, ensure docker is not running or delete /var/run/docker.pid: process with PID ${journal.pid} is still running`;
       return this.answer(token, false, { exitText });
     }
+    if (settings.hosts?.some((host) => host.startsWith('fd://')))
+      return this.answer(token, false, { exitText: NO_SOCKETS });
     const before = journal.last;
     const done = this.start(args);
     this.answer(token, done, {
@@ -314,6 +356,7 @@ export class DockerService implements Completion {
     const state: ServiceState = {
       done,
       active: this.active,
+      result: this.result,
       sinceUs: this.sinceUs,
       version: this.system.disk.engineVersion,
       stale: JSON.stringify(this.unit) !== JSON.stringify(readUnit(this.system.kernel)),

@@ -7,6 +7,7 @@ import { formatTime } from '../../shell';
 import type { Context, Options, Tool } from '../tool';
 import { journalctl, journalText, messageOf } from './journalctl';
 import { BUILDS, releaseOf, valueIn } from '../../../api/versions';
+import { relativeTime } from './relative-time';
 import { edited } from './running';
 import { showProperties } from './systemd-properties';
 import { changeClock } from './time-sync';
@@ -15,24 +16,31 @@ const UNIT = 'docker.service';
 const TITLE = `${UNIT} - Docker Application Container Engine`;
 const WANTED = `/etc/systemd/system/multi-user.target.wants/${UNIT}`;
 const DROP_INS = `/etc/systemd/system/${UNIT}.d`;
+const SEE_LOGS = `See system logs and 'systemctl status ${UNIT}' for details.\n`;
 const BAD_SETTING = `Unit ${UNIT} has a bad unit file setting.`;
+/** Units of a real host whose work Drydock does without a unit. */
+const IMPLIED_UNITS =
+  /^(docker\.socket|(containerd|sshd?|ufw|networking|systemd-journald)\.service)$/;
+const FAILURES = {
+  'exit-code': 'the control process exited with error code',
+  resources: 'of unavailable resources or another system error',
+};
 
 const ask = (action: Exclude<ServiceRequest['action'], 'run' | 'install'>) =>
   sys.service({ action });
 
-function age(sinceUs: number, nowUs: number): string {
-  const seconds = Math.floor((nowUs - sinceUs) / 1e6);
-  if (seconds < 60) return `${seconds}s ago`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return `${minutes}min ${seconds % 60}s ago`;
-  return `${Math.floor(minutes / 60)}h ${minutes % 60}min ago`;
+/** Prints systemd's refusal if the user isn't root. */
+function* isDenied(tool: Context, failure: string): Sys<boolean> {
+  if ((yield* sys.getuid()).uid === 0) return false;
+  yield* tool.say(`${failure}: Access denied\n`);
+  return true;
 }
 
 function* showStatus(tool: Context): Sys<number> {
   const state = yield* ask('show');
   const { unixUs } = yield* sys.clock();
   const words = { active: 'active (running)', inactive: 'inactive (dead)', failed: 'failed' };
-  const reason = state.active === 'failed' ? ' (Result: exit-code)' : '';
+  const reason = state.active === 'failed' ? ` (Result: ${state.result})` : '';
   const since = formatTime('%a %Y-%m-%d %H:%M:%S UTC', state.sinceUs);
   const mark = { active: '●', inactive: '○', failed: '×' }[state.active];
   const [file, ...dropIns] = state.files;
@@ -41,7 +49,8 @@ function* showStatus(tool: Context): Sys<number> {
     state.commands.length === 1
       ? `loaded (${file}; ${state.enabled ? 'enabled' : 'disabled'}; preset: enabled)`
       : `bad-setting (Reason: ${BAD_SETTING})`;
-  const when = state.sinceUs === 0 ? '' : ` since ${since}; ${age(state.sinceUs, unixUs)}`;
+  const when =
+    state.sinceUs === 0 ? '' : ` since ${since}; ${relativeTime(unixUs - state.sinceUs)}`;
   yield* tool.print(
     `${mark} ${TITLE}\n     Loaded: ${loaded}\n` +
       (names && `    Drop-In: ${DROP_INS}\n             └─${names}\n`) +
@@ -62,21 +71,29 @@ function* warnOfChange(tool: Context): Sys<void> {
 }
 
 function* act(tool: Context, action: 'start' | 'stop' | 'restart' | 'reload'): Sys<number> {
+  if (yield* isDenied(tool, `Failed to ${action} ${UNIT}`)) {
+    yield* tool.say(SEE_LOGS);
+    return 4;
+  }
   const { stale, commands, active } = yield* ask('show');
-  if (action !== 'stop' && stale) yield* warnOfChange(tool);
+  if (stale) yield* warnOfChange(tool);
   if (action !== 'stop' && commands.length !== 1) {
-    yield* tool.say(
-      `Failed to ${action} ${UNIT}: ${BAD_SETTING}\nSee system logs and 'systemctl status ${UNIT}' for details.\n`,
-    );
+    yield* tool.say(`Failed to ${action} ${UNIT}: ${BAD_SETTING}\n${SEE_LOGS}`);
     return 1;
   }
   if (action === 'reload' && active !== 'active') {
     yield* tool.say(`${UNIT} is not active, cannot reload.\n`);
     return 1;
   }
-  if ((yield* ask(action)).done) return 0;
+  if (action === 'stop')
+    yield* sys.notice(
+      'socket activation',
+      'Docker stays stopped. On a real host, the next docker command starts it again, unless you also stop docker.socket.',
+    );
+  const { done, result } = yield* ask(action);
+  if (done) return 0;
   yield* tool.say(
-    `Job for ${UNIT} failed because the control process exited with error code.\n` +
+    `Job for ${UNIT} failed because ${FAILURES[result]}.\n` +
       `See "systemctl status ${UNIT}" and "journalctl -xeu ${UNIT}" for details.\n`,
   );
   return 1;
@@ -155,12 +172,14 @@ function* controlDocker(tool: Context, verb: string, options: Options): Sys<numb
       return yield* report(tool, options, fileState, enabled ? 0 : 1);
     case 'enable':
     case 'disable':
+      if (yield* isDenied(tool, `Failed to ${verb} unit`)) return 1;
       if ((yield* ask(verb)).enabled !== enabled)
         yield* tool.say(
           enabled ? `Removed "${WANTED}".\n` : `Created symlink ${WANTED} → ${files[0]}.\n`,
         );
       return options.flags.has('now') ? yield* act(tool, verb === 'enable' ? 'start' : 'stop') : 0;
     case 'kill':
+      if (yield* isDenied(tool, `Failed to kill unit ${UNIT}`)) return 1;
       if (pid)
         yield* sys.kill(
           pid,
@@ -191,15 +210,17 @@ function* control(tool: Context, verb: string, unit: string, options: Options): 
   if (/^(systemd-timesyncd|chronyd?|ntpd?|ntpsec)\.service$/.test(unit))
     return yield* controlNtp(tool, verb, unit, options);
   const isQuery = verb === 'status' || verb.startsWith('is-');
-  if (unit === 'docker.socket' || unit === 'containerd.service') {
+  if (IMPLIED_UNITS.test(unit)) {
     if (isQuery) return yield* tool.notSimulated(unit);
     yield* sys.notice(unit, 'This unit is not simulated, so systemctl has no effect on it.');
     return 0;
   }
+  if (verb === 'is-active' || verb === 'is-failed')
+    return yield* report(tool, options, 'inactive', verb === 'is-active' ? 3 : 1);
   yield* tool.say(
     isQuery
       ? `Unit ${unit} could not be found.\n`
-      : `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`,
+      : `Failed to ${verb} ${unit}: Unit ${unit} not ${verb === 'stop' ? 'loaded' : 'found'}.\n`,
   );
   return isQuery ? 4 : 5;
 }
@@ -222,6 +243,13 @@ function* runSystemctl(tool: Context): Sys<number> {
   });
   const [verb = '', ...units] = options.operands;
   if (verb === 'daemon-reload' || verb === 'daemon-reexec' || verb === 'reset-failed') {
+    if (
+      yield* isDenied(
+        tool,
+        verb === 'reset-failed' ? 'Failed to execute operation' : 'Reload daemon failed',
+      )
+    )
+      return 1;
     yield* ask(verb === 'reset-failed' ? verb : 'reload-files');
     return 0;
   }
@@ -273,6 +301,12 @@ function* runDockerd(tool: Context): Sys<number> {
       `Docker version ${version}, build ${valueIn(releaseOf(version), BUILDS).commit}\n`,
     );
     return 0;
+  }
+  if ((yield* sys.getuid()).uid !== 0 && !tool.args.includes('--validate')) {
+    yield* tool.say(
+      'dockerd needs to be started with root privileges. To run dockerd in rootless mode as an unprivileged user, see https://docs.docker.com/go/rootless/\n',
+    );
+    return 1;
   }
   for (const signal of ['INT', 'TERM', 'QUIT'] as const) yield* sys.sigaction(signal, 'catch');
   const cwd = yield* sys.getcwd();

@@ -8,6 +8,8 @@ import type { Context, Tool } from '../tool';
 import { parseDate } from './date-text';
 import { showProperties } from './systemd-properties';
 
+const SLEW_MAX_US = 500_000;
+
 const yesNo = (value: boolean) => (value ? 'yes' : 'no');
 
 function* refuse(tool: Context, message: string): Sys<number> {
@@ -79,16 +81,29 @@ function* runTimedatectl(tool: Context): Sys<number> {
   }
 }
 
+/** Debian 12's ntpdate is a wrapper around NTPsec's ntpdig. */
 function* runNtpdate(tool: Context): Sys<number> {
-  const { flags, operands } = yield* tool.options({ short: 'bqsu' });
+  const { flags, operands } = yield* tool.options({ short: '46bqsuvt:' });
   const { skewUs } = yield* sys.adjustClock({});
   const [server] = operands;
-  if (server === undefined) return yield* tool.fail('no servers can be used, exiting');
-  const denied = "ntpdate: Can't adjust the time of day: Operation not permitted";
-  if (!flags.has('q') && (yield* changeClock(tool, { stepUs: -skewUs }, denied))) return 1;
-  const time = formatTime('%e %b %H:%M:%S', (yield* sys.clock()).unixUs);
-  const result = `${skewUs === 0 ? 'adjust' : 'step'} time server ${server} offset ${(-skewUs / 1e6).toFixed(6)} sec`;
-  if (!flags.has('s')) yield* tool.print(`${time} ntpdate[${yield* sys.getpid()}]: ${result}\n`);
+  if (server === undefined) return yield* refuse(tool, 'ntpdig: no eligible servers');
+  const { unixUs } = yield* sys.clock();
+  const trueUs = unixUs - skewUs;
+  const [from, to] = [unixUs, trueUs].map((us) => formatTime('%Y-%m-%d', us));
+  const time = `${to} ${formatTime('%H:%M:%S', trueUs)}.${trueUs % 1e6} (+0000)`;
+  const offset = (-skewUs / 1e6).toFixed(6);
+  if (!flags.has('s'))
+    yield* sys.write(
+      1,
+      `${time} ${skewUs > 0 ? '' : '+'}${offset} +/- 0.000000 ${server} s1 no-leap\n`,
+    );
+  if (flags.has('q')) return 0;
+  const isStep = flags.has('b') || Math.abs(skewUs) > SLEW_MAX_US;
+  const denied = `CLOCK: ${isStep ? 'step' : 'adj'}_systime: Operation not permitted`;
+  if (yield* changeClock(tool, { stepUs: -skewUs }, denied)) return 1;
+  if (!isStep || flags.has('s')) return 0;
+  yield* tool.say(`CLOCK: time stepped by ${offset}\n`);
+  if (from !== to) yield* tool.say(`CLOCK: time changed from ${from} to ${to}\n`);
   return 0;
 }
 

@@ -71,6 +71,21 @@ export function environmentOf(kernel: Kernel, unit: Unit): Map<string, string> {
   return new Map([...found].map(([, name, , value]) => [name!, value!]));
 }
 
+const isMissing = (kernel: Kernel, path: string) =>
+  path.startsWith('/') && attempt(() => kernel.find(path)) instanceof SysError;
+
+/** A file with the prefix `-` is optional. */
+export const lacksEnvironmentFile = (kernel: Kernel, unit: Unit) =>
+  valuesOf(unit, 'EnvironmentFile').some((path) => isMissing(kernel, path));
+
+/** The program of `ExecStart`, unless it's dockerd from Debian's or Docker's package. */
+export function otherProgram(kernel: Kernel, unit: Unit) {
+  const [path = ''] = wordsOf(valuesOf(unit, 'ExecStart')[0] ?? '');
+  return /^((\/usr)?\/s?bin\/)?dockerd$/.test(path)
+    ? undefined
+    : { path, isMissing: isMissing(kernel, path) };
+}
+
 /** dockerd's arguments, with variables such as `$DOCKER_OPTS` expanded. */
 export function argumentsOf(unit: Unit, environment: ReadonlyMap<string, string>): string[] {
   const valueOf = (name: string) => environment.get(name) ?? '';
