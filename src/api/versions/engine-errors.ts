@@ -11,7 +11,7 @@ import { valueIn, type ByRelease, type Release } from './release';
  */
 type Retold = readonly [
   was: RegExp,
-  is: string | ((match: string, group: string) => string),
+  is: string | ((match: string, ...groups: string[]) => string),
   status?: number,
 ];
 
@@ -120,6 +120,16 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
     [
       /: mount (\S+):(\S+) \(via \/proc\/self\/fd\/6\), flags: 0x5000:/,
       ': mount src=$1, dst=$2, dstFd=/proc/thread-self/fd/14, flags=MS_BIND|MS_REC:',
+    ],
+    [
+      /: mount tmpfs:(\S+) \(via \/proc\/self\/fd\/6\), flags: 0x([ef])(, data: )?/,
+      (_, path, flags, data) =>
+        `: mount src=tmpfs, dst=${path}, dstFd=/proc/thread-self/fd/14, flags=${flags === 'f' ? 'MS_RDONLY|' : ''}MS_NOSUID|MS_NODEV|MS_NOEXEC${data ? ', data=' : ''}`,
+    ],
+    [
+      /(?<=to rootfs at "([^"]+)": )(mkdir|open) (\S+): (?=read-only)/,
+      (_, target, call, path) =>
+        `create mountpoint for ${target} mount: make mountpoint "${target}": ${call === 'open' && path.endsWith(target) ? '' : `mkdirat ${path}: `}`,
     ],
     [
       /(?<=container init: )open \/proc\/sys\/(\S+):/,
