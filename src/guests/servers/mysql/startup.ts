@@ -17,9 +17,11 @@ const INITIALIZE_US = 4 * SECOND_US;
 const versionId = (version: string) =>
   version.split(/\D/, 3).reduce((id, part) => id * 100 + Number(part), 0);
 
-/** Approximate memory use of an idle server. In MySQL, most of it belongs to the Performance Schema. */
+/** Memory use of an idle server, as measured for MySQL 5.7, 8.0 and 8.4, and for MariaDB 10.11. */
 export function idleBytes({ isMaria, version }: Flavour, options: ServerOptions): number {
-  const [base, schema] = isMaria ? [80, 0] : version.startsWith('5.') ? [80, 100] : [130, 220];
+  const id = versionId(version);
+  const mysql: [number, number] = id < 80000 ? [30, 130] : id < 80400 ? [120, 230] : [190, 240];
+  const [base, schema] = isMaria ? [90, 0] : mysql;
   const isOff = /^(0|off|false)$/i.test(options.get('performance-schema') ?? '');
   return (isOff || options.has('skip-performance-schema') ? base : base + schema) << 20;
 }

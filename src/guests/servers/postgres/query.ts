@@ -15,14 +15,14 @@ import { timeText } from '../time-text';
 import { sentText } from './encoding';
 import { copyResponse, errorMessage, message, ready } from './protocol';
 import { noticesReply } from './replies';
-import { unlock, type Session, type World } from './session';
+import { pidOf, unlock, type Session, type World } from './session';
 import { allSettings } from './settings';
 import { Refused, Waiting, copyFile, step, type Progress } from './steps';
 import { errorFields } from './words';
 
-export function* log(text: string, level = 'LOG'): Sys<void> {
+export function* log(text: string, level = 'LOG', session?: Session): Sys<void> {
   const { unixUs } = yield* sys.clock();
-  const pid = yield* sys.getpid();
+  const pid = session ? pidOf(session) : yield* sys.getpid();
   yield* sys.write(2, `${timeText(unixUs).slice(0, 23)} UTC [${pid}] ${level}:  ${text}\n`);
 }
 
@@ -147,9 +147,9 @@ function* failed(
 ): Sys<Done> {
   const { session, reply, kept } = progress;
   const fields = errorFields(error, at);
-  yield* log(fields['M']!, 'ERROR');
-  if (fields['D'] !== undefined) yield* log(fields['D'], 'DETAIL');
-  yield* log(text, 'STATEMENT');
+  yield* log(fields['M']!, 'ERROR', session);
+  if (fields['D'] !== undefined) yield* log(fields['D'], 'DETAIL', session);
+  yield* log(text, 'STATEMENT', session);
   const { transaction, database } = session;
   const notices = error instanceof Refused ? noticesReply(error.notices) : '';
   // Numbers of sequences are used up.

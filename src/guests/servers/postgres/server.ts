@@ -37,7 +37,7 @@ import { readConfiguration } from './configuration';
 import { SOCKETS, createLockFile, openDataDirectory } from './data-directory';
 
 /** Approximate memory use of an idle server. */
-const IDLE_BYTES = 20 << 20;
+const IDLE_BYTES = 15 << 20;
 
 export function* postgres(start: ProcessStart): Sys<number> {
   const version = versionOf(start.env);
@@ -156,7 +156,7 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       world = { ...world, sessions: world.sessions + 1 };
       session = { ...startSession(body, world.sessions), settings: world.settings };
       if (others >= Number(world.settings['max_connections'] ?? 100))
-        return { world, reply: yield* fatal('53300', TOO_MANY), held, isOver: true };
+        return { world, reply: yield* fatal(session, '53300', TOO_MANY), held, isOver: true };
       // pg_hba.conf trusts who is on the machine itself.
       const isOpen = client.peer === '127.0.0.1' || world.cluster.roles[session.user] === '';
       if (!isOpen) reply += PASSWORD_WANTED;
@@ -213,22 +213,23 @@ function startSession(body: string, id: number): Session {
   return newSession(id, user, database);
 }
 
-function* fatal(code: string, text: string): Sys<string> {
-  yield* log(text, 'FATAL');
+function* fatal(session: Session, code: string, text: string): Sys<string> {
+  yield* log(text, 'FATAL', session);
   return errorMessage({ S: 'FATAL', C: code, M: text });
 }
 
-const refuse = ({ user }: Session) =>
-  fatal('28P01', `password authentication failed for user "${user}"`);
+const refuse = (session: Session) =>
+  fatal(session, '28P01', `password authentication failed for user "${session.user}"`);
 
-function* letIn(world: World, { user, database }: Session): Sys<string> {
+function* letIn(world: World, session: Session): Sys<string> {
+  const { user, database } = session;
   const { databases, roles } = world.cluster;
   const missing = !Object.hasOwn(roles, user)
     ? `role "${user}" does not exist`
     : Object.hasOwn(databases, database)
       ? undefined
       : `database "${database}" does not exist`;
-  if (missing !== undefined) return yield* fatal('3D000', missing);
+  if (missing !== undefined) return yield* fatal(session, '3D000', missing);
   const number = world.version.split(' ')[1]!;
   const facts = {
     server_version: number,
