@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
 import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
+import { cachedWorker } from './src/scripts/build/cached-worker.ts';
 import { deferredImports } from './src/scripts/build/deferred-imports.ts';
 import { embedScript } from './src/scripts/build/embed-script.ts';
 import { SOON, firstChunks } from './src/scripts/build/first-chunks.ts';
@@ -137,7 +138,7 @@ export default defineConfig({
   worker: {
     format: 'es',
     rolldownOptions: { checks: { pluginTimings: false } },
-    plugins: () => [deferredImports(), collectNotices(), collectWorkerChunks()],
+    plugins: () => [deferredImports(), cachedWorker(), collectNotices(), collectWorkerChunks()],
   },
   build: {
     target: 'es2022',

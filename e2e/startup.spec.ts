@@ -16,7 +16,7 @@ test('the first commands need no deferred code, and a failed download is reporte
     const set = setTimeout;
     Object.assign(window, {
       requestIdleCallback: () => 0,
-      setTimeout: (run: () => void, ms = 0) => (ms < 2000 ? set(run, ms) : 0),
+      setTimeout: (run: () => void, ms = 0) => (ms < 120 ? set(run, ms) : 0),
     });
   });
   try {

@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import { pathToFileURL } from 'node:url';
 
 const LIMIT = 350_000;
-const TOTAL_LIMIT = 800_000;
+const TOTAL_LIMIT = 770_000;
 /** Files that always load: the entry, the code that renders the page, and the first view. */
 const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
 

@@ -18,7 +18,7 @@ import { parseGpus } from './values/gpu';
 import { parseMount, type MountFlag } from './values/mount';
 import { parseNetworkAttachment, type NetworkFlag } from './values/network';
 import { parseCpus } from './values/cpus';
-import { parsePorts } from './values/port';
+import { parsePorts } from './values/port'; // deferred
 import { parseFileReference } from './values/file-reference';
 import { parseUlimit } from './values/ulimit';
 import { csvFields, splitCommand } from './values/words';

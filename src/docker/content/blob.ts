@@ -11,8 +11,8 @@ import { plainArchive } from './gunzip';
 import type { Layer } from './image';
 import { layerTar, treeBytes } from './seal';
 import { ArchiveError } from '../../lib/go-compat';
-import { readTar } from './archive';
-import { unpackLayer } from './unpack';
+import { readTar } from './archive'; // deferred
+import { unpackLayer } from './unpack'; // deferred
 
 /** Above this size, compress for speed rather than size. */
 const THOROUGH_BYTES_MAX = 4 << 20;

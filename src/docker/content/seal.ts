@@ -8,10 +8,10 @@ import { digestOf, digestOfHash, hashOfParts } from './digest';
 import type { Image, Layer } from './image';
 import { configTextOf } from './image-config';
 import type { LayerNode } from './layer';
-import { layerEntries } from './layer-tar';
-import { tarParts, writeTar } from '../../lib/go-compat';
-import { readTar } from './archive';
-import { unpackLayer } from './unpack';
+import { layerEntries } from './layer-tar'; // deferred
+import { tarParts, writeTar } from '../../lib/go-compat'; // deferred
+import { readTar } from './archive'; // deferred
+import { unpackLayer } from './unpack'; // deferred
 
 /** The bytes of the layer's archive; the original bytes if it came from one. */
 export function layerTar(layer: Pick<Layer, 'tree' | 'tar'>): Uint8Array {

@@ -38,7 +38,7 @@ import { PLUGIN_ROUTES } from './plugins/routes'; // deferred
 import { MANIFEST_ROUTES } from './registry/manifest-lists'; // deferred
 import { REGISTRY_ROUTES } from './registry/routes'; // deferred
 import { VOLUME_ROUTES } from './volumes/routes';
-import { describeContainer, replacedIn, rescue } from './placeholders/containers';
+import { describeContainer, replacedIn, rescue } from './placeholders/containers'; // deferred
 
 /**
  * Time that a container create request takes, which covers setting up the container's writable layer and

@@ -40,7 +40,7 @@ import type {
 import type { ContainerAttachments } from './attachments';
 import { isStandIn } from './swarm-networks';
 import { TaskLogs } from './task-logs';
-import { missingFile, mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container';
+import { missingFile, mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container'; // deferred
 
 /** Time to create a new container's records and layer. */
 const CREATE_US = 60 * MILLISECOND_US;

@@ -1,21 +1,30 @@
-/** Holds back downloads that would compete with the simulator's code before the first prompt. */
+/** Holds back downloads that would compete with the simulator before the first prompt. */
 import { useCluster } from './cluster-store';
 
-/** The longest wait, once the cluster has started, for a busy page to become idle. */
-const IDLE_MS = 200;
-let waiting: Promise<unknown> = Promise.resolve();
+/** The downloads start once the terminals have been quiet this long, so that a command typed ahead answers first. */
+const QUIET_MS = 120;
+/** The longest wait after the cluster has started. */
+const LATEST_MS = 600;
 
-/** Makes `afterFirstPrompt` wait until the cluster has started or failed, and the page has drawn it. */
+let waiting: Promise<unknown> = Promise.resolve();
+let postpone: (() => void) | undefined;
+
+/** Makes `afterFirstPrompt` wait until the cluster has started or failed, and the terminals are quiet. */
 export function putPromptFirst(): void {
   waiting = new Promise((resolve) => {
     const stop = useCluster.subscribe(({ ready, failure }) => {
       if (!ready && failure === undefined) return;
       stop();
-      // Safari has no `requestIdleCallback`.
-      if ('requestIdleCallback' in window) requestIdleCallback(resolve, { timeout: IDLE_MS });
-      else setTimeout(resolve);
+      setTimeout(resolve, LATEST_MS);
+      let quiet = setTimeout(resolve, QUIET_MS);
+      postpone = () => {
+        clearTimeout(quiet);
+        quiet = setTimeout(resolve, QUIET_MS);
+      };
     });
-  });
+  }).then(() => (postpone = undefined));
 }
+
+export const noteTerminalOutput = (): void => postpone?.();
 
 export const afterFirstPrompt = <T>(load: () => Promise<T>): Promise<T> => waiting.then(load);

@@ -3,7 +3,9 @@ import type { ImageSummary } from '../../api';
 
 /** "1 manager", "3 managers" */
 export function plural(count: number, noun: string): string {
-  return `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
+  // The first use of locale data takes about 20 ms, which would delay the first prompt.
+  const number = count < 1000 ? count : count.toLocaleString('en-US');
+  return `${number} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** "a", "a and b", "a, b and c" */

@@ -12,7 +12,7 @@ import { noteLine } from '../state/command-store';
 import { frontShell, type Shell, type Shells } from '../state/shells';
 import { openFile } from '../editor/editor-store';
 import { copyText, readClipboard } from '../share/clipboard';
-import { afterFirstPrompt } from '../state/first-prompt';
+import { afterFirstPrompt, noteTerminalOutput } from '../state/first-prompt';
 import { isMac } from '../state/page-keys';
 import { openLink } from '../web/open-link';
 import { loadExtras } from './extras';
@@ -95,6 +95,7 @@ export class TerminalSession {
       if (REPLY.test(data)) this.send(data);
       else whenInputIsOpen(() => this.send(data));
     });
+    this.terminal.onWriteParsed(noteTerminalOutput);
     this.terminal.onResize(({ cols, rows }) => {
       if (this.opened && !this.isDrawingAgain) this.line?.resize(cols, rows);
     });

@@ -15,14 +15,8 @@ import {
 } from '../../../api';
 import { SECOND_US, type Wakeable } from '../../../lib/base';
 import { parseJoinToken, parseUnlockKey } from '../ca';
-import {
-  AnswerReply,
-  INIT_REQUEST,
-  JOIN_REQUEST,
-  UNLOCK_REQUEST,
-  answerEmpty,
-  readBody,
-} from '../control';
+import { AnswerReply, answerEmpty, readBody } from '../control';
+import { INIT_REQUEST, JOIN_REQUEST, UNLOCK_REQUEST } from '../control'; // deferred
 import { ERR_TOKEN } from '../ca';
 import { toApiError, type Failure, type RpcReply } from '../rpc';
 import { newId } from '../store';

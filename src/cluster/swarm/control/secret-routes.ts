@@ -22,7 +22,7 @@ import {
   type ControlFrontend,
 } from './frontend';
 import type { ListFilters } from './secrets';
-import { CONFIG_SPEC, SECRET_SPEC } from './shapes';
+import { CONFIG_SPEC, SECRET_SPEC } from './shapes'; // deferred
 
 type Kind = 'secret' | 'config';
 type Params = Readonly<Record<string, string>>;

@@ -25,7 +25,7 @@ import {
 import { specFor } from './older-specs';
 import { normaliseServiceSpec } from './service-spec'; // deferred
 import type { LocalNetworks, ServiceFilters } from './services';
-import { SERVICE_SPEC } from './shapes';
+import { SERVICE_SPEC } from './shapes'; // deferred
 import { isTaskState } from '../orchestrator/task-state';
 import type { TaskFilters } from './tasks';
 import { withAuth } from './registry-auth';

@@ -22,7 +22,7 @@ import {
   type ControlFrontend,
 } from './frontend';
 import { AVAILABILITIES, type NodeFilters } from './nodes';
-import { NODE_SPEC, SWARM_SPEC } from './shapes';
+import { NODE_SPEC, SWARM_SPEC } from './shapes'; // deferred
 import { noticeSwarmSpec } from './notices';
 
 function inspectSwarm(owner: ControlFrontend, call: ApiCall): void {

@@ -6,7 +6,7 @@ import { formatTime } from '../../../lib/go-compat';
 import type { EngineCore } from '../core';
 import type { Container } from './container';
 import { Execs, type Exec, type ExecListener } from './exec';
-import { excusesProbe } from '../placeholders/containers';
+import { excusesProbe } from '../placeholders/containers'; // deferred
 
 /** Probe defaults, with times in ns (moby's `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`). */
 const INTERVAL_NS = 30e9;

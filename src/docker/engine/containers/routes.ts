@@ -34,11 +34,11 @@ import {
 } from './host-config';
 import { setLimits } from './launch'; // deferred
 import { removeLink } from './links';
-import { understand } from './older-requests';
+import { understand } from './older-requests'; // deferred
 import { openLogs } from './log-stream';
-import { openStats } from './stats';
+import { openStats } from './stats'; // deferred
 import { openTop } from './top'; // deferred
-import { resourceWarnings } from './validate-resources';
+import { resourceWarnings } from './validate-resources'; // deferred
 import { updateHostConfig } from './update'; // deferred
 import { inspectContainer, LIST_FILTERS, listContainers, writtenBytes } from './view';
 import { openWait } from './waits';

@@ -30,10 +30,10 @@ import {
 } from '../../content';
 import type { Events } from '../events';
 import type { BasicAuth, RegistryHost } from '../registry/session';
-import { RegistryReader, type ManifestReader, type ReadManifest } from '../registry/reader';
+import { RegistryReader, type ManifestReader, type ReadManifest } from '../registry/reader'; // deferred
 import type { HubContents } from '../registry/hub-contents';
 import { TagReader, type TagListener } from '../registry/tag-reader';
-import { Pull, SMALLEST_STEP_US, type PullPlan, type PullWatcher } from './pulling';
+import { Pull, SMALLEST_STEP_US, type PullPlan, type PullWatcher } from './pulling'; // deferred
 import { isHubName, type ImageStore } from './store';
 import { unresolved } from './remote-words';
 import { offerPlaceholder } from '../../../linux/kernel';

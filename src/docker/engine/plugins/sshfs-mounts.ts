@@ -5,7 +5,7 @@
 import type { ApiError, Labels } from '../../../api';
 import { errnoText, type Kernel, type Mount } from '../../../linux/kernel';
 import { pluginMountpoint } from './plugin';
-import { SshFileSystem } from './sshfs-files';
+import { SshFileSystem } from './sshfs-files'; // deferred
 import { SshfsLink, type Answer, type Asker } from './sshfs-link';
 
 export interface MountWaiter {

@@ -5,7 +5,7 @@
  */
 import type { Kernel } from '../../../linux/kernel';
 import { readHostFile } from './host-file';
-import { splitHost, type HttpTarget } from './http-exchange';
+import { splitHost, type HttpTarget } from './http-exchange'; // deferred
 
 const CIDRS: readonly string[] = ['192.168.0.0/24', '127.0.0.0/8'];
 

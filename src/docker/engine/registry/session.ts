@@ -13,7 +13,7 @@ import {
   type HttpAsk,
   type HttpListener,
   type HttpTarget,
-} from './http-exchange';
+} from './http-exchange'; // deferred
 
 /** The parts of the node that a registry session needs: its kernel, network stack and registry settings. */
 export interface RegistryHost {

@@ -6,7 +6,7 @@ import type { Shell } from '../exec/shell';
 import { countsBytes } from '../exec/locale';
 import { invalidOption, NAME, type Builtin } from './builtin';
 import { echoText, type EchoStyle } from './echo';
-import { formatPrintf } from './printf-format';
+import { formatPrintf } from './printf-format'; // deferred
 import { bytesOf, textOf } from '../raw-bytes';
 import { runTest, TestFault } from './test-expression';
 

@@ -1,6 +1,6 @@
 /** bash's `[[ ... ]]` and the tests it shares with `test`. Models bash `test.c`. */
 import { RegexFault } from '../posix-regex-fault';
-import { compileRegex } from '../posix-regex';
+import { compileRegex } from '../posix-regex'; // deferred
 import { EndlessMatch, wordTable } from '../../../lib/base';
 import { sys, SysError, type FileStat, type Sys } from '../../kernel';
 import type { CondExpr, Word } from '../syntax';

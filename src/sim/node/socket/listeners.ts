@@ -18,7 +18,7 @@ import {
   type WallClock,
 } from '../../../linux/kernel';
 import type { ServerTls } from '../../../lib/pki';
-import { Connection, type ConnectionHost } from './connection';
+import { Connection, type ConnectionHost } from './connection'; // deferred
 import { loadTls } from './server-tls';
 import { parseListenHost, type DaemonConfig } from './daemon-config';
 

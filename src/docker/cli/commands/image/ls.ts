@@ -8,7 +8,7 @@ import type { FlagSet } from '../../flags';
 import { printRows } from '../../format/formatter';
 import { listFormat } from '../../format/list-format';
 import { nowSeconds } from '../../invocation';
-import { printImageTree } from './tree';
+import { printImageTree } from './tree'; // deferred
 import { imageColumns, imageFormats, imageRows } from './format';
 
 export const imageLs: Command = {
