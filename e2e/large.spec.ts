@@ -45,6 +45,20 @@ test('searches, breaks and heals 1,000 nodes', async ({ page }) => {
   await expect(service).toContainText('50/50', SLOW);
 });
 
+test('shows a rolling update as a wave', async ({ page }) => {
+  const wave = page.getByRole('figure', { name: 'Tasks of web, in update order' });
+  await openPage(page, '/?nodes=100&managers=3');
+  await page.getByRole('button', { name: 'Deploy a service' }).click(SLOW);
+  await expect(page.locator('.racks-service')).toContainText('100/100', SLOW);
+  await expect(wave).toHaveCount(0);
+  await page.getByRole('button', { name: 'Roll out an update' }).click();
+  await expect(wave).toContainText(/[1-8]0 updated, 10 starting, [1-8]0 old/, SLOW);
+  await accessible(page);
+  await speed(page, 'max');
+  await expect(wave).toHaveCount(0, SLOW);
+  await expect(page.locator('.racks-service')).toHaveText('web nginx:1.28 100/100');
+});
+
 test('starts from the menu, shows progress and can be canceled', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Menu' }).click();

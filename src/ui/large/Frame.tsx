@@ -13,10 +13,11 @@ interface Props {
   /** The marks that the legend always lists, so that it doesn't flicker. */
   readonly legend: readonly Mark[];
   readonly subject?: string | undefined;
+  readonly belowMap?: ReactNode;
   readonly children: ReactNode;
 }
 
-export function Frame({ headline, drawing, legend, subject, children }: Props) {
+export function Frame({ headline, drawing, legend, subject, belowMap, children }: Props) {
   return (
     <div className="racks">
       <div className="racks-layout" data-scrolls>
@@ -26,6 +27,7 @@ export function Frame({ headline, drawing, legend, subject, children }: Props) {
             <FindNode />
           </div>
           <NodeMap {...{ drawing, subject }} />
+          {belowMap}
           <Legend shown={new Set([...legend, ...drawing.marks])} />
         </div>
         {children && (

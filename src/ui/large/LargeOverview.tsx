@@ -13,7 +13,8 @@ import { Curve } from './Curve';
 import { Faults } from './Faults';
 import { Frame } from './Frame';
 import type { Drawing } from './paint';
-import { formatCount, headlineOf } from './words';
+import { Wave } from './Wave';
+import { formatCount, headlineOf, isUpdating } from './words';
 
 const LEGEND = ['running', 'starting', 'idle', 'manager', 'leader'] as const;
 
@@ -41,9 +42,10 @@ function AllNodes() {
     return { marks: dots.map((dot, i) => (nodes[i]!.name === leader ? 'leader' : dot)), badges };
   }, [dots, nodes, records, leader]);
   const headline = isStarting ? 'Starting…' : headlineOf(dots, records, services);
+  const updating = services.find(isUpdating);
   const next = suggestion(services, nodes.length);
   return (
-    <Frame {...{ headline, drawing }} legend={LEGEND}>
+    <Frame {...{ headline, drawing }} legend={LEGEND} belowMap={updating && <Wave {...updating} />}>
       {hasPanel && !isStarting && (
         <>
           {services[0] ? (

@@ -1,4 +1,5 @@
 /** Canvas drawing of the dots, and of the messages between them. */
+import { memoized } from '../../lib/base';
 import { zoomOf } from '../views/zoom';
 import type { FloorPlan } from './floor-plan';
 import { CELL_UNITS, MARKS, STROKE_UNITS, type Mark } from './marks';
@@ -11,7 +12,11 @@ export interface Drawing {
   readonly arcs?: readonly (readonly [from: number, to: number])[];
 }
 
-export function paint(canvas: HTMLCanvasElement, plan: FloorPlan, drawing: Drawing): void {
+export function paint(
+  canvas: HTMLCanvasElement,
+  plan: Pick<FloorPlan, 'points' | 'pitch'>,
+  drawing: Drawing,
+): void {
   const { marks, badges = [], arcs = [] } = drawing;
   const ratio = devicePixelRatio * zoomOf(canvas);
   // Setting the size also clears the canvas.
@@ -24,7 +29,7 @@ export function paint(canvas: HTMLCanvasElement, plan: FloorPlan, drawing: Drawi
   const sprites: Partial<Record<Mark, HTMLCanvasElement>> = {};
   for (const [i, mark] of [...marks.entries(), ...badges]) {
     const { x, y } = plan.points[i]!;
-    sprites[mark] ??= spriteOf(mark, size, style);
+    sprites[mark] ??= spriteOf(mark, size, style.getPropertyValue(MARKS[mark].color));
     pen.drawImage(
       sprites[mark],
       Math.round(x * ratio - size / 2),
@@ -42,12 +47,18 @@ export function paint(canvas: HTMLCanvasElement, plan: FloorPlan, drawing: Drawi
   pen.stroke();
 }
 
-function spriteOf(mark: Mark, size: number, style: CSSStyleDeclaration): HTMLCanvasElement {
-  const { path, color, isOutline } = MARKS[mark];
+/** Keeps bitmaps between frames, because creating a canvas is slow. */
+const spriteSlot = memoized(100, (_key: string): { sprite?: HTMLCanvasElement } => ({}));
+
+const spriteOf = (mark: Mark, size: number, color: string) =>
+  (spriteSlot(`${mark} ${size} ${color}`).sprite ??= drawSprite(mark, size, color));
+
+function drawSprite(mark: Mark, size: number, color: string): HTMLCanvasElement {
+  const { path, isOutline } = MARKS[mark];
   const sprite = Object.assign(document.createElement('canvas'), { width: size, height: size });
   const pen = sprite.getContext('2d')!;
   pen.setTransform(size / CELL_UNITS, 0, 0, size / CELL_UNITS, size / 2, size / 2);
-  pen.fillStyle = pen.strokeStyle = style.getPropertyValue(color);
+  pen.fillStyle = pen.strokeStyle = color;
   pen.lineWidth = STROKE_UNITS;
   pen.lineCap = 'round';
   if (isOutline) pen.stroke(new Path2D(path));

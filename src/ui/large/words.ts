@@ -7,13 +7,19 @@ export const formatCount = (count: number): string => count.toLocaleString('en-U
 
 const nodesAre = (count: number) => (count === 1 ? '1 node is' : `${formatCount(count)} nodes are`);
 
+/** Whether an update or rollback is unfinished. During its last batch, no old task is left. */
+export const isUpdating = ({ old, service: { UpdateStatus } }: ServiceCounts): boolean =>
+  old.length > 0 ||
+  UpdateStatus?.State === 'updating' ||
+  UpdateStatus?.State === 'rollback_started';
+
 export function headlineOf(
   dots: readonly Dot[],
   records: NodeScreen['cluster'],
   services: readonly ServiceCounts[],
 ): string {
   if (!records) return `${formatCount(dots.length)} nodes, and no manager is running`;
-  const updating = services.find(({ old }) => old.length > 0);
+  const updating = services.find(isUpdating);
   if (updating) {
     const { service, current, desired } = updating;
     const image = imageOf(service.Spec.TaskTemplate.ContainerSpec?.Image);

@@ -2,7 +2,7 @@
  * Tips about services: constraints that no node meets, host-mode port conflicts, and updates without a health
  * check.
  */
-import type { Service } from '../../api';
+import { isLarge, type Service } from '../../api';
 import { plural } from '../state/words';
 import { recordsOf, type Rule, type Line, type Remark } from './line';
 
@@ -17,7 +17,8 @@ export const onService: Rule = (line, { screens }) => {
   return (
     onConstraint(line, services[0], ready) ??
     services.map((service) => onHostPort(line, service, ready)).find((remark) => remark) ??
-    (line.verb === 'update'
+    // In a large cluster, this tip would shrink the map just as the update starts.
+    (line.verb === 'update' && !isLarge(ready)
       ? services.map((service) => onUpdate(line, service)).find((remark) => remark)
       : undefined)
   );
