@@ -15,4 +15,4 @@ setInterval(notePeak, 100).unref();
 process.on('message', () =>
   process.send!({ loading, cpu: cpuSeconds(), megabytes: notePeak() / 2 ** 20 }),
 );
-await serve(process.argv.slice(2), 'serve');
+void serve(process.argv.slice(2), 'serve');

@@ -50,6 +50,12 @@ export const measureGrowth: Measurement = async () => {
     ...phaseRows('1,000 nodes', large, 'under 2,000'),
     row('100 nodes: an idle minute, relative to real time', small.map(speed), '×', '40× or more'),
     row('1,000 nodes: an idle minute, relative to real time', large.map(speed), '×', '3× or more'),
+    row(
+      '1,000 nodes: peak memory until the end of that minute',
+      large.map(({ idle }) => idle.megabytes),
+      ' MB',
+      'under 2,000',
+    ),
     row('all phases: 1,000 nodes relative to 100', growth(PHASES), '×', '15× or less'),
     row('the same, without loading the code', growth(PHASES.slice(1)), '×'),
   ];
