@@ -27,6 +27,8 @@ export interface HostOptions
   readonly paused?: boolean;
   /** If set, no node starts before `loadRun`. */
   readonly awaitsRun?: boolean;
+  /** Saves the time and memory of snapshots in a cluster that is never rewound. */
+  readonly skipsSnapshots?: boolean;
   /** Size of the worker pool; defaults to the number of CPUs minus one. */
   readonly workers?: number;
   /** Name of the simulator build; defaults to the current one. `loadRun` switches to the run's build. */
@@ -44,13 +46,14 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
     workers: asked,
     machines = TODAYS,
     awaitsRun = false,
+    skipsSnapshots = false,
     ...change
   } = options;
   const scenario: Scenario = { ...DEFAULT_SCENARIO, ...change };
   // An older simulator build can't run inline, so in that case its nodes share one worker.
   const workers = kind === 'pool' ? (asked ?? poolSize()) : kind === 'worker' ? 0 : 1;
   const connectTo = (name: string) => connectionTo(name, kind);
-  const plan = { scenario, speed, paused, workers, machines, awaitsRun };
+  const plan = { scenario, speed, paused, workers, machines, awaitsRun, skipsSnapshots };
   return new MessageHost(plan, connectTo(machines), undefined, connectTo);
 }
 

@@ -152,6 +152,8 @@ export interface ClusterPlan {
   readonly machines?: string;
   /** If set, no node starts until a saved run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
+  /** If set, no snapshots are taken, so a rewind replays the run from its start. */
+  readonly skipsSnapshots?: boolean;
   /**
    * If set, the page is notified whenever a node loads simulator code or a package archive. Requires
    * `workers: 1`.

@@ -127,7 +127,7 @@ export class Runner {
       while (!this.stopped) {
         const caughtUp = await this.catchUp();
         await this.performAll();
-        this.history.consider(this.loop, this.terminals);
+        this.considerSnapshot();
         this.execs.expire(this.loop.now);
         this.flush();
         if (this.updateWait() <= 0) await this.sendUpdate();
@@ -158,6 +158,10 @@ export class Runner {
     return true;
   }
 
+  private considerSnapshot(): void {
+    if (!this.plan.skipsSnapshots) this.history.consider(this.loop, this.terminals);
+  }
+
   private async performAll(): Promise<void> {
     while (this.operations.length > 0) {
       const operations = this.operations;
@@ -175,7 +179,7 @@ export class Runner {
       const ends = () => done() || (isHeld = this.flowControl.isFull);
       const reached = await this.advance(until, performance.now() + SLICE_MS, ends);
       // Take snapshots while a saved run replays. Otherwise, each rewind would replay the run from the start.
-      if (this.known) this.history.consider(this.loop, this.terminals);
+      if (this.known) this.considerSnapshot();
       this.flush();
       if (this.updateWait() <= 0) await this.sendUpdate();
       if (reached && !isHeld) break;

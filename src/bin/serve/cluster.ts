@@ -24,6 +24,7 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
     speed,
     paused: true,
     awaitsRun,
+    skipsSnapshots: true,
   });
   host.onFailure((message) => {
     console.error(message);

@@ -1,7 +1,7 @@
 /** SHA-256 digests in Docker's format. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { HashJob } from '../../api';
-import { encodeUtf8 } from '../../lib/base';
+import { encodeUtf8, memoized, toHex } from '../../lib/base';
 
 /** Computes the SHA-256 of the concatenated parts. */
 type Hasher = (parts: readonly Uint8Array[]) => Uint8Array;
@@ -37,15 +37,9 @@ function hashOfLarge(bytes: Uint8Array): Uint8Array {
   return known.get(bytes.buffer)?.get(placeOf(bytes)) ?? largeHasher([bytes]);
 }
 
-function hexOf(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += byte.toString(16).padStart(2, '0');
-  return text;
-}
-
 export function sha256Hex(data: string | Uint8Array): string {
   const bytes = typeof data === 'string' ? encodeUtf8(data) : data;
-  return hexOf(bytes.length < LARGE_BYTES ? sha256(bytes) : hashOfLarge(bytes));
+  return toHex(bytes.length < LARGE_BYTES ? sha256(bytes) : hashOfLarge(bytes));
 }
 
 /** Returns the data's digest in the form `sha256:...`. */
@@ -54,7 +48,7 @@ export function digestOf(data: string | Uint8Array): string {
 }
 
 export function digestOfHash(hash: Uint8Array): string {
-  return `sha256:${hexOf(hash)}`;
+  return `sha256:${toHex(hash)}`;
 }
 
 /** Hashes the concatenation of the parts without concatenating them. */
@@ -76,5 +70,8 @@ export function hashHere(job: unknown): readonly Uint8Array[] {
  * diff ID can appear on top of different parent layers.
  */
 export function chainIdOf(parent: string | undefined, diffId: string): string {
-  return parent === undefined ? diffId : digestOf(`${parent} ${diffId}`);
+  return parent === undefined ? diffId : digestOfChain(`${parent} ${diffId}`);
 }
+
+/** Cached, because every node that pulls an image computes the same chain IDs. */
+const digestOfChain = memoized<string, string>(1024, digestOf);

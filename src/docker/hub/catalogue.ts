@@ -100,8 +100,9 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
     // Include the step's size and command in the blob, so that build steps whose files are not modeled still
     // get distinct blobs in the registry.
     const statement = statementOf(size, createdBy);
-    const { digest } = blobOf({ ...sealed, size, blobSize, statement });
-    layer = { ...sealed, size, blobDigest: digest, blobSize, statement };
+    const made = { ...sealed, size, blobSize, statement };
+    // Complete the same object, because `blobOf` caches the compressed blob by the layer's identity.
+    layer = Object.assign(made, { blobDigest: blobOf(made).digest });
     BUILT.set(facts, layer);
   }
   return layer;

@@ -3,7 +3,7 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint each turn so that
  * a clone of the machine starts here again.
  */
-import { decodeUtf8, encodeUtf8, concatBytes, wordTable } from '../../lib/base';
+import { decodeUtf8, encodeUtf8, concatBytes, memoized, wordTable } from '../../lib/base';
 import { SysError, sys, type Signal, type SocketAddress, type Sys } from '../../linux/kernel';
 import { TlsServer, type ServerTls } from '../../lib/pki';
 
@@ -218,7 +218,8 @@ export function parseRequest(
     if (mark > 0) headers[line.slice(0, mark).toLowerCase()] = line.slice(mark + 1).trim();
   }
   const bodyLength = Number(headers['content-length'] ?? '0') || 0;
-  const start = encodeUtf8(text.slice(0, end.index + end[0].length)).length;
+  const head = text.slice(0, end.index + end[0].length);
+  const start = text.length === bytes.length ? head.length : encodeUtf8(head).length;
   const length = start + bodyLength;
   if (bytes.length < length) return length;
   const { peer, local, number, lacksTls } = connection;
@@ -243,16 +244,17 @@ export function keepsAlive(request: HttpRequest): boolean {
   return request.version === 'HTTP/1.1' ? wish !== 'close' : wish === 'keep-alive';
 }
 
+const datesOf = memoized(64, (second: number) => {
+  const http = new Date(second * 1000).toUTCString();
+  const [, day, month, year, time] = http.split(' ');
+  return { http, log: `${day}/${month}/${year}:${time} +0000` };
+});
+
 /** "Wed, 25 Nov 2026 01:02:03 GMT" */
-export function httpDate(unixUs: number): string {
-  return new Date(Math.floor(unixUs / 1000)).toUTCString();
-}
+export const httpDate = (unixUs: number): string => datesOf(Math.floor(unixUs / 1e6)).http;
 
 /** "25/Nov/2026:01:02:03 +0000" */
-export function logTime(unixUs: number): string {
-  const [, day, month, year, time] = httpDate(unixUs).split(' ');
-  return `${day}/${month}/${year}:${time} +0000`;
-}
+export const logTime = (unixUs: number): string => datesOf(Math.floor(unixUs / 1e6)).log;
 
 /** Path of a target without its query; undefined where it climbs out or is not decodable. */
 export function targetPath(target: string): string | undefined {

@@ -2,13 +2,13 @@
  * A fast 64-bit hash (two 32-bit hashes in the style of FNV-1a) for run checksums, map keys and the names of
  * random number streams. Don't use it for content digests, which are SHA-256 (engine/).
  */
+import { memoized } from './memo';
 
 /**
  * Maximum number of object keys whose hashes are cached. Field names are few, but objects that are used as maps
  * can have any number of different keys.
  */
 const MAX_KEYS = 4096;
-const keyWords = new Map<string, number>();
 
 export class Fingerprint {
   private a = 0x811c9dc5;
@@ -122,11 +122,4 @@ function wordOfItem(item: object): number {
 }
 
 /** Hashes an object key to a 32-bit integer. The same few keys keep recurring, so the results are cached. */
-function wordOfKey(key: string): number {
-  const known = keyWords.get(key);
-  if (known !== undefined) return known;
-  const word = new Fingerprint().text(key).digest32() | 0;
-  if (keyWords.size >= MAX_KEYS) keyWords.clear();
-  keyWords.set(key, word);
-  return word;
-}
+const wordOfKey = memoized(MAX_KEYS, (key: string) => new Fingerprint().text(key).digest32() | 0);

@@ -1,4 +1,4 @@
-/** Caching of values that are derived from immutable objects, so that all nodes on a thread share them. */
+/** Caching of values that are derived from immutable data, so that all nodes on a thread share them. */
 
 /** Wraps a pure function so that it runs once for each object. Callers must not change the result. */
 export function oncePer<K extends object, V>(derive: (key: K) => V): (key: K) => V {
@@ -6,6 +6,21 @@ export function oncePer<K extends object, V>(derive: (key: K) => V): (key: K) =>
   return (key) => {
     let value = known.get(key);
     if (value === undefined) known.set(key, (value = derive(key)));
+    return value;
+  };
+}
+
+/** Like `oncePer`, for strings and numbers. The cache starts over when it holds `limit` results. */
+export function memoized<K extends string | number, V>(
+  limit: number,
+  derive: (key: K) => V,
+): (key: K) => V {
+  const known = new Map<K, V>();
+  return (key) => {
+    let value = known.get(key);
+    if (value !== undefined) return value;
+    if (known.size >= limit) known.clear();
+    known.set(key, (value = derive(key)));
     return value;
   };
 }

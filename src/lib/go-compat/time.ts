@@ -1,14 +1,18 @@
 /** Timestamps in the Engine API's formats. All values are Unix microseconds, UTC. */
-import { SECOND_US, parseDate } from '../base';
+import { SECOND_US, memoized, parseDate } from '../base';
 import { parseInteger } from './numbers';
 
 /** Go's zero time. */
 export const ZERO_TIME = '0001-01-01T00:00:00Z';
 
+const formatSecond = memoized(256, (second: number) =>
+  new Date(second * 1000).toISOString().slice(0, 19),
+);
+
 function parts(unixUs: number): { readonly seconds: string; readonly nanos: string } {
   const micros = ((unixUs % SECOND_US) + SECOND_US) % SECOND_US;
-  const text = new Date(Math.floor(unixUs / 1000)).toISOString();
-  return { seconds: text.slice(0, 19), nanos: `${micros.toString().padStart(6, '0')}000` };
+  const seconds = formatSecond(Math.floor(Math.floor(unixUs / 1000) / 1000));
+  return { seconds, nanos: `${micros.toString().padStart(6, '0')}000` };
 }
 
 /** RFC 3339 with nanoseconds and trailing zeros dropped; undefined gives Go's zero time. */

@@ -438,6 +438,11 @@ export class Kernel {
     return find(this.walker(namespace), path);
   }
 
+  /** Like `find`, but returns undefined if only the last component is missing, which is cheaper than throwing. */
+  findIfPresent(path: string, namespace: MountNamespace): VfsPath | undefined {
+    return walk(this.walker(namespace), path, true).place;
+  }
+
   /** Creates an empty tmpfs. Its size defaults to half the node's memory. */
   newTmpfs(rootMode = 0o1777, bytes = this.memoryBytes / 2): MemoryFileSystem {
     const { wallClock: clock } = this;

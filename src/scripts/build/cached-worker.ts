@@ -6,7 +6,8 @@ import { normalizePath, type Plugin } from 'vite';
 
 const IMPORT = /^import \{([^}]*)\} from ("[^"]*");$/gm;
 /** Events that arrive during the import would be lost, so they wait for the worker's real handlers. */
-const HOLD_EVENTS = 'const $held = []; self.onmessage = self.onconnect = (event) => $held.push(event);';
+const HOLD_EVENTS =
+  'const $held = []; self.onmessage = self.onconnect = (event) => $held.push(event);';
 const PASS_EVENTS = 'for (const event of $held.splice(0)) self["on" + event.type](event);';
 
 export const cachedWorker = (): Plugin => ({
@@ -16,7 +17,8 @@ export const cachedWorker = (): Plugin => ({
     if (!normalizePath(facadeModuleId ?? '').endsWith('/workers/cluster.ts')) return undefined;
     const dynamic = code.replace(
       IMPORT,
-      (_, names: string, file: string) => `const {${names.replaceAll(' as ', ': ')}} = await import(${file});`,
+      (_, names: string, file: string) =>
+        `const {${names.replaceAll(' as ', ': ')}} = await import(${file});`,
     );
     if (dynamic === code) this.error("the worker's entry point has no import to rewrite");
     return { code: [HOLD_EVENTS, dynamic, PASS_EVENTS].join('\n'), map: null };

@@ -118,7 +118,8 @@ export class InputLog {
    * time `at`.
    */
   answersAt(at: number): readonly (RecordedAnswer & { readonly node: string })[] {
-    const inputs = this.answers.get(at) ?? [];
+    const inputs = this.answers.get(at);
+    if (!inputs) return [];
     return inputs.flatMap(({ action }) => (action.kind === 'answer' ? [{ at, ...action }] : []));
   }
 

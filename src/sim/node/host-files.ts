@@ -62,7 +62,7 @@ BUG_REPORT_URL="https://bugs.debian.org/"
 
 /**
  * The docker.service unit file. Unlike Debian's, it omits `-H fd://`, because released labs set `hosts`
- * in daemon.json. Doing so raises a notice.
+ * in daemon.json. Setting `hosts` there raises a notice.
  */
 const DOCKER_UNIT = `[Unit]
 Description=Docker Application Container Engine
@@ -210,9 +210,11 @@ export function writeHostFile(kernel: Kernel, path: string, data: Uint8Array, mo
 
 function fill(file: Inode, data: Uint8Array, mode: number): void {
   const open = file.fs.openInode(file, true);
-  open.fs.truncate(open, 0);
   if (open.fs instanceof MemoryFileSystem) open.fs.share(open, data);
-  else open.fs.write(open, 0, data);
+  else {
+    open.fs.truncate(open, 0);
+    open.fs.write(open, 0, data);
+  }
   file.fs.setAttributes(file, { mode });
 }
 

@@ -125,6 +125,6 @@ export function protectKernelFiles(
 }
 
 function placeOf(kernel: Kernel, namespace: MountNamespace, path: string) {
-  const place = attempt(() => kernel.find(path, namespace));
+  const place = attempt(() => kernel.findIfPresent(path, namespace));
   return place instanceof SysError ? undefined : place;
 }

@@ -31,7 +31,11 @@ export class JsonLines implements LineVisitor {
   private end = NO_BYTES;
   private endOf: { readonly stream: string; readonly at: number } | undefined;
 
-  constructor(private readonly attributes: Labels) {}
+  private readonly attrs: string;
+
+  constructor(attributes: Labels) {
+    this.attrs = Object.keys(attributes).length > 0 ? `"attrs":${jsonText(attributes)},` : '';
+  }
 
   /** Returns the bytes written since the last call. */
   take(): Uint8Array {
@@ -47,9 +51,9 @@ export class JsonLines implements LineVisitor {
 
   line(stream: LogEntry['stream'], at: number, data: Uint8Array, from: number, to: number): void {
     if (this.endOf?.at !== at || this.endOf.stream !== stream) {
-      const attrs = Object.keys(this.attributes).length > 0 ? { attrs: this.attributes } : {};
-      const rest = jsonText({ stream, ...attrs, time: formatFixedTime(at) });
-      this.end = encodeUtf8(`,${rest.slice(1)}\n`);
+      this.end = encodeUtf8(
+        `,"stream":"${stream}",${this.attrs}"time":"${formatFixedTime(at)}"}\n`,
+      );
       this.endOf = { stream, at };
     }
     if (!this.plain(data, from, to)) {

@@ -10,6 +10,7 @@ export function chooseServer(
   { servers }: Settings,
   request: HttpRequest,
 ): VirtualServer | undefined {
+  if (servers.length === 1 && servers[0]!.ports.includes(request.local.port)) return servers[0];
   const host = (request.headers['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
   const here = servers.filter(({ ports }) => ports.includes(request.local.port));
   const fits = (name: string) =>

@@ -1,5 +1,5 @@
 /** A request on its way through nginx (`ngx_http_request_t`), and the variables that tell of it. */
-import { LinearRegExp, wordTable } from '../../../lib/base';
+import { LinearRegExp, memoized, wordTable } from '../../../lib/base';
 import { logTime, type HttpRequest } from '../http-server';
 import type { Location, Network, Settings, VariableMap, VirtualServer } from './settings';
 
@@ -208,14 +208,17 @@ export function matches(source: string, ignoresCase: boolean, text: string, visi
 
 /** `$1x` is the first group and an x. */
 const VARIABLE = /\$(?:\{(\w+)\}|([1-9]|[A-Za-z_]\w*))/g;
+/** Splits a text so that the names of its variables are at the odd positions. */
+const piecesOf = memoized(256, (text: string) =>
+  text.split(VARIABLE).filter((p) => p !== undefined),
+);
 export const variablesIn = (text: string): readonly string[] =>
-  [...text.matchAll(VARIABLE)].map(([, braced, plain]) => braced ?? plain!);
+  piecesOf(text).filter((_, i) => i % 2 === 1);
 
-/** `empty` stands for what has no value: "-" in logs, nothing in headers. */
+/** `empty` replaces a variable that has no value: "-" in logs, nothing in headers. */
 export function fillIn(text: string, visit: Visit, empty = '', depth = 0): string {
   if (!text.includes('$')) return text;
-  return text.replace(VARIABLE, (_all, braced?: string, plain?: string) => {
-    const value = valueOf(braced ?? plain!, visit, depth);
-    return value === '' ? empty : value;
-  });
+  return piecesOf(text)
+    .map((piece, i) => (i % 2 === 0 ? piece : valueOf(piece, visit, depth) || empty))
+    .join('');
 }

@@ -25,6 +25,7 @@ const LINKS_MAX = 65000;
 export class MemoryInode implements Inode {
   nlink = 1;
   content: FileContent | undefined;
+  /** A directory's entries. The map is created with the first entry, because most mount points stay empty. */
   entries: Map<string, MemoryInode> | undefined;
   /** For a directory: its parent; undefined after it is removed. */
   parent: MemoryInode | undefined;
@@ -47,10 +48,7 @@ export class MemoryInode implements Inode {
     this.mtimeUs = nowUs;
     this.ctimeUs = nowUs;
     if (type === 'file') this.content = FileContent.shared(NO_BYTES);
-    if (type === 'dir') {
-      this.entries = new Map();
-      this.nlink = 2;
-    }
+    if (type === 'dir') this.nlink = 2;
   }
 }
 
@@ -140,16 +138,17 @@ export class MemoryFileSystem implements FileSystem {
 
   private directoryBytes(node: MemoryInode): number {
     if (!['tmpfs', 'mqueue'].includes(this.type)) return DIRECTORY_BYTES;
-    return (node.entries!.size + 2) * TMPFS_ENTRY_BYTES;
+    return ((node.entries?.size ?? 0) + 2) * TMPFS_ENTRY_BYTES;
   }
 
   lookup(dir: Inode, name: string): MemoryInode | undefined {
-    return (dir as MemoryInode).entries!.get(name);
+    return (dir as MemoryInode).entries?.get(name);
   }
 
   entries(dir: Inode): readonly DirEntry[] {
     const list: DirEntry[] = [];
-    for (const [name, node] of (dir as MemoryInode).entries!) list.push({ name, type: node.type });
+    for (const [name, node] of (dir as MemoryInode).entries ?? [])
+      list.push({ name, type: node.type });
     return list;
   }
 
@@ -163,12 +162,12 @@ export class MemoryFileSystem implements FileSystem {
 
   create(dir: Inode, name: string, made: NewInode): MemoryInode {
     const parent = this.writableDirectory(dir);
-    if (parent.entries!.has(name)) throw new SysError('EEXIST');
+    if (parent.entries?.has(name)) throw new SysError('EEXIST');
     // On ext4, a directory needs a block, but an empty file doesn't.
     const needsBlock = made.type === 'dir' && this.type === 'ext4';
     if (this.disk?.full || (needsBlock && this.disk?.freeBytes === 0)) throw new SysError('ENOSPC');
     const node = this.make(made);
-    parent.entries!.set(name, node);
+    (parent.entries ??= new Map()).set(name, node);
     if (node.type === 'dir') {
       node.parent = parent;
       parent.nlink++;
@@ -189,18 +188,18 @@ export class MemoryFileSystem implements FileSystem {
     const parent = this.writableDirectory(dir);
     if (node.fs !== this) throw new SysError('EXDEV');
     if (node.type === 'dir') throw new SysError('EPERM');
-    if (parent.entries!.has(name)) throw new SysError('EEXIST');
+    if (parent.entries?.has(name)) throw new SysError('EEXIST');
     if (node.nlink === 0) throw new SysError('ENOENT');
     if (node.nlink >= LINKS_MAX) throw new SysError('EMLINK');
     node.nlink++;
     node.ctimeUs = this.clock.now();
-    parent.entries!.set(name, node);
+    (parent.entries ??= new Map()).set(name, node);
     this.touch(parent);
   }
 
   unlink(dir: Inode, name: string): void {
     const parent = dir as MemoryInode;
-    const node = parent.entries!.get(name);
+    const node = parent.entries?.get(name);
     if (!node) throw new SysError('ENOENT');
     if (node.type === 'dir') throw new SysError('EISDIR');
     parent.entries!.delete(name);
@@ -217,10 +216,10 @@ export class MemoryFileSystem implements FileSystem {
 
   rmdir(dir: Inode, name: string): void {
     const parent = dir as MemoryInode;
-    const node = parent.entries!.get(name);
+    const node = parent.entries?.get(name);
     if (!node) throw new SysError('ENOENT');
     if (node.type !== 'dir') throw new SysError('ENOTDIR');
-    if (node.entries!.size > 0) throw new SysError('ENOTEMPTY');
+    if (node.entries?.size) throw new SysError('ENOTEMPTY');
     parent.entries!.delete(name);
     node.parent = undefined;
     node.nlink = 0;
@@ -232,9 +231,9 @@ export class MemoryFileSystem implements FileSystem {
     const from = fromDir as MemoryInode;
     const to = this.writableDirectory(toDir);
     if (to.fs !== this) throw new SysError('EXDEV');
-    const node = from.entries!.get(fromName);
+    const node = from.entries?.get(fromName);
     if (!node) throw new SysError('ENOENT');
-    const there = to.entries!.get(toName);
+    const there = to.entries?.get(toName);
     if (there === node) return;
     if (node.type === 'dir') {
       for (let up: MemoryInode | undefined = to; up && up !== this.root; up = up.parent)
@@ -242,7 +241,7 @@ export class MemoryFileSystem implements FileSystem {
     }
     if (there) this.replace(to, toName, there, node);
     from.entries!.delete(fromName);
-    to.entries!.set(toName, node);
+    (to.entries ??= new Map()).set(toName, node);
     if (node.type === 'dir') {
       node.parent = to;
       from.nlink--;

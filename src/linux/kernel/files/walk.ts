@@ -2,6 +2,7 @@
  * Path resolution: components, '.', '..', symlinks, mounts, search permission. Models `fs/namei.c`, including
  * its limits: 40 symlinks, 255 bytes per name and 4096 per path.
  */
+import { memoized } from '../../../lib/base';
 import { capable } from '../capabilities';
 import type { Description } from '../descriptors';
 import type { Credentials } from '../process';
@@ -68,6 +69,11 @@ export function walk(walker: Walker, path: string, follow: boolean): Walked {
   return walkFrom(walker, walker.cwd, path, follow, { links: 0, description: undefined });
 }
 
+/** Cached, because all nodes and containers resolve the same few paths over and over. */
+const componentsOf = memoized(1024, (path: string) =>
+  path.split('/').filter((part) => part !== ''),
+);
+
 function walkFrom(
   walker: Walker,
   start: VfsPath,
@@ -75,7 +81,7 @@ function walkFrom(
   follow: boolean,
   state: WalkState,
 ): Walked {
-  const parts = path.split('/').filter((part) => part !== '');
+  const parts = componentsOf(path);
   const trailingSlash = path.endsWith('/') && parts.length > 0;
   let at = path.startsWith('/') ? walker.root : start;
   let parent = at;

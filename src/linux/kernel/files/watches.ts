@@ -2,10 +2,11 @@
 import { WaitQueue } from '../wait-queue';
 
 export class Watches {
-  private readonly queues = new Map<object, WaitQueue>();
+  private queues: Map<object, WaitQueue> | undefined;
 
   /** Returns the wait queue for a file. The queue is woken only once, on the next write to the file. */
   of(file: object): WaitQueue {
+    this.queues ??= new Map();
     const queue = this.queues.get(file) ?? new WaitQueue();
     this.queues.set(file, queue);
     return queue;
@@ -16,7 +17,7 @@ export class Watches {
    * union filesystem inode and its inode in a layer.
    */
   written(...files: readonly object[]): void {
-    if (this.queues.size === 0) return;
+    if (!this.queues?.size) return;
     for (const file of files) {
       const queue = this.queues.get(file);
       this.queues.delete(file);

@@ -36,7 +36,8 @@ export interface Prefix {
 
 /** Number of addresses in a prefix of this length. */
 export function prefixSize(length: number): number {
-  return 2 ** (32 - length);
+  // A shift is much faster than a power, but overflows for the two largest sizes.
+  return length > 1 && length <= 32 ? 1 << (32 - length) : 2 ** (32 - length);
 }
 
 /** Parses "10.0.0.5/24" into prefix and address; undefined if it is not CIDR notation. */

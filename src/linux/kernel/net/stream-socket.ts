@@ -48,7 +48,7 @@ export class StreamSocket implements OpenFile, Wakeable {
   private receivedBytes = 0;
   /** Next expected sequence number. */
   private expected = 0;
-  private readonly ahead = new Map<number, SentSegment>();
+  private ahead: Map<number, SentSegment> | undefined;
   private finReceived = false;
   /** The right edge of the window last advertised to the peer. */
   private advertised = BUFFER_BYTES;
@@ -221,13 +221,14 @@ export class StreamSocket implements OpenFile, Wakeable {
     if (!this.openHere && segment.data.length > 0 && segment.seq >= this.expected)
       return this.abort();
     if (segment.seq > this.expected) {
+      this.ahead ??= new Map();
       if (this.ahead.size < 64) this.ahead.set(segment.seq, segment);
       this.acknowledge();
       return;
     }
     if (segment.seq === this.expected) this.takeInOrder(segment);
-    for (let held = this.ahead.get(this.expected); held; held = this.ahead.get(this.expected)) {
-      this.ahead.delete(held.seq);
+    for (let held = this.ahead?.get(this.expected); held; held = this.ahead?.get(this.expected)) {
+      this.ahead?.delete(held.seq);
       this.takeInOrder(held);
     }
     if (this.overLan || segment.seq < 0) this.acknowledge();
@@ -350,7 +351,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.carrier.runtime.cancelTimer(this.timer);
     this.timer = undefined;
     this.flying.length = 0;
-    this.ahead.clear();
+    this.ahead = undefined;
     this.namespace.sockets.delete(this);
     this.carrier.socketDone(this);
   }

@@ -59,6 +59,8 @@ export class TrackTable {
   private readonly tracks = new Map<string, Track>();
   /** Finished connections, oldest first. */
   private readonly finished: { readonly key: string; readonly at: number }[] = [];
+  /** The number of entries at the front of `finished` that have already expired. */
+  private expired = 0;
 
   static key(flow: string, leg: number): string {
     return `${flow}#${leg}`;
@@ -101,11 +103,12 @@ export class TrackTable {
   }
 
   private expire(now: number): void {
-    let count = 0;
-    while (count < this.finished.length && this.finished[count]!.at <= now) {
-      this.tracks.delete(this.finished[count]!.key);
-      count++;
-    }
-    if (count > 0) this.finished.splice(0, count);
+    const { finished } = this;
+    while (this.expired < finished.length && finished[this.expired]!.at <= now)
+      this.tracks.delete(finished[this.expired++]!.key);
+    // Trim in batches, because removing the front of an array moves all its other entries.
+    if (2 * this.expired <= finished.length) return;
+    finished.splice(0, this.expired);
+    this.expired = 0;
   }
 }
