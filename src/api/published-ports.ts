@@ -16,7 +16,7 @@ export function publishedPorts(screens: readonly NodeScreen[], node: string): re
 
 /** The TCP ports that these containers publish, and that these services publish through the routing mesh. */
 export function tcpPortsOf(
-  containers: readonly ContainerSummary[],
+  containers: readonly Pick<ContainerSummary, 'Ports'>[],
   services: readonly Pick<Service, 'Endpoint'>[],
 ): number[] {
   const bound = containers

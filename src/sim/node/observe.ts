@@ -27,7 +27,10 @@ export function observeMachine(
 }
 
 function portsOf({ engine, swarm }: NonNullable<System['daemon']>): number[] {
-  return tcpPortsOf(engine.containerSummaries(), swarm.life?.manager?.store.all('service') ?? []);
+  const { disk, networks } = engine.core;
+  const running = [...disk.containers.values()].filter(({ isRunning }) => isRunning);
+  const containers = running.map(({ id }) => ({ Ports: networks.portSummary(id) }));
+  return tcpPortsOf(containers, swarm.life?.manager?.store.all('service') ?? []);
 }
 
 /**

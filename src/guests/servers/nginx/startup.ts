@@ -17,7 +17,11 @@ export interface Startup {
 const TEMP_KINDS = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
 
 const flatten = (block: readonly Directive[]): Directive[] =>
-  block.flatMap((directive) => [directive, ...flatten(directive.block ?? [])]);
+  block
+    .filter(({ name }) => name !== 'types')
+    .flatMap((directive) =>
+      directive.block ? [directive, ...flatten(directive.block)] : directive,
+    );
 
 export function* readStartup(main: readonly Directive[]): Sys<Startup> {
   const directives = flatten(main);

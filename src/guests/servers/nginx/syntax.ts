@@ -1,5 +1,5 @@
 /** The words of an nginx configuration (`src/core/ngx_conf_file.c`): directives, blocks, includes. */
-import { Nesting, wordTable } from '../../../lib/base';
+import { Nesting, memoized, wordTable } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { numberedError } from '../privileges';
 
@@ -109,8 +109,11 @@ export function* readFile(file: string, from?: Place, depth = 0): Sys<Directive[
 /** The file name of directives that come from `nginx -g`. */
 export const COMMAND_LINE = 'command line';
 
+/** Cached, because all replicas of a service read the same files. */
+const wordsIn = memoized(16, (file: string) => memoized(4, (text: string) => words(file, text)));
+
 export function* parse(file: string, text: string, depth = 0): Sys<Directive[]> {
-  const list = words(file, text);
+  const list = wordsIn(file)(text);
   const parser = new Parser(list, { file, line: text.split('\n').length }, depth);
   return yield* parser.block(false);
 }

@@ -10,7 +10,7 @@ import { serveSlowly } from '../../slow-site';
 import { builtPage, launchOptions } from '../browser';
 import { effort, spread, type Measurement, type Row } from '../row';
 
-const ROUNDS = effort(3);
+const ROUNDS = effort(5);
 const BITS_PER_SECOND = 10_000_000;
 const MISSING =
   'no baseline: run npm ci and npm run build in a checkout of 332bc3f9, and set DRYDOCK_BASELINE to its dist';
