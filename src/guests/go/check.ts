@@ -6,18 +6,7 @@ import { exprText } from './expr-text';
 import type { Package } from './package';
 import type { Scope } from './scope';
 import type { ConstDecl, Decl, Expr, FuncDecl, TypeDecl, VarDecl } from './tree';
-import {
-  defaultType,
-  INVALID,
-  isUntyped,
-  Named,
-  Parameter,
-  Pointer,
-  Signature,
-  Struct,
-  under,
-  type Type,
-} from './type';
+import { INVALID, Named, Parameter, Pointer, Signature, Struct, under, type Type } from './type';
 
 export class Checker extends StatementChecker {
   /** Names whose declarations are being looked at, the last one innermost. */
@@ -302,10 +291,6 @@ export class Checker extends StatementChecker {
     });
   }
 
-  /** For `var x = ...` of a package, when the value is made. */
-  defaultOf(type: Type): Type {
-    return isUntyped(type) ? defaultType(type) : type;
-  }
   pointee(type: Type): Type {
     return type instanceof Pointer ? type.of : type;
   }

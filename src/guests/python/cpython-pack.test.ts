@@ -54,3 +54,13 @@ class Shell(cmd.Cmd):
 Shell().cmdloop()`;
   expect(run(code)).toBe('(Cmd) ');
 });
+
+test('mock replaces files and coroutines', () => {
+  const code = `import asyncio
+from unittest.mock import AsyncMock, mock_open, patch
+with patch('builtins.open', mock_open(read_data='text')), open('/nowhere') as file:
+    print(file.read())
+fetch = AsyncMock(return_value=7)
+print(asyncio.iscoroutinefunction(fetch), asyncio.run(fetch()), fetch.await_count)`;
+  expect(run(code)).toBe('text\nTrue 7 1\n');
+});

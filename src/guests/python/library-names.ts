@@ -11,8 +11,9 @@ export const minorFor = (file: string, minor: number): number =>
 
 /** Modules that are CPython's own files. Run `npm run gen:packs` after changing this list. */
 export const CPYTHON_MODULES: ReadonlySet<string> = new Set(
-  `_markupbase argparse calendar cmd colorsys configparser difflib filecmp fileinput getopt graphlib
-  html.parser ipaddress optparse sched shlex statistics textwrap timeit`.split(/\s+/),
+  `_markupbase argparse calendar cmd colorsys configparser difflib filecmp fileinput getopt
+  gettext graphlib html.parser ipaddress optparse reprlib sched shlex statistics textwrap timeit
+  unittest.mock unittest.util`.split(/\s+/),
 );
 /** The dotted name of the library module in a file; undefined for files outside the library. */
 export const moduleInLibrary = (file: string): string | undefined =>

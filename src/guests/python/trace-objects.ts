@@ -10,6 +10,9 @@ const FRAME = Object.freeze(new PyClass('frame', [OBJECT]));
 export const CODE = Object.freeze(
   Object.assign(new PyClass('code', [OBJECT]), { isPlain: false, slots: [] }),
 );
+// AsyncMock only sets attributes that `dir()` lists for this class.
+for (const name of ['flags', 'argcount', 'varnames', 'posonlyargcount', 'kwonlyargcount'])
+  CODE.names.set(`co_${name}`, null);
 
 /** Programs tell by `is` whether a method is overridden. Like the code itself, they are shared by all machines. */
 const CODE_OBJECTS = new WeakMap<Code, PyObject>();

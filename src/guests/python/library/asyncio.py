@@ -271,8 +271,11 @@ class Task(Future):
 
 def iscoroutine(value):
     return type(value).__name__ == 'coroutine'
+class coroutines:
+    # AsyncMock marks itself with this value.
+    _is_coroutine = object()
 def iscoroutinefunction(fn):
-    return is_async(fn)
+    return is_async(fn) or getattr(fn, '_is_coroutine', None) is coroutines._is_coroutine
 def isfuture(value):
     return isinstance(value, Future)
 def new_event_loop():

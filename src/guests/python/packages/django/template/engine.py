@@ -86,9 +86,6 @@ def shown(value, context):
         from .filters import date
         value = date(value, 'N j, Y, P' if isinstance(value, datetime.datetime) else 'N j, Y')
     return str(conditional_escape(value)) if context.get('_escapes', True) else str(value)
-class _Node:
-    def __init__(self, render):
-        self.render = render
 class Template:
     def __init__(self, template_string, origin=None, name=None, engine=None):
         from .filters import register
