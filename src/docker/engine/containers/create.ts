@@ -270,7 +270,9 @@ function checkReferences(core: EngineCore, host: HostConfig): ApiError | undefin
     const found = mode.startsWith('container:') ? core.container(mode.slice(10)) : undefined;
     if (found && isApiError(found)) return { status: 400, message: found.message };
   }
-  for (const link of host.Links ?? []) {
+  // On a user-defined network, a link is only a DNS alias, and its target can be created later.
+  const isBuiltIn = /^(default|bridge|host|none|container:.*|)$/.test(host.NetworkMode);
+  for (const link of (isBuiltIn && host.Links) || []) {
     const name = link.split(':')[0]!;
     const found = core.container(name);
     if (isApiError(found))
