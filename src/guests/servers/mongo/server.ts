@@ -6,7 +6,7 @@
 import { decodeGoJson, recordOf } from '../../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { packed, textOfBytes, unpacked, type Client, type Turn } from '../socket-server';
-import { EMPTY_STORE, carryOut, type Store } from './store';
+import { EMPTY_STORE, carryOut, passwordsOf, type Store } from './store';
 import type { Doc, Value } from './values';
 import {
   aboutServer,
@@ -35,7 +35,7 @@ export function* loadStore(env: ProcessStart['env'], isGuarded: boolean): Sys<Wo
   const kept = text instanceof SysError ? undefined : recordOf(decodeGoJson(text));
   const known = kept?.['databases'] ? (kept as unknown as Store) : undefined;
   const user = env['MONGO_INITDB_ROOT_USERNAME'] ?? '';
-  const users = user === '' ? {} : { [user]: env['MONGO_INITDB_ROOT_PASSWORD'] ?? '' };
+  const users = user === '' ? {} : { [`admin.${user}`]: env['MONGO_INITDB_ROOT_PASSWORD'] ?? '' };
   return {
     store: known ?? { ...EMPTY_STORE, users },
     version: env['MONGO_VERSION'] ?? '7.0.3',
@@ -61,7 +61,7 @@ function refusal(world: World, request: Readonly<Record<string, unknown>>, name:
   const { user, password } = request;
   const isNamed = typeof user === 'string' && user !== '';
   const { users } = world.store;
-  if (isNamed && (!Object.hasOwn(users, user) || users[user] !== password))
+  if (isNamed && !passwordsOf(users, user).some((each) => each === password))
     return { ok: 0, errmsg: 'Authentication failed.', code: 18, codeName: 'AuthenticationFailed' };
   if (!isGuarded(world) || isNamed || OPEN.test(name)) return undefined;
   const errmsg = `Command ${name} requires authentication`;

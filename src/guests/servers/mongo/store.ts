@@ -31,10 +31,15 @@ export interface Collection {
 export type Database = Readonly<Record<string, Collection>>;
 export interface Store {
   readonly databases: Readonly<Record<string, Database>>;
+  /** Passwords, by `DATABASE.USER`. */
   readonly users: Readonly<Record<string, string>>;
 }
 
 export const EMPTY_STORE: Store = { databases: {}, users: {} };
+
+/** The passwords of the users with this name, in any database. */
+export const passwordsOf = (users: Store['users'], name: string): string[] =>
+  Object.keys(users).flatMap((id) => (id.slice(id.indexOf('.') + 1) === name ? users[id]! : []));
 const NEW: Collection = { docs: [], indexes: [{ name: '_id_', key: { _id: 1 } }] };
 
 export interface Scene {
@@ -368,25 +373,28 @@ const COMMANDS: Readonly<Record<string, Run>> = wordTable({
   listDatabases,
   createUser(work, name, command) {
     const { users } = work.store;
-    if (Object.hasOwn(users, name))
+    const id = `${work.scene.database}.${name}`;
+    if (Object.hasOwn(users, id))
       throw new MongoError(
         51_003,
         'Location51003',
         `User "${name}@${work.scene.database}" already exists`,
       );
-    work.store = { ...work.store, users: put(users, name, wordOf(command['pwd'])) };
+    work.store = { ...work.store, users: put(users, id, wordOf(command['pwd'])) };
     return {};
   },
   dropUser(work, name) {
     const { users } = work.store;
-    if (!Object.hasOwn(users, name))
+    const id = `${work.scene.database}.${name}`;
+    if (!Object.hasOwn(users, id))
       throw new MongoError(11, 'UserNotFound', `User '${name}@${work.scene.database}' not found`);
-    work.store = { ...work.store, users: put(users, name, undefined) };
+    work.store = { ...work.store, users: put(users, id, undefined) };
     return {};
   },
   usersInfo: ({ store, scene }) => ({
-    users: Object.keys(store.users).map((user): Doc => {
-      return { _id: `${scene.database}.${user}`, user, db: scene.database, roles: [] };
+    users: Object.keys(store.users).flatMap((id): Doc[] => {
+      const [db, user] = id.split(/\.(.*)/s) as [string, string];
+      return db === scene.database ? [{ _id: id, user, db, roles: [] }] : [];
     }),
   }),
   ping: () => ({}),

@@ -4,6 +4,7 @@ import { bytesOfText, textOfBytes } from '../socket-server';
 import { fromHex, int32, readDoc, writeDoc } from './bson';
 import { begin, finish, type Begun } from './scram';
 import { isDoc, own, withField, wordOf, type Doc, type Value } from './values';
+import { passwordsOf } from './store';
 
 const MESSAGE = 2013;
 const QUERY = 2004;
@@ -121,8 +122,9 @@ export function logIn(
   // A last empty message, for drivers that want to hear the end.
   if (!begun)
     return { session, reply: { conversationId: 1, done: true, payload: binary(''), ok: 1 } };
-  const known = Object.hasOwn(users, begun.user) ? users[begun.user]! : undefined;
-  const proof = known === undefined ? undefined : finish(begun, message, known);
+  const [proof] = passwordsOf(users, begun.user).flatMap(
+    (each) => finish(begun, message, each) ?? [],
+  );
   if (proof === undefined) return { session: {}, reply: REFUSED };
   const answer = { conversationId: 1, done: true, payload: binary(proof), ok: 1 };
   return { session: { user: begun.user }, reply: answer };

@@ -61,8 +61,7 @@ function words(file: string, text: string): Word[] {
       found.push({ kind: 'word', text: unescaped(text.slice(begin, at++)), file, line });
       const next = text[at];
       // Between a quoted word and the next one there has to be something.
-      if (next === ')') at++;
-      else if (next !== undefined && !isBlank(next) && next !== ';' && next !== '{')
+      if (next !== undefined && !isBlank(next) && !');{'.includes(next))
         throw faultAt(`unexpected "${next}"`, { file, line });
     } else {
       const begin = at;
