@@ -16,6 +16,8 @@ export interface PageTool {
 
 export const PAGE_TOOLS: Readonly<Record<string, PageTool>> = wordTable({
   'vue-cli-service': tool('public', 'dist', 'js/app.', 8080),
+  'react-app-rewired': tool('public', 'build', 'static/js/main.', 3000),
+  craco: tool('public', 'build', 'static/js/main.', 3000),
   ng: tool('src/assets', 'dist', 'main.', 4200),
   parcel: tool('public', 'dist', 'index.', 1234),
   astro: tool('public', 'dist', '_astro/page.', 4321),

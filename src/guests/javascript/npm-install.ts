@@ -81,6 +81,8 @@ export function* apply(folder: string, before: Tree, after: Tree, programs?: str
       `request to /${fetched[0]![1].name} failed, reason: getaddrinfo EAI_AGAIN`,
     ]);
   const writer = new PackageWriter(yield* fetchFiles(coming.map(([, found]) => found)));
+  const manifest = String(yield* sys.attempt(sys.readText(`${folder}/package.json`)));
+  const scripts = /"scripts"(.*?)"\s*\}/s.exec(manifest)?.[1]?.split(/[^\w./-]+/) ?? [];
   let removed = 0;
   for (const [path, found] of before) {
     const next = after.get(path);
@@ -96,7 +98,7 @@ export function* apply(folder: string, before: Tree, after: Tree, programs?: str
       programs === undefined
         ? [`${folder}/${holder}/.bin`, `../${name}`]
         : [programs, `${folder}/${path}`];
-    yield* writer.writePrograms(place, up, found);
+    yield* writer.writePrograms(place, up, found, (word) => !!programs || scripts.includes(word));
   }
   const added = coming.filter(([path]) => !before.has(path)).length;
   return { added, removed, changed: coming.length - added };

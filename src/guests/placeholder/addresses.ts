@@ -117,7 +117,8 @@ function configured(
   const [, address, port = '', host = ''] =
     SERVERS.find(([pattern]) => pattern.test(command)) ?? [];
   if (address) return [{ ...parse(address), ...parse(setting(port)), ...parse(setting(host)) }];
-  return [inSources(sources, settings)];
+  const liveReload = /\blivereload\.createServer\(\)/i.test(sources) ? '35729' : '';
+  return [inSources(sources, settings), parse(liveReload)];
 }
 
 export function addressesOf(

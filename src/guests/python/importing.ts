@@ -55,7 +55,8 @@ export function* importModule(vm: Vm, name: string): Sys<PyModule> {
     if (!found) {
       if (!isAbsent && UNKNOWN_MODULES.has(parts[0]!)) throw notSimulated(full);
       const parent = parts.slice(0, i - 1).join('.');
-      if (yield* isLookAlike(vm, parent)) throw notSimulated(full);
+      if (yield* i === 1 ? isInPlaceholder(vm, full) : isLookAlike(vm, parent))
+        throw notSimulated(full);
       const reason = parent === '' ? '' : `; '${parent}' is not a package`;
       const error = makeException(
         exceptionType('ModuleNotFoundError'),
@@ -75,6 +76,23 @@ function* isLookAlike(vm: Vm, name: string): Sys<boolean> {
   if (typeof file !== 'string' || !isInstalled(file) || isInstalled(vm.frame.code.file))
     return false;
   return isPackageSource((yield* readIfThere(file)) ?? '');
+}
+
+/** Whether a placeholder package's name suggests that it has this module, as python-jose has `jose`. */
+function* isInPlaceholder(vm: Vm, name: string): Sys<boolean> {
+  if (!/^[a-z]\w{2,40}$/i.test(name)) return false;
+  const letters = name.replace(/_|s$/g, '').split('').join('_?');
+  const pattern = new RegExp(`(^|_|^py|^django)${letters}s?(_|$)`, 'i');
+  for (const folder of searchPath(vm, '').filter((path) => path.endsWith('-packages'))) {
+    const entries = yield* sys.attempt(sys.readdir(folder));
+    for (const entry of entries instanceof SysError ? [] : entries)
+      if (
+        pattern.test(entry.name) &&
+        (yield* readIfThere(`${folder}/${entry.name}/__init__.py`)) === BY_NAME
+      )
+        return true;
+  }
+  return false;
 }
 
 /** Ends the program: a module of the real library that we do not have. */

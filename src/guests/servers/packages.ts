@@ -33,10 +33,12 @@ const wordsOf = (args: readonly string[]) =>
   args.filter((arg, i) => !arg.startsWith('-') && !VALUED.test(args[i - 1] ?? ''));
 const say = (text: string) => sys.write(1, `${text}\n`);
 
-/** Ends a command that names what is not known here. */
+/** Fails a command that names unknown packages. Installs the known ones, because a build may ignore the failure. */
 function* refuse(manager: string, names: readonly string[]): Sys<number | undefined> {
   const unknown = names.filter((name) => programsOf(name) === undefined);
   if (unknown.length === 0) return undefined;
+  const kind = manager === 'apk' ? 'apk' : manager === 'apt-get' ? 'apt' : 'yum';
+  for (const name of names) if (!unknown.includes(name)) yield* placePackage(name, kind);
   yield* sys.write(2, `${manager}: not simulated: packages: ${unknown.join(' ')}\n`);
   return 125;
 }

@@ -28,7 +28,7 @@ const APPENDED: readonly string[] = [
   ...['react-router-dom-5', 'react-router-dom-7', 'react-query-4', 'react-bootstrap'],
   ...['bootstrap-4', 'web-vitals-2', 'sequelize', 'sequelize-5', 'knex-0', 'mongoose-6'],
   ...['express-handlebars-5', 'simple-node-logger', 'colors', 'errorhandler'],
-  ...['concurrently-5', '@tanstack/react-query', 'react-query-devtools-4'],
+  ...['concurrently-5', '@tanstack/react-query', 'react-query-devtools-4', 'mongoose-5'],
 ];
 export const heldFirst = (wanted: readonly string[]): readonly string[] => [
   ...new Set([...HELD, ...wanted.filter((name) => !APPENDED.includes(name)), ...APPENDED]),

@@ -133,7 +133,7 @@ RUN set -eux; \tmkdir -p "$PHP_INI_DIR/conf.d"; \tmkdir -p /var/www/html; \tchmo
   0 180 /usr/local/etc/php/conf.d/:0 ${base.startsWith('alpine') ? 'user:www-data:82 /var/www/html/:82' : '/var/www/html/:33'}:1777
 ENV PHP_VERSION=%V%
 RUN set -eux; \t./configure --with-config-file-path="$PHP_INI_DIR"; \tmake install; \tphp --version
-  rest /usr/local/bin/php ${program}
+  rest /usr/local/bin/php /usr/bin/curl ${program}
 COPY docker-php-ext-* docker-php-entrypoint /usr/local/bin/
   7700 2450 ${PHP_TOOLS} &entry &settings
 ENTRYPOINT ["docker-php-entrypoint"]

@@ -113,6 +113,12 @@ const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'kennethreitz/httpbin': '/usr/local/bin/gunicorn=httpbin',
 });
 
+/** The working directories of tool images, where users mount their project. */
+const WORKDIRS: Readonly<Record<string, string>> = wordTable({
+  composer: '/app',
+  'alpine/git': '/git',
+});
+
 /** Matches the path of a shell. An image with such a command uses the shell from its base image. */
 const SHELLS = /^\/(?:usr\/)?bin\/(?:ba)?sh$/;
 
@@ -133,6 +139,7 @@ export function familyOf(line: string): Family {
     ...(isServer && !name.endsWith('/nginx-proxy')
       ? [`LABEL ${NOTES_LABEL}=${incomplete(`${name} is a placeholder`)}`]
       : []),
+    ...(name in WORKDIRS ? [`WORKDIR ${WORKDIRS[name]}`] : []),
     ...(volumes === undefined ? [] : [`VOLUME [${volumes}]`]),
     ...(ports === '' ? [] : [`EXPOSE ${ports}`]),
     ...(isShell ? [] : [`ENTRYPOINT ["${program}"]`]),

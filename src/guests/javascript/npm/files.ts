@@ -4,8 +4,9 @@ import { decodeUtf8, toBase64 } from '../../../lib/base';
 import { plainArchive, readTar, type ReadEntry } from '../../../docker/content';
 import { sys, type Sys } from '../../../linux/kernel';
 import { DIGESTS, bytesIn, fetchOutside } from '../../interpreter/registries';
+import { which } from '../../servers/which';
 import { NpmError } from '../npm-errors';
-import { programsOf } from '../packages/programs';
+import { likelyProgram, programsOf } from '../packages/programs';
 import { unpack } from './local';
 import { isOtherVersion, type Package } from './registry';
 import { httpError } from './remote';
@@ -129,9 +130,20 @@ export class PackageWriter {
     yield* sys.writeFile(path, `${JSON.stringify(about, null, 2)}\n`, 0o644);
   }
 
-  /** Its programs, where a script or the shell finds them; `up` leads from there to the package. */
-  *writePrograms(folder: string, up: string, { name, bin, from }: Package): Sys<void> {
+  /**
+   * Links a package's programs into `folder`; `up` leads from there to the package. An unknown package gets its
+   * likely program if the user expects one, so that running it says "not simulated" instead of "not found".
+   */
+  *writePrograms(
+    folder: string,
+    up: string,
+    { name, bin, from }: Package,
+    isExpected: (program: string) => boolean,
+  ): Sys<void> {
     const programs = from === undefined ? programsOf(name).map((each) => [each, ''] as const) : [];
+    const likely = likelyProgram(name);
+    if (!from && programs.length === 0 && !likely.includes('/') && isExpected(likely))
+      if (!(yield* which(likely, '/usr/local/bin:/usr/bin:/bin'))) programs.push([likely, '']);
     for (const [program, file] of [...programs, ...Object.entries(bin ?? {})]) {
       const path = `${folder}/${program}`;
       yield* this.folders.above(path);

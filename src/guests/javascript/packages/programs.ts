@@ -17,6 +17,7 @@ const OTHERWISE: Readonly<Record<string, string>> = wordTable({
   'postcss-cli': 'postcss',
   'gulp-cli': 'gulp',
   'grunt-cli': 'grunt',
+  pm2: 'pm2 pm2-dev pm2-docker pm2-runtime',
   typescript: 'tsc tsserver',
 });
 
@@ -24,7 +25,7 @@ const SAME = new Set(
   (
     'astro browserify c8 concurrently create-react-app cross-env cypress esbuild eslint forever gatsby grunt ' +
     'gulp http-server jest json-server knex lerna less lint-staged live-server local-web-server mkdirp mocha ' +
-    'next nodemon nuxt nyc parcel pkg pkg-fetch pm2 prettier prisma react-scripts rimraf rollup sass serve stylus supervisor ' +
+    'next nodemon nuxt nyc parcel pkg pkg-fetch prettier prisma react-scripts rimraf rollup sass serve stylus supervisor ' +
     'tailwindcss terser ts-node ts-node-dev tsup tsx turbo typeorm uglify-js vite vitest wait-port webpack'
   ).split(' '),
 );
@@ -33,6 +34,10 @@ export function programsOf(name: string): readonly string[] {
   if (Object.hasOwn(OTHERWISE, name)) return OTHERWISE[name]!.split(' ');
   return SAME.has(name) ? [name] : [];
 }
+
+/** The usual name of a package's program: `x` for `x`, `x-cli`, `@x/cli` and `@scope/x`. */
+export const likelyProgram = (name: string): string =>
+  name.replace(/[-/]cli$/, '').replace(/^@(?!types\/)(.*\/)?/, '');
 
 /** Packages that are nothing but a program, which runs here. */
 const RUNS = new Set(

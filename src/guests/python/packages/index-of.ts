@@ -89,9 +89,6 @@ export function packageAt(name: string, version: string): Package {
       ? own
       : { ...own, version, wheel: own.wheel.replace(`-${own.version}-`, `-${version}-`) };
   const module = MODULES[key] ?? key.replaceAll('-', '_');
-  // Django apps often drop the prefix: django-allauth is imported as allauth.
-  const short = module.replace(/^django_(?!dotenv)/, '');
-  const modules = PACKAGES.has(canonical(short)) ? [module] : [module, short];
   const programs = programsByName(key);
   return {
     name,
@@ -100,7 +97,7 @@ export function packageAt(name: string, version: string): Package {
     bytes: 30_000 + 9_000 * name.length,
     requires: [],
     summary: '',
-    files: Object.fromEntries(modules.map((each) => [`${each}/__init__.py`, BY_NAME])),
+    files: { [`${module}/__init__.py`]: BY_NAME },
     scripts: Object.fromEntries(
       programs.map((program) => [program, OURS.test(program) ? '' : `${module}:main`]),
     ),
