@@ -51,7 +51,7 @@ function newNode(root: string, { name, files }: Project, { cpuSeconds, log }: Tr
   return (command) => {
     const run = cluster.startExec('node1', `cd /root/${quoted(name)}; { ${command}\n} 2>&1`);
     cluster.runUntil(() => run.exitCode !== undefined || isLate(), HOUR_US);
-    if (!command.includes('inspect')) log(`$ ${command}\n${run.stdout.slice(-8000)}\n`);
+    if (!command.includes('inspect')) log(`$ ${command}\n${run.stdout.slice(-100_000)}\n`);
     if (run.exitCode === undefined) throw new Error(`time limit reached in: ${command}`);
     return { exitCode: run.exitCode, text: run.stdout };
   };
@@ -102,11 +102,13 @@ export function runProject(root: string, project: Project, trial: Trial): Verdic
   if (trial.host !== undefined) shell(`echo 127.0.0.1 ${trial.host} >> /etc/hosts`);
   if (trial.setup !== undefined) shell(trial.setup);
   const up = start(shell, project, trial);
+  if (up.exitCode !== 0 && project.isCompose) shell('docker compose logs');
   if (up.exitCode !== 0) return failed(`not up: ${errorIn(up.text)}`);
   shell('sleep 60');
   const earlier = new Map(containersOf(shell).map((each) => [each.Name, each]));
   const ports = [...earlier.values()].flatMap((each) => checkPorts(shell, each, trial));
   shell('sleep 40');
+  shell('chaos limits --used'); // Adds the notices to the log.
   const containers = containersOf(shell);
   if (containers.length === 0) return failed('no containers');
   const states = containers.map((each) => checkContainer(shell, each, earlier.get(each.Name)));
