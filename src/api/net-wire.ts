@@ -78,7 +78,10 @@ export type NetPayload =
       readonly leg: number;
       readonly toServer: boolean;
       readonly segment: Segment;
-      /** The size of the largest packet that the node sends, if its MTU may have been changed. */
+      /**
+       * The size of the largest packet that the sending node can send. Set only for segments with data, and only
+       * if that node has a packet filter, which enforces firewall rules and MTUs.
+       */
       mtu?: number;
     }
   | {

@@ -6,7 +6,10 @@ export const MAX_NODES = 5000;
  * network, which is a /24 by default.
  */
 export const MAX_DEFAULT_SWARM_NODES = 250;
-/** The largest cluster that may be copied. Copying a larger one takes too much time and memory. */
+/**
+ * The most nodes that a cluster can have if its state is to be copied, as in a snapshot for rewinding. Copying a
+ * larger cluster takes too much time and memory.
+ */
 export const MAX_COPIED_NODES = 200;
 export const RACK_SIZE = 25;
 export const ZONES = ['a', 'b', 'c', 'd'] as const;

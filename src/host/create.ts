@@ -27,7 +27,7 @@ export interface HostOptions
   readonly paused?: boolean;
   /** If set, no node starts before `loadRun`. */
   readonly awaitsRun?: boolean;
-  /** Saves the time and memory of snapshots in a cluster that is never rewound. */
+  /** If set, no snapshots are taken, which saves time and memory in a cluster that is never rewound. */
   readonly skipsSnapshots?: boolean;
   /** Size of the worker pool; defaults to the number of CPUs minus one. */
   readonly workers?: number;

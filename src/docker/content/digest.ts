@@ -73,5 +73,8 @@ export function chainIdOf(parent: string | undefined, diffId: string): string {
   return parent === undefined ? diffId : digestOfChain(`${parent} ${diffId}`);
 }
 
-/** Cached, because every node that pulls an image computes the same chain IDs. */
+/**
+ * Hashes a parent chain ID and a diff ID. The result is cached, because every node that pulls an image computes
+ * the same chain IDs.
+ */
 const digestOfChain = memoized<string, string>(1024, digestOf);

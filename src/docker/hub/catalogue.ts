@@ -101,7 +101,8 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
     // get distinct blobs in the registry.
     const statement = statementOf(size, createdBy);
     const made = { ...sealed, size, blobSize, statement };
-    // Complete the same object, because `blobOf` caches the compressed blob by the layer's identity.
+    // Add the digest to the layer object instead of to a copy. `blobOf` caches its result for each object, so a
+    // copy would have to be compressed again.
     layer = Object.assign(made, { blobDigest: blobOf(made).digest });
     BUILT.set(facts, layer);
   }

@@ -10,7 +10,10 @@ export function oncePer<K extends object, V>(derive: (key: K) => V): (key: K) =>
   };
 }
 
-/** Like `oncePer`, for strings and numbers. The cache starts over when it holds `limit` results. */
+/**
+ * Wraps a pure function of a string or number so that its results are cached. The cache is emptied when it reaches
+ * `limit` entries. Callers must not change a result.
+ */
 export function memoized<K extends string | number, V>(
   limit: number,
   derive: (key: K) => V,

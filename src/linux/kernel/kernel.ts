@@ -438,7 +438,10 @@ export class Kernel {
     return find(this.walker(namespace), path);
   }
 
-  /** Like `find`, but returns undefined if only the last component is missing, which is cheaper than throwing. */
+  /**
+   * Resolves a path, or returns undefined if its last component doesn't exist. `find` throws in that case, which
+   * is slower.
+   */
   findIfPresent(path: string, namespace: MountNamespace): VfsPath | undefined {
     return walk(this.walker(namespace), path, true).place;
   }

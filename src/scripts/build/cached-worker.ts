@@ -5,7 +5,10 @@
 import { normalizePath, type Plugin } from 'vite';
 
 const IMPORT = /^import \{([^}]*)\} from ("[^"]*");$/gm;
-/** Events that arrive during the import would be lost, so they wait for the worker's real handlers. */
+/**
+ * Code that queues the worker's incoming events until the imports have loaded and the worker has set its event
+ * handlers. Without the queue, those events would be lost.
+ */
 const HOLD_EVENTS =
   'const $held = []; self.onmessage = self.onconnect = (event) => $held.push(event);';
 const PASS_EVENTS = 'for (const event of $held.splice(0)) self["on" + event.type](event);';

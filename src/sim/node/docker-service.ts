@@ -115,7 +115,10 @@ export class DockerService implements Completion {
     );
   }
 
-  /** Fails the unit if a file that it names is missing. */
+  /**
+   * Checks that the files in docker.service's `EnvironmentFile` and `ExecStart` exist. If one is missing, logs
+   * systemd's error, marks the unit as failed and returns false.
+   */
   private canSpawn(): boolean {
     const { kernel, runtime } = this.system;
     const logMissing = (step: string) =>
@@ -175,7 +178,9 @@ export class DockerService implements Completion {
 
   private configure(defaults: DaemonSettings): DaemonSettings | string {
     const { kernel, runtime } = this.system;
-    // With the default configuration, a node boots without waiting for the configuration parser to download.
+    // Skip parsing if dockerd has only its default flags, no proxy variables, and an empty or missing daemon.json.
+    // The browser downloads the parser's code lazily, and a new node shouldn't have to wait for that download to
+    // boot.
     const isPlain = this.args.join(' ') === DEFAULT_ARGUMENTS && Object.keys(defaults).length === 0;
     if (isPlain && readHostFile(kernel, CONFIG_FILE) === '') return defaults;
     const loaded = loadSettings(kernel, this.args);

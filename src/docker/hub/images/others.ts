@@ -113,7 +113,7 @@ const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'kennethreitz/httpbin': '/usr/local/bin/gunicorn=httpbin',
 });
 
-/** The working directories of tool images, where users mount their project. */
+/** The `WORKDIR` of images that run a command-line tool. Users mount their project at that path. */
 const WORKDIRS: Readonly<Record<string, string>> = wordTable({
   composer: '/app',
   'alpine/git': '/git',

@@ -69,7 +69,10 @@ export function walk(walker: Walker, path: string, follow: boolean): Walked {
   return walkFrom(walker, walker.cwd, path, follow, { links: 0, description: undefined });
 }
 
-/** Cached, because all nodes and containers resolve the same few paths over and over. */
+/**
+ * Splits a path into its components. The result is cached, because all nodes and containers resolve the same few
+ * paths over and over.
+ */
 const componentsOf = memoized(1024, (path: string) =>
   path.split('/').filter((part) => part !== ''),
 );

@@ -36,7 +36,7 @@ export interface Prefix {
 
 /** Number of addresses in a prefix of this length. */
 export function prefixSize(length: number): number {
-  // A shift is much faster than a power, but overflows for the two largest sizes.
+  // `<<` is much faster than `**`, but overflows a signed 32-bit integer for /0 and /1.
   return length > 1 && length <= 32 ? 1 << (32 - length) : 2 ** (32 - length);
 }
 

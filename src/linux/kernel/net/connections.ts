@@ -50,7 +50,10 @@ interface SegmentDue {
 }
 
 const RESET: Segment = Object.freeze({ kind: 'reset', refused: false });
-/** With exponential backoff from one second, this many retries last about as long as TCP's. */
+/**
+ * The maximum number of times to resend a TCP segment that a firewall drops on its way to a socket on this node.
+ * The delay starts at one second and doubles, so the retries take 17 minutes. Linux gives up after about 15.
+ */
 const LOCAL_RETRIES = 10;
 
 export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
@@ -446,7 +449,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     } else if (this.on.filter) this.answerArp(client);
   }
 
-  /** Firewalls don't filter ARP, so the sender of a dropped packet gets a timeout, not "No route to host". */
+  /**
+   * Sends an ARP reply to a host whose connection attempt this node has dropped. The reply shows that this node is
+   * up, so the attempt times out instead of failing with "No route to host". A real host also replies, because
+   * iptables doesn't filter ARP.
+   */
   private answerArp(sender: Peer): void {
     if (sender.vni === undefined) this.sendLan(sender, 'arp', 0, { net: 'arp' });
   }

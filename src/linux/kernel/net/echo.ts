@@ -94,7 +94,8 @@ export class Echoes {
     if (!filter) return false;
     const mtu = filter.sendMtu(vni);
     if (request.dontFragment && packet.bytes! > mtu) {
-      // A tunnel reports the error with the destination's address.
+      // Choose the sender of the ICMP "fragmentation needed" error. That is normally the gateway, but on an
+      // overlay network, Linux makes the error appear to come from the address being pinged.
       const from =
         vni === undefined ? (ns.lookup(request.address)?.gateway ?? packet.src) : request.address;
       pending.answerLater({ roundTripUs: 0, ttl: TTL_FIRST, from, mtu }, packet.costUs);

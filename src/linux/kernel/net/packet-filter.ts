@@ -124,7 +124,9 @@ export class PacketFilter {
     const isEncrypted = this.stack.overlayOf(vni)?.isEncrypted;
     const own = host.sourceOf('eth0', address);
     const [src, dst] = isInbound ? [address, own] : [own, address];
-    // Both directions are sent to the VXLAN port, so conntrack never sees a reply.
+    // Build the header of the outer UDP packet that carries overlay traffic. Its conntrack state is always NEW:
+    // each node sends to the other's VXLAN port, never back to the source port, so no packet counts as a reply. A
+    // rule that accepts only ESTABLISHED traffic therefore doesn't let VXLAN through.
     const udp: Header = {
       protocol: 'udp',
       src,
@@ -178,7 +180,10 @@ export class PacketFilter {
   }
 }
 
-/** The page's Request panel doesn't show pings, so dropped pings aren't reported. */
+/**
+ * Returns the connection ID under which a dropped packet is reported to the page's Request panel. Returns
+ * undefined for a ping, because the panel doesn't show pings.
+ */
 const flowOf = ({ kind, flow }: Packet) => (kind === 'echo' ? undefined : flow);
 
 function headerOf(packet: Packet): Header {

@@ -106,7 +106,8 @@ export class TrackTable {
     const { finished } = this;
     while (this.expired < finished.length && finished[this.expired]!.at <= now)
       this.tracks.delete(finished[this.expired++]!.key);
-    // Trim in batches, because removing the front of an array moves all its other entries.
+    // Remove expired entries only once they fill more than half of the array, because each removal moves all the
+    // remaining entries.
     if (2 * this.expired <= finished.length) return;
     finished.splice(0, this.expired);
     this.expired = 0;

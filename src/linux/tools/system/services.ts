@@ -18,7 +18,10 @@ const WANTED = `/etc/systemd/system/multi-user.target.wants/${UNIT}`;
 const DROP_INS = `/etc/systemd/system/${UNIT}.d`;
 const SEE_LOGS = `See system logs and 'systemctl status ${UNIT}' for details.\n`;
 const BAD_SETTING = `Unit ${UNIT} has a bad unit file setting.`;
-/** Units of a real host whose work Drydock does without a unit. */
+/**
+ * The systemd units that exist on a real host but not in Drydock. systemctl reports them as not simulated, instead
+ * of as not found.
+ */
 const IMPLIED_UNITS =
   /^(docker\.socket|(containerd|sshd?|ufw|networking|systemd-journald)\.service)$/;
 const FAILURES = {
@@ -29,7 +32,7 @@ const FAILURES = {
 const ask = (action: Exclude<ServiceRequest['action'], 'run' | 'install'>) =>
   sys.service({ action });
 
-/** Prints systemd's refusal if the user isn't root. */
+/** Prints systemd's "Access denied" error and returns true if the user isn't root. */
 function* isDenied(tool: Context, failure: string): Sys<boolean> {
   if ((yield* sys.getuid()).uid === 0) return false;
   yield* tool.say(`${failure}: Access denied\n`);

@@ -81,7 +81,9 @@ function* runTimedatectl(tool: Context): Sys<number> {
   }
 }
 
-/** Debian 12's ntpdate is a wrapper around NTPsec's ntpdig. */
+/**
+ * Runs ntpdate. Its messages are those of NTPsec's ntpdig, because Debian 12's ntpdate is a wrapper around ntpdig.
+ */
 function* runNtpdate(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({ short: '46bqsuvt:' });
   const { skewUs } = yield* sys.adjustClock({});

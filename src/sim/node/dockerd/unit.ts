@@ -74,11 +74,14 @@ export function environmentOf(kernel: Kernel, unit: Unit): Map<string, string> {
 const isMissing = (kernel: Kernel, path: string) =>
   path.startsWith('/') && attempt(() => kernel.find(path)) instanceof SysError;
 
-/** A file with the prefix `-` is optional. */
+/** Whether a required `EnvironmentFile` of the unit is missing. A `-` before the path makes the file optional. */
 export const lacksEnvironmentFile = (kernel: Kernel, unit: Unit) =>
   valuesOf(unit, 'EnvironmentFile').some((path) => isMissing(kernel, path));
 
-/** The program of `ExecStart`, unless it's dockerd from Debian's or Docker's package. */
+/**
+ * Returns the path of the program that `ExecStart` runs, and whether that file is missing. Returns undefined if
+ * the program is dockerd in one of its standard locations.
+ */
 export function otherProgram(kernel: Kernel, unit: Unit) {
   const [path = ''] = wordsOf(valuesOf(unit, 'ExecStart')[0] ?? '');
   return /^((\/usr)?\/s?bin\/)?dockerd$/.test(path)
