@@ -1,9 +1,11 @@
 /** The unit file of docker.service and its drop-ins, as systemd reads them (systemd.service(5)). */
 import { readHostFile } from '../../../docker/engine';
+import { matchPath } from '../../../lib/go-compat';
 import { attempt, SysError, type Kernel } from '../../../linux/kernel';
 
 const PACKAGED = '/lib/systemd/system/docker.service';
 const OVERRIDE = '/etc/systemd/system/docker.service';
+const SEARCH_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin'];
 const SIMULATED = ['ExecStart', 'Environment', 'EnvironmentFile'];
 
 export interface Unit {
@@ -13,14 +15,18 @@ export interface Unit {
   readonly lines: readonly string[];
 }
 
+/** The existing paths that match a pattern, sorted. Its last component may contain wildcards. */
+function pathsMatching(kernel: Kernel, pattern: string): string[] {
+  const prefix = pattern.slice(0, pattern.lastIndexOf('/') + 1);
+  const folder = attempt(() => kernel.find(prefix).inode);
+  if (folder instanceof SysError || folder.type !== 'dir') return [];
+  const paths = folder.fs.entries(folder).map(({ name }) => prefix + name);
+  return paths.filter((path) => matchPath(pattern, path)).sort();
+}
+
 export function readUnit(kernel: Kernel): Unit {
-  const folder = attempt(() => kernel.find(`${OVERRIDE}.d`).inode);
-  const entries =
-    folder instanceof SysError || folder.type !== 'dir' ? [] : folder.fs.entries(folder);
-  const dropIns = entries
-    .map(({ name }) => `${OVERRIDE}.d/${name}`)
-    .filter((path) => path.endsWith('.conf'));
-  const files = [readHostFile(kernel, OVERRIDE) ? OVERRIDE : PACKAGED, ...dropIns.sort()];
+  const dropIns = pathsMatching(kernel, `${OVERRIDE}.d/*.conf`);
+  const files = [readHostFile(kernel, OVERRIDE) ? OVERRIDE : PACKAGED, ...dropIns];
   const lines = files
     .flatMap((path) =>
       readHostFile(kernel, path)
@@ -62,9 +68,9 @@ function wordsOf(text: string): string[] {
 export const assignmentsOf = (unit: Unit) => valuesOf(unit, 'Environment').flatMap(wordsOf);
 
 export function environmentOf(kernel: Kernel, unit: Unit): Map<string, string> {
-  const files = valuesOf(unit, 'EnvironmentFile').map((path) =>
-    readHostFile(kernel, path.replace(/^-/, '')),
-  );
+  const files = valuesOf(unit, 'EnvironmentFile')
+    .flatMap((pattern) => pathsMatching(kernel, pattern.replace(/^-/, '')))
+    .map((path) => readHostFile(kernel, path));
   const found = [...assignmentsOf(unit), ...files]
     .join('\n')
     .matchAll(/^\s*(\w+)=(["']?)(.*)\2\s*$/gm);
@@ -72,7 +78,7 @@ export function environmentOf(kernel: Kernel, unit: Unit): Map<string, string> {
 }
 
 const isMissing = (kernel: Kernel, path: string) =>
-  path.startsWith('/') && attempt(() => kernel.find(path)) instanceof SysError;
+  path.startsWith('/') && pathsMatching(kernel, path).length === 0;
 
 /** Whether a required `EnvironmentFile` of the unit is missing. A `-` before the path makes the file optional. */
 export const lacksEnvironmentFile = (kernel: Kernel, unit: Unit) =>
@@ -83,10 +89,12 @@ export const lacksEnvironmentFile = (kernel: Kernel, unit: Unit) =>
  * the program is dockerd in one of its standard locations.
  */
 export function otherProgram(kernel: Kernel, unit: Unit) {
-  const [path = ''] = wordsOf(valuesOf(unit, 'ExecStart')[0] ?? '');
-  return /^((\/usr)?\/s?bin\/)?dockerd$/.test(path)
-    ? undefined
-    : { path, isMissing: isMissing(kernel, path) };
+  const [command = ''] = wordsOf(valuesOf(unit, 'ExecStart')[0] ?? '');
+  // Remove systemd's prefixes, which only set privileges or excuse a failure.
+  const path = command.replace(/^[-+!]+/, '');
+  if (/^((\/usr)?\/s?bin\/)?dockerd$/.test(path)) return undefined;
+  const candidates = path.includes('/') ? [path] : SEARCH_PATH.map((folder) => `${folder}/${path}`);
+  return { path, isMissing: candidates.every((each) => isMissing(kernel, each)) };
 }
 
 /** dockerd's arguments, with variables such as `$DOCKER_OPTS` expanded. */
