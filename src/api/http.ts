@@ -52,9 +52,9 @@ export interface ApiSink {
 export interface ApiReceiver {
   /** Called with bytes that the client has sent. */
   receive(bytes: Uint8Array): void;
-  /** The client closed its sending side. */
+  /** Called when the client closes its sending side. */
   closeInput(): void;
-  /** The client disconnected: stop working on its request. */
+  /** Called when the client disconnects, to stop work on its request. */
   hangUp(): void;
 }
 
@@ -267,7 +267,7 @@ export class ApiCall {
     else news(receiver);
   }
 
-  /** The client disconnected. */
+  /** Called when the client disconnects. */
   hangUp(): void {
     if (this.state === 'ended') return;
     this.state = 'ended';

@@ -315,8 +315,9 @@ export type Output =
    */
   | { readonly kind: 'publish'; readonly record: unknown; readonly cause: number }
   /**
-   * Reports that this node's Docker daemon is down after a graceful shutdown, or is up (again). Peers get
-   * connection resets while it is down.
+   * Reports that this node's Docker daemon has started (`on`), or has stopped gracefully or failed to start.
+   * Despite the name `power`, the node itself may still be running. Peers get connection resets while the
+   * daemon is down.
    */
   | { readonly kind: 'power'; readonly on: boolean; readonly cause: number }
   | { readonly kind: 'gossip-report'; readonly report: unknown; readonly cause: number }

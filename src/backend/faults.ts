@@ -17,7 +17,7 @@ export function logFault(where: string, thrown: unknown): void {
   console.error(thrown instanceof Error && thrown.stack ? `${line}\n${thrown.stack}` : line);
 }
 
-/** An error handler for work that nobody awaits. */
+/** Creates an error handler for work that nobody awaits. */
 export function logged(where: string): (thrown: unknown) => void {
   return (thrown) => logFault(where, thrown);
 }

@@ -270,19 +270,21 @@ export interface ClusterHost {
   stop(): Promise<void>;
 
   /**
-   * The simulator reads only the topics that some subscriber asks for (by default, all). A listener may get
-   * more than it asked for. Real engines and the simulator builds of older releases send all that they have.
+   * Subscribes to cluster updates. The simulator reads only the topics that some subscriber asks for (by
+   * default, all). A listener may get more than it asked for. Real engines and the simulator builds of older
+   * releases send all that they have.
    */
   subscribe(listener: (update: ClusterUpdate) => void, topics?: readonly Topic[]): () => void;
-  /** The listener is called when the cluster fails permanently, with a message for the report. */
+  /** Registers a listener that is called when the cluster fails permanently, with a message for the report. */
   onFailure(listener: (message: string) => void): () => void;
   /**
-   * The listener receives cluster-wide notices for the page to show ("2 ahead of you"); '' clears the notice.
+   * Registers a listener for cluster-wide notices that the page shows ("2 ahead of you"); '' clears the
+   * notice.
    */
   onNotice(listener: (text: string, offline: boolean) => void): () => void;
 
   openTerminal(node: string, cols: number, rows: number, handlers: TerminalHandlers): HostTerminal;
-  /** The Engine API of a node, as a local client would use it. */
+  /** Opens the Engine API of a node, as a local client would use it. */
   openApi(node: string, request: ApiRequest, handlers: ApiHandlers): ApiExchange;
   /** Sends one request and waits for the complete response. */
   requestApi(node: string, request: ApiRequest): Promise<ApiResponse>;

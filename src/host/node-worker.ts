@@ -56,7 +56,10 @@ function once<T>(value: Eventually<T>, use: (value: T) => void): Promise<void> |
   return undefined;
 }
 
-/** The simulation loop waits for each response before sending again, so only one request is in flight. */
+/**
+ * Handles one request from the simulation loop. The loop waits for each response before sending again, so only
+ * one request is in flight.
+ */
 function serve(
   fleet: Fleet,
   message: Exclude<ToNodes, { kind: 'fetched' }>,

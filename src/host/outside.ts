@@ -55,7 +55,7 @@ async function follow(
   return NO_ANSWER;
 }
 
-/** The response, or the URL that it redirects to. */
+/** Fetches a URL and returns the response, or the URL that it redirects to. */
 async function fetchOnce(url: string, { accept, as }: FetchJob): Promise<FetchedFile | string> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const options = { headers: { accept }, credentials: 'omit', signal } as const;

@@ -89,7 +89,10 @@ afterAll(async () => {
   for (const server of servers) server.close();
 });
 
-/** The output of a script in a new container. `$R` is the registry, in the script and in the output. */
+/**
+ * Runs a script in a new container and returns its output. `$R` is the registry, in the script and in the
+ * output.
+ */
 async function run(image: string, script: string, on = host): Promise<string> {
   const command = `docker run --rm -w /app -e R=${registry} ${image} sh -c '${script}' 2>&1`;
   const { stdout, exitCode } = await on.exec({ node: 'node1', command });

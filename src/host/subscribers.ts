@@ -75,7 +75,10 @@ export class Subscribers {
     return change === 'unchanged' ? before : change && (applyPatch(before, change) as Outline);
   }
 
-  /** A new subscriber waits for an update that carries its topics, and then gets the whole state. */
+  /**
+   * Sends an update to a subscriber. A new subscriber waits for an update that carries its topics, and then
+   * gets the whole state.
+   */
   private deliver(subscriber: Subscriber, update: ClusterUpdate): void {
     const { listener, topics, isNew } = subscriber;
     if (!isNew) return listener(update);

@@ -33,7 +33,7 @@ async function digest(content: Uint8Array): Promise<Uint8Array> {
   return new Uint8Array(await crypto.subtle.digest('SHA-256', content as BufferSource));
 }
 
-/** The worker's entry point. */
+/** Answers hash requests. This is the hashing worker's entry point. */
 export function serveHashes(scope: WorkerScope): void {
   scope.onmessage = ({ data }) =>
     void answer(data as Task).then((done) => scope.postMessage(done, [done.bytes]));

@@ -129,7 +129,7 @@ const packagesOf = (text: string, line: RegExp): string[] =>
     .flatMap(([, words]) => words!.split(/\s+/))
     .filter((word) => /^[a-z@][\w@/.=-]*$/i.test(word));
 
-/** An unterminated here-document extends to the end, as in a shell. */
+/** Removes here-documents from a script. An unterminated one extends to the end, as in a shell. */
 function withoutHeredocs(text: string): string {
   let end: string | undefined;
   const lines = text.split('\n').flatMap((line) => {

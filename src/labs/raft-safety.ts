@@ -113,7 +113,7 @@ export class RaftSafety<E extends LogEntry> {
     Object.assign(known, { role, term, votedFor, committed, applied, lastIndex, lastTerm });
   }
 
-  /** A member's term never decreases, and it votes only once per term. */
+  /** Checks that a member's term never decreases, and that it votes only once per term. */
   private checkWord({ name, raftId, term, votedFor }: MemberView<E>): void {
     const before = this.terms.get(raftId) ?? 0;
     if (term < before) this.report('vote kept', `${name} went back from term ${before} to ${term}`);

@@ -12,7 +12,7 @@ const wordsIn = (text: string) => text.match(/\S+/g)?.length ?? 0;
 const textsOf = (parts: readonly LabPart[]) =>
   parts.flatMap((part) => ('markdown' in part ? part.markdown : []));
 
-/** A review quiz has nothing but text and questions. */
+/** Whether a lab is a review quiz, which has nothing but text and questions. */
 export const isQuiz = ({ steps }: Lab): boolean =>
   steps.every(({ solution, checks }) => solution.length + checks.length === 0);
 

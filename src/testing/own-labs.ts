@@ -11,7 +11,7 @@ export const LABS = fileURLToPath(new URL('../labs/content', import.meta.url));
 /** Dot files such as .DS_Store are skipped. */
 const namesIn = (folder: string) => readdirSync(folder).filter((name) => !name.startsWith('.'));
 
-/** The paths of all files in a folder and its subfolders, relative to the folder. */
+/** Lists the paths of all files in a folder and its subfolders, relative to the folder. */
 function filesIn(folder: string): string[] {
   return namesIn(folder).flatMap((name) =>
     statSync(join(folder, name)).isDirectory()

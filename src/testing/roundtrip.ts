@@ -64,8 +64,8 @@ async function files(engine: Asks, image: string): Promise<Map<string, string>> 
 }
 
 /**
- * The output of `docker history`, with the ID and tags of only the first row. The other rows' IDs are known
- * only to the engine that built the image.
+ * Returns the output of `docker history`, with the ID and tags of only the first row. The other rows' IDs are
+ * known only to the engine that built the image.
  */
 async function history(engine: Asks, name: string): Promise<unknown> {
   const rows = (await json(engine, `/images/${name}/history`)) as unknown as {

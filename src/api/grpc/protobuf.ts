@@ -77,7 +77,7 @@ export class ProtoWriter {
     return this.bytes(field, encodeUtf8(value));
   }
 
-  /** An embedded message is written even when it is empty. */
+  /** Writes an embedded message, even if it is empty. */
   message(field: number, value: Uint8Array): this {
     this.key(field, LENGTH);
     this.parts.push(Uint8Array.from(varint(value.length)), value);

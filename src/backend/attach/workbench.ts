@@ -69,7 +69,7 @@ export function openBench(
   return openPty(command, cols, rows);
 }
 
-/** A terminal that prints this text and exits. */
+/** Creates a terminal that prints this text and exits. */
 export function printAndExit(cols: number, rows: number, text: string): IPty {
   return openPty(['printf', '%s', text], cols, rows);
 }

@@ -101,7 +101,10 @@ export function attempt(
   });
 }
 
-/** A program's stdin and stdout as one duplex stream. The program ends when the stream does. */
+/**
+ * Starts a program and returns its stdin and stdout as one duplex stream. The program ends when the stream
+ * does.
+ */
 export function bothEnds(command: readonly string[], ended?: () => void): Duplex {
   const child = spawn(command[0]!, command.slice(1), {
     stdio: ['pipe', 'pipe', 'ignore'],

@@ -298,7 +298,7 @@ function letDie(group: string): void {
   }
 }
 
-/** A cgroup and all its descendants, parents first. */
+/** Yields a cgroup and all its descendants, parents first. */
 function* below(folder: string): Generator<string> {
   if (!existsSync(folder)) return;
   yield folder;

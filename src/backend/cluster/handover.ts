@@ -87,7 +87,7 @@ export function writeRecord(folder: string, record: string): void {
   writeWhole(join(folder, FILE), record);
 }
 
-/** The records of all clusters that can be resumed. */
+/** Reads the records of all clusters that can be resumed. */
 export function readRecords(sessions: string): SessionRecord[] {
   return foldersIn(sessions).flatMap((name) => {
     try {

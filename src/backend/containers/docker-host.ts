@@ -81,7 +81,7 @@ export class DockerHost {
     return state === '' ? undefined : { name, state, session: '' };
   }
 
-  /** The host PID of the container's init process. */
+  /** Looks up the host PID of the container's init process. */
   async processOf(container: string): Promise<number> {
     return Number(await this.run(['inspect', '--format', '{{.State.Pid}}', container]));
   }
@@ -99,7 +99,7 @@ export class DockerHost {
     return this.command('exec', terminal ? '-it' : '-i', container, ...program);
   }
 
-  /** The stdin and stdout of a program in a container, as one duplex stream. */
+  /** Starts a program in a container and returns its stdin and stdout as one duplex stream. */
   dial(container: string, program: readonly string[]): Duplex {
     return bothEnds(this.inside(container, program));
   }

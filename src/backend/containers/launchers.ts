@@ -115,7 +115,7 @@ export class Launchers {
       .map((line) => ({ id: line.split('/')[0]!, name: line.split('/')[1]! }));
   }
 
-  /** The engines of all working Swarm nodes, by node name. */
+  /** Returns the engines of all working Swarm nodes, by node name. */
   async engines(): Promise<ReadonlyMap<string, DockerHost>> {
     const nodes = await this.readyNodes();
     const engines = nodes.map(async ({ id, name }) => [name, await this.engineOf(id)] as const);
@@ -131,7 +131,7 @@ export class Launchers {
     );
   }
 
-  /** The engine of a Swarm node, by node ID. */
+  /** Looks up the engine of a Swarm node, by node ID. */
   async engineOf(node: string): Promise<DockerHost> {
     const socket = join(this.plan.folder, `${node}.sock`);
     const dial = () => this.caller.dial(this.addresses.get(node)!, PORT);

@@ -154,7 +154,10 @@ class Way {
     return this.throughMesh();
   }
 
-  /** The node's ingress sandbox forwards the connection to a task, which may be on any node. */
+  /**
+   * Returns a connection's hops through the routing mesh. The node's ingress sandbox forwards the connection
+   * to a task, which may be on any node.
+   */
   private throughMesh(): FoundHop[] {
     const { port, answeredBy, seenFrom, seenPort } = this.connection;
     const mesh = { step: 'ingress-sandbox', in: answeredBy, port, mark: undefined } as const;

@@ -178,7 +178,7 @@ export class EngineWatch {
     };
   }
 
-  /** The swarm's state as this manager reports it; undefined while there is no leader. */
+  /** Asks this manager for the swarm's state. Returns undefined while there is no leader. */
   private async askManager(): Promise<Cluster | undefined> {
     const [nodes, services, tasks, networks, secrets, configs] = await Promise.all([
       this.get<Cluster['nodes']>('/nodes'),

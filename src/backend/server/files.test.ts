@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 // These tests run only on Linux, because nodes use the Linux host's tar.
 const onLinux = it.runIf(process.platform === 'linux');
 
-/** A fake cluster whose nodes are folders. */
+/** Creates a fake cluster whose nodes are folders. */
 function clusterOf(names: readonly string[], wrap = (command: readonly string[]) => command) {
   for (const name of names) mkdirSync(join(folder, name, 'root'), { recursive: true });
   const machine = (name: string) => ({

@@ -100,7 +100,10 @@ export class PageLink {
     else void this.answer(message.call, message.name, message.args);
   }
 
-  /** A failure ends only the call or terminal that the message is about, not the page's whole connection. */
+  /**
+   * Handles a message from the page. A failure ends only the call or terminal that the message is about, not
+   * the page's whole connection.
+   */
   private attempt(message: ToCluster | Unreadable): void {
     if (message.kind === 'unreadable') return this.refuse(message.about, message.why);
     try {

@@ -92,7 +92,7 @@ export class Session {
     this.sendNotices();
   }
 
-  /** The remaining time in milliseconds. Also warns the cluster's pages before it expires. */
+  /** Returns the remaining time in milliseconds. Also warns the cluster's pages before it expires. */
   left({ idle, total, keep, deadline }: Terms): number {
     const now = Date.now();
     const [unused, all] = [this.usedAt + idle - now, this.beganAt + total - now];

@@ -119,7 +119,7 @@ export class Sessions implements Clusters {
     };
   }
 
-  /** A session for a teacher's page that views another member's cluster. */
+  /** Creates a session for a teacher's page that views another member's cluster. */
   lookInto(member: string, listener: Listener): PageSession & { leave(): void } {
     return this.session(member, listener, true, () => {
       const held = this.sessions.get(member);
@@ -325,7 +325,7 @@ export class Sessions implements Clusters {
     return held;
   }
 
-  /** A cluster that fails to resume is kept, and can be retried. */
+  /** Handles a cluster that failed to resume. It is kept for a retry until it has failed `TRIES_MAX` times. */
   private giveUp(member: string, error: unknown): Promise<void> {
     const failures = (this.failures.get(member) ?? 0) + 1;
     this.failures.set(member, failures);

@@ -49,7 +49,7 @@ export class HttpClient {
     this.child.stdin.write(`${JSON.stringify(request)}\n`);
   }
 
-  /** The process exits after the pending requests have finished. */
+  /** Tells the process to exit after the pending requests have finished. */
   close(): void {
     this.child.stdin.end();
   }

@@ -109,7 +109,7 @@ export class RealTraffic implements TrafficSource {
     return client;
   }
 
-  /** A node passes the load balancer's health check if it is running and publishes the port. */
+  /** Runs the load balancer's health check. A node passes if it is running and publishes the port. */
   private check(): void {
     const screens = this.target.screens();
     const now = nowUs();

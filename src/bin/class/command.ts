@@ -11,7 +11,10 @@ import { print, printError } from '../labs/print';
 
 export class UsageError extends Error {}
 
-/** The exit code is 2 after a usage error, and 1 after any other. */
+/**
+ * Runs a command, or prints its usage for `--help`. The exit code is 2 after a usage error, and 1 after any
+ * other.
+ */
 export async function runCommand(
   args: readonly string[],
   usage: string,

@@ -188,7 +188,7 @@ export function spokenPath(path: string, own: string): string {
   return `/v${own}${path.slice(version.length + 2)}`;
 }
 
-/** The whole body; undefined if it is too large. */
+/** Reads the whole request body. Returns undefined if it is too large. */
 export async function readBody(request: IncomingMessage): Promise<Buffer | undefined> {
   const parts: Buffer[] = [];
   let length = 0;

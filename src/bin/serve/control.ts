@@ -133,7 +133,7 @@ async function setClock(host: SimulatedHost, _node: string, text: string): Promi
   return good(await clockOf(host));
 }
 
-/** The clock's state for a JSON response. JSON can't represent infinity, so unlimited speed is "max". */
+/** Returns the clock's state for a JSON response. JSON can't represent infinity, so unlimited speed is "max". */
 async function clockOf(host: SimulatedHost): Promise<unknown> {
   const { now, speed, paused } = await host.clock();
   return { now, paused, speed: speed === Infinity ? 'max' : speed };

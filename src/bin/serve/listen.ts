@@ -52,7 +52,7 @@ export async function listen(
   });
 }
 
-/** The node's Engine API version; '' if no engine reports one. */
+/** Fetches the node's Engine API version; '' if no engine reports one. */
 async function versionOf(host: SimulatedHost, node: string): Promise<string> {
   const request = { method: 'GET', path: '/version', headers: {}, body: NO_BYTES };
   const { status, body } = await host.look(node, request);

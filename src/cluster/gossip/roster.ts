@@ -141,7 +141,7 @@ export class Roster {
     this.told = undefined;
   }
 
-  /** The next member to probe; undefined if there are no others. */
+  /** Picks the next member to probe; undefined if there are no others. */
   nextToProbe(now: number, gossipToDeadUs: number): Member | undefined {
     const isLarge = this.byName.base !== undefined;
     const length = () => (isLarge ? this.round.positions : this.list.length);

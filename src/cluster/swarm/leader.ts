@@ -37,7 +37,7 @@ export interface ManagerContext {
   readonly store: Store;
   /** Our own node's ID. */
   readonly nodeId: string;
-  /** A new random ID for tasks, sessions and so on. */
+  /** Generates a new random ID for tasks, sessions and so on. */
   newId(): string;
   /** The managers that agents may use now: the members of the Raft cluster. */
   managers(): readonly Remote[];
@@ -133,7 +133,7 @@ export interface AgentContext {
  * bolt database). Secrets and configs are never stored. A write need not be awaited.
  */
 export interface TaskStorage {
-  /** The tasks that were assigned when the daemon stopped, with their last status. */
+  /** Reads the tasks that were assigned when the daemon stopped, with their last status. */
   load(): readonly StoredTask[];
   put(task: StoredTask): void;
   remove(taskId: string): void;

@@ -131,7 +131,7 @@ export interface Group {
   readonly commands: readonly (Command | Group)[];
 }
 
-/** A top-level alias for a command: `docker ps` for `docker container ls`. */
+/** Creates a top-level alias for a command: `docker ps` for `docker container ls`. */
 export function shortcut(name: string, command: Command, change: Partial<Command> = {}): Command {
   const { aliases: _aliases, ...rest } = command;
   return { ...rest, name, ...change };

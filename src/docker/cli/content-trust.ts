@@ -10,7 +10,7 @@ import { CliError } from './errors';
 
 const NOTARY = 'notary.docker.io';
 
-/** The reason the notary server for an image's registry is unreachable. */
+/** Returns the reason the notary server for an image's registry is unreachable. */
 export function* notaryReason(image: string): Sys<string> {
   const reference = parseReference(image);
   if (!isReferenceError(reference) && reference.domain !== DEFAULT_DOMAIN)

@@ -103,7 +103,7 @@ test('deprecated flags are accepted with a notice', () => {
 
 describe('service progress', () => {
   const states = ['new', 'assigned', 'preparing', 'starting', 'running'];
-  /** A fake engine whose service has two tasks. Both advance by one state each time the client polls. */
+  /** Creates a fake engine whose service has two tasks. Both advance by one state each time the client polls. */
   function cluster() {
     let polls = -1;
     return ({ method, path }: { method: string; path: string }): FakeAnswer => {

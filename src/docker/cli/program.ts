@@ -84,7 +84,7 @@ function unhidden(group: Group): Group {
   };
 }
 
-/** A command that returns no exit code has succeeded. */
+/** Runs a command and returns its exit code, or 0 if it returns none. */
 function* finish(run: Sys<number | void>): Sys<number> {
   return (yield* run) ?? 0;
 }
@@ -201,8 +201,8 @@ class Run {
   }
 
   /**
-   * The swarm state reported by the daemon, which determines the commands that help lists. If no daemon
-   * responds, assumes an active manager, so that no commands are hidden.
+   * Fetches the swarm state reported by the daemon, which determines the commands that help lists. If no
+   * daemon responds, assumes an active manager, so that no commands are hidden.
    */
   private *stateInSwarm(): Sys<string> {
     const headers = yield* through(this.connection!, undefined, this.env, pingDaemon());

@@ -25,7 +25,7 @@ export function serverKey(server: string): string {
   return server.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
 }
 
-/** The stored credentials for a server. */
+/** Looks up the stored credentials for a server. */
 export function* storedLogin(env: Environment, server: string): Sys<StoredLogin | undefined> {
   const { auths = {} } = yield* readConfig(env);
   const key = serverKey(server);

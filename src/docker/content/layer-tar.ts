@@ -100,7 +100,7 @@ export function entryOf(node: LayerNode, path: string, linkTo?: string): TarEntr
   };
 }
 
-/** The capability xattr is the only one that Docker keeps. */
+/** Picks out the capability xattr, which is the only one that Docker keeps. */
 function capability(xattrs: ReadonlyMap<string, string> | undefined): Pick<TarEntry, 'xattrs'> {
   const value = xattrs?.get('security.capability');
   return value === undefined ? {} : { xattrs: new Map([['security.capability', value]]) };

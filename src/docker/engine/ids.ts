@@ -12,7 +12,7 @@ export function newId(random: RandomStream): string {
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** The engine ID: twelve groups of four characters (libtrust key fingerprint). */
+/** Generates the engine ID: twelve groups of four characters (libtrust key fingerprint). */
 export function newEngineId(random: RandomStream, isUuid: boolean): string {
   if (isUuid) {
     const hex = newId(random).slice(0, 32);

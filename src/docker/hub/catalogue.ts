@@ -109,7 +109,10 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
   return layer;
 }
 
-/** An image from the legacy builder keeps the container config of its last step; a BuildKit image has none. */
+/**
+ * Returns an image's container config. An image from the legacy builder keeps the container config of its last
+ * step; a BuildKit image has none.
+ */
 function containerConfigOf(
   entry: CatalogueImage,
   config: ContainerConfig,

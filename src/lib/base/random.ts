@@ -23,12 +23,12 @@ export class RandomStream {
     return this.generator.next() >>> 0;
   }
 
-  /** An integer in [0, bound). `bound` is 1 to 2^32; the bias is below bound / 2^32. */
+  /** Picks an integer in [0, bound). `bound` is 1 to 2^32; the bias is below bound / 2^32. */
   below(bound: number): number {
     return Math.floor((this.uint32() / 4294967296) * bound);
   }
 
-  /** An integer in [low, high], inclusive. */
+  /** Picks an integer in [low, high], inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1);
   }
@@ -45,12 +45,12 @@ export class RandomStream {
     return out;
   }
 
-  /** A random element of a nonempty list. */
+  /** Picks a random element of a nonempty list. */
   pick<T>(list: readonly T[]): T {
     return list[this.below(list.length)]!;
   }
 
-  /** A shuffled copy (Fisher-Yates). */
+  /** Returns a shuffled copy (Fisher-Yates). */
   shuffle<T>(list: readonly T[]): T[] {
     const out = [...list];
     for (let i = out.length - 1; i > 0; i--) {

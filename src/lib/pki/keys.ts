@@ -190,7 +190,7 @@ function readPkcs8(bytes: Uint8Array): PrivateKey {
 
 export type ReadKey = PrivateKey | 'none' | 'encrypted' | 'wrong passphrase';
 
-/** The first private key of a PEM text. */
+/** Reads the first private key of a PEM text. */
 export function readPrivateKey(text: string, passphrase?: string): ReadKey {
   const block = pemBlocks(text).find(({ label }) => label.endsWith('PRIVATE KEY'));
   if (!block) return 'none';

@@ -69,7 +69,7 @@ export function onlyName(certificate: Certificate): string | undefined {
     : certificate.subject.findLast(([attribute]) => attribute === 'CN')?.[1];
 }
 
-/** A wildcard such as `*.shop.test` matches one additional label. */
+/** Whether a certificate's name matches a host. A wildcard such as `*.shop.test` matches one additional label. */
 function isNameOf(host: string, name: string): boolean {
   const [wanted, given] = [host.toLowerCase(), name.toLowerCase()];
   if (!given.startsWith('*.')) return wanted === given;

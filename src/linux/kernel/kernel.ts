@@ -376,7 +376,7 @@ export class Kernel {
 
   // --- mounts
 
-  /** A mount namespace with this filesystem as its root, and nothing else mounted. */
+  /** Creates a mount namespace with this filesystem as its root, and nothing else mounted. */
   newMountNamespace(rootFs: FileSystem, options: MountOptions): MountNamespace {
     return new MountNamespace(this.nextNamespaceId(), this.mountIds, rootFs, options);
   }

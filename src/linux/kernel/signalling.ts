@@ -92,8 +92,8 @@ export class Signalling {
   }
 
   /**
-   * A group is orphaned if no member has a parent in another group of the same session, so nothing could
-   * continue it.
+   * Whether a process group is orphaned: no member has a parent in another group of the same session, so
+   * nothing could continue it.
    */
   isOrphaned(group: ProcessGroup): boolean {
     for (const member of group.members) {

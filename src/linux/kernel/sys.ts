@@ -296,7 +296,7 @@ export const poll = (entries: readonly T.PollEntry[], timeoutUs?: number) =>
   call<readonly T.PollEntry[]>({ call: 'poll', entries, timeoutUs });
 
 // --- network
-/** A connected socket's descriptor. Throws ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH, ENETUNREACH. */
+/** Connects a socket and returns its descriptor. Throws ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH, ENETUNREACH. */
 export const connect = (
   address: string,
   port: number,

@@ -469,7 +469,7 @@ export function busyboxProgram(
   };
 }
 
-/** The file that runs an applet by name: a link to BusyBox, or the image's separate `httpd` program. */
+/** Finds the file that runs an applet by name: a link to BusyBox, or the image's separate `httpd` program. */
 function* appletPath(name: string): Sys<string | undefined> {
   for (const folder of ['/bin', '/sbin', '/usr/bin', '/usr/sbin']) {
     const path = `${folder}/${name}`;

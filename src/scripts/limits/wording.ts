@@ -96,6 +96,8 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
   },
   node: {
     '--inspect: no debugger can attach': '`node --inspect` (no debugger can attach)',
+    'Hot reloading and the allowed-hosts check':
+      'Hot reloading and the allowed-hosts check in the Vite and `react-scripts` dev servers',
     'a proxy to ...': "A development server's proxy to a target that isn't an HTTP URL",
     'mutating array methods on non-arrays':
       "Calling mutating array methods on objects that aren't arrays",
@@ -320,7 +322,7 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'machine-tools: an offset past the end of the file':
       '`fallocate` with an offset past the end of the file',
     'machine-tools: anything but the libraries of one Go program':
-      '`ldd` for anything but one Go program',
+      '`ldd` with several files, or with a file other than a compiled Go program',
     'systemctl: This unit': '',
     'time-sync: commands other than tracking and makestep':
       '`chronyc` commands other than `tracking` and `makestep`',

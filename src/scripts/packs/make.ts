@@ -71,7 +71,7 @@ function needsOf(lock: Lock, first: string): Set<string> {
   return found;
 }
 
-/** The files of a package, without the nested packages that npm installed in it. */
+/** Yields the files of a package, without the nested packages that npm installed in it. */
 function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generator<TarEntry> {
   const programs = new Set(Object.values(bin).map((path) => path.replace(/^\.\//, '')));
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })

@@ -15,7 +15,7 @@ const ACTIVE = ['running', 'starting', 'preparing', 'ready', 'assigned'];
 const isRunning = ({ DesiredState, Status }: Task) =>
   DesiredState === 'running' && Status.State === 'running';
 
-/** The task has not reached its desired state yet. */
+/** Whether the task has yet to reach its desired state. */
 function isChanging(task: Task): boolean {
   const { DesiredState, Status } = task;
   if (DesiredState !== 'running' && DesiredState !== 'ready') return ACTIVE.includes(Status.State);

@@ -50,7 +50,7 @@ export class Lan {
     this.byAddress.set(address, node);
   }
 
-  /** A node's primary address is never removed. */
+  /** Removes an address from a node, unless it is the node's primary address. */
   removeAddress(address: string, node: NodeEntry): void {
     if (this.byAddress.get(address) === node && address !== node.config.address)
       this.byAddress.delete(address);

@@ -62,7 +62,7 @@ export class LocalCluster {
     return this.loop.traceHash(digests);
   }
 
-  /** An independent copy of the cluster that continues identically. */
+  /** Creates an independent copy of the cluster that continues identically. */
   clone(): LocalCluster {
     const copy = new LocalCluster(this.loop.scenario, this.makeMachine, this.compute);
     Object.assign(copy, { loop: deepClone(this.loop) });

@@ -124,7 +124,7 @@ export class NodeRunner {
     return this.fingerprint.digest();
   }
 
-  /** An independent copy of the node that continues identically. */
+  /** Creates an independent copy of the node that continues identically. */
   clone(): NodeRunner {
     const copy = new NodeRunner(this.node, this.machine.clone(), this.freezePayloads);
     const { machine: _, ...state } = this;
@@ -235,7 +235,7 @@ export class NodeRunner {
     this.computations = [];
   }
 
-  /** An internal simulator error stops this node like a power loss; the other nodes continue. */
+  /** Stops this node after an internal simulator error, as a power loss would. The other nodes continue. */
   private crash(now: number, thrown: unknown, cause: number): void {
     this.forgetWork();
     const record = noteFault(undefined, 'machine', this.name, thrown);

@@ -110,7 +110,10 @@ export class NodeMachine implements Machine {
     return this.outbox.take();
   }
 
-  /** A powered-off node does not respond; outside callers get an error saying that it is off. */
+  /**
+   * Rejects an input while the node is powered off. Only outside callers get a response: an error saying that
+   * the node is off.
+   */
   private refuse(input: Input): void {
     if (input.kind === 'exec') {
       this.outbox.put({ kind: 'exec-exit', exec: input.exec, exitCode: 255 });

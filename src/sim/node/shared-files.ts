@@ -28,8 +28,8 @@ function* treeAt(kernel: Kernel, path: string): Generator<Below & { readonly sta
 }
 
 /**
- * A stamp is a string that changes when the file changes. A directory's stamp ignores its contents, which are
- * reported separately.
+ * Returns a file's stamp: a string that changes when the file changes. A directory's stamp ignores its
+ * contents, which are reported separately.
  */
 function stampOf({ type, mode, ino, size, ctimeUs }: FileStat): string {
   return type === 'dir' ? `dir ${mode}` : `${ino} ${ctimeUs} ${size}`;

@@ -105,7 +105,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
   };
 }
 
-/** The executor's own mount validation (moby `executor/container/validate.go`), with its error messages. */
+/** Validates mounts as moby's `executor/container/validate.go` does, and returns its error message, if any. */
 export function mountError(mounts: readonly Mount[]): string | undefined {
   for (const { Type: type, Source: source = '', Target: target = '' } of mounts) {
     const isAbsolute = source.startsWith('/');

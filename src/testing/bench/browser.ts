@@ -24,7 +24,7 @@ async function buildPage(): Promise<string> {
   return outDir;
 }
 
-/** The folder of the page, which is built once for all benchmarks of a run. */
+/** Builds the page, once for all benchmarks of a run, and returns its folder. */
 export const builtPage = () => (built ??= buildPage());
 
 /** Serves the page on a free port. */

@@ -40,8 +40,8 @@ async function load(context: BrowserContext, address: string): Promise<number> {
 }
 
 /**
- * The download sizes reported by size.mjs, which is plain JavaScript because it runs before packages are
- * installed.
+ * Returns the download sizes reported by size.mjs, which is plain JavaScript because it runs before packages
+ * are installed.
  */
 async function firstLoad(dist: string): Promise<{ page: number; workers: number }> {
   const checker = new URL('../size.mjs', import.meta.url).href;

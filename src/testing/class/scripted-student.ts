@@ -30,7 +30,7 @@ export interface Habits {
   readonly mistype?: (command: string) => string;
 }
 
-/** An assignment in which every step counts. */
+/** Creates an assignment in which every step counts. */
 export function assignmentOf(labs: readonly FileList[]): Assignment {
   return {
     ...{ drydock: 'assignment', version: 1, id: 'homework1', title: 'Homework' },

@@ -48,7 +48,7 @@ export function pluginOf(buildx: string): string {
   return `#!/bin/sh\n[ "$1" = docker-cli-plugin-metadata ] && exec echo '${metadata}'\nexec '${buildx}' "$@"\n`;
 }
 
-/** The first program with that name whose version matches. */
+/** Finds the first program with that name whose version matches. */
 function versioned(name: string, args: readonly string[], version: RegExp): string | undefined {
   const programs = PLACES.map((place) => join(place, name)).filter((path) => existsSync(path));
   return programs.find((path) => version.test(said(path, args)));

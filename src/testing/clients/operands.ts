@@ -22,7 +22,9 @@ const OPERANDS: Readonly<Record<string, readonly string[]>> = {
 const OTHERS = ['new1', 'a=b', 'web=3', 'web=x', 's.txt', 'nosuch', '2'];
 const IMAGES = ['busybox', 'busybox', 'busybox', 'busybox:latest', 'nosuch', 'busybox:nosuch'];
 
-/** A placeholder for a prefix of the object's ID. Its length varies, as it does when people copy IDs. */
+/**
+ * Generates a placeholder for a prefix of the object's ID. Its length varies, as it does when people copy IDs.
+ */
 const idOf = (random: RandomStream, name: string) =>
   (IDENTIFIED as readonly string[]).includes(name)
     ? `@${name}/${random.pick([4, 6, 12, 12, 64])}@`

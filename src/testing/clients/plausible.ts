@@ -104,7 +104,7 @@ export function withFlags(
   return line;
 }
 
-/** A command's arguments as the client receives them, without `docker`. */
+/** Generates a random but plausible `docker` command. Returns its arguments, without the program name. */
 export function plausibleLine(random: RandomStream): readonly string[] {
   if (random.chance(1, 20)) return askedForHelp(random);
   const { words, command } = random.pick(random.chance(1, 2) ? OFTEN_USED : COMMANDS);

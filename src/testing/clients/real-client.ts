@@ -34,7 +34,7 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
 
 const ALONE = process.getuid?.() === 0 ? ['-n'] : ['-rn'];
 
-/** The socket on which the node listens for the client, and the environment that points to it. */
+/** Returns the path of the socket on which the node listens for the client. */
 export const socketIn = (home: string) => join(home, 'engine.sock');
 export const environmentIn = (home: string) => ({
   PATH: '/usr/bin:/bin',

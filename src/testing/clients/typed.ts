@@ -71,8 +71,8 @@ export async function typeAtOurs(
 }
 
 /**
- * The real client lists the repositories of one image in Go map order, which is nondeterministic, so those
- * rows are compared as a set.
+ * Whether to compare a command's output rows as a set. The real client lists the repositories of one image in
+ * Go map order, which is nondeterministic.
  */
 const isUnordered = ({ cmd, stdout }: TypedStep) =>
   /^docker (images|image ls)\b/.test(cmd) && stdout.split('\n').length > 3;

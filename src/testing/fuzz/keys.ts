@@ -43,7 +43,7 @@ const TEXT = [
   ],
 ];
 
-/** A random control character other than ^S, which would only pause the terminal. */
+/** Picks a random control character other than ^S, which would only pause the terminal. */
 function control(random: RandomStream): string {
   const code = random.between(0, 31);
   return code === 19 ? '\u0011' : String.fromCharCode(code);

@@ -62,7 +62,7 @@ const QUIT_KEYS = [
   '\u001a',
 ];
 
-/** A swarm with a service, created once and then copied. */
+/** Creates a three-node swarm with a service. It is created once and then copied. */
 export function formSwarm(seed: number): InlineCluster {
   const cluster = new InlineCluster({ seed, nodes: 3, hub: 'stand-in' });
   cluster.runFor(SECOND_US);

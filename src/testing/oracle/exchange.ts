@@ -83,7 +83,7 @@ function framesOf(bytes: Buffer): unknown[] {
   return frames;
 }
 
-/** The entries of a tar archive, without times. */
+/** Lists the entries of a tar archive, without times. */
 function tarList(bytes: Buffer): unknown[] {
   const entries: unknown[] = [];
   const string = (at: number, length: number) => {

@@ -417,7 +417,7 @@ class Run {
     }
   }
 
-  /** A member's state in the format that the cases use. */
+  /** Formats a member's state in the format that the cases use. */
   describe(id: number): Record<string, unknown> {
     const member = this.member(id);
     if (!member.up) return { up: false };
@@ -464,7 +464,7 @@ export function isRaftFile(value: unknown): value is { scenarios: RaftCase[]; fo
   return typeof format === 'string' && format.startsWith('swarm-raft-scenarios/');
 }
 
-/** The reasons that a case fails; empty if it passes. */
+/** Runs a Raft test case and returns the reasons that it fails; empty if it passes. */
 export function runRaftCase(test: RaftCase): readonly string[] {
   const run = new Run(test);
   try {

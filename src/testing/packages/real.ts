@@ -15,7 +15,7 @@ import { dirname, join } from 'node:path';
 import { installPinned } from '../install-pinned';
 import { FOLDER, steady, type Example } from './example';
 
-/** The folder in which the packages of `e2e/packages/package.json` are installed; it is reused across runs. */
+/** Installs the packages of `e2e/packages/package.json`, unless an earlier run did, and returns their folder. */
 function installed(): string {
   const lock = join(FOLDER, 'package-lock.json');
   const digest = createHash('sha256').update(readFileSync(lock)).digest('hex').slice(0, 12);
@@ -32,7 +32,7 @@ export const npmArchive = (): Uint8Array =>
     { cwd: installed(), maxBuffer: 2 ** 30 },
   );
 
-/** The output of each of the example's commands, using the programs on this computer's PATH. */
+/** Runs the example's commands with the programs on this computer's PATH, and returns the output of each. */
 export function record({ name, settings, files, commands }: Example): Map<string, string> {
   if (settings.has('needs') && process.env['SERVERS'] === undefined)
     throw new Error(`${name} writes to databases: set SERVERS to the addresses of empty ones`);

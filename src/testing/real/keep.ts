@@ -89,7 +89,7 @@ function come(link: string): Promise<ClusterHost> {
   return comeTo(link, 2, cookie);
 }
 
-/** The engine's ID, which persists on its disk, and its PID. */
+/** Returns the engine's ID, which persists on its disk, and its PID. */
 async function engineOf(host: ClusterHost): Promise<string> {
   const [info, pid] = await Promise.all([
     host.requestApi('node1', jsonRequest('GET', '/info')),

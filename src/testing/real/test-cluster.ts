@@ -69,7 +69,7 @@ export function openCluster(
   return ManagedCluster.create({ id, folder, seed, limits, nodesMax: 7 }, driver, nodes);
 }
 
-/** The combined stdout and stderr of a shell command on a node. */
+/** Runs a shell command on a node and returns its combined stdout and stderr. */
 export async function shell(
   cluster: ManagedCluster,
   node: string,

@@ -19,7 +19,7 @@ const FLAGS = RELEASES.flatMap((release) => [
 const flagsOf = (...commands: string[]) =>
   new Set(FLAGS.flatMap(([path, { name }]) => (commands.includes(path) ? `--${name}` : [])));
 
-/** The paths of a schema's keys, with `*` for a name that the user chooses. */
+/** Yields the paths of a schema's keys, with `*` for a name that the user chooses. */
 function* keysOf(rule: ComposeRule | StackRule, prefix = ''): Generator<string> {
   for (const [key, inner] of Object.entries<ComposeRule | StackRule>(rule.fields ?? {})) {
     yield prefix + key;

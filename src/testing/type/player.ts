@@ -128,8 +128,8 @@ export class Player {
   }
 
   /**
-   * A command needs a shell prompt. If a program is still running in this terminal, close the terminal so
-   * that a new one is opened.
+   * Closes the terminal if a program is still running in it, so that the next command gets a new terminal with
+   * a shell prompt.
    */
   private leaveHeld({ node, terminal: name }: TerminalId): void {
     const seat = this.seats.get(`${node}/${name}`);

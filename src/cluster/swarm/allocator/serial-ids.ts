@@ -16,7 +16,7 @@ export class SerialIds {
     this.next = first;
   }
 
-  /** The next free number, or undefined when all are in use. */
+  /** Allocates the next free number. Returns undefined when all are in use. */
   take(): number | undefined {
     const count = this.last - this.first + 1;
     if (this.used.size >= count) return undefined;

@@ -55,7 +55,7 @@ export interface SwarmHost {
   interfaces(): readonly NetworkInterface[];
   /** Resolves another node's name to its address, or returns the reason that the lookup failed. */
   resolveName(name: string): { readonly address: string } | { readonly reason: string };
-  /** A random name, like those that the engine gives to containers. */
+  /** Generates a random name, like those that the engine gives to containers. */
   newName(): string;
   localNetwork(name: string): 'predefined' | 'local' | undefined;
   /** Called when the node starts or stops running in a swarm, so that swarm networks are added or removed. */

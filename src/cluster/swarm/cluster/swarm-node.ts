@@ -171,7 +171,7 @@ export class SwarmNode implements LocalNode {
 
   // --- status for other modules
 
-  /** The `Swarm` part of `docker info`. It queries the leader, so it may take a while. */
+  /** Requests the `Swarm` part of `docker info`. It queries the leader, so it may take a while. */
   requestStatus(receiver: StatusReceiver): void {
     const status = this.statusNow();
     if (!status.ControlAvailable) return receiver.onSwarmStatus(status);

@@ -279,7 +279,7 @@ function conflictWith(
   return undefined;
 }
 
-/** The secrets and configs that the spec references must exist (`checkSecretExistence`). */
+/** Returns an error if the spec references a secret or config that doesn't exist (`checkSecretExistence`). */
 export function missingReferences(view: ReadView, spec: ServiceSpec): RpcError | undefined {
   const container = spec.TaskTemplate.ContainerSpec;
   const secrets = (container?.Secrets ?? [])

@@ -66,8 +66,8 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
     return service?.Spec.Mode.GlobalJob ? nodeSlot(task) : numberedSlot(task);
   }
   /**
-   * A new leader needs no special handling for job tasks: its first reconciliation restarts any that
-   * failed.
+   * Does nothing. A new leader needs no special handling for job tasks: its first reconciliation restarts any
+   * that failed.
    */
   fixTask(): undefined {
     return undefined;

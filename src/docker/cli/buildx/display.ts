@@ -17,7 +17,10 @@ export interface DisplayOptions {
   readonly isDebug: boolean;
 }
 
-/** The `quiet` and `none` modes show no progress. A quiet build still prints the image ID. */
+/**
+ * Returns the options for the progress display. The `quiet` and `none` modes show no progress. A quiet build
+ * still prints the image ID.
+ */
 export function displayOptions({ flags, env, client, groups }: Invocation): DisplayOptions {
   const given = flags.text('progress');
   const wanted = given === 'auto' || given === '' ? env['BUILDKIT_PROGRESS'] || 'auto' : given;

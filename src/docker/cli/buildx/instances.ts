@@ -67,7 +67,7 @@ export class Instances {
     if ((yield* this.current()) === name) yield* this.use('');
   }
 
-  /** The name of the current builder; '' for the Docker context's built-in builder. */
+  /** Reads the name of the current builder; '' for the Docker context's built-in builder. */
   *current(): Sys<string> {
     const text = yield* sys.attempt(sys.readText(`${this.root}/current`), 'ENOENT');
     if (text instanceof SysError) return '';
@@ -89,7 +89,7 @@ export class Instances {
   }
 }
 
-/** The builder named by `--builder`, else by the environment, else the current one. */
+/** Returns the builder named by `--builder`, else by the environment, else the current one. */
 export function* builderName({ env, flags, groups, client }: Invocation, given = ''): Sys<string> {
   const asked = [flags, ...groups].map((set) => set.text('builder')).find((name) => name !== '');
   const name = given || asked || env['BUILDX_BUILDER'] || (yield* new Instances(env).current());

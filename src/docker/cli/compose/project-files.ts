@@ -188,7 +188,7 @@ class Search {
     return (this.value('COMPOSE_PROFILES') ?? '').split(',').map((name) => name.trim());
   }
 
-  /** The project name, from `-p`, the environment, the files, or the directory name. */
+  /** Determines the project name, from `-p`, the environment, the files, or the directory name. */
   private *nameFor(sources: readonly SourceText[], folder: string, steps: NameSteps): Sys<string> {
     const given = this.options.name || this.value('COMPOSE_PROJECT_NAME');
     const isNamed = !this.options.name && sources.some((source) => nameIn(source) !== '');
@@ -237,8 +237,8 @@ export function projectName(text: string): string {
 }
 
 /**
- * The `COMPOSE_...` variables in `.env`, which the client treats as part of its environment. Errors in `.env`
- * are ignored here, and reported when the project is loaded.
+ * Reads the `COMPOSE_...` variables in `.env`, which the client treats as part of its environment. Errors in
+ * `.env` are ignored here, and reported when the project is loaded.
  */
 export function* composeVariables(options: ProjectOptions): Sys<Readonly<Record<string, string>>> {
   const search = new Search(options, yield* workingFolder(options.env), () => undefined);

@@ -39,7 +39,7 @@ export function* tlsOfFiles(ca: string, cert: string, key: string): Sys<TlsMater
   return Object.keys(material).length === 0 ? undefined : material;
 }
 
-/** The "default" endpoint, derived from flags and the environment. */
+/** Builds the "default" endpoint, derived from flags and the environment. */
 export function* defaultEndpoint(flags: FlagSet, env: Environment): Sys<Endpoint> {
   const verify = flags.changed('tlsverify')
     ? flags.bool('tlsverify')
@@ -83,7 +83,7 @@ function* contextName(flags: FlagSet, env: Environment, config: ConfigFile): Sys
   return current;
 }
 
-/** The endpoint selected by the command line and the environment. */
+/** Resolves the endpoint selected by the command line and the environment. */
 export function* chooseEndpoint(
   flags: FlagSet,
   env: Environment,

@@ -54,7 +54,7 @@ export class SshConnection {
     return undefined;
   }
 
-  /** The reason ssh exited before a response arrived. */
+  /** Returns the reason ssh exited before a response arrived. */
   *failure(): Sys<string> {
     const stderr = decodeUtf8(yield* sys.readAll(this.errors));
     const end = endOf(yield* sys.waitpid(this.pid));

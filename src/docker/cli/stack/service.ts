@@ -140,7 +140,7 @@ function containerSpec(name: string, service: Dict, context: ServiceContext): Co
   } as unknown as ContainerSpec);
 }
 
-/** The real client always sends privileges, even when they are empty. */
+/** Builds a service's privileges. The real client always sends them, even when they are empty. */
 function privileges(service: Dict): Record<string, unknown> {
   const { file, registry, config } = dict(service['credential_spec']);
   const given = { Config: text(config), File: text(file), Registry: text(registry) };

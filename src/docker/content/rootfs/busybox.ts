@@ -45,7 +45,7 @@ export function alpineRoot(layer: LayerBuilder, version: string): LayerBuilder {
   return layer;
 }
 
-/** The busybox image: everything is a link in /bin. */
+/** Adds the busybox image's files to a layer. Every command is a link in /bin. */
 export function busyboxRoot(layer: LayerBuilder): LayerBuilder {
   for (const path of ['/dev', '/etc/network', '/home', '/lib', '/usr/sbin', '/var/spool/mail'])
     layer.dir(path);

@@ -437,7 +437,7 @@ function imageMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiErro
   return { ...kind, source, subpath, files, point };
 }
 
-/** A writable layer on top of an image's layers. */
+/** Creates a writable layer on top of an image's layers. */
 function filesOf({ kernel }: EngineCore, layers: Image['layers'], own: readonly LayerNode[] = []) {
   const lower = layers.map((layer) => layer.tree).reverse();
   return new UnionFs(kernel.nextDevice(), [...own, ...lower], kernel.wallClock, kernel.disk);

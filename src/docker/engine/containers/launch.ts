@@ -153,7 +153,7 @@ function writeFiles(
   return undefined;
 }
 
-/** A container that shares another's network also shares its hostname and network files. */
+/** Gives a container the hostname and network files of the container whose network it shares. */
 function shareFiles(core: EngineCore, container: Container): ApiError | undefined {
   const other = core.container(container.networkMode.slice('container:'.length));
   if (isApiError(other)) return other;

@@ -13,7 +13,7 @@ const DELAY_US = 100 * MILLISECOND_US;
 const DELAY_MAX_US = 60 * SECOND_US;
 const FORGET_US = 10 * SECOND_US;
 
-/** A manual start resets the restart state (`Container.ResetRestartManager`). */
+/** Resets the restart state on a manual start (`Container.ResetRestartManager`). */
 export function forgetRestarts(container: Container): void {
   container.restartCount = 0;
   container.restartDelayUs = 0;

@@ -42,7 +42,7 @@ import { cleanPath } from '../../../lib/go-compat';
 import { newTmpfs, parseTmpfsOptions } from './tmpfs';
 
 /**
- * The `-init` layer: mount points that every container has, so that its own layer stays clean (moby
+ * Creates the `-init` layer: mount points that every container has, so that its own layer stays clean (moby
  * `daemon/initlayer`). Its timestamps are the container's creation time.
  */
 export function initLayer(madeUs: number): LayerNode {

@@ -426,7 +426,7 @@ function isWithin(inside: UnionInode, outer: UnionInode): boolean {
   return false;
 }
 
-/** A setgid directory passes its group to entries created in it (`inode_init_owner`). */
+/** Gives a new entry its parent directory's group if that directory is setgid (`inode_init_owner`). */
 function inherit(parent: UpperNode, made: NewInode): NewInode {
   if ((parent.mode & 0o2000) === 0) return made;
   const mode = made.type === 'dir' ? made.mode | 0o2000 : made.mode;

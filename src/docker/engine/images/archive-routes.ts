@@ -55,7 +55,10 @@ function namesOf(core: EngineCore, text: string): readonly string[] {
   return tags.length === 0 ? [text] : tags.map((tag) => `${text}:${tag}`);
 }
 
-/** An image requested by name is saved under that name; one requested by ID is saved unnamed. */
+/**
+ * Finds an image to save. An image requested by name is saved under that name; one requested by ID is saved
+ * unnamed.
+ */
 function findSaved(core: EngineCore, text: string): SavedImage | ApiError {
   const { images } = core.disk;
   const image = images.find(text);

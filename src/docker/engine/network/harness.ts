@@ -280,7 +280,7 @@ export class Lab implements Wakeable {
   }
 }
 
-/** A swarm network as the managers allocate it. */
+/** Creates a swarm network as the managers allocate it. */
 export function swarmNetwork(id: string, name: string, subnet: string, vni: number): Network {
   const gateway = subnet.replace(/\.0\/\d+$/, '.1');
   return {

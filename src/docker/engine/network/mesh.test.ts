@@ -7,7 +7,7 @@ const PORTS = [
   { Protocol: 'tcp', TargetPort: 80, PublishedPort: 8080, PublishMode: 'ingress' } as const,
 ];
 
-/** A three-node swarm; `web` runs on nodes 2 and 3, attached to ingress and `app`. */
+/** Creates a three-node swarm; `web` runs on nodes 2 and 3, attached to ingress and `app`. */
 function swarm() {
   const lab = new Lab(3);
   const ingress = swarmNetwork('ingressid', 'ingress', '10.0.0.0/24', 4096);

@@ -75,7 +75,10 @@ export function forMissingCommand(
     : undefined;
 }
 
-/** Decides whether a process that is about to fail continues as a placeholder, or is skipped. */
+/**
+ * Decides what happens to a process that is about to fail. Returns the app to replace with a placeholder,
+ * 'skip' to make the process print a note and exit with code 0, or undefined to let it fail.
+ */
 export function rescue(
   core: EngineCore,
   process: Process,

@@ -85,7 +85,7 @@ export function secretOf({ username, password }: Credentials): string {
   return sha256Hex(`${username}:${password}`);
 }
 
-/** A Docker ID has 4 to 30 characters, each a-z or 0-9. */
+/** Whether a name is a valid Docker ID: 4 to 30 characters, each a-z or 0-9. */
 export function isDockerId(name: string): boolean {
   return /^[a-z0-9]{4,30}$/.test(name);
 }

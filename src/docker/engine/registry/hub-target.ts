@@ -12,7 +12,7 @@ import type { Offered, PushSink, PushTarget } from './pusher';
 /** Latency of one request to the Hub. */
 const ANSWER_US = 140 * MILLISECOND_US;
 
-/** An account can write only to its own repositories. */
+/** Returns the reason that a push is denied, if any. An account can write only to its own repositories. */
 export function refusalOf(
   core: EngineCore,
   { path }: ImageReference,

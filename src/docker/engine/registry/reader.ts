@@ -172,7 +172,7 @@ function descriptorOf(value: unknown): Descriptor | undefined {
   return { digest, size: typeof size === 'number' ? size : 0 };
 }
 
-/** A third-party registry's response can have any type in any field. */
+/** Returns the value if it is a string. A third-party registry's response can have any type in any field. */
 function textOf(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }

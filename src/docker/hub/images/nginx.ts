@@ -290,7 +290,10 @@ function laterFiles(layer: LayerBuilder, { MINOR = '' }: Values): void {
   layer.program('/usr/bin/curl').program('/usr/bin/envsubst').dir('/docker-entrypoint.d');
 }
 
-/** The changes in nginxinc/nginx-unprivileged: port 8080, no `user` directive, and all writes go to /tmp. */
+/**
+ * Applies the changes in nginxinc/nginx-unprivileged: port 8080, no `user` directive, and all writes go to
+ * /tmp.
+ */
 export function unprivilegedFiles(layer: LayerBuilder): void {
   const paths = ['proxy', 'client_body', 'fastcgi', 'uwsgi', 'scgi'].map(
     (kind) => `    ${kind}_temp_path /tmp/${kind.replace('_body', '')}_temp;\n`,

@@ -119,7 +119,7 @@ RUN set -eux; \tapk add --no-cache \t\tca-certificates \t\ttzdata \t;
 `,
 };
 
-/** The interpreter: `python3`, which the simulator implements, or `python2`, which it doesn't. */
+/** Adds the interpreter to a layer: `python3`, which the simulator implements, or `python2`, which it doesn't. */
 function interpreter(layer: LayerBuilder, { MINOR: short = '' }: Values): void {
   const lib = `/usr/local/lib/python${short}`;
   const major = short[0]!;

@@ -92,7 +92,7 @@ function indexOf(bytes: Uint8Array, wanted: Uint8Array, from: number): number {
   return -1;
 }
 
-/** A delta consists of ranges copied from the base, and inserted bytes. */
+/** Applies a Git delta to its base. A delta consists of ranges copied from the base, and inserted bytes. */
 function applyDelta(base: Uint8Array, delta: Uint8Array): Uint8Array {
   let at = 0;
   // The delta starts with the sizes of the base and the result.

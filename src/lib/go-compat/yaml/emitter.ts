@@ -150,7 +150,7 @@ function isLetter(code: number): boolean {
   return /^\p{L}$/u.test(String.fromCodePoint(code));
 }
 
-/** The sort order of Go map keys in YAML: embedded numbers compare numerically. */
+/** Compares Go map keys for sorting in YAML. Embedded numbers compare numerically. */
 export function compareYamlKeys(one: string, other: string): number {
   let at = 0;
   while (at < one.length && one.charCodeAt(at) === other.charCodeAt(at)) at++;

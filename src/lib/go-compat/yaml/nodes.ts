@@ -210,7 +210,7 @@ export class YamlDocuments {
     this.scanner.next();
   }
 
-  /** A sequence whose dashes are at the same indentation as its key. */
+  /** Parses a sequence whose dashes are at the same indentation as its key. */
   private *indentless(): Iterable<YamlNode> {
     while (this.is('-')) {
       const { end } = this.scanner.next();

@@ -22,7 +22,7 @@ class Gap {
     }
   }
 
-  /** An escaped line break joins its lines without a space. */
+  /** Records an escaped line break, which joins its lines without a space. */
   escapedEnd(): void {
     this.isBroken = true;
   }

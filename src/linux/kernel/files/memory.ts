@@ -176,7 +176,7 @@ export class MemoryFileSystem implements FileSystem {
     return node;
   }
 
-  /** A removed directory accepts no new entries. */
+  /** Returns the directory to add an entry to. Throws if the directory has been removed. */
   private writableDirectory(dir: Inode): MemoryInode {
     const node = dir as MemoryInode;
     if (!node.parent) throw new SysError('ENOENT');
@@ -316,7 +316,7 @@ export class MemoryFileSystem implements FileSystem {
     this.touch(node);
   }
 
-  /** An unlinked file no longer counts toward disk usage. */
+  /** Adds a file's growth to the disk usage, unless the file has been unlinked. */
   private grow(node: MemoryInode, bytes: number, reserved: number): void {
     if (node.nlink > 0) this.take(bytes, reserved);
   }

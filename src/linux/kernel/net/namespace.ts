@@ -125,7 +125,9 @@ export class NetNamespace implements NetworkNamespace {
     return this.nextIndex++;
   }
 
-  /** An interface that moves into this namespace keeps its index, unless that is taken. */
+  /**
+   * Chooses the index of an interface that moves into this namespace: its current index, unless that is taken.
+   */
   keepIndex(index: number): number {
     return this.interfaces.has(index) ? this.takeIndex() : index;
   }

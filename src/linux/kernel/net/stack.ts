@@ -78,7 +78,7 @@ function recordsFor(ns: NetNamespace, type: ResolveRequest['type']): readonly Re
   return ['A'];
 }
 
-/** A numeric address resolves to itself. */
+/** Resolves a numeric address to itself. Returns undefined for any other name. */
 function numericAddress(name: string): string | undefined {
   if (parseAddress(name) !== undefined) return name;
   const value = parseAddress6(name);

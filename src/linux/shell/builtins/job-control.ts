@@ -70,7 +70,7 @@ function* jobs(sh: Shell, argv: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** The job that `fg` or `bg` refers to, or undefined after printing an error. */
+/** Finds the job that `fg` or `bg` refers to, or undefined after printing an error. */
 function* pickJob(sh: Shell, spec: string | undefined): Sys<Job | undefined> {
   if (!sh.has('monitor') && sh.isBash) {
     yield* sh.complain('no job control');
@@ -174,7 +174,7 @@ function* waitAll(sh: Shell): Sys<number> {
   return 0;
 }
 
-/** A wait that a trapped signal can interrupt, giving status 128 plus the signal number. */
+/** Runs a wait that a trapped signal can interrupt. If one does, the status is 128 plus the signal number. */
 function* interruptible(
   sh: Shell,
   work: Sys<number>,
@@ -310,7 +310,7 @@ function* listSignals(sh: Shell, args: readonly string[]): Sys<number> {
   return status;
 }
 
-/** The output of `kill -l` for one number or name; undefined after printing an error. */
+/** Returns the output of `kill -l` for one number or name; undefined after printing an error. */
 function* listedSignal(sh: Shell, arg: string): Sys<string | undefined> {
   if (/^[0-9]+$/.test(arg)) {
     const given = Number(arg);

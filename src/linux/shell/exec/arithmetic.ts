@@ -509,7 +509,8 @@ export class UnboundInArithmetic extends Error {
 }
 
 /**
- * The next `$RANDOM` in bash 5.1 and later: a Park-Miller random number, with its upper and lower 16 bits XORed.
+ * Generates the next `$RANDOM` in bash 5.1 and later: a Park-Miller random number, with its upper and lower 16
+ * bits XORed.
  */
 function bashRandom(sh: Shell): number {
   const last = sh.randomState % 0x7fffffff || 123459876;

@@ -201,7 +201,7 @@ function* dockerCandidates(
   }));
 }
 
-/** The commands that `chaos help` lists. */
+/** Returns the commands that `chaos help` lists. */
 function* chaosCandidates(text: string): Sys<Candidate[]> {
   const names = (yield* sys.chaos('help')).text.match(/^ {2}[a-z-]+/gm) ?? [];
   return names

@@ -21,7 +21,7 @@ export function exportFunction(sh: Shell, name: string, on: boolean): void {
   } else sh.vars.unset(variableOf(name));
 }
 
-/** An exported function stays exported when it is redefined. */
+/** Updates an exported function's environment variable after the function is redefined or removed. */
 export function noteFunction(sh: Shell, name: string): void {
   if (sh.vars.raw(variableOf(name))) exportFunction(sh, name, sh.functions.has(name));
 }

@@ -211,7 +211,7 @@ export function* mournJob(sh: Shell, job: Job): Sys<void> {
   yield* sh.stderr(`${sh.prefix(undefined)}${pid} ${text.padEnd(23)} ${job.text}\n`);
 }
 
-/** A bash script reports background jobs killed by a signal, except for INT, TERM and PIPE. */
+/** Reports background jobs killed by a signal other than INT, TERM or PIPE, as bash does in a script. */
 export function* mournBackground(sh: Shell): Sys<void> {
   if (!sh.isBash || sh.interactive) return;
   for (const job of sh.jobs) {

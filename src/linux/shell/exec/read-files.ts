@@ -14,7 +14,7 @@ export function* readScript(path: string): Sys<string | undefined | SysError> {
   });
 }
 
-/** The fields of each line of /etc/passwd; empty if it cannot be read. */
+/** Reads the fields of each line of /etc/passwd; empty if it cannot be read. */
 export function* passwdRows(): Sys<readonly (readonly string[])[]> {
   const text = yield* sys.attempt(sys.readText('/etc/passwd'));
   return text instanceof SysError ? [] : text.split('\n').map((line) => line.split(':'));

@@ -244,7 +244,7 @@ function* importBash(sh: Shell, env: Readonly<Record<string, string>>): Sys<void
   sh.randomState = (sh.ownPid * 7919 + sh.secondsBase) >>> 0;
 }
 
-/** The user's shell from /etc/passwd, which bash uses if SHELL is not set. */
+/** Looks up the user's shell from /etc/passwd, which bash uses if SHELL is not set. */
 function* loginShell(): Sys<string> {
   const { uid } = yield* sys.getuid();
   const own = (yield* passwdRows()).find((fields) => fields[2] === String(uid) && fields[6]);

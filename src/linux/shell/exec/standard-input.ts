@@ -1,6 +1,6 @@
 /**
- * Reads shell commands from a pipe, line by line and byte by byte, so that the commands can continue reading
- * from the same position (`echo cmd | sh`).
+ * Reads shell commands from a pipe (`echo cmd | sh`). The shell reads one byte at a time and stops at the end
+ * of each line, so that a command that reads stdin gets the rest of the input.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';

@@ -109,7 +109,7 @@ export class Lexer {
     return new Lexer(text, this.dialect, 0, line, aliases, this.parseNested, true, this.nesting);
   }
 
-  /** A lexer for the same text starting at `at`, without aliases. */
+  /** Creates a lexer for the same text starting at `at`, without aliases. */
   from(at: number): Lexer {
     const line = this.lineAt(at);
     return new Lexer(

@@ -9,7 +9,7 @@ import type { WordMode } from './word-reader';
 
 const SPECIAL = '@*#?$!-';
 
-/** The name after a `$` without braces; undefined if there is none. */
+/** Reads the name after a `$` without braces; undefined if there is none. */
 export function readSpecialParameter(src: string, at: number): string | undefined {
   const ch = src[at];
   if (ch === undefined) return undefined;

@@ -37,7 +37,7 @@ export interface Plan {
   readonly batches: { argv: readonly string[]; paths: string[] }[];
 }
 
-/** A test that needs no system call. */
+/** Creates a test that needs no system call. */
 function plainTest(test: (item: Item) => boolean): Test {
   // eslint-disable-next-line require-yield -- a Test must be a generator, even without system calls
   return function* (item) {

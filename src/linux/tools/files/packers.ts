@@ -91,7 +91,7 @@ function* complain({ tool, flags }: Work, text: string, status: number): Sys<voi
   if (tool.status !== 1) tool.status = status;
 }
 
-/** The output path; undefined for stdout, or false after printing an error. */
+/** Returns the output path; undefined for stdout, or false after printing an error. */
 function* targetOf(work: Work, path: string): Sys<string | undefined | false> {
   const { packer, flags, unpacks, tool } = work;
   if (path === '-' || flags.has('c') || flags.has('t')) return undefined;

@@ -139,7 +139,7 @@ function longLine(tool: Context, m: Member): string {
   return `${letter}${permissionText(m.mode)} ${cells} ${time} ${m.name}${link}\n`;
 }
 
-/** The archive members that were requested by name, or all members if no names were given. */
+/** Selects the archive members that were requested by name, or all members if no names were given. */
 function* chosen(job: Job, wanted: readonly string[]): Sys<Member[]> {
   const found = new Set<string>();
   const fits = (m: Member) => {

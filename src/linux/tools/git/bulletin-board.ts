@@ -1,6 +1,7 @@
 /**
- * The later branches of the bulletin board lesson: a database, a health check, a proxy, metrics. The programs
- * are our own, and PostgreSQL replaces the lesson's SQL Server; names and ports match the lesson.
+ * The Git branches for the later steps of the bulletin board lesson, which add a database, a health check, a
+ * proxy and metrics. The programs are our own, and PostgreSQL replaces the lesson's SQL Server; names and
+ * ports match the lesson.
  */
 import { note } from './go-lessons';
 

@@ -6,7 +6,7 @@ import type { Repository } from './repository';
 /** Extracts the Unix time from `Name <mail> seconds zone`. */
 export const secondsOf = (person: string): number => Number(/> (\d+)/.exec(person)?.[1] ?? 0);
 
-/** A commit and all its ancestors. */
+/** Collects a commit and all its ancestors. */
 export function* ancestors(repo: Repository, id: string): Sys<Map<string, Commit>> {
   const seen = new Map<string, Commit>();
   const open = [id];
@@ -28,7 +28,7 @@ export function* countApart(repo: Repository, a: string, b: string): Sys<[number
   return [alone(left, right), alone(right, left)];
 }
 
-/** The newest common ancestor that is not an ancestor of another common ancestor. */
+/** Finds the newest common ancestor that is not an ancestor of another common ancestor. */
 export function* mergeBase(repo: Repository, a: string, b: string): Sys<string | undefined> {
   const left = yield* ancestors(repo, a);
   const right = yield* ancestors(repo, b);

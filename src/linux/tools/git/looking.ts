@@ -35,7 +35,7 @@ import {
 import { commitNamed, moves, resolveRevision } from './revisions';
 import { changesOf, filesNow, isChosen, lookAt, type Change } from './work-tree';
 
-/** The ref decorations shown in parentheses after each commit. */
+/** Returns the ref decorations shown in parentheses after each commit. */
 function* namesOf(repo: Repository): Sys<Map<string, string[]>> {
   const names = new Map<string, string[]>();
   const add = (id: string | undefined, name: string) => {

@@ -40,7 +40,7 @@ export function* openRepository(tool: Context): Sys<Repository> {
   return found ?? (yield* fatal(tool, NO_REPOSITORY));
 }
 
-/** A file's contents, with surrounding whitespace trimmed. */
+/** Reads a file's contents, with surrounding whitespace trimmed. */
 export function* readLine(path: string): Sys<string | undefined> {
   const text = yield* sys.attempt(sys.readText(path));
   return text instanceof SysError ? undefined : text.trim();
@@ -110,7 +110,7 @@ function typedSettings(args: readonly string[]): Setting[] {
 
 // --- references
 
-/** The branch that is checked out, though it may have no commit yet; undefined for a detached HEAD. */
+/** Returns the branch that is checked out, though it may have no commit yet; undefined for a detached HEAD. */
 export function* currentBranch(repo: Repository): Sys<string | undefined> {
   const head = yield* readLine(`${repo.gitDir}/HEAD`);
   return /^ref: refs\/heads\/(.*)$/.exec(head ?? '')?.[1];
@@ -153,7 +153,7 @@ export function* noteMove(
   yield* sys.close(fd);
 }
 
-/** The sorted ref names under a directory: `refs/heads` gives `main` and `feature/x`. */
+/** Lists the sorted ref names under a directory: `refs/heads` gives `main` and `feature/x`. */
 export function* refsBelow(repo: Repository, folder: string): Sys<string[]> {
   const names: string[] = [];
   const open = [''];

@@ -36,8 +36,8 @@ const modeOf = (stat: FileStat) =>
   stat.type === 'symlink' ? '120000' : stat.mode & 0o100 ? '100755' : '100644';
 
 /**
- * The index entry that a file would have if it were staged; undefined if the file is missing. The file is
- * read only if it may have changed.
+ * Computes the index entry that a file would have if it were staged; undefined if the file is missing. The
+ * file is read only if it may have changed.
  */
 export function* lookAt(repo: Repository, path: string, known?: Staged): Sys<Staged | undefined> {
   const stat = yield* statOrNone(inTop(repo, path), false);
@@ -174,7 +174,7 @@ export function changesOf(from: Files, to: Files): Change[] {
   });
 }
 
-/** The current working tree state of the tracked files. */
+/** Reads the current working tree state of the tracked files. */
 export function* filesNow(repo: Repository, index: Index): Sys<Map<string, Staged>> {
   const files = new Map<string, Staged>();
   for (const [path, entry] of index) {

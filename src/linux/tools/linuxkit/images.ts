@@ -78,7 +78,7 @@ export function* imageSource(image: string, withDocker: boolean): Sys<ImageSourc
   return { config: pulled.Config, entries };
 }
 
-/** The image's flattened layers, taken from a container that is never started. */
+/** Returns the image's flattened layers, taken from a container that is never started. */
 function* filesOf(name: string): Sys<ReadEntry[]> {
   const made = yield* ask(
     jsonRequest('POST', '/containers/create', { Image: name, Cmd: ['/dev/null'] }),

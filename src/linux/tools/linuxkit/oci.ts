@@ -67,7 +67,10 @@ function capabilitiesOf(asked: readonly string[]) {
     : { bounding, effective, inheritable: bounding, permitted: bounding };
 }
 
-/** A container gets its own PID and mount namespaces, and shares the rest with the host by default. */
+/**
+ * Lists a container's namespaces. By default, it gets its own PID and mount namespaces, and shares the rest
+ * with the host.
+ */
 function namespacesOf({ net = 'host', ipc = 'host', uts = 'host', pid = 'new' }: Settings) {
   const asked = Object.entries({
     network: net === 'none' ? 'new' : net,

@@ -181,7 +181,7 @@ class Make {
     }
   }
 
-  /** The environment for recipes: inherited variables, with the makefile's overrides, plus its exports. */
+  /** Builds the environment for recipes: inherited variables, with the makefile's overrides, plus its exports. */
   private *environment(): Sys<Record<string, string>> {
     const env: Record<string, string> = { ...this.tool.env };
     const { variables } = this;

@@ -17,7 +17,7 @@ export function* lookup(
   return result instanceof SysError ? undefined : result;
 }
 
-/** The first name that a reverse lookup gives. */
+/** Returns the first name that a reverse lookup gives. */
 export function* nameOf(address: string): Sys<string | undefined> {
   const found = yield* sys.attempt(sys.resolve(address, 'PTR'));
   return found instanceof SysError ? undefined : found.addresses[0];

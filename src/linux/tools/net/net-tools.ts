@@ -89,7 +89,10 @@ function interfaceText(i: Interface): string {
   return `${head}\n${lines.map((line) => `          ${line}\n`).join('')}\n`;
 }
 
-/** The net-tools format. Packets are not counted: the network is simulated connection by connection. */
+/**
+ * Formats an interface as net-tools does. Packets are not counted: the network is simulated connection by
+ * connection.
+ */
 function gnuInterfaceText(i: Interface): string {
   const isLoopback = i.kind === 'loopback';
   const bits: readonly [boolean, number, string][] = [

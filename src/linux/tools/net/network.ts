@@ -50,7 +50,7 @@ function pingSummary(tool: Context, host: string, state: PingState, totalUs: num
   return `\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} received, ${state.errors > 0 ? `+${state.errors} errors, ` : ''}${loss}% packet loss, time ${Math.floor(totalUs / 1000)}ms\n${line}${pipe}`;
 }
 
-/** The host's first address in the requested family. */
+/** Returns the host's first address in the requested family. */
 function* pingTarget(host: string, flags: ReadonlySet<string>): Sys<string> {
   const { addresses } = yield* sys.resolve(
     host,
@@ -183,7 +183,7 @@ function* isRouted(address: string): Sys<boolean> {
   return isOwn || /^127\.|:/.test(address) || routeFor(info, address) !== undefined;
 }
 
-/** The ping loop, which a signal interrupts. */
+/** Runs the ping loop, which a signal interrupts. */
 function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
   while (state.sent < plan.count && (yield* sys.clock()).monotonicUs < plan.limit) {
     const at = (yield* sys.clock()).monotonicUs;
@@ -237,7 +237,7 @@ function replyText(
   return `${plan.bytes + 8} bytes from ${name}: ${seq} ttl=${reply.ttl} time=${time} ms\n`;
 }
 
-/** The first name on the /etc/hosts line that contains the hostname. */
+/** Returns the first name on the /etc/hosts line that contains the hostname. */
 function* fullName(nodename: string): Sys<string> {
   const found = yield* sys.attempt(sys.readText('/etc/hosts'));
   const text = found instanceof SysError ? '' : found;

@@ -54,7 +54,7 @@ function* splitWords(tool: Context, text: string): Sys<string[]> {
   return words;
 }
 
-/** The arguments with `-S` expanded in place, since a `#!` line passes them all as one. */
+/** Returns the arguments with `-S` expanded in place, since a `#!` line passes them all as one. */
 function* splitArguments(tool: Context): Sys<readonly string[]> {
   const args = [...tool.args];
   for (let i = 0; i < args.length; i++) {

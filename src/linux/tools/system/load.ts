@@ -38,7 +38,7 @@ function* runUptime(tool: Context): Sys<number> {
   return 0;
 }
 
-/** The output of `uptime`, which `w` also prints above its table. */
+/** Formats the output of `uptime`, which `w` also prints above its table. */
 export function* uptimeLine(busybox: boolean): Sys<string> {
   const { unixUs, monotonicUs } = yield* sys.clock();
   const up = Number((yield* readProc('/proc/uptime')).split(' ')[0] || monotonicUs / 1e6);

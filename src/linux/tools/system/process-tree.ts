@@ -69,7 +69,7 @@ interface Held {
   readonly path: string;
 }
 
-/** The processes' open files, read from /proc. */
+/** Returns the processes' open files, read from /proc. */
 function* openFiles(rows: readonly Row[]): Sys<Held[]> {
   const held: Held[] = [];
   for (const row of rows) {

@@ -10,7 +10,7 @@ function* readOr(path: string): Sys<string> {
   return result instanceof SysError ? '' : result;
 }
 
-/** The CPU time breakdown. All time is either user or idle. */
+/** Formats the CPU time breakdown. All time is either user or idle. */
 function* cpuShares(list: readonly Row[], m: Machine): Sys<string> {
   const cpus = (yield* readOr('/proc/cpuinfo')).match(/^processor/gm)?.length ?? 1;
   const busy = list.reduce((sum, r) => sum + percentCpu(r, m), 0);

@@ -16,7 +16,7 @@ const CHANGE = /,M(\d+)\.(\d)\.(\d)(?:\/(-?\d+))?/g;
 const DEFAULT_DST_RULES = ',M3.2.0,M11.1.0';
 const HOUR_US = 3_600_000_000;
 
-/** The active zone in POSIX form: the last line of its zone file, or TZ itself. */
+/** Returns the active zone in POSIX form: the last line of its zone file, or TZ itself. */
 export function* zoneRule(tz: string | undefined): Sys<string | undefined> {
   const name = tz?.replace(/^:/, '') ?? '/etc/localtime';
   const path = name.startsWith('/') ? name : `/usr/share/zoneinfo/${name}`;

@@ -91,7 +91,7 @@ const ENGINE = [
   '  |/ |   |-----------I_____I [][] []  D   |=======|__ ',
 ];
 
-/** A train crosses the screen; ^C does not stop it. */
+/** Runs `sl`, which moves a train across the screen. ^C does not stop it. */
 function* runSl(tool: Context): Sys<number> {
   if (!(yield* sys.isatty(1))) return yield* tool.notSimulated('without a terminal');
   const { cols, rows } = yield* sys.winsize(1);

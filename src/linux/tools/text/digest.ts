@@ -34,7 +34,7 @@ const SHA3: Readonly<Record<string, Hash>> = wordTable({
   512: sha3_512,
 });
 
-/** The hash function, with the digest length requested by `-l` or `-a`. */
+/** Returns the hash function, with the digest length requested by `-l` or `-a`. */
 function* hashFor(tool: Context, { values }: Options): Sys<Hash> {
   const bits = values.get('a') ?? values.get('l');
   const plain = HASHES[tool.tool.name]!;

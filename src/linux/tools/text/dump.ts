@@ -128,7 +128,7 @@ function odLine(format: Format, bytes: Uint8Array, cellsWide: number, perByte: n
   return `${out.padEnd((cellsWide / format.size) * width)}  >${printable(bytes)}<`;
 }
 
-/** The formats requested with -t or the traditional single-letter options. */
+/** Parses the formats requested with -t or the traditional single-letter options. */
 function* odFormats(tool: Context, all: Options['all']): Sys<Format[]> {
   const old: Record<string, string> = {
     a: 'a',
@@ -255,7 +255,7 @@ function hexdumpLine(kind: string, part: Uint8Array): string {
   }
 }
 
-/** The formats from `-e` and from the lines of the `-f` files. */
+/** Returns the formats from `-e` and from the lines of the `-f` files. */
 function* formatsOf(tool: Context, all: Options['all']): Sys<string[]> {
   const out: string[] = [];
   for (const [name, value] of all) {

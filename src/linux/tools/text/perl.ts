@@ -71,7 +71,7 @@ function* readOptions(tool: Context): Sys<Options> {
 
 const CLOSING: Readonly<Record<string, string>> = { '{': '}', '(': ')', '[': ']', '<': '>' };
 
-/** The text up to the closing delimiter; undefined if it is unterminated. */
+/** Reads the text up to the closing delimiter; undefined if it is unterminated. */
 function part(code: string, at: number, open: string): readonly [string, number] | undefined {
   const close = CLOSING[open] ?? open;
   let depth = 0;
@@ -83,7 +83,7 @@ function part(code: string, at: number, open: string): readonly [string, number]
   return undefined;
 }
 
-/** The two delimited parts after `s`, `y` or `tr`, and what follows them. */
+/** Reads the two delimited parts after `s`, `y` or `tr`, and what follows them. */
 function twoParts(code: string, at: number) {
   const open = code[at]!;
   const first = part(code, at + 1, open);

@@ -168,7 +168,7 @@ function* checkOrder(
   return 0;
 }
 
-/** The lines of each file. */
+/** Reads the lines of each file. */
 function* readTables(tool: Context, paths: readonly string[], end: string): Sys<string[][]> {
   const tables: string[][] = [];
   for (const path of paths) {

@@ -83,7 +83,7 @@ export class DemoPlayer {
     this.end(STOPPED, 'Stopped.');
   }
 
-  /** The demo's output since the last call, for the page; undefined if there is none. */
+  /** Takes the demo's output since the last call, for the page; undefined if there is none. */
   takeNews(): DemoRecord | undefined {
     if (this.news.length === 0) return undefined;
     const { news: lines, name, exitCode } = this;

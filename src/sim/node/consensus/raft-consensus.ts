@@ -581,7 +581,7 @@ export class RaftConsensus implements Consensus, Wakeable {
   }
 }
 
-/** A random positive 63-bit number, in hexadecimal as the daemon's log prints it. */
+/** Generates a random positive 63-bit number, in hexadecimal as the daemon's log prints it. */
 export function newRaftId(runtime: Runtime): string {
   const random = runtime.random('consensus');
   const high = random.uint32() & 0x7fffffff;

@@ -4,7 +4,7 @@ import { parseRamSize } from '../../../lib/go-compat';
 import { parseCidr } from '../../../linux/kernel';
 import { LOG_LEVELS } from '../journal';
 
-/** The checks of `dockerd --validate` and of a reload (moby `config.Validate`). */
+/** Yields an error for each invalid setting, for `dockerd --validate` and reloads (moby `config.Validate`). */
 export function* settingsErrors(settings: DaemonSettings): Generator<string, void> {
   const { 'log-level': level, 'log-format': format, mtu = 0 } = settings;
   if (level && !LOG_LEVELS.includes(level.toLowerCase())) yield `invalid logging level: ${level}`;

@@ -109,8 +109,9 @@ versions in apk list and apk search; Running a database server installed from a 
 
 node: A development server's proxy to a target that isn't an HTTP URL; Calling mutating array
 methods on objects that aren't arrays; cluster; dgram; domain; Hot reloading and the allowed-hosts
-check; http2; inspector; node --help; node --inspect (no debugger can attach); punycode; repl;
-sqlite; tls; trace_events; Type checking in tsc; v8; wasi; Writing declaration files in tsc
+check in the Vite and react-scripts dev servers; http2; inspector; node --help; node --inspect (no
+debugger can attach); punycode; repl; sqlite; tls; trace_events; Type checking in tsc; v8; wasi;
+Writing declaration files in tsc
 
 npm: access; adduser; bugs; deprecate; diff; dist-tag; docs; doctor; edit; explain; explore;
 find-dupes; get; help; hook; init in package managers other than npm, except for yarn init -y;
@@ -301,11 +302,12 @@ running process (-p); cowsay with animals other than the default cow; cpio -p; c
 and host without a name to look up; dockerd --help; dpkg queries about the packages of the base
 system; drill queries other than address lookups; fallocate with an offset past the end of the
 file; file -i; httping with HTTPS; iptables rules in tables other than filter; journalctl -k;
-journalctl with match arguments; ldd for anything but one Go program; linuxkit build pulling an
-image when the node already has a locally built image of the same name; linuxkit build with a URL;
-linuxkit build with some configuration keys; linuxkit commands other than build, and booting the
-result; linuxkit without a running Docker engine; Listing units by running systemctl without a
-command; lsns for a single namespace; mknod for block devices; mountpoint -x; perl script files,
-and one-liners that do more than substitute, transliterate, select or print lines; sed scripts
-that use the e command; sl without a terminal; sysctl -p; xz --list; zsh syntax
+journalctl with match arguments; ldd with several files, or with a file other than a compiled Go
+program; linuxkit build pulling an image when the node already has a locally built image of the
+same name; linuxkit build with a URL; linuxkit build with some configuration keys; linuxkit
+commands other than build, and booting the result; linuxkit without a running Docker engine;
+Listing units by running systemctl without a command; lsns for a single namespace; mknod for block
+devices; mountpoint -x; perl script files, and one-liners that do more than substitute,
+transliterate, select or print lines; sed scripts that use the e command; sl without a terminal;
+sysctl -p; xz --list; zsh syntax
 `;

@@ -175,7 +175,7 @@ export class Connection implements Waiter, Wakeable, ApiSink {
     else if (this.early.length > 0) call.receive(this.early);
   }
 
-  /** The server itself answers a malformed request, then closes the connection. */
+  /** Answers a malformed request with an error, then closes the connection. */
   private refuse(text: string): void {
     const head = 'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\n';
     this.outgoing.push(encodeUtf8(`${head}Connection: close\r\n\r\n${text}`));

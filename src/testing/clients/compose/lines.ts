@@ -287,7 +287,10 @@ const NEVER =
 const wordsOf = (text: string): Line =>
   [...text.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word!);
 
-/** A command's arguments as the client receives them, without the program name. */
+/**
+ * Generates a random Compose command for a project with these services. Returns its arguments, without the
+ * program name.
+ */
 export function composeLine(random: RandomStream, services: readonly string[]): Line {
   const before = random.chance(1, 8) ? wordsOf(random.pick(BEFORE)) : [];
   const anyone = () => random.pick([...services, 'nosuch', 'web', 'job']);

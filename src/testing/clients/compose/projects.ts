@@ -121,7 +121,7 @@ function changed(random: RandomStream, services: Services): Services {
   return withNeeded(random, { ...services, [one]: random.pick(SERVICES[one]!) });
 }
 
-/** The files of a project; `changed.yaml` is the edited version of `compose.yaml`. */
+/** Generates the files of a random Compose project. `changed.yaml` is an edited version of `compose.yaml`. */
 export function projectOf(random: RandomStream): Readonly<Record<string, string>> {
   const names = random.shuffle(SERVICE_NAMES).slice(0, random.between(1, 3));
   const picked = Object.fromEntries(names.map((name) => [name, random.pick(SERVICES[name]!)]));

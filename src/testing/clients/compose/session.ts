@@ -62,7 +62,7 @@ function isDrawn({ exit, stderr }: Answer): boolean {
   return begun('Removing').some(({ name }) => recreated.some((other) => other.name === name));
 }
 
-/** The commands to run, each a program and its arguments. */
+/** Generates a random sequence of commands, each a program and its arguments. */
 function linesOf(random: RandomStream, services: readonly string[]): (readonly string[])[] {
   const lines = Array.from({ length: SESSION }, (_, at) => {
     if (at === 0 && random.chance(3, 4)) return ['docker-compose', 'up', '-d'];

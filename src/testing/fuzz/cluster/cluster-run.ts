@@ -155,7 +155,8 @@ export class ClusterRun {
   }
 
   /**
-   * A node that crashed from an internal simulator error is a violation, even though the others keep running.
+   * Reports a violation if a node crashed from an internal simulator error, even though the others keep
+   * running.
    */
   private checkFaults(): void {
     const [first] = takeFaults().faults;

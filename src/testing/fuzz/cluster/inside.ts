@@ -108,7 +108,7 @@ export function leaderOf(cluster: InlineCluster): (ManagerInside & { name: strin
   return best;
 }
 
-/** An entry as text for comparison: two entries with the same text are the same command. */
+/** Formats an entry as text for comparison: two entries with the same text are the same command. */
 export function entryText(entry: Entry): string {
   const data = entry.data as
     | {

@@ -290,7 +290,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
 ];
 
-/** A deliberately broken store transaction that accepts updates without checking the object's version. */
+/** Creates a deliberately broken store transaction that accepts updates without checking the object's version. */
 function blindView(tx: Bag): unknown {
   const view = Object.create(tx) as Bag;
   view['update'] = (table: string, object: { ID: string; Version: { Index: number } }) => {

@@ -24,8 +24,8 @@ const FLAGS = '01234567xgLKSVD\u0000';
 const pick = <T>(random: RandomStream, list: readonly T[]): T => list[random.below(list.length)]!;
 
 /**
- * A random file tree. With `plain`, it omits the names that mark whiteouts in an archive, since those cannot
- * appear in a layer.
+ * Generates a random file tree. With `plain`, it omits the names that mark whiteouts in an archive, since
+ * those cannot appear in a layer.
  */
 export function randomTree(random: RandomStream, plain = false, depth = 0): LayerNode {
   const own = {
@@ -67,7 +67,7 @@ export function bytesOf(random: RandomStream, length: number): Uint8Array {
   return Uint8Array.from({ length }, () => random.below(256));
 }
 
-/** A tar with entries that a well-behaved program would not write. */
+/** Generates a tar with entries that a well-behaved program would not write. */
 export function hostileTar(random: RandomStream): Uint8Array {
   const parts: Uint8Array[] = [];
   const entries = random.below(6);

@@ -7,7 +7,7 @@ import { bytesOf } from './archives';
 type Inode = FileSystem['root'];
 const NAMES = ['a', 'b', 'dir', 'c', 'ü'];
 
-/** A random directory in the filesystem. */
+/** Picks a random directory in the filesystem. */
 function someDir(random: RandomStream, fs: UnionFs): Inode {
   let at: Inode = fs.root;
   for (let i = random.below(3); i > 0; i--) {

@@ -145,8 +145,8 @@ export class Normaliser {
     }
   }
   /**
-   * The text with placeholders. Unless blank is set, the replaced values are recorded in this.seen as [kind,
-   * value].
+   * Returns the text with placeholders. Unless blank is set, the replaced values are recorded in this.seen as
+   * [kind, value].
    */
   text(raw, step, blank = false) {
     const f = new Set([...this.flags, ...(step.normalise || [])]);

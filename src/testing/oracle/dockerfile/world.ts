@@ -152,7 +152,7 @@ export class DockerfileWorld {
   }
 }
 
-/** A small archive of plain files. */
+/** Creates a small archive of plain files. */
 function tarOf(files: Readonly<Record<string, string>>): Uint8Array {
   const parts: Buffer[] = [];
   for (const [name, text] of Object.entries(files)) {

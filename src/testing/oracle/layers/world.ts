@@ -69,7 +69,7 @@ export function archiveOf(entries: readonly Partial<RecordedEntry>[]): Uint8Arra
   return layersLab.writeTar(named.map(tarEntry));
 }
 
-/** The context of a build as one archive, parents before children. */
+/** Builds the context of a build as one archive, parents before children. */
 function contextArchive(dockerfile: string, context: Context): Uint8Array {
   const folders = new Set<string>();
   const entries: TarEntry[] = [tarEntry({ name: 'Dockerfile', content: dockerfile })];

@@ -188,7 +188,7 @@ function nodeLost(way: FailureMode): Scenario {
   };
 }
 
-/** The gossip messages sent over the given number of seconds. */
+/** Runs the cluster for the given number of seconds and returns the gossip messages sent in that time. */
 function listen(world: World, seconds: number): Flight[] {
   const heard: Flight[] = [];
   const end = world.seconds + seconds;

@@ -54,7 +54,7 @@ export class World {
     readonly nodes: readonly string[],
   ) {}
 
-  /** A swarm with the given numbers of managers and workers, with the images pulled. */
+  /** Creates a swarm with the given numbers of managers and workers, with the images pulled. */
   static form(seed: number, managers: number, workers: number): World {
     const world = World.machines(seed, managers + workers, managers);
     const { cluster, nodes } = world;

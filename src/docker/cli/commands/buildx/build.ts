@@ -231,7 +231,10 @@ function attestOf(type: string, value: string): string[] {
   return [`type=${type},${['false', '0'].includes(value) ? 'disabled=true' : value}`];
 }
 
-/** A variable given without a value takes its value from the client's environment, if it is set there. */
+/**
+ * Parses `NAME=VALUE` items. A variable given without a value takes its value from the client's environment,
+ * if it is set there.
+ */
 function pairs(
   items: readonly string[],
   env?: Readonly<Record<string, string>>,

@@ -160,8 +160,8 @@ export class Session {
 }
 
 /**
- * The headers that request a connection upgrade, including the client's terminal size for the process being
- * started.
+ * Builds the headers that request a connection upgrade, including the client's terminal size for the process
+ * being started.
  */
 function* upgradeHeaders({ tty }: SessionOptions): Sys<Record<string, string>> {
   if (!tty || !(yield* sys.isatty(1))) return UPGRADE;
@@ -223,7 +223,7 @@ export function* waitedCode(fd: number): Sys<number> {
   return answer.StatusCode ?? 0;
 }
 
-/** The exit code of an exec that has ended. */
+/** Fetches the exit code of an exec that has ended. */
 export function* execCode(id: string): Sys<number> {
   const details = yield* fetchJson<{ ExitCode: number | null }>('GET', `/exec/${id}/json`);
   return details.ExitCode ?? 0;

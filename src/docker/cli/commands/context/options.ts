@@ -131,7 +131,7 @@ function checkHost(host: string): void {
     );
 }
 
-/** The endpoint of another context, which may be "default". */
+/** Looks up the endpoint of another context, which may be "default". */
 function* endpointOf(c: Invocation, name: string): Sys<EndpointMeta> {
   if (name === 'default') {
     const { host, skipTlsVerify } = yield* defaultEndpoint(c.client.flags, c.env);

@@ -291,8 +291,8 @@ export function buildQuery(
 }
 
 /**
- * A build argument given without a value takes its value from the client's environment, or null if it is not
- * set there.
+ * Parses `--build-arg` values. A build argument given without a value takes its value from the client's
+ * environment, or null if it is not set there.
  */
 function buildArguments(
   items: readonly string[],

@@ -91,8 +91,8 @@ function* realPath(path: string, what: string): Sys<string> {
 }
 
 /**
- * The directory's `.dockerignore` patterns, adjusted so that the builder still gets the Dockerfile and the
- * ignore file.
+ * Reads the directory's `.dockerignore` patterns, adjusted so that the builder still gets the Dockerfile and
+ * the ignore file.
  */
 export function* readIgnored(context: FolderContext, dockerfileInside: boolean): Sys<IgnoreRules> {
   let patterns: string[] = [];

@@ -28,7 +28,7 @@ export function* readFiles(names: readonly string[]): Sys<ComposeFile[]> {
   return files;
 }
 
-/** The variables of every `env_file`, by path. */
+/** Reads the variables of every `env_file`, by path. */
 export function* readEnvFiles(compose: Compose, env: Env): Sys<EnvFiles> {
   const files = new Map<string, readonly string[]>();
   for (const service of Object.values(compose.services))

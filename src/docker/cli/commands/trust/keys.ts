@@ -29,7 +29,7 @@ export function signerNameFlaw(what: string, name: string): string | undefined {
   return `${what} name ${goQuote(name)} ${rule} after the first character`;
 }
 
-/** A key's ID is the digest of its public key as serialized by The Update Framework. */
+/** Computes a key's ID: the digest of its public key as serialized by The Update Framework. */
 function keyId(key: PrivateKey): string {
   const value = `{"private":null,"public":"${toBase64(publicInfo(key))}"}`;
   const type = key.kind === 'ec' ? 'ecdsa' : 'rsa';

@@ -281,8 +281,8 @@ function* killAll(project: string, services: readonly string[]): Sys<void> {
 }
 
 /**
- * A progress writer whose output is interleaved with the container logs. On a terminal, each event gets its
- * own line.
+ * Creates a progress writer whose output is interleaved with the container logs. On a terminal, each event
+ * gets its own line.
  */
 function* writerBeside(session: Session, printer: LogPrinter): Sys<Writer> {
   const { mode, fd, colors } = session.progress;

@@ -20,7 +20,7 @@ export function containerName(
   return service.container_name || [project.name, service.name, number].join(session.separator);
 }
 
-/** The engine's API version. */
+/** Fetches the engine's API version. */
 export function* apiVersion(): Sys<string> {
   return (yield* get<{ ApiVersion: string }>('/version')).ApiVersion;
 }

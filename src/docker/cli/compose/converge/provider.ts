@@ -77,7 +77,7 @@ interface Metadata {
   readonly down?: Parameters;
 }
 
-/** The provider's metadata about its options; undefined if it reports none. */
+/** Asks the provider for metadata about its options. Returns undefined if it reports none. */
 function* metadataOf(path: string, env: Variables): Sys<Metadata | undefined> {
   try {
     const { pid, read } = yield* start(path, ['compose', 'metadata'], env);

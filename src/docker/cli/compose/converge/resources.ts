@@ -6,7 +6,7 @@ import type { DeviceRequest, ServiceConfig, ThrottleDevice } from '..';
 
 const NANOS = 1e9;
 
-/** An empty list becomes null, like a nil slice in Go. */
+/** Converts an empty list to null, like a nil slice in Go. */
 export const orNull = <T>(list: readonly T[]) => (list.length > 0 ? list : null);
 
 function request({ driver, count, device_ids, capabilities = [], options }: DeviceRequest) {

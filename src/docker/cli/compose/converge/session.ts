@@ -267,7 +267,7 @@ function* wholeOf(
 
 const MODES: readonly string[] = ['auto', 'tty', 'plain', 'json', 'quiet'];
 
-/** The progress mode, from `--ansi`, `--progress` and their environment variables. */
+/** Determines the progress mode, from `--ansi`, `--progress` and their environment variables. */
 function* displayOf(
   root: FlagSet,
   own: FlagSet,

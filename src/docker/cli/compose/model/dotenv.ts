@@ -42,7 +42,7 @@ class DotEnv {
     }
   }
 
-  /** A name alone on a line inherits its value from the client's environment. */
+  /** Reads a variable's name. A name alone on a line inherits its value from the client's environment. */
   private readKey(): { readonly key: string; readonly isInherited: boolean } {
     if (/^export\s/.test(this.rest)) this.rest = trimBlanks(this.rest.slice('export'.length));
     const { rest } = this;

@@ -54,8 +54,8 @@ function normalizeBuild(build: TreeDict, lookup: Lookup): void {
 const NAMESPACES = ['network_mode', 'ipc', 'pid', 'uts', 'cgroup'];
 
 /**
- * The services that a service depends on implicitly: those named in its `links`, its `volumes_from`, or a
- * setting such as `network_mode: service:NAME`.
+ * Yields the services that a service depends on implicitly: those named in its `links`, its `volumes_from`, or
+ * a setting such as `network_mode: service:NAME`.
  */
 function* implied(service: TreeDict): Iterable<readonly [name: string, restart: boolean]> {
   for (const link of listIn(service, 'links').map(String)) {

@@ -44,7 +44,7 @@ const NAME = /^[a-zA-Z0-9._-]+$/;
 const SOME = /.+/;
 
 type Fields = Readonly<Record<string, Rule>>;
-/** A rule for a mapping with the given keys, plus `x-` extensions. */
+/** Creates a rule for a mapping with the given keys, plus `x-` extensions. */
 const struct = (fields: Fields, ...required: string[]): Rule => ({
   types: ['object'],
   fields,
@@ -52,7 +52,7 @@ const struct = (fields: Fields, ...required: string[]): Rule => ({
   isClosed: true,
   ...(required.length > 0 ? { required } : {}),
 });
-/** A rule for a mapping that does not allow `x-` extension keys. */
+/** Creates a rule for a mapping that does not allow `x-` extension keys. */
 const strict = (fields: Fields, ...required: string[]): Rule => ({
   types: ['object'],
   fields,
@@ -64,7 +64,7 @@ const map = (key: RegExp, value: Rule): Rule => ({
   patterns: [[key, value]],
   isClosed: true,
 });
-/** A rule for a mapping that ignores keys not matching the pattern. */
+/** Creates a rule for a mapping that ignores keys not matching the pattern. */
 const open = (key: RegExp, value: Rule): Rule => ({ types: ['object'], patterns: [[key, value]] });
 const orNull = (rule: Rule): Rule => ({ ...rule, types: [...rule.types!, 'null'] });
 

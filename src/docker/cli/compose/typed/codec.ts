@@ -38,7 +38,7 @@ export interface AnyCodec {
   json(value: never): GoOutput;
 }
 
-/** A codec for values that print the same in YAML and JSON. */
+/** Creates a codec for values that print the same in YAML and JSON. */
 export function plain<T extends GoOutput>(
   decode: Codec<T>['decode'],
   zero: T,
@@ -47,7 +47,7 @@ export function plain<T extends GoOutput>(
   return { decode, isZero, zero, yaml: (value) => value, json: (value) => value };
 }
 
-/** A codec for values that are converted for printing, using the same conversion for YAML and JSON. */
+/** Creates a codec for values that are converted for printing, using the same conversion for YAML and JSON. */
 export function printed<T>(
   decode: Codec<T>['decode'],
   isZero: (value: T) => boolean,
@@ -87,7 +87,7 @@ export const bool: Codec<boolean> = plain((value, place, flaws) => {
   return unconvertible(flaws, place, 'bool', value);
 }, false);
 
-/** An integer codec. It also accepts a number written as a string, but only for signed types. */
+/** Creates an integer codec. It also accepts a number written as a string, but only for signed types. */
 export function integer(type: string): Codec<number> {
   return plain((value, place, flaws) => {
     if (typeof value === 'string' && !type.startsWith('u'))

@@ -367,7 +367,10 @@ const fileObject = struct<P.FileObjectConfig>({
   template_driver: text,
 });
 
-/** A codec for secrets and configs that doesn't print their content if it came from an environment variable. */
+/**
+ * Creates a codec for secrets and configs that doesn't print their content if it came from an environment
+ * variable.
+ */
 function guarded(isHidden: (value: P.FileObjectConfig) => boolean): Codec<P.FileObjectConfig> {
   const seen = (value: P.FileObjectConfig) => (isHidden(value) ? { ...value, content: '' } : value);
   return {

@@ -183,7 +183,7 @@ export function planStages(parsed: Stages, options: PlanOptions): StagesPlan {
   return { states, target, metaArgs, reachable, badName: firstBadName(states) };
 }
 
-/** An invalid image name is rejected even in an unused stage. */
+/** Returns the error for the first invalid image name, even if it is in an unused stage. */
 function firstBadName(states: readonly StagePlan[]): BuildFailure | undefined {
   for (const state of states) {
     if (!state.isOnImage) continue;

@@ -106,8 +106,8 @@ function takeDockerfile(context: UnionFs, path: string): ParsedDockerfile {
 }
 
 /**
- * The Dockerfile and `.dockerignore` are sent even if they are ignored. This removes them so that COPY cannot
- * see them.
+ * Removes the Dockerfile and `.dockerignore` from the context if they are ignored, so that COPY cannot see
+ * them. The client sends both files even then.
  */
 function removeIgnored(context: UnionFs, dockerfile: string): void {
   const ignore = findIn(context, '.dockerignore');

@@ -120,7 +120,7 @@ export function* loadKey(
   return yield* fail(tool, `Could not read ${what} from ${path}`);
 }
 
-/** The node's random source, for keys and serial numbers. */
+/** Returns a random stream for keys and serial numbers, using the node's random source. */
 export function* randomStream(): Sys<RandomStream> {
   return new RandomStream(0, toHex(yield* sys.random(32)));
 }

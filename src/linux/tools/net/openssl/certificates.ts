@@ -78,7 +78,7 @@ function printed(certificate: Certificate, flag: string, flags: ReadonlySet<stri
   }
 }
 
-/** The node trusts no CAs except those given explicitly. */
+/** Runs `openssl verify`. The node trusts no CAs except those given explicitly. */
 export function* verify(tool: Context): Sys<number> {
   const args = yield* readArguments(tool, 'verbose show_chain', 'CAfile untrusted purpose');
   const caFile = args.values.get('CAfile');

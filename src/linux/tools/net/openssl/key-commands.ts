@@ -6,7 +6,7 @@ import { fail, passphrase, randomStream, readArguments, store } from './argument
 
 const CIPHERS = 'aes128 aes192 aes256 des3 camellia256';
 
-/** The text of the key file, encrypted with a passphrase if a cipher was given. */
+/** Returns the text of the key file, encrypted with a passphrase if a cipher was given. */
 export function* keyText(tool: Context, key: PrivateKey, source: string | undefined): Sys<string> {
   const first = yield* passphrase(tool, source, 'Enter PEM pass phrase:');
   if (source === undefined) {

@@ -54,7 +54,7 @@ If you enter '.', the field will be left blank.
 -----
 `;
 
-/** The subject from `-subj /C=AU/CN=x`, or from interactive prompts. */
+/** Returns the subject from `-subj /C=AU/CN=x`, or from interactive prompts. */
 function* subjectOf(tool: Context, args: Arguments): Sys<Name> {
   const given = args.values.get('subj');
   const name: [string, string][] = [];
@@ -210,7 +210,7 @@ export function* signRequest(tool: Context, args: Arguments): Sys<number> {
   return 0;
 }
 
-/** The next serial number, from the serial file stored next to the CA certificate. */
+/** Returns the next serial number, from the serial file stored next to the CA certificate. */
 function* nextSerial(tool: Context, { flags, values }: Arguments): Sys<bigint> {
   const given = values.get('set_serial');
   if (given !== undefined) return BigInt(given);

@@ -32,7 +32,7 @@ export function accountOf(name: string, passwd: string, group: string): Account 
   return { name, uid: Number(uid), gid: Number(gid), groups, home, shell: shell || '/bin/sh' };
 }
 
-/** The first line that sets an option wins. */
+/** Returns an option's value from the first line that sets it. */
 export function settingOf(config: string, name: string): string | undefined {
   const lines = config.split('\n').map((line) => line.trim().split(/[\s=]+/));
   return lines.find(([key]) => key!.toLowerCase() === name.toLowerCase())?.[1];

@@ -43,7 +43,7 @@ function* authenticate(
   return undefined;
 }
 
-/** The child that execs the user's shell. It inherits none of the server's environment. */
+/** Execs the user's shell in the child process. The shell inherits none of the server's environment. */
 export function* becomeUser({ account, request }: Login): Sys<number> {
   const { name, uid, gid, groups, home, shell } = account;
   if (request.tty) yield* sys.setctty(0);

@@ -68,7 +68,7 @@ function* listen(tool: Context, settings: Settings): Sys<number> {
   }
 }
 
-/** The reason sshd cannot start, if any. */
+/** Returns the reason sshd cannot start, if any. */
 function* flawOf(): Sys<string | undefined> {
   const files = yield* sys.attempt(sys.readdir('/etc/ssh'));
   if (files instanceof SysError || !files.some(({ name }) => /^ssh_host_\w+_key$/.test(name)))

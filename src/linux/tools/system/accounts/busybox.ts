@@ -17,7 +17,7 @@ function* numberOf(tool: Context, text: string): Sys<number> {
   return id;
 }
 
-/** The first ID not used by any user or, if the user gets its own group, by any group. */
+/** Finds the first ID not used by any user or, if the user gets its own group, by any group. */
 function* freeId(
   tool: Context,
   accounts: Accounts,

@@ -177,7 +177,7 @@ function* addGroup(
   return 0;
 }
 
-/** The group that `--ingroup` or `--gid` names. */
+/** Looks up the group that `--ingroup` or `--gid` names. */
 function* givenGroup(
   tool: Context,
   accounts: Accounts,

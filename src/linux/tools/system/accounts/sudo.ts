@@ -22,7 +22,7 @@ usage: sudo -e [-ABkNnS] [-r role] [-t type] [-C num] [-D directory] [-g group]
 `;
 const SECURE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** The lines of /etc/sudoers and of the files in its drop-in directory. */
+/** Reads the lines of /etc/sudoers and of the files in its drop-in directory. */
 function* rules(): Sys<string[]> {
   const main = yield* sys.attempt(sys.readText('/etc/sudoers'));
   const texts = [

@@ -85,7 +85,7 @@ function contains(a: Json, b: Json): boolean {
   throw new JqError(`${shown(a)} and ${shown(b)} cannot have their containment checked`);
 }
 
-/** An invalid code point becomes the replacement character. */
+/** Converts a code point to a character. An invalid code point becomes the replacement character. */
 const characterAt = (code: number) =>
   Number.isInteger(code) && code >= 0 && code <= 0x10ffff ? String.fromCodePoint(code) : '\ufffd';
 
