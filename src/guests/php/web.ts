@@ -15,6 +15,7 @@ import {
   type HttpResponse,
   type ServerState,
 } from '../servers/http-server';
+import { reportIgnored } from '../servers/ignored-settings';
 import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
 import { converse, type Client, type SocketServer } from '../servers/socket-server';
 import { runScript, type Page } from './script';
@@ -293,6 +294,7 @@ export function* apacheForeground(start: ProcessStart): Sys<number> {
     /\$\{(\w+)\}/g,
     (_all, name: string) => start.env[name] ?? '',
   );
+  yield* reportIgnored('apache2', yield* unreadApacheFiles());
   const ports = yield* sys.attempt(sys.readText('/etc/apache2/ports.conf'));
   const port = Number(
     (ports instanceof SysError ? undefined : /^\s*Listen\s+(?:\S+:)?(\d+)/m.exec(ports)?.[1]) ?? 80,
@@ -311,6 +313,16 @@ export function* apacheForeground(start: ProcessStart): Sys<number> {
     '0.0.0.0',
     port,
   );
+}
+
+/** The enabled modules, sites and configuration files that this Apache doesn't read. */
+function* unreadApacheFiles(): Sys<string[]> {
+  const names: string[] = [];
+  for (const kind of ['mods', 'sites', 'conf']) {
+    const entries = yield* sys.attempt(sys.readdir(`/etc/apache2/${kind}-enabled`));
+    if (!(entries instanceof SysError)) names.push(...entries.map(({ name }) => name));
+  }
+  return names.filter((name) => name !== 'rewrite.load' && name !== '000-default.conf');
 }
 
 const FPM_PORT = 9000;
