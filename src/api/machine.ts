@@ -149,7 +149,7 @@ export type MachineFault =
   | { readonly kind: 'kill-container'; readonly container: string; readonly oom: boolean }
   /** Fires a manager's election timer now. */
   | { readonly kind: 'election-timeout' }
-  /** Changes the manager's shortest election timeout, in seconds. */
+  /** Changes the manager's shortest election timeout. One tick is one second. */
   | { readonly kind: 'election-ticks'; readonly ticks: number }
   /** Changes the number of peers that the node gossips to in each round. */
   | { readonly kind: 'gossip-fanout'; readonly peers: number }

@@ -28,7 +28,7 @@ const SLICE_MS = 10;
 const FORMING_SLICE_MS = 200;
 /** Maximum duration of a host timer; setTimeout can't handle Infinity. */
 const MAX_REST_MS = 60_000;
-/** The delay of updates to the page during a seek, when the page only needs to show the clock advancing. */
+/** Extra wall time between page updates during a seek, when the page only needs to show the clock advancing. */
 const SEEK_PAUSE_MS = 300;
 
 /** An operation to run between two simulation windows, while no node is running. */

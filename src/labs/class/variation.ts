@@ -109,8 +109,8 @@ export function candidatesIn(lab: Lab): Variation {
 }
 
 /**
- * Chooses what to vary between students: names, ports and nodes if the lab stays solvable, and otherwise fewer
- * of them.
+ * Chooses what to vary between students: names, ports and nodes, or as many of these three as leave the
+ * lab solvable.
  */
 export async function chooseVariation(
   files: FileList,

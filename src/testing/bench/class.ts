@@ -43,7 +43,7 @@ const LABS = ['04-volumes', '02-images', '01-swarm'];
  */
 const WITH_TRAFFIC = ['04-volumes', '01-swarm', '01-swarm-at-work'];
 const MINUTES = 15;
-/** The scripted students differ in their typing speed. Each one's work is handed in under several names. */
+/** The time between keystrokes, for each scripted student. */
 const KEY_US = [120_000, 170_000, 230_000];
 
 export const measureClass: Measurement = async () => {
