@@ -15,7 +15,7 @@ const SNAPSHOT_AFTER_MS = 400;
  * The minimum ratio of time spent simulating to time spent taking snapshots. Large clusters are slow to copy,
  * so they get fewer snapshots.
  */
-const RUN_PER_SNAPSHOT = 10;
+const RUN_PER_SNAPSHOT = 5;
 const MAX_SNAPSHOTS = 16;
 /**
  * The maximum number of node copies across all snapshots. If two snapshots of a cluster would exceed this,
