@@ -10,6 +10,14 @@ import { measureWebernetes } from './scale/webernetes';
 import { trafficSamples } from './traffic';
 
 export const SCALE_PARTS: Readonly<Record<string, Measurement>> = {
+  // Traffic runs first, so that the garbage of other parts doesn't count toward its CPU time.
+  traffic: () => [
+    {
+      what: 'requests through the mesh to nginx per CPU second',
+      value: spread(trafficSamples()),
+      aim: '3,000 or more',
+    },
+  ],
   growth: measureGrowth,
   largest: measureLargest,
   screen: measureScreen,
@@ -18,12 +26,5 @@ export const SCALE_PARTS: Readonly<Record<string, Measurement>> = {
   startup: measureStartup,
   rewind: measureRewind,
   day: measureDay,
-  traffic: () => [
-    {
-      what: 'requests through the mesh to nginx per CPU second',
-      value: spread(trafficSamples()),
-      aim: '3,000 or more',
-    },
-  ],
   components: measureComponents,
 };
