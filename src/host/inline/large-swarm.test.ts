@@ -44,6 +44,18 @@ beforeAll(() => {
   );
 }, 60_000);
 
+test('a change to a shared file affects neither other nodes nor snapshots', () => {
+  const cluster = formed.clone();
+  const look = "stat -c '%a %s %i %Y' /usr/bin/tac /usr/sbin/brctl; cat /etc/timezone";
+  const before = run(formed.clone(), 'node30', look);
+  expect(before).toMatch(/^755 .*\n755 .*\nEtc\/UTC$/);
+  run(cluster, 'node30', 'chmod 600 /bin/tac; rm /sbin/brctl; echo more >> /etc/timezone');
+  expect(run(cluster, 'node30', look)).toMatch(/^600 .*\nEtc\/UTC\nmore\n.*No such file/);
+  expect(run(cluster, 'node31', look)).toBe(before);
+  expect(run(formed.clone(), 'node30', look)).toBe(before);
+  expect(run(cluster, 'node32', 'stat -c %i /usr/*bin/* /etc/* | sort | uniq -d')).toBe('');
+});
+
 test('starts with labeled nodes, a subnet that fits and a working routing mesh', () => {
   const cluster = formed.clone();
   const ask = (command: string) => run(cluster, 'node2', command);

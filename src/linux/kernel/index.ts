@@ -24,7 +24,7 @@ export { DEVICE_LINKS, DEVICE_NODES, deviceNumber } from './files/devices';
 export { DevPts } from './files/devpts';
 export { Disk } from './files/disk';
 export type { Attributes, FileSystem, Inode, NewInode } from './files/filesystem';
-export { MemoryFileSystem } from './files/memory';
+export { MemoryFileSystem, type SharedFiles } from './files/memory';
 export { Mount, MountNamespace, type VfsPath } from './files/mounts';
 export { InputPipe, type OutputListener } from './files/outside-pipe';
 export { askRemote } from './files/remote-calls';

@@ -3,7 +3,7 @@
  * executable is a single line that names a simulated program.
  */
 import type { MachineConfig } from '../../api';
-import { encodeUtf8, NO_BYTES, oncePer } from '../../lib/base';
+import { assert, encodeUtf8, NO_BYTES, oncePer } from '../../lib/base';
 import {
   attempt,
   MemoryFileSystem,
@@ -11,6 +11,7 @@ import {
   SysError,
   type Inode,
   type Kernel,
+  type SharedFiles,
 } from '../../linux/kernel';
 
 /** An executable's path and the simulated program it runs. */
@@ -136,14 +137,48 @@ const hostsFile = oncePer((hosts: NonNullable<MachineConfig['hosts']>) => {
   return encodeUtf8(`127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${lan}`);
 });
 
-const encoded = new Map<string, Uint8Array>();
+type HostFile = readonly [path: string, text: string, mode?: number];
 
-/** Encodes the text of a preinstalled file once, so that all nodes share its bytes. */
-function sharedBytes(text: string): Uint8Array {
-  let bytes = encoded.get(text);
-  if (!bytes) encoded.set(text, (bytes = encodeUtf8(text)));
-  return bytes;
-}
+/** The files that are the same on every node, apart from executables. */
+const COMMON_FILES: readonly HostFile[] = [
+  ['/etc/resolv.conf', 'nameserver 192.168.0.100\n'],
+  ['/etc/localtime', 'TZif2\nUTC0\n'],
+  ['/etc/timezone', 'Etc/UTC\n'],
+  ['/etc/os-release', OS_RELEASE],
+  ['/etc/debian_version', '12.11\n'],
+  ['/etc/issue', 'Debian GNU/Linux 12 \\n \\l\n\n'],
+  ['/etc/passwd', PASSWD],
+  ['/etc/group', GROUP],
+  ['/etc/shadow', SHADOW, 0o640],
+  ['/etc/shells', '/bin/sh\n/bin/bash\n/bin/dash\n'],
+  ['/etc/default/docker', DOCKER_DEFAULTS],
+  ['/etc/ssh/ssh_host_ed25519_key', SSH_KEY, 0o600],
+  ['/etc/sudoers', SUDOERS, 0o440],
+  // Make it look as if apt's package lists were downloaded when the node was set up.
+  ['/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease', ''],
+  ['/usr/lib/systemd/system/docker.service', DOCKER_UNIT],
+  ['/root/.bashrc', BASHRC],
+  ['/root/.profile', PROFILE],
+];
+
+/** Setuid programs, which run as root whoever starts them. */
+const SET_UID = new Set(['su', 'sudo']);
+
+const executable = ({ path, program }: ToolFile) =>
+  [path, `#!drydock ${program}\n`, SET_UID.has(program) ? 0o4755 : 0o755] as const;
+
+/** The preinstalled files by directory, which all nodes with these tools share. The last file at a path wins. */
+const sharedFiles = oncePer((tools: readonly ToolFile[]) => {
+  const folders = new Map<string, Map<string, SharedFiles[number]>>();
+  for (const [path, text, mode = 0o644] of [...COMMON_FILES, ...tools.map(executable)]) {
+    const parts = path.split('/');
+    const name = parts.pop()!;
+    const folder = (MERGED.includes(parts[1]!) ? '/usr' : '') + parts.join('/');
+    if (!folders.has(folder)) folders.set(folder, new Map());
+    folders.get(folder)!.set(name, { name, mode, data: encodeUtf8(text) });
+  }
+  return new Map([...folders].map(([path, files]) => [path, Object.freeze([...files.values()])]));
+});
 
 /** Populates the disk of a new node. */
 export function installHostFiles(
@@ -151,40 +186,22 @@ export function installHostFiles(
   config: MachineConfig,
   tools: readonly ToolFile[],
 ): void {
+  const { rootFs } = kernel;
+  assert(rootFs instanceof MemoryFileSystem, "a node's disk is in memory");
   for (const [path, mode] of DIRECTORIES) kernel.makeDirectories(path, mode);
   for (const name of MERGED) link(kernel, name, `usr/${name}`);
-  const put = (path: string, text: string, mode = 0o644) =>
-    writeHostFile(kernel, path, sharedBytes(text), mode);
-  put('/etc/hostname', `${config.name}\n`);
+  writeHostFile(kernel, '/etc/hostname', encodeUtf8(`${config.name}\n`), 0o644);
   writeHostFile(kernel, '/etc/hosts', hostsFile(config.hosts ?? []), 0o644);
-  put('/etc/resolv.conf', 'nameserver 192.168.0.100\n');
-  put('/etc/localtime', 'TZif2\nUTC0\n');
-  put('/etc/timezone', 'Etc/UTC\n');
-  put('/etc/os-release', OS_RELEASE);
-  put('/etc/debian_version', '12.11\n');
-  put('/etc/issue', 'Debian GNU/Linux 12 \\n \\l\n\n');
-  put('/etc/passwd', PASSWD);
-  put('/etc/group', GROUP);
-  put('/etc/shadow', SHADOW, 0o640);
-  put('/etc/shells', '/bin/sh\n/bin/bash\n/bin/dash\n');
-  put('/etc/default/docker', DOCKER_DEFAULTS);
-  put('/etc/ssh/ssh_host_ed25519_key', SSH_KEY, 0o600);
-  put('/etc/sudoers', SUDOERS, 0o440);
-  // Make it look as if apt's package lists were downloaded when the node was set up.
-  put('/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease', '');
-  put('/usr/lib/systemd/system/docker.service', DOCKER_UNIT);
-  put('/root/.bashrc', BASHRC);
-  put('/root/.profile', PROFILE);
-  for (const tool of tools) installTool(kernel, tool);
+  for (const [path, files] of sharedFiles(tools)) {
+    kernel.makeDirectories(path);
+    rootFs.preinstall(kernel.find(path).inode, files);
+  }
 }
 
-/** Setuid programs, which run as root whoever starts them. */
-const SET_UID = new Set(['su', 'sudo']);
-
 /** Installs an executable, replacing any file at its path. */
-export function installTool(kernel: Kernel, { path, program }: ToolFile): void {
-  const mode = SET_UID.has(program) ? 0o4755 : 0o755;
-  writeHostFile(kernel, path, sharedBytes(`#!drydock ${program}\n`), mode);
+export function installTool(kernel: Kernel, tool: ToolFile): void {
+  const [path, text, mode] = executable(tool);
+  writeHostFile(kernel, path, encodeUtf8(text), mode);
 }
 
 function link(kernel: Kernel, name: string, target: string): void {

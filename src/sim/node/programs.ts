@@ -2,6 +2,7 @@
  * The table of simulated programs by name, and their paths in a node's root filesystem. All nodes and their
  * clones share it.
  */
+import { memoized } from '../../lib/base';
 import { composeOf, dockerOf } from '../../docker/cli';
 import { BACKGROUND_PROGRAM, background } from '../../docker/engine';
 import { sized, type Program, type ProgramLookup } from '../../linux/kernel';
@@ -46,7 +47,7 @@ export function clientTools(version: string): readonly ToolFile[] {
 }
 
 /** The tools installed on a node with that engine version. */
-export const hostTools = (engineVersion: string): readonly ToolFile[] => [
+export const hostTools = memoized(16, (engineVersion: string): readonly ToolFile[] => [
   ...debianTools,
   ...hostOnlyTools,
   ...clientTools(engineVersion),
@@ -57,4 +58,4 @@ export const hostTools = (engineVersion: string): readonly ToolFile[] => [
   { path: '/usr/sbin/brctl', program: 'brctl' },
   { path: '/usr/sbin/capsh', program: 'capsh' },
   { path: APT_OF_IMAGES, program: 'apt-in-image' },
-];
+]);

@@ -17,3 +17,18 @@ test("a disk is full at the page's memory limit, regardless of its nominal size"
   fs.unlink(fs.root, 'f');
   expect([disk.usedBytes, disk.storedBytes]).toEqual([0, 0]);
 });
+
+test('preinstalled files take disk space at once, and keep the time of their installation', () => {
+  const [disk, runtime] = [new Disk(40e9), new Runtime(1, 'node1')];
+  const fs = new MemoryFileSystem({ type: 'ext4', dev: 1, clock: new WallClock(runtime, 0), disk });
+  const dir = fs.create(fs.root, 'bin', { type: 'dir', mode: 0o755, uid: 0, gid: 0 });
+  const files = Object.freeze([{ name: 'ls', mode: 0o755, data: new Uint8Array(7) }]);
+  fs.preinstall(dir, files);
+  expect(disk.usedBytes).toBe(7);
+  runtime.now = 5000;
+  expect(() => fs.rmdir(fs.root, 'bin')).toThrow('ENOTEMPTY');
+  expect(() => fs.preinstall(dir, files)).toThrow('EEXIST');
+  expect(fs.stat(fs.lookup(dir, 'ls')!)).toMatchObject({ size: 7, mode: 0o755, mtimeUs: 0 });
+  fs.unlink(dir, 'ls');
+  expect(disk.usedBytes).toBe(0);
+});

@@ -22,11 +22,20 @@ const TMPFS_ENTRY_BYTES = 20;
 /** ext4's limit of hard links. */
 const LINKS_MAX = 65000;
 
+/** Files that root owns, which many filesystems can share. The list must be frozen. */
+export type SharedFiles = readonly {
+  readonly name: string;
+  readonly mode: number;
+  readonly data: Uint8Array;
+}[];
+
 export class MemoryInode implements Inode {
   nlink = 1;
   content: FileContent | undefined;
-  /** A directory's entries. The map is created with the first entry, because most mount points stay empty. */
-  entries: Map<string, MemoryInode> | undefined;
+  /** The map is created with the first entry, because most mount points stay empty. */
+  private children: Map<string, MemoryInode> | undefined;
+  /** The files in this directory that have no inodes yet. */
+  shared: { readonly files: SharedFiles; readonly ino: number; readonly atUs: number } | undefined;
   /** For a directory: its parent; undefined after it is removed. */
   parent: MemoryInode | undefined;
   atimeUs: number;
@@ -49,6 +58,23 @@ export class MemoryInode implements Inode {
     this.ctimeUs = nowUs;
     if (type === 'file') this.content = FileContent.shared(NO_BYTES);
     if (type === 'dir') this.nlink = 2;
+  }
+
+  /** A directory's entries. The first access creates the inodes of its shared files. */
+  get entries(): Map<string, MemoryInode> | undefined {
+    if (!this.shared) return this.children;
+    const { files, ino, atUs } = this.shared;
+    this.shared = undefined;
+    files.forEach(({ name, mode, data }, i) => {
+      const file = new MemoryInode(this.fs, ino + i, 'file', mode, 0, 0, '', 0, atUs);
+      file.content = FileContent.shared(data);
+      this.add(name, file);
+    });
+    return this.children;
+  }
+
+  add(name: string, node: MemoryInode): void {
+    (this.children = this.entries ?? new Map<string, MemoryInode>()).set(name, node);
   }
 }
 
@@ -167,13 +193,27 @@ export class MemoryFileSystem implements FileSystem {
     const needsBlock = made.type === 'dir' && this.type === 'ext4';
     if (this.disk?.full || (needsBlock && this.disk?.freeBytes === 0)) throw new SysError('ENOSPC');
     const node = this.make(made);
-    (parent.entries ??= new Map()).set(name, node);
+    parent.add(name, node);
     if (node.type === 'dir') {
       node.parent = parent;
       parent.nlink++;
     }
     this.touch(parent);
     return node;
+  }
+
+  /** Adds files with new names to a directory. They take no memory until the directory is first used. */
+  preinstall(dir: Inode, files: SharedFiles): void {
+    const parent = this.writableDirectory(dir);
+    const { entries } = parent;
+    if (entries && files.some(({ name }) => entries.has(name))) throw new SysError('EEXIST');
+    this.take(
+      files.reduce((sum, { data }) => sum + data.length, 0),
+      0,
+    );
+    parent.shared = { files, ino: this.lastIno + 1, atUs: this.clock.now() };
+    this.lastIno += files.length;
+    this.touch(parent);
   }
 
   /** Returns the directory to add an entry to. Throws if the directory has been removed. */
@@ -193,7 +233,7 @@ export class MemoryFileSystem implements FileSystem {
     if (node.nlink >= LINKS_MAX) throw new SysError('EMLINK');
     node.nlink++;
     node.ctimeUs = this.clock.now();
-    (parent.entries ??= new Map()).set(name, node);
+    parent.add(name, node);
     this.touch(parent);
   }
 
@@ -241,7 +281,7 @@ export class MemoryFileSystem implements FileSystem {
     }
     if (there) this.replace(to, toName, there, node);
     from.entries!.delete(fromName);
-    (to.entries ??= new Map()).set(toName, node);
+    to.add(toName, node);
     if (node.type === 'dir') {
       node.parent = to;
       from.nlink--;
