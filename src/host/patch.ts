@@ -97,6 +97,8 @@ function applyFields(
 }
 
 function diffLists(before: readonly unknown[], after: readonly unknown[]): Patch | undefined {
+  if (before.length === after.length && before.every((item, at) => Object.is(item, after[at])))
+    return undefined;
   const key = keyOf(before, after);
   if (key !== undefined) {
     return diffRecords(before as readonly PlainObject[], after as readonly PlainObject[], key);

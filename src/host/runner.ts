@@ -8,7 +8,7 @@
  */
 import { SimulationLoop, type ChaosAnswer, type Exported, type Plan } from '../sim/loop';
 import { Execs } from './execs';
-import type { Eventually, Fleet } from './fleet';
+import { needsOneThread, type Eventually, type Fleet } from './fleet';
 import { FlowControl } from './flow-control';
 import { History } from './history';
 import type { KnownRun } from './known-run';
@@ -21,6 +21,13 @@ import { UpdateMaker } from './update-maker';
 
 /** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
 const SLICE_MS = 10;
+/** The same while input is waiting. */
+const HURRIED_SLICE_MS = 2;
+/**
+ * The number of nodes per window on one thread. A window can't be interrupted, so a keystroke would otherwise wait
+ * while hundreds of containers start.
+ */
+const WINDOW_NODES = 4;
 /**
  * Wall time between yields to the event loop while a swarm is being formed. It can be long, because the only
  * message to handle then is a request to cancel.
@@ -126,10 +133,14 @@ export class Runner {
     try {
       while (!this.stopped) {
         const caughtUp = await this.catchUp();
+        // Accept input between a full slice and an update, so that a keystroke never waits for both.
+        if (!caughtUp && this.operations.length === 0 && this.updateWait() <= 0)
+          await this.turn.yield();
+        if (this.stopped) return;
         await this.performAll();
-        this.considerSnapshot();
         this.execs.expire(this.loop.now);
         this.flush();
+        this.considerSnapshot();
         if (this.updateWait() <= 0) await this.sendUpdate();
         if (caughtUp) await this.rest();
         else await this.turn.yield();
@@ -140,7 +151,7 @@ export class Runner {
   }
 
   /**
-   * Advances to the virtual time that matches wall time; returns false if that takes longer than `SLICE_MS`.
+   * Advances to the virtual time that matches wall time; returns false if that takes longer than one slice.
    */
   private async catchUp(): Promise<boolean> {
     const { pacer, loop } = this;
@@ -150,7 +161,8 @@ export class Runner {
     const isHeld = () => this.flowControl.isFull;
     const { version } = loop.lan.network;
     const stops = () => isHeld() || loop.lan.network.version !== version;
-    const reached = isHeld() || (await this.advance(target, nowMs + SLICE_MS, stops));
+    const sliceMs = this.operations.length > 0 ? HURRIED_SLICE_MS : SLICE_MS;
+    const reached = isHeld() || (await this.advance(target, nowMs + sliceMs, stops));
     if (!isHeld()) return reached && target !== Infinity;
     // Don't try to make up the wall time that passed while the simulation waited for terminals to draw their
     // output.
@@ -200,8 +212,9 @@ export class Runner {
   }
 
   private async runWindows(limit: number, deadlineMs: number, done?: () => boolean) {
+    const isLive = this.pacer.running && needsOneThread(this.loop.scenario);
     while (!this.stopped) {
-      const plan = this.loop.plan(limit);
+      const plan = this.loop.plan(limit, isLive ? WINDOW_NODES : Infinity);
       if (!plan) return true;
       const pending = this.carryOut(plan);
       if (pending) await pending;

@@ -31,8 +31,8 @@ export class LocalCluster {
   }
 
   /** Runs the next batch of work due before `limit`; returns false once everything before `limit` is done. */
-  advance(limit: number): boolean {
-    const plan = this.loop.plan(limit);
+  advance(limit: number, mostNodes?: number): boolean {
+    const plan = this.loop.plan(limit, mostNodes);
     if (plan) this.carryOut(plan);
     return plan !== undefined;
   }

@@ -187,9 +187,9 @@ export class SimulationLoop {
   /**
    * Returns the next batch of work for the nodes. Successive batches cover every event due before `limit`,
    * plus the inputs at `limit` itself. Returns undefined when no work is left, in which case the clock is at
-   * `limit` (if finite).
+   * `limit` (if finite). `mostNodes` asks for smaller batches, which doesn't change the run.
    */
-  plan(limit: number): Plan | undefined {
+  plan(limit: number, mostNodes = Infinity): Plan | undefined {
     for (;;) {
       if (this.toAdd.length > 0) return this.planAdd(this.toAdd.shift()!, 0);
       if (!this.midInstant && this.log.nextAt() <= this.now) {
@@ -203,7 +203,7 @@ export class SimulationLoop {
       const earliest = this.earliestEvent();
       if (earliest < bound) {
         const lookahead = Math.min(this.lan.network.minDelayUs(), this.clients.minDelayUs());
-        const until = Math.min(bound, earliest + lookahead);
+        const until = this.wakeups.shorten(Math.min(bound, earliest + lookahead), mostNodes);
         return { until, work: this.share(until), single: false };
       }
       if (bound === Infinity) return undefined;
@@ -249,10 +249,12 @@ export class SimulationLoop {
       node.frozen = result.frozen;
       node.steps = result.steps;
       for (const timed of result.outputs) outputs.push({ node, timed });
-      for (const { at, ...answer } of result.told ?? [])
+      if (!result.told) continue;
+      for (const { at, ...answer } of result.told)
         told.push({ at, action: { kind: 'answer', node: node.config.name, ...answer } });
     }
-    for (const { at, action } of told.sort((a, b) => a.at - b.at)) this.log.note(at, action);
+    if (told.length > 1) told.sort((a, b) => a.at - b.at);
+    for (const { at, action } of told) this.log.note(at, action);
     if (plan.observes) {
       const screens = Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
       this.chaos.player.observed({ screens, requests: this.clients.report() });
@@ -469,7 +471,7 @@ export class SimulationLoop {
     if (this.chaos.player.dueAt <= this.now) return this.playOn();
     if (this.typed.nextAt() > this.now) {
       this.clients.run();
-      return this.runNow([], 0);
+      return { until: this.now, work: [], single: false };
     }
     const { node, chaos, line, cause } = this.typed.take()!;
     const effect = this.chaos.apply(line, cause);

@@ -29,6 +29,15 @@ export class Wakeups {
     return found;
   }
 
+  /** Shortens a window so that it has about `most` nodes with events. Events at one instant stay together. */
+  shorten(until: number, most: number): number {
+    const leaves = this.tree.length >> 1;
+    if (leaves <= most) return until;
+    const due = this.dueBefore(until);
+    if (due.length <= most) return until;
+    return due.map((node) => this.tree[leaves + node]!).sort((a, b) => a - b)[most - 1]! + 1;
+  }
+
   private collect(i: number, until: number, found: number[]): void {
     const { tree } = this;
     if (2 * i >= tree.length) return void found.push(i - (tree.length >> 1));

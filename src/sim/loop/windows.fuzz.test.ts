@@ -58,10 +58,12 @@ it.each(seeds)('seed %i', (seed) => {
   const whole = start(seed);
   whole.loop.load(saved);
   whole.runUntil(saved.until / 2);
-  const copy = whole.clone();
+  const [copy, narrow] = [whole.clone(), whole.clone()];
   whole.runUntil(saved.until);
   expect(whole.traceHash()).toBe(live.traceHash());
   for (let at = copy.now; at < saved.until; at += 1 + random.below(700)) copy.runUntil(at);
   copy.runUntil(saved.until);
   expect(copy.traceHash()).toBe(live.traceHash());
+  while (narrow.advance(saved.until, 1));
+  expect(narrow.traceHash()).toBe(live.traceHash());
 });

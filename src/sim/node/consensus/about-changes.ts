@@ -3,6 +3,7 @@
  * lists the changed tasks by state or, if there are none, names the first changed record. Real Docker stores
  * the same changes but no such summary.
  */
+import { oncePer } from '../../../lib/base';
 import type { StoreChange } from '../../../cluster/swarm';
 
 /** The fields of a swarm store object, of any type, that are needed to summarize a change to it. */
@@ -25,8 +26,13 @@ export function aboutChanges(
   changes: readonly StoreChange[],
   nameOf: (nodeId: string) => string,
 ): { readonly about?: string; readonly of?: string } {
-  const tasks = changes.filter((change) => change.table === 'task');
-  if (tasks.length > 0) return aboutTasks(tasks, nameOf);
+  const { about, service, lone } = taskSummary(changes);
+  if (about !== '') {
+    if (service === '') return { about };
+    if (!lone) return { about, of: service };
+    const node = lone.NodeID === undefined ? '' : nameOf(lone.NodeID);
+    return { about, of: `${service}.${lone.Slot ?? node}` };
+  }
   const [first] = changes;
   if (!first) return {};
   const record = first.object as Named;
@@ -41,10 +47,9 @@ export function aboutChanges(
   return { about: `${what} ${DONE[first.op]}${more}` };
 }
 
-function aboutTasks(
-  changes: readonly StoreChange[],
-  nameOf: (nodeId: string) => string,
-): { readonly about: string; readonly of?: string } {
+/** Cached, because every update of the page summarizes the same log entries, each with up to 200 changes. */
+const taskSummary = oncePer((all: readonly StoreChange[]) => {
+  const changes = all.filter((change) => change.table === 'task');
   const counts = new Map<string, number>();
   const names = new Set<string>();
   for (const { op, object } of changes) {
@@ -58,11 +63,8 @@ function aboutTasks(
     ? [...counts.keys()][0]!
     : [...counts].map(([state, count]) => `${count} ${state}`).join(', ');
   const [name = ''] = names;
-  if (names.size > 1 || name === '') return { about };
-  if (!lone) return { about, of: name };
-  const node = lone.NodeID === undefined ? '' : nameOf(lone.NodeID);
-  return { about, of: `${name}.${lone.Slot ?? node}` };
-}
+  return { about, service: names.size > 1 ? '' : name, lone };
+});
 
 function stateOf(task: Named): string {
   const state = task.Status?.State ?? 'new';
