@@ -2,7 +2,7 @@
  * A rolling update as a wave through a service's tasks. It has a band of its own, because Swarm replaces tasks
  * without regard to racks, so on the map each batch is scattered.
  */
-import { useEffect, useRef } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import type { ServiceCounts } from '../../host';
 import { usePage } from '../state/page-store';
 import { useSize } from '../views/layers/use-size';
@@ -15,15 +15,21 @@ export function Wave({ service, current, starting, old }: ServiceCounts) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = usePage((s) => s.theme);
   const [updated, changing, waiting] = [current.length, starting.length, old.length];
+  const wave = useMemo(
+    () => space && waveOf(updated, changing, waiting, space),
+    [updated, changing, waiting, space],
+  );
   useEffect(() => {
-    if (!space) return;
-    const { marks, ...plan } = waveOf(updated, changing, waiting, space);
-    paint(canvas.current!, plan, { marks });
-  }, [updated, changing, waiting, space, theme]);
+    if (wave) paint(canvas.current!, wave, wave);
+  }, [wave, theme]);
+  const perDot = Math.round(wave?.tasksPerDot ?? 1);
   return (
     <figure className="racks-wave">
       <figcaption>
-        <b>Tasks of {service.Spec.Name}, in update order</b>{' '}
+        <span>
+          <b>Tasks of {service.Spec.Name}, in update order</b>
+          {perDot > 1 && ` (about ${perDot} per dot)`}
+        </span>{' '}
         <span>
           {formatCount(updated)} updated, {formatCount(changing)} starting, {formatCount(waiting)}{' '}
           old

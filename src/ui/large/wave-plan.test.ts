@@ -10,8 +10,9 @@ test('a small service gets one dot per task, from left to right', () => {
 });
 
 test('a batch of one task is visible among 20,000, at its share of the width', () => {
-  const { marks, points } = waveOf(5000, 1, 14_999, SPACE);
+  const { marks, points, tasksPerDot } = waveOf(5000, 1, 14_999, SPACE);
   expect(marks).toHaveLength(300);
+  expect(tasksPerDot).toBeCloseTo(66.67);
   expect(points.filter((_, i) => marks[i] === 'starting')).toEqual([{ x: 255, y: 5 }]);
 });
 

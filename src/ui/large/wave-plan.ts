@@ -26,5 +26,5 @@ export function waveOf(
     x: ((Math.floor(i / rows) + 0.5) * width) / columns,
     y: (((i % rows) + 0.5) * height) / rows,
   }));
-  return { marks, points, pitch };
+  return { marks, points, pitch, tasksPerDot: total / count };
 }
