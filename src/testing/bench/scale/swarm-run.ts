@@ -1,13 +1,10 @@
 /** One run of a whole swarm, driven through the HTTP interface of `drydock serve`, with the cost of each phase. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { request, type IncomingMessage } from 'node:http';
-import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
 import { effort } from '../row';
+import { bundle } from './bundle';
 
 export const PHASES = ['load', 'form', 'deploy', 'idle', 'requests', 'heal'] as const;
 export type Phase = (typeof PHASES)[number];
@@ -19,25 +16,10 @@ const REQUESTS = effort(500, 3);
 
 let bundled: Promise<string> | undefined;
 
-/** Bundles the server as the installed package is bundled, and returns its path. */
-async function bundleServer(): Promise<string> {
-  const root = join(import.meta.dirname, '../../../..');
-  // The bundle finds its data files by relative paths, so its folder must be next to `programs`.
-  const outDir = mkdtempSync(join(root, 'programs-'));
-  process.on('exit', () => rmSync(outDir, { recursive: true, force: true }));
-  const input = { server: fileURLToPath(new URL('server.ts', import.meta.url)) };
-  await build({
-    configFile: join(root, 'src/scripts/build/programs.ts'),
-    logLevel: 'error',
-    build: { outDir, rolldownOptions: { input } },
-  });
-  return join(outDir, 'server.js');
-}
-
 /** Forms a swarm, deploys three tasks per node, idles for a minute, sends requests and loses a tenth of the nodes. */
 export async function runSwarm(nodes: number): Promise<SwarmRun> {
   const flags = `--nodes ${nodes} --managers 3 --port 0 --speed 0 --date 2026-01-15`.split(' ');
-  const server = fork(await (bundled ??= bundleServer()), flags, {
+  const server = fork(await (bundled ??= bundle('server')), flags, {
     execArgv: [],
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });

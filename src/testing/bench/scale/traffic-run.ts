@@ -1,16 +1,16 @@
-/** Benchmark of steady `chaos traffic` through the routing mesh of three nodes to three nginx tasks. */
-import { sumOfCounts } from '../../api';
-import { InlineCluster } from '../../host/inline';
-import { SECOND_US } from '../../lib/base';
-import { run } from './cluster';
-import { cpuSeconds, effort } from './row';
+/** A program that measures steady `chaos traffic` through the routing mesh of three nodes to three nginx tasks. */
+import { sumOfCounts } from '../../../api';
+import { InlineCluster } from '../../../host/inline';
+import { SECOND_US } from '../../../lib/base';
+import { run } from '../cluster';
+import { cpuSeconds, effort } from '../row';
 
 /** The warm-up time before measuring. The conntrack tables grow for two minutes before any entries expire. */
 const WARM_UP_US = effort(120) * SECOND_US;
 const SAMPLE_US = effort(40) * SECOND_US;
 
 /** Answered requests per CPU second, for each of several periods. Throws if a request fails. */
-export function trafficSamples(): number[] {
+function trafficSamples(): number[] {
   const cluster = new InlineCluster({ seed: 1, nodes: 3 });
   run(cluster, 'node1', 'docker swarm init');
   const token = run(cluster, 'node1', 'docker swarm join-token -q worker');
@@ -27,3 +27,5 @@ export function trafficSamples(): number[] {
     return (sumOfCounts(answered) - before) / seconds;
   });
 }
+
+console.log(JSON.stringify(trafficSamples()));
