@@ -25,6 +25,7 @@ function findEnd(bytes: Uint8Array): number {
 /** Parses the first line and the header fields. Names are lowercased, and the last of repeated headers wins. */
 export function parseHead(text: string): {
   readonly first: string;
+  readonly lines: readonly string[];
   readonly headers: Readonly<Record<string, string>>;
 } {
   const [first = '', ...lines] = text.split(/\r?\n/);
@@ -33,7 +34,7 @@ export function parseHead(text: string): {
     const colon = line.indexOf(':');
     if (colon > 0) headers[line.slice(0, colon).toLowerCase()] = line.slice(colon + 1).trim();
   }
-  return { first, headers };
+  return { first, lines, headers };
 }
 
 const headerPattern = (name: string) => new RegExp(`^${name}:[ \\t]*(.*?)\\r?$`, 'im');

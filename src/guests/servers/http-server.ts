@@ -3,6 +3,7 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint each turn so that
  * a clone of the machine starts here again.
  */
+import { parseHead } from '../../api';
 import { decodeUtf8, encodeUtf8, concatBytes, memoized, wordTable } from '../../lib/base';
 import { SysError, sys, type Signal, type SocketAddress, type Sys } from '../../linux/kernel';
 import { TlsServer, type ServerTls } from '../../lib/pki';
@@ -119,7 +120,11 @@ function* takeConnection<State extends ServerState>(state: State, listener: numb
   const number = state.accepted + 1;
   const opening = state.tls?.[local.port] && [];
   const connection: Connection = { fd, number, peer, local, parts: [], needed: 0, opening };
-  return { ...state, accepted: number, connections: [...state.connections, connection] };
+  return {
+    ...state,
+    accepted: number,
+    connections: [...state.connections, Object.freeze(connection)],
+  };
 }
 
 function* readConnection<State extends ServerState, Config>(
@@ -195,12 +200,18 @@ function* digest<Config>(
     }
     rest = rest.subarray(parsed.length);
     const response = yield* handler(parsed.request, config, memory);
-    // Without a head nothing is said.
-    const head = encodeUtf8(response.head === '' ? '' : `${response.head}\r\n\r\n`);
-    if (head.length > 0) yield* sys.write(connection.fd, concatBytes([head, response.body]));
+    if (response.head !== '')
+      yield* sys.write(connection.fd, concatBytes([headBytes(response.head), response.body]));
     if (response.close) return undefined;
   }
 }
+
+const headOf = memoized(64, (text: string) => {
+  const { first, lines, headers } = parseHead(text);
+  const [method = '', target = '/', version = 'HTTP/1.0'] = first.split(' ');
+  return { method, target, version, headers: Object.freeze(headers), lines };
+});
+const headBytes = memoized(64, (head: string) => encodeUtf8(`${head}\r\n\r\n`));
 
 /** A whole request; while it is not complete, how many bytes it has at least. */
 export function parseRequest(
@@ -210,13 +221,7 @@ export function parseRequest(
   const text = decodeUtf8(bytes.subarray(0, HEAD_BYTES_MAX));
   const end = /\r?\n\r?\n/.exec(text);
   if (!end) return 0;
-  const [first = '', ...lines] = text.slice(0, end.index).split(/\r?\n/);
-  const [method = '', target = '/', version = 'HTTP/1.0'] = first.split(' ');
-  const headers: Record<string, string> = {};
-  for (const line of lines) {
-    const mark = line.indexOf(':');
-    if (mark > 0) headers[line.slice(0, mark).toLowerCase()] = line.slice(mark + 1).trim();
-  }
+  const { method, target, version, headers, lines } = headOf(text.slice(0, end.index));
   const bodyLength = Number(headers['content-length'] ?? '0') || 0;
   const head = text.slice(0, end.index + end[0].length);
   const start = text.length === bytes.length ? head.length : encodeUtf8(head).length;
@@ -257,7 +262,7 @@ export const httpDate = (unixUs: number): string => datesOf(Math.floor(unixUs / 
 export const logTime = (unixUs: number): string => datesOf(Math.floor(unixUs / 1e6)).log;
 
 /** Path of a target without its query; undefined where it climbs out or is not decodable. */
-export function targetPath(target: string): string | undefined {
+export const targetPath = memoized(64, (target: string): string | undefined => {
   const bare = target.replace(/[?#].*$/, '');
   try {
     const path = decodeURIComponent(bare);
@@ -271,7 +276,7 @@ export function targetPath(target: string): string | undefined {
   } catch {
     return undefined;
   }
-}
+});
 
 const MEDIA_TYPES: Readonly<Record<string, string>> = wordTable({
   html: 'text/html',

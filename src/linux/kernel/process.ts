@@ -165,6 +165,8 @@ export class Process implements Waiter {
   stopSignal: Signal | undefined;
   /** True if the process became due to run while it was stopped or frozen. */
   turnHeld = false;
+  /** Whether the process is using CPU time for a system call or for startup. */
+  isOnCpu = false;
   /** A stop or continue that waitpid has not yet reported. */
   report: WaitStatus | undefined;
   exitStatus: ExitStatus | undefined;

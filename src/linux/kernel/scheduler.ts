@@ -63,8 +63,8 @@ export class Scheduler implements Wakeable {
    * process, because the process may outlive that request.
    */
   readonly answersForItself = true;
-  /** Processes currently using CPU time for a system call or for startup. */
-  private readonly running = new Set<Process>();
+  /** The number of processes with `isOnCpu` set. */
+  private running = 0;
   /** Processes woken by the keystroke being handled. */
   private typed: Process[] = [];
   private isTyping = false;
@@ -113,11 +113,16 @@ export class Scheduler implements Wakeable {
     this.kernel.signalling.send(process, second >= hard ? 'KILL' : 'XCPU');
   }
 
+  private setOnCpu(process: Process, isOnCpu: boolean): void {
+    if (process.isOnCpu !== isOnCpu) this.running += isOnCpu ? 1 : -1;
+    process.isOnCpu = isOnCpu;
+  }
+
   /** Charges CPU time and returns the time at which it will have elapsed. */
   private charge(process: Process, costUs: number): number {
     const { now } = this.kernel.runtime;
-    this.running.add(process);
-    const shared = Math.max(1, this.running.size / this.processors);
+    this.setOnCpu(process, true);
+    const shared = Math.max(1, this.running / this.processors);
     const limits = process.confinement.limits.cpu;
     if (limits) this.checkCpuTime(process, limits, costUs);
     process.cpuUs += costUs;
@@ -172,7 +177,7 @@ export class Scheduler implements Wakeable {
 
   /** Removes a process that will never run again. */
   retire(process: Process): void {
-    this.running.delete(process);
+    this.setOnCpu(process, false);
     process.leaveQueues();
     this.kernel.runtime.cancelTimer(process.timer);
     this.kernel.runtime.cancelTimer(process.alarm?.timer);
@@ -211,7 +216,7 @@ export class Scheduler implements Wakeable {
    * and any further calls that it can make immediately.
    */
   private turn(process: Process): void {
-    this.running.delete(process);
+    this.setOnCpu(process, false);
     if (!process.isAlive) return;
     if (process.isHeld) {
       process.turnHeld = true;

@@ -6,7 +6,7 @@
  */
 import { isApiError, type ApiError, type Labels } from '../../../api';
 import type { Wakeable } from '../../../lib/base';
-import { power } from '../../../lib/base';
+import { oncePer, power } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
 import { attempt, type Inode } from '../../../linux/kernel';
 import { containerFolder, type EngineCore } from '../core';
@@ -63,6 +63,8 @@ function rotationOf(options: Labels, driver = 'json-file'): Rotation | ApiError 
   return { maxBytes, maxFiles: Number(files) };
 }
 
+const fileRotation = oncePer((options: Labels) => rotationOf(options));
+
 /** The error for invalid log options, which is detected at container start. */
 export function logFlaw(container: Container): ApiError | undefined {
   const { Type, Config } = container.hostConfig.LogConfig;
@@ -116,7 +118,7 @@ export function writeLogFile(core: EngineCore, container: Container): void {
     core.runtime.notice('json-file', text);
     return;
   }
-  const rotation = rotationOf(Config);
+  const rotation = fileRotation(Config);
   if (isApiError(rotation)) return;
   const failed = attempt(() => {
     const { inode: folder } = core.kernel.find(containerFolder(core.disk.root, container.id));

@@ -20,8 +20,11 @@ function jsonText(value: unknown): string {
   );
 }
 
+/** The initial buffer of every encoder. It can be shared, because one log file is written at a time. */
+const SCRATCH = new Uint8Array(4096);
+
 export class JsonLines implements LineVisitor {
-  private buffer = NO_BYTES;
+  private buffer = SCRATCH;
   size = 0;
   count = 0;
   /**

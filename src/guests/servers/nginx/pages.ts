@@ -52,7 +52,8 @@ const PAGE_TITLES: Readonly<Record<number, string>> = {
   ...{ 302: 'Found', 401: 'Authorization Required' },
 };
 
-export const statusOf = ({ head: text }: HttpResponse): number => Number(text.split(' ', 2)[1]);
+export const statusOf = ({ head: text }: HttpResponse): number =>
+  parseInt(text.slice(text.indexOf(' ')), 10);
 
 /** `return 444`: nginx hangs up without a word. */
 export const NO_ANSWER: HttpResponse = { head: '', body: NO_BYTES, close: true };
@@ -64,21 +65,17 @@ export function head(
   headers: readonly string[],
 ): string {
   const connection = keepsAlive(request) ? 'keep-alive' : 'close';
-  const [first = [], last = []] = splitHeaders(headers);
   return [
     `HTTP/1.1 ${status} ${REASONS[status] ?? ''}`,
     `Server: nginx/${config.version}`,
     `Date: ${httpDate(unixUs)}`,
-    ...first,
+    ...headers.filter((line) => !isLate(line)),
     `Connection: ${connection}`,
-    ...last,
+    ...headers.filter(isLate),
   ].join('\r\n');
 }
 
 /** nginx writes Connection after Last-Modified and its own Location, before ETag. */
-function splitHeaders(headers: readonly string[]): readonly string[][] {
-  return [headers.filter((line) => !isLate(line)), headers.filter(isLate)];
-}
 const isLate = (line: string) => line.startsWith('ETag:') || line.startsWith('Accept-Ranges:');
 
 export function filePage(
@@ -211,8 +208,9 @@ const CHARSET_TYPES = new Set([
 /** `charset`, `expires` and `add_header`. */
 export function withHeaders(response: HttpResponse, visit: Visit): HttpResponse {
   const { addHeaders, expires, charset } = visit.location;
+  if (addHeaders.length === 0 && expires === undefined && charset === undefined) return response;
   const isFine = ADDED.has(statusOf(response));
-  visit.sentLines = response.head.split('\r\n').slice(1);
+  visit.sentHead = response.head;
   const text =
     charset === undefined
       ? response.head

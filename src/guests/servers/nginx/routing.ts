@@ -36,16 +36,14 @@ export function chooseLocation(visit: Visit): Location {
   const { server, uri } = visit;
   let among = server.locations;
   let best = server.rest;
-  for (;;) {
-    const exact = among.find((one) => one.kind === '=' && one.path === uri);
-    if (exact) return exact;
-    const prefixes = among.filter(
-      ({ kind, path }) => (kind === '' || kind === '^~') && uri.startsWith(path) && path[0] !== '@',
-    );
-    const longest = prefixes.reduce<Location | undefined>(
-      (first, one) => (first && first.path.length >= one.path.length ? first : one),
-      undefined,
-    );
+  while (among.length > 0) {
+    let longest: Location | undefined;
+    for (const one of among) {
+      const { kind, path } = one;
+      if (kind === '=' && path === uri) return one;
+      const isPrefix = (kind === '' || kind === '^~') && uri.startsWith(path) && path[0] !== '@';
+      if (isPrefix && path.length > (longest?.path.length ?? -1)) longest = one;
+    }
     const pattern =
       longest?.kind === '^~'
         ? undefined
@@ -57,6 +55,7 @@ export function chooseLocation(visit: Visit): Location {
     best = chosen;
     among = chosen.inner;
   }
+  return best;
 }
 
 /** `location /api/` of a proxy: who asks for /api is sent there. */

@@ -32,9 +32,10 @@ export interface Visit {
   upstreamStatus: string;
   proxyHost: string;
   cacheStatus: string;
-  /** Header lines that the upstream sent, and those of the answer. */
+  /** The header lines that the upstream sent. */
   upstreamLines: readonly string[];
-  sentLines: readonly string[];
+  /** The response's status line and headers. */
+  sentHead: string;
 }
 
 const seconds = (us: number) => (us / 1e6).toFixed(3);
@@ -115,7 +116,7 @@ const timeOf = ({ upstreamAddress, upstreamUs }: Visit) =>
 /** Families of variables by how their names begin. */
 const FAMILIES: readonly (readonly [string, (visit: Visit, rest: string) => string])[] = [
   ['http_', ({ request }, rest) => request.headers[rest.replaceAll('_', '-')] ?? ''],
-  ['sent_http_', ({ sentLines }, rest) => headerIn(sentLines, rest)],
+  ['sent_http_', ({ sentHead }, rest) => headerIn(sentHead.split('\r\n'), rest)],
   ['upstream_http_', ({ upstreamLines }, rest) => headerIn(upstreamLines, rest)],
   ['arg_', ({ args }, rest) => fieldOf(args, '&', rest)],
   ['cookie_', ({ request }, rest) => fieldOf(request.headers['cookie'] ?? '', ';', rest)],
@@ -151,15 +152,19 @@ export function fileOf({ alias, root, path: own, kind }: Location, path: string,
 /** Maps may ask maps; one that asks itself has no value. */
 const MAPS_MAX = 10;
 
+const builtIn = memoized(256, (name: string): Read => {
+  if (/^\d+$/.test(name)) return ({ captures }) => captures[Number(name)] ?? '';
+  const [start = '', read] = FAMILIES.find(([prefix]) => name.startsWith(prefix)) ?? [];
+  const rest = name.slice(start.length);
+  return KNOWN[name] ?? ((visit) => read?.(visit, rest) ?? '');
+});
+
 function valueOf(name: string, visit: Visit, depth: number): string {
-  if (/^\d+$/.test(name)) return visit.captures[Number(name)] ?? '';
   const set = visit.set.get(name);
   if (set !== undefined) return set;
   const map = Object.hasOwn(visit.settings.maps, name) ? visit.settings.maps[name] : undefined;
   if (map) return depth > MAPS_MAX ? '' : fillIn(lookUp(map, visit, depth), visit, '', depth + 1);
-  if (Object.hasOwn(KNOWN, name)) return KNOWN[name]!(visit);
-  const family = FAMILIES.find(([start]) => name.startsWith(start));
-  return family ? family[1](visit, name.slice(family[0].length)) : '';
+  return builtIn(name)(visit);
 }
 
 export const addressNumber = (address: string): number =>

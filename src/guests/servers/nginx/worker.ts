@@ -88,11 +88,11 @@ function* answer(request: HttpRequest, config: Worker, memory: Memory): Sys<Http
   visit.status = statusOf(response);
   if (visit.status === 444) return NO_ANSWER;
   visit.sent = request.method === 'HEAD' ? 0 : response.body.length;
-  visit.sentLines = response.head.split('\r\n').slice(1);
+  visit.sentHead = response.head;
   const { accessLog } = visit.location;
   if (accessLog) {
     visit.unixUs = (yield* sys.clock()).unixUs;
-    const line = fillIn(accessLog.format, { ...visit, request }, '-');
+    const line = fillIn(accessLog.format, visit === first ? visit : { ...visit, request }, '-');
     yield* sys.write(config.accessLogs[accessLog.file] ?? 1, `${line}\n`);
   }
   return request.method === 'HEAD' ? { ...response, body: NO_BYTES } : response;
@@ -130,7 +130,7 @@ function beginVisit(
     proxyHost: '',
     cacheStatus: '',
     upstreamLines: [],
-    sentLines: [],
+    sentHead: '',
   };
 }
 

@@ -436,7 +436,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const client: TrackEnd = { kind: 'lan', address: from, vni, leg: leg - 1 };
     if (this.on.filter?.passesFirst('INPUT', client, payload.packet) === false)
       return this.answerArp(client);
-    const known = this.tracks.get(TrackTable.key(flow, leg));
+    const known = this.tracks.find(flow, leg);
     if (known && !this.hasLostDestination(known)) return this.repeatConnect(known);
     const packet = copyPacket(payload.packet, HOP_US);
     const verdict = this.walkArrived(packet, vni);
@@ -496,7 +496,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     vni: number | undefined,
   ): void {
     const { flow, leg, toServer, segment } = payload;
-    const track = this.tracks.get(TrackTable.key(flow, leg));
+    const track = this.tracks.find(flow, leg);
     if (track) {
       const mtu = segment.kind === 'accepted' ? segment.mtu : payload.mtu;
       if (mtu) track.packet.mtu = Math.min(mtu, track.packet.mtu ?? mtu);

@@ -179,7 +179,12 @@ export class NetNamespace implements NetworkNamespace {
     for (const device of this.interfaces.values()) {
       if (!device.up) continue;
       for (const cidr of device.addresses) {
-        if (cidr.startsWith(address) && cidr[address.length] === '/') return device;
+        if (
+          cidr.length > address.length &&
+          cidr[address.length] === '/' &&
+          cidr.startsWith(address)
+        )
+          return device;
       }
       if (device.kind === 'loopback' && isLoopback(address)) return device;
     }
@@ -194,12 +199,11 @@ export class NetNamespace implements NetworkNamespace {
     let best: Route | undefined;
     let bestLength = -1;
     for (const route of this.routes) {
-      if (!this.named(route.device)?.up) continue;
-      if (route.gateway?.includes(':') === true) continue;
       const cidr = route.destination === 'default' ? '0.0.0.0/0' : route.destination;
       const parsed = parseCidr(cidr);
       if (!parsed || !prefixHas(parsed.prefix, value)) continue;
       if (parsed.prefix.length <= bestLength) continue;
+      if (!this.named(route.device)?.up || route.gateway?.includes(':') === true) continue;
       best = route;
       bestLength = parsed.prefix.length;
     }

@@ -61,26 +61,34 @@ export class TrackTable {
   private readonly finished: { readonly key: string; readonly at: number }[] = [];
   /** The number of entries at the front of `finished` that have already expired. */
   private expired = 0;
+  /** The entry that was used last. Consecutive segments usually belong to the same connection. */
+  private last: Track | undefined;
 
   static key(flow: string, leg: number): string {
     return `${flow}#${leg}`;
   }
 
   get(key: string): Track | undefined {
-    return this.tracks.get(key);
+    return this.last?.key === key ? this.last : (this.last = this.tracks.get(key));
+  }
+
+  find(flow: string, leg: number): Track | undefined {
+    const { last } = this;
+    return last?.flow === flow && last.leg === leg ? last : this.get(TrackTable.key(flow, leg));
   }
 
   add(track: Track, now: number): void {
     this.expire(now);
-    this.tracks.set(track.key, track);
+    this.tracks.set(track.key, (this.last = track));
     if (this.tracks.size <= TRACKS_MAX) return;
     for (const oldest of this.tracks.keys()) {
-      this.tracks.delete(oldest);
+      this.delete(oldest);
       return;
     }
   }
 
   delete(key: string): void {
+    this.last = undefined;
     this.tracks.delete(key);
   }
 
@@ -90,7 +98,7 @@ export class TrackTable {
    */
   finish(track: Track, now: number): void {
     const local = track.client.kind !== 'lan' && track.server.kind !== 'lan';
-    if (local) this.tracks.delete(track.key);
+    if (local) this.delete(track.key);
     else this.finished.push({ key: track.key, at: now + LINGER_US });
   }
 
@@ -105,7 +113,7 @@ export class TrackTable {
   private expire(now: number): void {
     const { finished } = this;
     while (this.expired < finished.length && finished[this.expired]!.at <= now)
-      this.tracks.delete(finished[this.expired++]!.key);
+      this.delete(finished[this.expired++]!.key);
     // Remove expired entries only once they fill more than half of the array, because each removal moves all the
     // remaining entries.
     if (2 * this.expired <= finished.length) return;

@@ -7,7 +7,7 @@
  * only tests whether the node publishes the port; a real load balancer such as HAProxy would connect all the way
  * to a task.
  */
-import { MILLISECOND_US, SECOND_US, TimeQueue, encodeUtf8 } from '../../../lib/base';
+import { MILLISECOND_US, SECOND_US, TimeQueue, encodeUtf8, memoized } from '../../../lib/base';
 import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
 import type { Deliveries } from '../agenda';
 import type { NodeOutput } from '../entry';
@@ -34,6 +34,10 @@ const FLOWS = 'client/';
 const CHECKS = `${FLOWS}check/`;
 /** The sender number of the simulated clients, used to sort messages that arrive at the same time. */
 const SENDER = -1;
+
+const requestBytes = memoized(64, (start: string) =>
+  encodeUtf8(`${start}\r\nUser-Agent: chaos-traffic\r\nConnection: close\r\n\r\n`),
+);
 
 type ClientEvent =
   | { readonly kind: 'wake'; readonly flow: string }
@@ -207,8 +211,7 @@ export class Clients implements Wire, TrafficSource {
     if (!node) return this.stop();
     const { name, address } = node.config;
     const packet = this.packet(FLOWS, node, port);
-    const headers = [`Host: ${address}:${port}`, 'User-Agent: chaos-traffic', 'Connection: close'];
-    const text = encodeUtf8([`GET ${path} HTTP/1.1`, ...headers, '', ''].join('\r\n'));
+    const text = requestBytes(`GET ${path} HTTP/1.1\r\nHost: ${address}:${port}`);
     const request = new Request(this, node.index, packet, text, new Trail(name, port), this.tally);
     this.open.set(packet.flow, request);
   }
