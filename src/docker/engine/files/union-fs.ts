@@ -98,6 +98,12 @@ export class UnionFs implements FileSystem {
     };
   }
 
+  /** Unlike `stat`, doesn't count a directory's subdirectories. */
+  permissions(inode: Inode) {
+    const { mode, uid, gid } = (inode as UnionInode).top;
+    return { type: inode.type, mode, uid, gid };
+  }
+
   lookup(dir: Inode, name: string): UnionInode | undefined {
     const at = dir as UnionInode;
     const known = at.known?.get(name);

@@ -52,6 +52,8 @@ export interface FileSystem {
   readonly dev: number;
   readonly root: Inode;
   stat(inode: Inode): FileStat;
+  /** The part of `stat` that access checks need, for a filesystem whose `stat` is slow. */
+  permissions?(inode: Inode): Pick<FileStat, 'type' | 'mode' | 'uid' | 'gid'>;
   lookup(dir: Inode, name: string): Inode | undefined;
   /** Entries in readdir order, without '.' and '..'. */
   entries(dir: Inode): readonly DirEntry[];

@@ -42,7 +42,11 @@ export const WRITE = 2;
 export const EXECUTE = 1;
 
 /** True if the credentials allow the requested access (generic_permission with root's capabilities). */
-export function permits(stat: FileStat, who: Credentials, want: AccessMask): boolean {
+export function permits(
+  stat: Pick<FileStat, 'type' | 'mode' | 'uid' | 'gid'>,
+  who: Credentials,
+  want: AccessMask,
+): boolean {
   if (capable(who, 'DAC_OVERRIDE')) {
     const needsBit = (want & EXECUTE) !== 0 && stat.type !== 'dir';
     return !needsBit || (stat.mode & 0o111) !== 0;
@@ -54,7 +58,8 @@ export function permits(stat: FileStat, who: Credentials, want: AccessMask): boo
 
 export function requireAccess(place: VfsPath, who: Credentials, want: AccessMask): void {
   const { inode } = place;
-  if (!permits(inode.fs.stat(inode), who, want)) throw new SysError('EACCES');
+  if (!permits(inode.fs.permissions?.(inode) ?? inode.fs.stat(inode), who, want))
+    throw new SysError('EACCES');
 }
 
 interface WalkState {
