@@ -64,9 +64,9 @@ export interface ServerState {
   readonly listener: number;
   /** More sockets that it listens on. */
   readonly listeners?: readonly number[];
-  readonly connections: readonly Connection[];
-  readonly accepted: number;
-  readonly memory?: unknown;
+  connections: readonly Connection[];
+  accepted: number;
+  memory?: unknown;
   /** What it shows on ports that speak TLS. */
   readonly tls?: Readonly<Record<number, ServerTls>>;
 }
@@ -94,7 +94,7 @@ export function* serveOn<State extends ServerState, Config>(
   handler: HttpHandler<Config>,
   resumed: boolean,
 ): Sys<{ readonly signal: Signal; readonly state: State }> {
-  let state = start;
+  const state = { ...start };
   for (let first = resumed; ; first = false) {
     if (!first) yield* sys.checkpoint(state);
     const listeners = [state.listener, ...(state.listeners ?? [])];
@@ -109,40 +109,36 @@ export function* serveOn<State extends ServerState, Config>(
       continue;
     }
     for (const { fd } of ready) {
-      if (listeners.includes(fd)) state = yield* takeConnection(state, fd);
-      else state = yield* readConnection(state, fd, config, handler);
+      if (listeners.includes(fd)) yield* takeConnection(state, fd);
+      else yield* readConnection(state, fd, config, handler);
     }
   }
 }
 
-function* takeConnection<State extends ServerState>(state: State, listener: number): Sys<State> {
+function* takeConnection(state: ServerState, listener: number): Sys<void> {
   const { fd, peer, local } = yield* sys.accept(listener);
-  const number = state.accepted + 1;
+  const number = ++state.accepted;
   const opening = state.tls?.[local.port] && [];
   const connection: Connection = { fd, number, peer, local, parts: [], needed: 0, opening };
-  return {
-    ...state,
-    accepted: number,
-    connections: [...state.connections, Object.freeze(connection)],
-  };
+  state.connections = [...state.connections, Object.freeze(connection)];
 }
 
-function* readConnection<State extends ServerState, Config>(
-  state: State,
+function* readConnection<Config>(
+  state: ServerState,
   fd: number,
   config: Config,
   handler: HttpHandler<Config>,
-): Sys<State> {
+): Sys<void> {
   const connection = state.connections.find((entry) => entry.fd === fd);
-  if (!connection) return state;
+  if (!connection) return;
   const others = state.connections.filter((entry) => entry !== connection);
   const memory: Memory = { value: state.memory };
   const tls = state.tls?.[connection.local.port];
   const next = yield* sys.attemptExcept(advance(connection, tls, config, handler, memory), 'EINTR');
-  const after = memory.value === state.memory ? state : { ...state, memory: memory.value };
-  if (next && !(next instanceof SysError)) return { ...after, connections: [...others, next] };
-  yield* sys.close(fd);
-  return { ...after, connections: others };
+  state.memory = memory.value;
+  if (next && !(next instanceof SysError)) others.push(next);
+  else yield* sys.close(fd);
+  state.connections = others;
 }
 
 /** Goes on with the opening of a TLS connection; behind it requests are read as anywhere. */

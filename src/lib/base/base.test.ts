@@ -148,6 +148,10 @@ test('fingerprints detect every difference', () => {
   expect(of({ a: 1 })).not.toBe(of({ a: '1' }));
   expect(of([null])).not.toBe(of([undefined]));
   expect(of('ab')).not.toBe(of(['a', 'b']));
+  // These keys share a slot of the key cache.
+  const first = of({ abc: 1, '': 2 });
+  expect(of({ axc: 1, '': 2 })).not.toBe(first);
+  expect(of({ abc: 1, '': 2 })).toBe(first);
 });
 
 test('a table has no inherited keys', () => {

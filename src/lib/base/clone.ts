@@ -107,8 +107,14 @@ export function deepFreeze<T>(value: T): T {
     const next = pending.pop();
     if (typeof next !== 'object' || next === null || next instanceof Uint8Array) continue;
     if (Object.isFrozen(next)) continue;
-    for (const item of Array.isArray(next) ? next : Object.values(next))
-      if (typeof item === 'object') pending.push(item);
+    if (Array.isArray(next)) {
+      for (const item of next) if (typeof item === 'object') pending.push(item);
+    } else {
+      for (const key in next) {
+        const item = (next as Record<string, unknown>)[key];
+        if (typeof item === 'object') pending.push(item);
+      }
+    }
     Object.freeze(next);
   }
   return value;

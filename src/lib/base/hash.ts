@@ -2,13 +2,6 @@
  * A fast 64-bit hash (two 32-bit hashes in the style of FNV-1a) for run checksums, map keys and the names of
  * random number streams. Don't use it for content digests, which are SHA-256 (engine/).
  */
-import { memoized } from './memo';
-
-/**
- * Maximum number of object keys whose hashes are cached. Field names are few, but objects that are used as maps
- * can have any number of different keys.
- */
-const MAX_KEYS = 4096;
 
 export class Fingerprint {
   private a = 0x811c9dc5;
@@ -121,5 +114,20 @@ function wordOfItem(item: object): number {
   return word;
 }
 
-/** Hashes an object key to a 32-bit integer. The same few keys keep recurring, so the results are cached. */
-const wordOfKey = memoized(MAX_KEYS, (key: string) => new Fingerprint().text(key).digest32() | 0);
+const KEY_SLOTS = 1024;
+const cachedKeys: (string | undefined)[] = Array.from({ length: KEY_SLOTS }, () => undefined);
+const cachedWords = new Int32Array(KEY_SLOTS);
+
+/**
+ * Hashes an object key to a 32-bit integer. The same few keys keep recurring, so each result is cached in a slot
+ * that is much quicker to find than an entry of a `Map`.
+ */
+function wordOfKey(key: string): number {
+  const ends = 961 * key.charCodeAt(0) + 31 * key.charCodeAt(key.length - 1);
+  const slot = (ends + key.length) & (KEY_SLOTS - 1);
+  if (cachedKeys[slot] !== key) {
+    cachedKeys[slot] = key;
+    cachedWords[slot] = new Fingerprint().text(key).digest32();
+  }
+  return cachedWords[slot]!;
+}

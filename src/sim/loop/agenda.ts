@@ -7,6 +7,7 @@ import { TimeQueue } from '../../lib/base';
 import type { Input } from '../../api';
 import type { RecordedAnswer } from './entry';
 import type { OutsideAction, OutsideInput } from './scenario';
+import { ensureSorted } from './sort';
 
 export interface Delivery {
   readonly at: number;
@@ -63,7 +64,7 @@ export class Deliveries {
       const delivery = this.queue.take()!;
       if (this.lost.size === 0 || !this.lost.delete(delivery.flight)) taken.push(delivery);
     }
-    return taken.length > 1 ? taken.sort(compareDeliveries) : taken;
+    return ensureSorted(taken, compareDeliveries);
   }
 
   /** Removes and returns the next message that is due for delivery, leaving the others queued. */

@@ -82,8 +82,7 @@ export class LocalCluster {
       const { index, config } = plan.add;
       runners.set(index, new NodeRunner(index, this.makeMachine(config), true));
     }
-    const results: NodeResult[] = [];
-    for (const work of plan.work) results.push(this.runOne(work));
+    const results = plan.work.map((work) => this.runOne(work));
     if (plan.remove !== undefined) {
       loop.keepDigest(runners.get(plan.remove)!.digest());
       runners.delete(plan.remove);

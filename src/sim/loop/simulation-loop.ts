@@ -17,6 +17,7 @@ import { Formation } from './formation';
 import { Lan } from './lan';
 import { machineConfig, nodeAddress, nodeName } from './scenario';
 import type { OutsideAction, OutsideInput, SavedRun, Scenario } from './scenario';
+import { ensureSorted } from './sort';
 import { Wakeups } from './wakeups';
 
 /** The simulation loop's record of a node. */
@@ -253,13 +254,13 @@ export class SimulationLoop {
       for (const { at, ...answer } of result.told)
         told.push({ at, action: { kind: 'answer', node: node.config.name, ...answer } });
     }
-    if (told.length > 1) told.sort((a, b) => a.at - b.at);
+    ensureSorted(told, (a, b) => a.at - b.at);
     for (const { at, action } of told) this.log.note(at, action);
     if (plan.observes) {
       const screens = Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
       this.chaos.player.observed({ screens, requests: this.clients.report() });
     }
-    if (results.length > 1) outputs.sort(compareOutputs);
+    if (results.length > 1) ensureSorted(outputs, compareOutputs);
     for (const { node, timed } of outputs) this.takeOutput(node, timed);
     if (plan.single) {
       this.now = Math.max(this.now, plan.until - 1);
@@ -376,8 +377,7 @@ export class SimulationLoop {
 
   /** Builds a work item, including the messages to deliver, for each node that has events before `until`. */
   private share(until: number): readonly NodeWork[] {
-    const deliveries = this.lan.deliveries.takeBefore(until);
-    if (deliveries.length > 1) deliveries.sort((a, b) => a.to - b.to);
+    const deliveries = ensureSorted(this.lan.deliveries.takeBefore(until), (a, b) => a.to - b.to);
     const due = this.wakeups.dueBefore(until);
     const work: NodeWork[] = [];
     // Merge the two lists, which are both ordered by node.

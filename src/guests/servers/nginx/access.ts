@@ -64,7 +64,7 @@ export function* mayEnter(visit: Visit): Sys<Refusal | undefined> {
   const address = byAddress(access, visit.request.peer.address);
   if (satisfiesAny && login && access.length > 0 && !address) return undefined;
   if (address && !(satisfiesAny && login)) return address;
-  return yield* byPassword(visit);
+  return login && (yield* byPassword(visit));
 }
 
 /** What a zone knows of a key: thousandths of requests above the rate, and when it was last asked. */

@@ -40,8 +40,10 @@ export interface Visit {
 
 const seconds = (us: number) => (us / 1e6).toFixed(3);
 
+const headerName = memoized(64, (variable: string) => variable.replaceAll('_', '-'));
+
 function headerIn(lines: readonly string[], name: string): string {
-  const start = `${name.replaceAll('_', '-').toLowerCase()}:`;
+  const start = `${headerName(name).toLowerCase()}:`;
   const line = lines.find((one) => one.toLowerCase().startsWith(start));
   return line === undefined ? '' : line.slice(start.length).trim();
 }
@@ -115,7 +117,7 @@ const timeOf = ({ upstreamAddress, upstreamUs }: Visit) =>
 
 /** Families of variables by how their names begin. */
 const FAMILIES: readonly (readonly [string, (visit: Visit, rest: string) => string])[] = [
-  ['http_', ({ request }, rest) => request.headers[rest.replaceAll('_', '-')] ?? ''],
+  ['http_', ({ request }, rest) => request.headers[headerName(rest)] ?? ''],
   ['sent_http_', ({ sentHead }, rest) => headerIn(sentHead.split('\r\n'), rest)],
   ['upstream_http_', ({ upstreamLines }, rest) => headerIn(upstreamLines, rest)],
   ['arg_', ({ args }, rest) => fieldOf(args, '&', rest)],

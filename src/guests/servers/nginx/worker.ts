@@ -159,12 +159,11 @@ function* produce(visit: Visit, hands: Hands, begin: 'server' | Location): Sys<M
       yield* logError(visit, config, what);
       return errorMade(visit, config, 500);
     }
-    if (next === 'server') {
+    if (next === 'server' && visit.server.steps.length > 0) {
       const outcome = yield* runSteps(visit.server.steps, visit, { again: false });
       if (typeof outcome !== 'string') return returned(visit, config, outcome);
-      next = 'search';
     }
-    visit.location = next === 'search' ? chooseLocation(visit) : next;
+    visit.location = typeof next === 'string' ? chooseLocation(visit) : next;
     const turn = yield* inLocation(visit, hands);
     if (typeof turn === 'object' && 'response' in turn) return turn;
     next = turn;

@@ -3,7 +3,7 @@
  * `struct net` at the connection level. Differences: IPv6 exists only where an address was assigned, and a bridge
  * finds a destination by checking the addresses of the interfaces attached to it, instead of by MAC learning.
  */
-import { SharedMap } from '../../../lib/base';
+import { SharedMap, memoized } from '../../../lib/base';
 import type { NetworkNamespace } from '../network-calls';
 import { cidrHas, isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
 import { isInstalled, type IpvsService, type MarkRule, type NatRule } from './nat';
@@ -200,7 +200,7 @@ export class NetNamespace implements NetworkNamespace {
     let bestLength = -1;
     for (const route of this.routes) {
       const cidr = route.destination === 'default' ? '0.0.0.0/0' : route.destination;
-      const parsed = parseCidr(cidr);
+      const parsed = parseRoute(cidr);
       if (!parsed || !prefixHas(parsed.prefix, value)) continue;
       if (parsed.prefix.length <= bestLength) continue;
       if (!this.named(route.device)?.up || route.gateway?.includes(':') === true) continue;
@@ -244,3 +244,5 @@ export class NetNamespace implements NetworkNamespace {
     return any;
   }
 }
+
+const parseRoute = memoized(256, parseCidr);
