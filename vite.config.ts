@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react';
-import type { HtmlTagDescriptor, Plugin } from 'vite';
+import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
 import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
@@ -7,10 +7,11 @@ import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
 import { cachedWorker } from './src/scripts/build/cached-worker.ts';
 import { deferredImports } from './src/scripts/build/deferred-imports.ts';
 import { embedScript } from './src/scripts/build/embed-script.ts';
-import { SOON, firstChunks } from './src/scripts/build/first-chunks.ts';
+import { firstChunks } from './src/scripts/build/first-chunks.ts';
 import { labConstants } from './src/scripts/build/lab-catalog.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
+import { preloads } from './src/scripts/build/preloads.ts';
 import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { makeMissingPacks } from './src/scripts/generate/packs.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
@@ -29,35 +30,8 @@ const MOCKING = [
 const TEST_WORKERS = 2;
 const TEST_SETUP = 'src/testing/no-faults.ts';
 
-/** Makes the browser download and parse these scripts while the first one runs. */
-const fetchEarly: Plugin = {
-  name: 'drydock-fetch-early',
-  apply: 'build',
-  transformIndexHtml: {
-    order: 'post',
-    handler(html, { bundle = {}, path }) {
-      if (path !== '/index.html') return [];
-      const tags = new Map<string, HtmlTagDescriptor>();
-      const add = (file: string, attrs: Record<string, string>) => {
-        if (!html.includes(file))
-          tags.set(file, { tag: 'link', injectTo: 'head', attrs: { ...attrs, href: `./${file}` } });
-      };
-      const take = (file: string) => {
-        const chunk = bundle[file];
-        if (chunk?.type !== 'chunk' || tags.has(file)) return;
-        add(file, { rel: 'modulepreload', crossorigin: '' });
-        for (const css of chunk.viteMetadata?.importedCss ?? [])
-          add(css, { rel: 'stylesheet', crossorigin: '' });
-        for (const next of chunk.imports) take(next);
-      };
-      for (const chunk of Object.values(bundle)) {
-        const source = chunk.type === 'chunk' ? (chunk.facadeModuleId ?? '') : '';
-        if (SOON.some((name) => source.endsWith(name))) take(chunk.fileName);
-      }
-      return [...tags.values()];
-    },
-  },
-};
+/** V8 stores a script in one byte per character, and loads it faster, if it is all ASCII. */
+const output = { charset: 'ascii' } as const;
 
 /**
  * Lets a chunk that failed to load be retried (src/ui/faults/fetch-first.ts explains why Vite's own helper
@@ -123,7 +97,7 @@ export default defineConfig({
     react(),
     fetchFirst,
     firstChunks(),
-    fetchEarly,
+    preloads,
     adoptedStyles,
     writeNotices(),
     embedScript(),
@@ -137,13 +111,14 @@ export default defineConfig({
   define,
   worker: {
     format: 'es',
-    rolldownOptions: { checks: { pluginTimings: false } },
+    rolldownOptions: { checks: { pluginTimings: false }, output },
     plugins: () => [deferredImports(), cachedWorker(), collectNotices(), collectWorkerChunks()],
   },
   build: {
     target: 'es2022',
     chunkSizeWarningLimit: 10_000,
     manifest: true,
+    modulePreload: { polyfill: false },
     // Don't inline assets as `data:` URLs, which a strict Content-Security-Policy blocks.
     assetsInlineLimit: 0,
     // Hide the warnings about slow plugins, which only mean that the computer is busy.
@@ -152,6 +127,7 @@ export default defineConfig({
       // imported lazily by the rest of the page.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
       input: ['index.html', 'stage.html'],
+      output,
     },
   },
   test: {

@@ -20,13 +20,23 @@ const web = new WebHasher(
  */
 const here = import.meta.url;
 
-// Large contents are hashed in plain JavaScript until the fast hasher has loaded, and also in environments that
-// don't allow it to run.
-void quickHasher().then(hashLargeWith, () => undefined);
+let hasher: Promise<void> | undefined;
+/**
+ * Loads the deferred code and the fast hasher. Large contents are hashed in plain JavaScript until that hasher has
+ * loaded, and also in environments that don't allow it to run.
+ */
+function loadRest() {
+  hasher ??= quickHasher().then(hashLargeWith, () => undefined);
+  return loadDeferred();
+}
 const hash = (job: HashJob) => web.hash(job).catch(() => hashHere(job));
 
 serveEither(
   globalThis as unknown as WorkerScope,
   () => new Worker(import.meta.url, { type: 'module' }),
-  { makeMachine: createMachine, compute: jobsOf({ loadPart, hashHere }, here, hash), loadDeferred },
+  {
+    makeMachine: createMachine,
+    compute: jobsOf({ loadPart, hashHere }, here, hash),
+    loadDeferred: loadRest,
+  },
 );

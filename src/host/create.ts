@@ -33,6 +33,8 @@ export interface HostOptions
   readonly workers?: number;
   /** Name of the simulator build; defaults to the current one. `loadRun` switches to the run's build. */
   readonly machines?: string;
+  /** Called once the worker can continue without the page's thread. Only the built site reports this. */
+  readonly onWorkerStart?: () => void;
 }
 
 /**
@@ -47,12 +49,13 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
     machines = TODAYS,
     awaitsRun = false,
     skipsSnapshots = false,
+    onWorkerStart,
     ...change
   } = options;
   const scenario: Scenario = { ...DEFAULT_SCENARIO, ...change };
   // An older simulator build can't run inline, so in that case its nodes share one worker.
   const workers = kind === 'pool' ? (asked ?? poolSize()) : kind === 'worker' ? 0 : 1;
-  const connectTo = (name: string) => connectionTo(name, kind);
+  const connectTo = (name: string) => connectionTo(name, kind, onWorkerStart);
   const plan = { scenario, speed, paused, workers, machines, awaitsRun, skipsSnapshots };
   return new MessageHost(plan, connectTo(machines), undefined, connectTo);
 }
@@ -61,8 +64,8 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
  * Chooses how to connect to the simulator build named `machines`. Only older builds need a dynamic import, so
  * the current build doesn't delay page startup.
  */
-function connectionTo(machines: string, kind: HostKind): Connect {
-  if (machines === TODAYS) return connectionOf(kind);
+function connectionTo(machines: string, kind: HostKind, onWorkerStart?: () => void): Connect {
+  if (machines === TODAYS) return connectionOf(kind, onWorkerStart);
   return async (receive, broke) => {
     const { connectOlder } = await import('./older/connect');
     return connectOlder(machines)(receive, broke);
@@ -111,7 +114,10 @@ export function firstNodes(count: number): readonly NodeState[] {
   }));
 }
 
-function connectionOf(kind: HostKind): Connect {
+const spawn = () =>
+  new Worker(new URL('../../workers/cluster.ts', import.meta.url), { type: 'module' });
+
+function connectionOf(kind: HostKind, onWorkerStart?: () => void): Connect {
   if (kind === 'shared') {
     return async (receive, broke) => {
       const { connectShared } = await import('./shared-connection');
@@ -119,9 +125,11 @@ function connectionOf(kind: HostKind): Connect {
     };
   }
   if (kind !== 'inline') {
-    return connectWorker(
-      () => new Worker(new URL('../../workers/cluster.ts', import.meta.url), { type: 'module' }),
-    );
+    return connectWorker(() => {
+      const worker = spawn();
+      worker.onmessage = () => onWorkerStart?.();
+      return worker;
+    });
   }
   return async (receive, broke) => {
     const { connectInline } = await import('./inline-connection');

@@ -8,8 +8,8 @@ import { pathToFileURL } from 'node:url';
 
 const LIMIT = 350_000;
 const TOTAL_LIMIT = 770_000;
-/** Files that always load: the entry, the code that renders the page, and the first view. */
-const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
+/** Files that always load: the entry, and the code that renders the page with its first view. */
+const FIRST = ['index.html', 'src/ui/draw.tsx'];
 
 /** The files of a build and their gzipped sizes in bytes. */
 export function firstLoad(dist) {

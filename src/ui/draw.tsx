@@ -1,4 +1,5 @@
 /** Renders the page and opens the run in the URL, if any. */
+import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { Boundary } from './faults/Boundary';
@@ -12,8 +13,16 @@ import { useCluster } from './state/cluster-store';
 import { hasClass } from './state/mode';
 import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from './state/page-store';
 import { followSeeks } from './state/seek';
+import { frontTerminal } from './terminal/terminal-session';
 
 const LINK = '#run=';
+
+/** Opens a new cluster's first shell, so that it starts while the page renders. */
+export async function startShell(): Promise<void> {
+  if (currentMode() === 'simulated' && location.hash === '') frontTerminal().start();
+  // The host sends its messages in a microtask.
+  await Promise.resolve();
+}
 
 export function draw(place: HTMLElement, run?: TabRun): void {
   followSeeks();
@@ -21,10 +30,13 @@ export function draw(place: HTMLElement, run?: TabRun): void {
   const left = run && viewLeft(run.id);
   if (left !== undefined) showView(left);
   watchPage();
-  createRoot(place).render(
-    <Boundary name="The page">
-      <App />
-    </Boundary>,
+  // Render in the task that loaded this module, so that Chromium's code cache includes the code that renders.
+  flushSync(() =>
+    createRoot(place).render(
+      <Boundary name="The page">
+        <App />
+      </Boundary>,
+    ),
   );
   addEventListener('hashchange', reopen);
   void open(run, left);

@@ -2,6 +2,7 @@
 import './theme/tokens.css';
 import './theme/base.css';
 import type { TabRun } from './runs/tab-run';
+import { workerStarted } from './state/cluster';
 export { resolveOnCall } from './incident/resolve-on-call';
 export { isFirstVisit } from './opening/first-visit';
 export { runToGoOn } from './runs/tab-run';
@@ -10,7 +11,9 @@ export { optionsFromAddress, startSession } from './state/cluster';
 
 /** Renders the page. Its code loads separately, so the cluster can start without waiting for it. */
 export async function drawPage(place: HTMLElement, run?: TabRun): Promise<void> {
-  const { draw } = await import('./draw');
+  await workerStarted();
+  const { draw, startShell } = await import('./draw');
+  if (!run) await startShell();
   draw(place, run);
 }
 

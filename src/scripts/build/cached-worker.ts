@@ -8,10 +8,21 @@ const IMPORT = /^import \{([^}]*)\} from ("[^"]*");$/gm;
 /**
  * Code that queues the worker's incoming events until the imports have loaded and the worker has set its event
  * handlers. Without the queue, those events would be lost.
+ *
+ * It also queues the messages on the ports that those events bring. The nodes then boot in the same task as the
+ * imports, so the code that boots them is already compiled when Chromium writes its cache. The reply
+ * to the page's first message triggers `onWorkerStart` (host/create.ts).
  */
-const HOLD_EVENTS =
-  'const $held = []; self.onmessage = self.onconnect = (event) => $held.push(event);';
-const PASS_EVENTS = 'for (const event of $held.splice(0)) self["on" + event.type](event);';
+const HOLD_EVENTS = `const $held = [];
+  self.onmessage = self.onconnect = function hold(event) {
+    $held.push([this, event]);
+    for (const port of event.ports) port.onmessage = hold;
+    if (event.data?.control) self.postMessage?.('started');
+  };`;
+const PASS_EVENTS = `for (const [target, event] of $held.splice(0)) {
+    for (const port of event.ports) port.onmessage = null;
+    target.dispatchEvent(event);
+  }`;
 
 export const cachedWorker = (): Plugin => ({
   name: 'drydock-cached-worker',

@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 
 /** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
-export const SOON = ['src/ui/draw.tsx', 'src/ui/views/overview/Overview.tsx'];
+export const SOON = ['src/ui/draw.tsx'];
 const GUIDE = ['src/ui/guide/LabGuide.tsx', 'src/labs/texts.ts'];
 
 /**

@@ -14,8 +14,15 @@ import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
 const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'events', 'outline'];
 
+/** The longest time that the first render waits for the worker. */
+const WORKER_START_MS = 100;
+
 let current: ClusterHost | undefined;
 let starting: Promise<void> | undefined;
+let workerStarting: Promise<void> | undefined;
+
+/** Resolves when the page can render. A new worker receives no messages until the page's thread is free. */
+export const workerStarted = () => workerStarting;
 
 /** Resolves when a run can be loaded. Rejects if the cluster fails to start, which the page reports itself. */
 export const hostStarted = () => starting;
@@ -83,7 +90,10 @@ function processors(): number {
 function makeHost(options: SessionOptions, awaitsRun: boolean): ClusterHost {
   const { kind, nodes, ...asked } = options;
   if (kind !== 'real') {
-    const made = createHost(kind, { ...asked, nodes, hub: 'real', awaitsRun });
+    let onWorkerStart!: () => void;
+    workerStarting = new Promise((resolve) => (onWorkerStart = resolve));
+    setTimeout(onWorkerStart, WORKER_START_MS);
+    const made = createHost(kind, { ...asked, nodes, hub: 'real', awaitsRun, onWorkerStart });
     made.fetchOutside = (job) => import('../registry/ask').then((page) => page.answer(job));
     return made;
   }

@@ -6,9 +6,12 @@ customElements.define(
   'adopted-style',
   class extends HTMLElement {
     private readonly sheet = new CSSStyleSheet();
+    private rules = '';
 
     override set textContent(rules: string) {
-      this.sheet.replaceSync(rules);
+      // xterm often sets the same rules again, which would make the browser recalculate styles.
+      if (rules !== this.rules) this.sheet.replaceSync(rules);
+      this.rules = rules;
     }
 
     connectedCallback(): void {

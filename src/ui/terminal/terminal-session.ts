@@ -123,7 +123,9 @@ export class TerminalSession {
     // that arrives without key events, such as dictation or a phone's keyboard.
     textarea?.addEventListener('blur', () => textarea.dispatchEvent(new KeyboardEvent('keyup')));
     const { fontFamily } = this.terminal.options;
-    void document.fonts?.load(`${fontSize()}px ${fontFamily}`).then(() => {
+    const font = `${fontSize()}px ${fontFamily}`;
+    if (document.fonts?.check(font)) return;
+    void document.fonts?.load(font).then(() => {
       // Only a changed option makes xterm measure its cells again.
       this.terminal.options.fontFamily = `${fontFamily} `;
       this.resize();

@@ -1,9 +1,8 @@
-/** The component of each view, loaded on first use. */
+/** The component of each view. All but the Overview load on first use. */
 import type { ComponentType } from 'react';
 import { lazyPart } from '../faults/lazy-part';
 import type { ViewName } from './names';
-
-const Overview = lazyPart(() => import('./overview/Overview').then((m) => m.Overview));
+import { Overview } from './overview/Overview';
 
 /** The Overview and its focuses share one component, so that a change of focus keeps the scene mounted. */
 export const COMPONENTS: Readonly<Record<ViewName, ComponentType>> = {

@@ -5,9 +5,12 @@ import type { NodeTypes, ReactFlowProps } from '@xyflow/react';
 import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { lazyPart } from '../../faults/lazy-part';
 import { useCluster, useIsLarge, type ClusterState } from '../../state/cluster-store';
+import { afterFirstPrompt } from '../../state/first-prompt';
 import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
 import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../zoom';
+import { Backdrop } from './Backdrop';
+import { BottomBar } from './BottomBar';
 import { ClusterTools } from './ClusterTools';
 import { arrangeHost, type Point } from './layout';
 import { closeMenu, openMenu, useMenu } from './menu-store';
@@ -15,15 +18,15 @@ import { selectScene } from './model';
 import type { DrawnMessage } from './motion';
 import { NodeBox, type BoxNode, type HostNode } from './NodeBox';
 import './overview.css';
+import { ServiceBar } from './ServiceBar';
 import { usePicture } from './use-picture';
 
 const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
 const ActionMenu = lazyPart(() => import('./ActionMenu').then((m) => m.ActionMenu));
-const Backdrop = lazyPart(() => import('./parts').then((m) => m.Backdrop));
-const CutLayer = lazyPart(() => import('./parts').then((m) => m.CutLayer));
-const MotionLayer = lazyPart(() => import('./parts').then((m) => m.MotionLayer));
-const ServiceBar = lazyPart(() => import('./parts').then((m) => m.ServiceBar));
-const BottomBar = lazyPart(() => import('./parts').then((m) => m.BottomBar));
+const CutLayer = lazyPart(() => import('./CutLayer').then((m) => m.CutLayer));
+const MotionLayer = lazyPart(() =>
+  afterFirstPrompt(() => import('./MotionLayer').then((m) => m.MotionLayer)),
+);
 
 const TYPES: NodeTypes = { host: HostScene, box: NodeBox };
 /** A click within this distance of a message selects it. */
