@@ -9,8 +9,11 @@ import type { SimulationLoop, SavedRun } from '../sim/loop';
 import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
-/** How long the simulation runs between snapshots, in wall time. Rewinding takes roughly this long. */
-const SNAPSHOT_AFTER_MS = 400;
+/**
+ * How long the simulation runs between snapshots, in wall time. Rewinding takes roughly this long, but about twice
+ * as long the first time.
+ */
+const SNAPSHOT_AFTER_MS = 200;
 /**
  * The minimum ratio of time spent simulating to time spent taking snapshots. Large clusters are slow to copy,
  * so they get fewer snapshots.
@@ -36,8 +39,8 @@ export class History {
   private snapshots: Snapshot[] = [];
   private spentMs = 0;
   private workMs = 0;
-  /** Wall time that the last snapshot took. */
-  private snapshotMs = 0;
+  /** Wall time that the last two snapshots took. The shorter one counts, so that one pause leaves no long gap. */
+  private snapshotMs: number[] = [];
   private lastId = 0;
 
   constructor(private readonly fleet: Fleet) {}
@@ -55,7 +58,8 @@ export class History {
   consider(loop: SimulationLoop, terminals: TerminalLog): void {
     const most = Math.min(MAX_SNAPSHOTS, MAX_SNAPSHOT_NODES / loop.nodes.length);
     if (most < 2) return;
-    if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * this.snapshotMs)) return;
+    const costMs = this.snapshotMs.length === 0 ? 0 : Math.min(...this.snapshotMs);
+    if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * costMs)) return;
     this.spentMs = 0;
     const startedMs = performance.now();
     const id = ++this.lastId;
@@ -70,7 +74,7 @@ export class History {
     this.snapshots.push(snapshot);
     this.snapshots.sort((a, b) => a.at - b.at);
     if (this.snapshots.length > most) this.thin();
-    this.snapshotMs = performance.now() - startedMs;
+    this.snapshotMs = [...this.snapshotMs.slice(-1), performance.now() - startedMs];
   }
 
   /**
