@@ -60,10 +60,16 @@ export async function fetchLab(
   }
   const translations = place.pathname.endsWith(`/${LAB_FILE}`) ? languages.map(poFile) : [];
   for (const name of translations.filter(languageOfFile)) {
-    const po = await fetchText(new URL(name, place), true).catch(() => undefined);
+    const po = await fetchPo(name, place);
     if (po !== undefined) files.set(name, po);
   }
   return files;
+}
+
+/** Also tries the name that PO editors suggest, such as `pt_BR.po`. */
+async function fetchPo(name: string, place: URL): Promise<string | undefined> {
+  const po = await fetchText(new URL(name, place), true).catch(() => undefined);
+  return po === undefined && name.includes('-') ? fetchPo(name.replace('-', '_'), place) : po;
 }
 
 async function fetchZip(address: URL): Promise<LabFiles> {
