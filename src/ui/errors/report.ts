@@ -2,6 +2,7 @@
  * The text of a bug report: version, browser, error messages, and a link to the run.
  * Untranslated: reports are for Drydock's maintainers.
  */
+import { inEnglish } from '../../i18n';
 import { currentMode, host } from '../state/cluster';
 import { wholeRun } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
@@ -15,7 +16,7 @@ const PATIENCE_MS = 3000;
 export async function reportOf(faults: readonly SeenFault[]): Promise<string> {
   const lines = faults.map((fault) => {
     const at = fault.at === undefined ? '' : ` at ${formatClock(fault.at)}`;
-    return `${faultText(fault)}${at}: ${fault.message}`;
+    return `${inEnglish(() => faultText(fault))}${at}: ${fault.message}`;
   });
   return [
     `Drydock ${DRYDOCK_VERSION}, ${currentMode()} nodes, ${navigator.userAgent}`,

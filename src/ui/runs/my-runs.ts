@@ -37,7 +37,10 @@ export async function exportRun(id: string): Promise<void> {
   const { kept, piece } = whole;
   const run = writeRun({ ...kept.head, inputs: piece.inputs });
   const shared = { run, lines: piece.lines, lab: labToShare(labIn(kept.view)) };
-  download(`${fileName(nameOf(kept))}.txt`, addressOf(location.href, shared));
+  const page = new URL(location.href);
+  // Whoever opens the link keeps their own language.
+  if (page.searchParams.has('lang')) page.searchParams.delete('lang');
+  download(`${fileName(nameOf(kept))}.txt`, addressOf(page.href, shared));
 }
 
 /** Adds a saved run to the others. Rejects with the reason if it cannot. */

@@ -12,7 +12,11 @@ export function IncidentLine() {
   const resolved = useLab((s) => (s.lab.recap ? t`Resolved. The debrief is next.` : t`Resolved`));
   const [isCopied, setCopied] = useState(false);
   const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
-  const copy = async () => setCopied(await copyText(location.href.split('#')[0]!));
+  const copy = async () => {
+    const page = new URL(location.href.split('#')[0]!);
+    if (page.searchParams.has('lang')) page.searchParams.delete('lang');
+    setCopied(await copyText(page.href));
+  };
   const Icon = isDone ? CircleCheck : Siren;
   return (
     <div className="incident-line" data-resolved={isDone}>

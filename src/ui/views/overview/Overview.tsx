@@ -9,27 +9,28 @@ import { Scene } from './Scene';
 import './frame.css';
 
 const Large = lazyPart(() => import('../large/LargeOverview').then((m) => m.LargeOverview));
+const Services = lazyPart(() => import('../services/Services').then((m) => m.Services));
+const Requests = lazyPart(() => import('../request/Requests').then((m) => m.Requests));
+const ComposeView = lazyPart(() => import('../compose/ComposeView').then((m) => m.ComposeView));
 
 const PANELS: Partial<Record<View, readonly [name: string, Panel: ComponentType]>> = localized(
   () => ({
-    services: [t`Services`, lazyPart(() => import('../services/Services').then((m) => m.Services))],
-    request: [t`Request`, lazyPart(() => import('../request/Requests').then((m) => m.Requests))],
-    compose: [
-      t`Compose`,
-      lazyPart(() => import('../compose/ComposeView').then((m) => m.ComposeView)),
-    ],
+    services: [t`Services`, Services],
+    request: [t`Request`, Requests],
+    compose: [t`Compose`, ComposeView],
   }),
 );
 
 export function Overview() {
-  const [name, Panel] = usePage((s) => PANELS[s.view]) ?? [];
+  const view = usePage((s) => s.view);
+  const [name, Panel] = PANELS[view] ?? [];
   const isLarge = useIsLarge();
   return (
     <div className="overview">
       <div className="overview-scene">{isLarge ? <Large inside={<Scene />} /> : <Scene />}</div>
       {Panel && (
         <aside className="overview-focus" aria-label={name}>
-          <Boundary name={t`The ${name} panel`} key={name}>
+          <Boundary name={t`The ${name} panel`} key={view}>
             <Panel />
           </Boundary>
         </aside>
