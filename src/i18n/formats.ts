@@ -25,3 +25,6 @@ export function formatList(items: readonly string[], word: 'and' | 'or' = 'and')
   const type = word === 'and' ? 'conjunction' : 'disjunction';
   return new Intl.ListFormat(language(), { type }).format(items);
 }
+
+/** The locale of dates and times. English has too many formats to choose one, so it uses the browser's. */
+export const dateLocale = (): string | undefined => (language() === 'en' ? undefined : language());

@@ -1,5 +1,5 @@
 export { english } from '../lib/base';
-export { formatList, formatNumber } from './formats';
+export { dateLocale, formatList, formatNumber } from './formats';
 export { activate, inEnglish, language, localized, onLanguageChange } from './language';
 export {
   form,

@@ -34,3 +34,10 @@ export function reviewTranslations(files: LabFiles) {
   const passages = translations.length > 0 ? passagesIn(files) : [];
   return translations.map(([file, po]) => review(file, po, passages));
 }
+
+/** Throws the first mistake in a lab's translations, for an author who hasn't run `drydock labs`. */
+export function refuseWrongTranslations(files: LabFiles): void {
+  const problems = reviewTranslations(files).flatMap((each) => each.problems);
+  const wrong = problems.find(({ isError }) => isError);
+  if (wrong) throw new Error(`${wrong.file}, line ${wrong.line}: ${wrong.text}`);
+}

@@ -15,7 +15,7 @@ export interface Finding {
 export const ADVICE: Readonly<Record<Finding['kind'], string>> = {
   unmarked: 'Mark this text for translation',
   frozen: 'This is translated only once. Put it in a function or in localized()',
-  number: 'Use formatNumber, or pass language()',
+  number: 'Use formatNumber, or pass dateLocale()',
 };
 
 const TAGS = /^(t|rich|form|inContext)$/;
@@ -78,7 +78,7 @@ export function lint(source: Source): Finding[] {
     if (isMessage && !ancestors.some(({ type }) => type.includes('Function')))
       findings.push({ kind: 'frozen', node });
     const isLocal = node.type === 'CallExpression' && /^toLocale\w*String$/.test(nameOf(node));
-    if (isLocal && nameOf(node.arguments[0]) !== 'language')
+    if (isLocal && nameOf(node.arguments[0]) !== 'dateLocale')
       findings.push({ kind: 'number', node });
     return true;
   });

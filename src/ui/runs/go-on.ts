@@ -1,5 +1,5 @@
 /** Starts autosave for this page, and resumes the tab's previous run if it had one. */
-import { language, t } from '../../i18n';
+import { dateLocale, t } from '../../i18n';
 import { serialiseRun } from '../../host';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
@@ -103,8 +103,7 @@ export function formatDate(ms: number): string {
   const date = new Date(ms);
   const isToday = date.toDateString() === new Date().toDateString();
   const day = isToday ? {} : ({ dateStyle: 'medium' } as const);
-  // untranslated: English keeps the browser's regional format
-  return date.toLocaleString(language() === 'en' ? undefined : language(), {
+  return date.toLocaleString(dateLocale(), {
     ...day,
     timeStyle: 'short',
   });

@@ -2,7 +2,7 @@
 import { StepTitle } from '../grid/LabWords';
 import { useMemo } from 'react';
 import { useLanguage } from '../../kit/language';
-import { english, inContext, language, t } from '../../../i18n';
+import { dateLocale, english, inContext, t } from '../../../i18n';
 import { fileName, type Column } from '../../../labs/class';
 import {
   assignmentCsv,
@@ -53,7 +53,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
         <header className="class-row">
           <h1>{rows.length > 0 ? submissionCount(rows.length) : inContext('verb')`Grade`}</h1>
           <span>{book.termOf(assignment.id)}</span>
-          <time className="teach-date">{TODAY.toLocaleDateString(language())}</time>
+          <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
           {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
           {rows.length > 0 && <Button onClick={() => print()}>{t`Print report`}</Button>}
           <Button onClick={remove}>{t`Remove assignment`}</Button>

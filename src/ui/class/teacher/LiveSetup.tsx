@@ -1,6 +1,6 @@
 /** The parts of a live class that matter from week to week: its address, its seats and its assignments. */
 import { useState } from 'react';
-import { language, t } from '../../../i18n';
+import { dateLocale, t } from '../../../i18n';
 import { addressWarnings, LIMITS, type Assignment } from '../../../labs/class';
 import { startInClass, tellClass, type LiveClass } from './class-store';
 
@@ -32,7 +32,7 @@ export function GiveSeatBack({ student }: { readonly student?: { id: string; nam
   const give = () => {
     const end = new Date(Date.now() + LIMITS.openSeatMinutes * 60_000);
     const isSent = tellClass({ type: 'reseat', id: student?.id });
-    setUntil(isSent ? end.toLocaleTimeString(language(), { timeStyle: 'short' }) : '');
+    setUntil(isSent ? end.toLocaleTimeString(dateLocale(), { timeStyle: 'short' }) : '');
   };
   const result = student
     ? t`${student.name} can join again under that name until ${until}.`

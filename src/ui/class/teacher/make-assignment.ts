@@ -1,4 +1,5 @@
 /** The labs that a teacher has picked, and the assignment made from them. */
+import { refuseWrongTranslations } from '../../../labs/translation/review';
 import { labCard } from '../../../labs/catalog-index';
 import { translationsOf } from '../../../labs';
 import { formatList, t } from '../../../i18n';
@@ -82,7 +83,9 @@ function pickedExternal(key: string, files: LabFiles): PickedLab {
   const imported = importLab(files);
   const beside = imported ? [] : [...files].filter(([name]) => name !== main);
   const text = imported?.text ?? files.get(main)!;
-  return picked(key, new Map([[LAB_FILE, text], ...beside]));
+  const pick = picked(key, new Map([[LAB_FILE, text], ...beside]));
+  refuseWrongTranslations(new Map(pick.files));
+  return pick;
 }
 
 /** Throws an error for the teacher if the result isn't a valid assignment. */

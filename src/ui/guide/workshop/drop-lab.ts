@@ -2,6 +2,7 @@
  * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and
  * can be shared.
  */
+import { refuseWrongTranslations } from '../../../labs/translation/review';
 import { t } from '../../../i18n';
 import {
   CATALOGUE_FILE,
@@ -48,10 +49,9 @@ export function openDropped(given: LabFiles): void {
     throw new Error(t`it contains several labs: drop one of them, or serve the folder`);
   const { lab, demo } = readLabOrDemo(main, files.get(main) ?? '', files);
   if (!lab && !demo) throw new Error(t`it is empty`);
-  const hash = linkOf(
-    new Map([...files].map(([name, text]) => [name === main ? LAB_FILE : name, text])),
-  );
-  openWithHash(hash);
+  const named = new Map([...files].map(([name, text]) => [name === main ? LAB_FILE : name, text]));
+  refuseWrongTranslations(named);
+  openWithHash(linkOf(named));
 }
 
 /** Reloads the page with a new cluster. */
