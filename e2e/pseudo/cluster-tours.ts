@@ -1,4 +1,5 @@
 /** Tours of the main page: its views, dialogs and menus. */
+import { dropFolder } from '../folder-drop';
 import { chooseFromMenu } from '../menu';
 import { run } from '../scenes';
 import { enter, prompt } from '../terminal';
@@ -96,6 +97,40 @@ export async function host(tour: Tour): Promise<void> {
   await tour.stop('web page', '.web');
   await tour.click('Edit a file');
   await tour.stop('editor', '.editor');
+}
+
+const PROJECT = {
+  'compose.yaml': `services:
+  web: {build: ., ports: ['80:80']}
+  back: {image: shop/back, ports: ['80:80']}
+  job: {build: job}
+`,
+  Dockerfile: `FROM python:3.13-alpine
+RUN wget https://example.com/data || true
+RUN pip install no_such_package
+COPY data /
+`,
+};
+
+export async function limits(tour: Tour): Promise<void> {
+  const { page } = tour;
+  await start(tour, 1);
+  await dropFolder(page, 'shop', PROJECT);
+  await tour.stop('project report', '.project-report');
+  await start(
+    tour,
+    1,
+    "printf 'FROM alpine:3.18\\nRUN wget https://example.com/data\\n' > Dockerfile",
+    '! docker build -qt job .',
+  );
+  await tour.stop('offer of a placeholder', '.terminal-notice');
+  await run(page, 'chaos placeholder on && docker build -qt job .');
+  await tour.stop('notes of an image', '.terminal-notice:has-text("Image job")');
+  await page.getByTitle('Show all effects').click();
+  await tour.stop('inspector of a command', '.inspector');
+  await tour.click('Edit a file');
+  await page.locator('.editor').getByText('Dockerfile').first().click();
+  await tour.stop('limits of a Dockerfile', '.editor-limits');
 }
 
 export async function otherViews(tour: Tour): Promise<void> {

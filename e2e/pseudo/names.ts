@@ -4,13 +4,13 @@ const NAMES = new Set(
   [
     // Products, protocols, units and keys
     'Drydock Docker Hub Swarm Kubernetes Mesos LinuxKit CRI OCI DNS ID kB MB GB KiB MiB GiB ms Control Ctrl Shift Alt Esc AM PM',
-    'kubelet containerd CRI-O kube-controller-manager kube-apiserver mesos-master',
+    'Dockerfile pip kubelet containerd CRI-O kube-controller-manager kube-apiserver mesos-master',
     // Values that Docker prints
     'Ready Down Drain DOCKER-INGRESS ingress-sbox',
     // Linux's namespaces and mount options
     'pid net mnt uts ipc cgroup rw',
-    // Objects in demos, and a variable of a what-if script
-    'demo-web my-state timeout',
+    // Objects in demos
+    'demo-web my-state',
     // Objects and people in the tours
     'web db gpu back front shop job data nginx redis redis-server alpine ingress bridge tickets photos uploads Ann Ben Cy',
   ].flatMap((line) => line.split(' ')),
@@ -21,8 +21,8 @@ const QUOTED = [
   /`.*?`|(\{|\b(docker|chaos|curl|printf|FROM|RUN|ADD|COPY|WORKDIR)) [\t -~]*|placeholder on/g,
   // Docker's output
   /no suitable node [ -~]*|Up \d+ \w+|stop-first.*pause/g,
-  // Names of protocol messages, a namespace and an image
-  /(?<=node\d: )(heartbeat|append|ack)[\w ]*|user(?= ñáɱéšþáçé)|(?<=þúĺĺ\S+ )node$/g,
+  // Names of a namespace and an image
+  /user(?= ñáɱéšþáçé)|(?<=þúĺĺ\S+ )node$/g,
 ];
 /** Paths, addresses, flags and IDs. */
 const IDENTIFIER = /\d|\w[.:@=]\w|[/_]|^-/;

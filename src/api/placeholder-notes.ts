@@ -3,6 +3,7 @@
  * A build that hides its step output repeats the warnings at the end, so that success isn't mistaken for a
  * real compilation.
  */
+import { english } from '../lib/base';
 const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]*/g;
 
 /**
@@ -39,9 +40,19 @@ export function labeled<Config extends Labeled>(config: Config, notes: readonly 
 }
 
 /** Builds the note for an image that lacks files that it would have in real Docker. */
-export const incomplete = (why: string): string => `incomplete: ${why}`;
+export const incomplete = (why: string): string => english`incomplete: ${why}`;
 export const isIncomplete = (notes: readonly string[]): boolean =>
   notes.some((note) => note.startsWith(incomplete('')));
 
 /** The start of the line that is printed for a command that was skipped because it can't run. */
 export const SKIPPED = 'placeholder: skipped ';
+
+/** The notice that lists the notes of a built image. */
+export const noticeOfNotes = (tag: string | undefined, notes: readonly string[]) => ({
+  subject: tag ? `Image ${tag}` : 'Built image',
+  text: `${notes.join('; ')}.`,
+});
+
+/** The notes that a notice lists, if it was made by `noticeOfNotes`. */
+export const notesInNotice = ({ subject, text }: ReturnType<typeof noticeOfNotes>) =>
+  /^(Image |Built image$)/.test(subject) ? text.replace(/\.$/, '').split('; ') : undefined;

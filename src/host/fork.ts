@@ -2,6 +2,7 @@
  * One side of a what-if, which compares two copies of a cluster. Runs timed actions in one copy, and records
  * its state at regular intervals.
  */
+import { english } from '../lib/base';
 import type { ClusterReport } from './cluster-host';
 import { withCopy, type Original } from './copy';
 import { FRAME_US, type ForkRecording, type ForkRequest } from './fork-data';
@@ -22,7 +23,7 @@ export async function fork(
 ): Promise<ForkRecording | string> {
   const { fleet } = original;
   if (original.loop.nodes.length > MAX_NODES)
-    return `A what-if can show at most ${MAX_NODES} nodes.`;
+    return english`A what-if can show at most ${MAX_NODES} nodes.`;
   const startMs = performance.now();
   return withCopy(original, async (loop, advance) => {
     const driver = new ForkDriver(loop, fleet, advance, actions);

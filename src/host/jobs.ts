@@ -1,4 +1,5 @@
 /** Asynchronous handlers for the jobs that nodes request from their host (api/machine.ts). */
+import { english } from '../lib/base';
 import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../api';
 import type { PartName, loadPart } from '../sim/node';
 import type { AsyncComputer } from './fleet';
@@ -34,6 +35,8 @@ const loadCode = (
     async () => ({
       isKept: true,
       missing: part,
-      why: (await whyLeftOut(script)) ?? 'the download failed; check your connection and try again',
+      why:
+        (await whyLeftOut(script)) ??
+        english`the download failed; check your connection and try again`,
     }),
   );

@@ -14,6 +14,9 @@ export interface Catalog {
 
 /** Longer text is a program's output, not a message. */
 const MAX_STORED = 2000;
+/** A phrase such as "the image NAME" also fits unrelated text, which must not be half translated. */
+const SHORT_PHRASE = /^[^.]{1,19}$/;
+const PROSE = /: |(^| )[a-z]+ [a-z]+ [a-z]+( |\.?$)/;
 
 /** The values that make `text` out of a message's texts, if there are any. */
 function valuesIn(text: string, texts: readonly string[]): string[] | undefined {
@@ -52,9 +55,13 @@ export function translatorOf({ language, messages, stored }: Catalog): Translato
   const patterns = stored.toSorted((a, b) => b.length - a.length).map((key) => key.split(VALUE));
   const translate = memoized(512, (text: string): string => {
     for (const texts of text.length > MAX_STORED ? [] : patterns) {
+      const given = valuesIn(text, texts);
+      if (!given) continue;
       // A value may be a message too, but a single word is a name.
-      const values = valuesIn(text, texts)?.map((v) => (v.includes(' ') ? translate(v) : v));
-      if (values) return parts(texts.join(VALUE), values)!.join('');
+      const values = given.map((value) => (value.includes(' ') ? translate(value) : value));
+      const key = texts.join(VALUE);
+      const hasProse = given.some((value, i) => value === values[i] && PROSE.test(value));
+      if (!(hasProse && SHORT_PHRASE.test(key))) return parts(key, values)!.join('');
     }
     return text;
   });

@@ -3,6 +3,7 @@
  * images.
  * Untranslated: its strings run in a shell.
  */
+import { english } from '../lib/base';
 import { startedPrograms } from './started-image';
 
 /**
@@ -10,11 +11,14 @@ import { startedPrograms } from './started-image';
  * feature that it needs.
  */
 const KNOWN = [
-  [/^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m, 'a Java compiler and runtime'],
-  [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, 'a .NET compiler and runtime'],
-  [/^RUN (.*&& *)?cargo (build|install|run)\b/m, 'a Rust compiler'],
-  [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, 'a C compiler'],
-  [/--(replicaof|slaveof)\b/, 'Redis replication'],
+  [
+    /^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m,
+    english`a Java compiler and runtime`,
+  ],
+  [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, english`a .NET compiler and runtime`],
+  [/^RUN (.*&& *)?cargo (build|install|run)\b/m, english`a Rust compiler`],
+  [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, english`a C compiler`],
+  [/--(replicaof|slaveof)\b/, english`Redis replication`],
 ] as const;
 /** Maximum number of programs to probe for, since each probe has to start a container. */
 const TRIED_MAX = 40;
@@ -32,7 +36,7 @@ export function insideScript(text: string): string[] {
     ...KNOWN.filter(([pattern]) => pattern.test(text)).map(([, what]) => `echo "${what}"`),
     `for x in ${[...new Set(pairs)].slice(0, TRIED_MAX).join(' ')}; do image=\${x%,*} x=\${x#*,}`,
     '  case "$have " in *" $image "*) id=$(docker run -d --entrypoint $x $image --version 2>/dev/null) && sleep 0.2 &&',
-    '    docker logs $id 2>&1 | grep -q "does not know" && echo "the program $x in the image $image"; esac',
+    `    docker logs $id 2>&1 | grep -q "does not know" && echo "${english`the program ${'$x'} in the image ${'$image'}`}"; esac`,
     'done',
   ];
 }

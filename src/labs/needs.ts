@@ -3,6 +3,7 @@
  * nodes and prints each missing item on its own line.
  * Untranslated: its strings run in a shell.
  */
+import { english } from '../lib/base';
 import { shellName, type Lab, type LabFile } from './lab';
 import { insideScript } from './needs-inside';
 import { leavesPrompt, promptAfter } from './prompts';
@@ -49,6 +50,16 @@ const readable = (texts: readonly string[]): string =>
     .filter((line) => line.length <= LINE_MAX)
     .join('\n');
 
+/** The variable of `each`. */
+const ITEM = '$x';
+const LACKS = {
+  program: english`the program ${ITEM}`,
+  image: english`the image ${ITEM}`,
+  contents: english`the contents of the image ${ITEM}`,
+  repository: english`the repository ${ITEM}`,
+  site: english`the site ${ITEM}`,
+};
+
 const each = (words: readonly string[], body: string) =>
   `for x in ${[...new Set(words)].join(' ')}; do ${body}; done`;
 
@@ -90,36 +101,36 @@ export function needsScript(lab: Lab): string {
   return [
     each(
       programs.filter((name) => !installed.has(name)),
-      'type $x >/dev/null 2>&1 || echo "the program $x"',
+      `type $x >/dev/null 2>&1 || echo "${LACKS.program}"`,
     ),
     each(
       images,
-      'docker manifest inspect $x >/dev/null 2>&1 && have="$have $x" || echo "the image $x"',
+      `docker manifest inspect $x >/dev/null 2>&1 && have="$have $x" || echo "${LACKS.image}"`,
     ),
     each(
       repositories,
-      'to=$(mktemp -d); git clone -q $x $to 2>/dev/null || echo "the repository $x"; ' +
+      `to=$(mktemp -d); git clone -q $x $to 2>/dev/null || echo "${LACKS.repository}"; ` +
         'sed -n "s|^Not in this copy: |in $x: |p" $to/README.md 2>/dev/null',
     ),
     each(
       fetching.join('\n').match(SITES) ?? [],
-      'curl -s -m 1 -o /dev/null $x || echo "the site $x"',
+      `curl -s -m 1 -o /dev/null $x || echo "${LACKS.site}"`,
     ),
     // Run each installed program and image, to find those that are only placeholders. A placeholder says so in
     // its output.
     each(
       programs.filter((name) => installed.has(name)),
       'apt-get install -y $x >/dev/null 2>&1; ' +
-        '$x --version 2>&1 </dev/null | grep -qE "not found|does not know" && echo "the program $x"',
+        `$x --version 2>&1 </dev/null | grep -qE "not found|does not know" && echo "${LACKS.program}"`,
     ),
     'for x in $have; do case $x in */*) (id=$(docker run -d $x 2>/dev/null); sleep 0.2',
-    '  docker logs $id 2>&1 | grep -qE "^placeholder: running|does not know" && echo "the contents of the image $x") & esac; done',
+    `  docker logs $id 2>&1 | grep -qE "^placeholder: running|does not know" && echo "${LACKS.contents}") & esac; done`,
     'wait',
     ...insideScript(withFiles),
     ...INSTALLERS.map(([tool, line, image]) =>
       each(
         packagesOf(withFiles, line),
-        `docker run --rm -w /tmp ${image} ${tool} install $x >/dev/null 2>&1 || echo "the ${tool} package $x"`,
+        `docker run --rm -w /tmp ${image} ${tool} install $x >/dev/null 2>&1 || echo "${english`the ${tool} package ${ITEM}`}"`,
       ),
     ),
   ].join('\n');

@@ -5,8 +5,9 @@
  *
  * Log matching is checked by induction: a given index and term has one command and one predecessor in every
  * log that ever held it.
- * Untranslated: a violation is a diagnostic for programmers.
+ * Untranslated: the names of properties are keys.
  */
+import { english } from '../lib/base';
 export type SafetyProperty =
   | 'election safety'
   | 'leader append-only'
@@ -117,13 +118,14 @@ export class RaftSafety<E extends LogEntry> {
   /** Checks that a member's term never decreases, and that it votes only once per term. */
   private checkWord({ name, raftId, term, votedFor }: MemberView<E>): void {
     const before = this.terms.get(raftId) ?? 0;
-    if (term < before) this.report('vote kept', `${name} went back from term ${before} to ${term}`);
+    if (term < before)
+      this.report('vote kept', english`${name} went back from term ${before} to ${term}`);
     this.terms.set(raftId, term);
     if (votedFor === '') return;
     const key = `${raftId}/${term}`;
     const vote = this.votes.get(key);
     if (vote !== undefined && vote !== votedFor)
-      this.report('vote kept', `${name} voted twice in term ${term}`);
+      this.report('vote kept', english`${name} voted twice in term ${term}`);
     this.votes.set(key, votedFor);
   }
 
@@ -135,7 +137,10 @@ export class RaftSafety<E extends LogEntry> {
       const entry = view.at(index);
       if (!entry) continue;
       if (entry.index !== index)
-        this.report('log matching', `${name} has entry ${entry.index} at log index ${index}`);
+        this.report(
+          'log matching',
+          english`${name} has entry ${entry.index} at log index ${index}`,
+        );
       now.set(index, entry);
       const old = known.entries.get(index);
       if (old !== entry) {
@@ -149,7 +154,7 @@ export class RaftSafety<E extends LogEntry> {
   }
 
   private overwritten(name: string, index: number): void {
-    this.report('leader append-only', `${name} changed its own entry ${index}`);
+    this.report('leader append-only', english`${name} changed its own entry ${index}`);
   }
 
   private checkMatch(name: string, entry: E, before: number | undefined): void {
@@ -160,8 +165,7 @@ export class RaftSafety<E extends LogEntry> {
     else if (known.text !== text || (known.before ?? before) !== (before ?? known.before))
       this.report(
         'log matching',
-        `${name} has "${text}" at index ${entry.index}, term ${entry.term}, after term ${before}, ` +
-          `but another node had "${known.text}" after term ${known.before}`,
+        english`${name} has "${text}" at index ${entry.index}, term ${entry.term}, after term ${before}, but another node had "${known.text}" after term ${known.before}`,
       );
     else known.before ??= before;
   }
@@ -169,7 +173,7 @@ export class RaftSafety<E extends LogEntry> {
   private checkElected({ name, raftId, term, firstIndex, at }: MemberView<E>): void {
     const other = this.leaders.get(term);
     if (other !== undefined && other !== raftId)
-      this.report('election safety', `two leaders in term ${term}, one is ${name}`);
+      this.report('election safety', english`two leaders in term ${term}, one is ${name}`);
     if (other !== undefined) return;
     this.leaders.set(term, raftId);
     this.latestReign = Math.max(this.latestReign, term);
@@ -180,7 +184,7 @@ export class RaftSafety<E extends LogEntry> {
       if (!own || own.term !== fact.term || this.textOf(own) !== fact.text)
         this.report(
           'leader completeness',
-          `${name}, leader of term ${term}, lacks committed entry ${index} of term ${fact.term}`,
+          english`${name}, leader of term ${term}, lacks committed entry ${index} of term ${fact.term}`,
         );
     }
   }
@@ -202,7 +206,7 @@ export class RaftSafety<E extends LogEntry> {
     facts: Map<number, Fact>,
     from: number,
     to: number,
-    verb: string,
+    verb: 'committed' | 'applied',
   ): void {
     for (let index = Math.max(from + 1, firstIndex); index <= to; index++) {
       const entry = at(index);
@@ -213,8 +217,9 @@ export class RaftSafety<E extends LogEntry> {
       else if (fact.term !== entry.term || fact.text !== text)
         this.report(
           'state machine safety',
-          `${name} ${verb} "${text}" from term ${entry.term} at index ${index}, ` +
-            `but another node had "${fact.text}" from term ${fact.term}`,
+          verb === 'applied'
+            ? english`${name} applied "${text}" from term ${entry.term} at index ${index}, but another node had "${fact.text}" from term ${fact.term}`
+            : english`${name} committed "${text}" from term ${entry.term} at index ${index}, but another node had "${fact.text}" from term ${fact.term}`,
         );
       else if (term < fact.committedIn) facts.set(index, { ...fact, committedIn: term });
     }

@@ -1,5 +1,5 @@
 /** Compilers, build tools and installers provided by images and packages. */
-import { wordTable } from '../../lib/base';
+import { wordTable, english } from '../../lib/base';
 import type { Program } from '../../linux/kernel';
 import { dotnet } from './dotnet';
 import { gradle, jar, java, javac, mvn, mvnw } from './java';
@@ -23,12 +23,15 @@ export const BUILDERS: readonly (readonly [name: string, program: Program])[] = 
   ...INSTALLERS,
 ];
 
-const COMPILES = 'does not compile code: its output is a placeholder';
-const BY_NAME = 'installs placeholder packages, which fail to load';
-const FEW_GEMS = 'installs Sinatra, Rack, WEBrick, redis and Nokogiri; other gems are placeholders';
+export const COMPILES = (name: string) =>
+  english`${name} does not compile code: its output is a placeholder`;
+const BY_NAME = (name: string) =>
+  english`${name} installs placeholder packages, which fail to load`;
+const FEW_GEMS = (name: string) =>
+  english`${name} installs Sinatra, Rack, WEBrick, redis and Nokogiri; other gems are placeholders`;
 
 /** Programs that do not do their work, by name, with what they do instead. */
-export const STAND_INS: Readonly<Record<string, string>> = wordTable({
+export const STAND_INS: Readonly<Record<string, (name: string) => string>> = wordTable({
   ...Object.fromEntries(
     'mvn gradle javac dotnet cargo gcc g++ cc c++ clang clang++'
       .split(' ')
@@ -36,9 +39,11 @@ export const STAND_INS: Readonly<Record<string, string>> = wordTable({
   ),
   ...Object.fromEntries(['composer', 'pecl'].map((name) => [name, BY_NAME])),
   ...Object.fromEntries(['gem', 'bundle'].map((name) => [name, FEW_GEMS])),
-  zsh: 'runs bash instead',
-  java: 'does not run Java code: a placeholder replaces a server, and other programs exit',
-  'built-program': 'is a placeholder for a compiled program, and exits immediately',
-  'unsimulated-server': 'is replaced by a placeholder server',
+  zsh: (name: string) => english`${name} runs bash instead`,
+  java: (name: string) =>
+    english`${name} does not run Java code: a placeholder replaces a server, and other programs exit`,
+  'built-program': (name: string) =>
+    english`${name} is a placeholder for a compiled program, and exits immediately`,
+  'unsimulated-server': (name: string) => english`${name} is replaced by a placeholder server`,
 });
 export { limitOfNpmProgram } from './npm-programs';

@@ -4,7 +4,7 @@
  * when it is run: a server starts the placeholder server, and any other program exits.
  */
 import type { ReplacedApp } from '../../api';
-import { encodeUtf8 } from '../../lib/base';
+import { encodeUtf8, english } from '../../lib/base';
 import {
   ELF_HEADER_BYTES,
   SysError,
@@ -29,7 +29,7 @@ export function* refuse(tool: string, what: string): Sys<number> {
 
 /** Tells that a result stands for the real one. */
 export const note = (tool: string, name: string) =>
-  err(`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`);
+  err(english`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`);
 
 export type Built = Pick<ReplacedApp, 'name' | 'ports' | 'files'> & { readonly linkage?: Linkage };
 

@@ -2,6 +2,7 @@
  * `tsc`: a JavaScript file for each of TypeScript, where the settings want it. Knowingly different: types are not
  * checked, and no declarations are written.
  */
+import { english } from '../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { rerun } from '../builders/rerun';
 import { err, filesBelow, out, readIfThere } from '../builders/stand-in';
@@ -190,7 +191,7 @@ function* compile(
   if (options['resolveJsonModule'] === true && output !== '' && options['noEmit'] !== true)
     yield* data(sources, root, output);
   if (failed) return FAILED;
-  yield* err('tsc: not simulated: type checking. Only the syntax was checked');
+  yield* err(english`tsc: not simulated: type checking. Only the syntax was checked`);
   if (options['declaration'] === true && options['noEmit'] !== true)
     yield* err('tsc: not simulated: writing declaration files');
   return 0;

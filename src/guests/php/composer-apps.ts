@@ -1,5 +1,5 @@
 /** The offer of a placeholder for an app that needs Composer packages, which would fail on every request. */
-import { decodeGoJson, recordOf } from '../../lib/base';
+import { decodeGoJson, recordOf, english } from '../../lib/base';
 import { sys, type Program, type Sys } from '../../linux/kernel';
 import { readIfThere, refuse } from '../builders/stand-in';
 
@@ -19,6 +19,7 @@ export const withOffer = (program: Program): Program =>
   function* (start) {
     const isApp = start.resume === undefined && APP_COMMAND.test(start.argv.join(' '));
     const name = isApp && (yield* missingPackage());
-    if (name && (yield* sys.offerPackage(name))) return yield* refuse('php', `the package ${name}`);
+    if (name && (yield* sys.offerPackage(name)))
+      return yield* refuse('php', english`the package ${name}`);
     return yield* program(start);
   };

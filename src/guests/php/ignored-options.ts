@@ -2,7 +2,7 @@
  * Notices about arguments that PHP's built-ins accept here but don't implement. They are found without a list: an
  * argument that a function never reads can't have an effect. Flags need a table, because one argument holds many.
  */
-import { wordTable } from '../../lib/base';
+import { wordTable, english } from '../../lib/base';
 import { sys, type Sys } from '../../linux/kernel';
 import type { Arguments, Native, NativeFunction } from './native';
 import type { FunctionDecl } from './tree';
@@ -52,12 +52,12 @@ export function ignoredByNative(name: string, native: NativeFunction, values: Va
   const found: string[] = [];
   for (let i = native.most; i < values.length; i++)
     if (!native.refs.includes(i) && !isQuiet(name, values[i]!))
-      found.push(`argument ${i + 1} of ${name}()`);
+      found.push(english`argument ${i + 1} of ${name}()`);
   const [at, bits] = FLAGS[name] ?? [1, -1];
   const flags = values[at];
   if (typeof flags !== 'number') return found;
   const left = /^[ak]?r?sort$/.test(name) && flags > 2 ? flags : flags & ~bits;
-  return left === 0 ? found : [...found, `the flag ${left} of ${name}()`];
+  return left === 0 ? found : [...found, english`the flag ${left} of ${name}()`];
 }
 
 const mentions = (node: unknown, name: string): boolean =>
@@ -81,7 +81,7 @@ export function ignoredByMethod(
 
 /** Each request has its own interpreter, so the node remembers what a web server has already logged. */
 export function* report(ignored: readonly string[]): Sys<void> {
-  for (const text of ignored.map((what) => `${what} has no effect`))
+  for (const text of ignored.map((what) => english`${what} has no effect`))
     if (yield* sys.notice('php', text))
       yield* sys.attempt(sys.write(2, `php: not simulated: ${text}\n`));
 }

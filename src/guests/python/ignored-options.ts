@@ -2,6 +2,7 @@
  * Notices about options that Drydock's own Python modules accept but don't implement. They are found without a
  * list: an optional parameter that a function never reads can't have an effect.
  */
+import { english } from '../../lib/base';
 import type { Sys } from '../../linux/kernel';
 import { nameSet } from '../interpreter/heap';
 import { reportIgnored } from '../interpreter/ignored';
@@ -71,7 +72,7 @@ export class IgnoredOptions {
     const key = `${subject} ${option}`;
     if (this.reported.has(key) || this.reported.size >= MAX_REPORTED) return;
     this.reported.add(key);
-    this.pending.push([subject, `the option ${option}`]);
+    this.pending.push([subject, english`the option ${option}`]);
   }
 
   /** Looks at a call before the function starts. */

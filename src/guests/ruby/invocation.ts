@@ -1,4 +1,5 @@
 /** Calls of methods and blocks: finding them, giving the parameters their values, and the time that it all takes. */
+import { english } from '../../lib/base';
 import { LONG_TEXT, Pace } from '../interpreter/pace';
 import {
   HUGE_LENGTH,
@@ -104,7 +105,7 @@ export abstract class Invocation extends World {
       const name = (yield* this.textOf(key)).text;
       const isUtf8 = value instanceof Text && /^utf-?8$/i.test(value.text);
       if (value === null || isUtf8 || (value === false && !ON_BY_DEFAULT.has(name))) continue;
-      yield* this.ignore('ruby', `the option ${name} of ${method}`);
+      yield* this.ignore('ruby', english`the option ${name} of ${method}`);
     }
   }
 

@@ -3,7 +3,7 @@
  * the server's name and ports, with which it starts the placeholder server.
  */
 import type { ReplacedApp } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
+import { decodeUtf8, english } from '../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { nginxProxy } from './nginx-proxy';
 import { which } from './which';
@@ -25,8 +25,8 @@ const PHP_SERVERS = new Map(
 
 const placeholder = onDemand('placeholder', 'placeholder');
 const REASONS = {
-  image: "Drydock doesn't simulate this server.",
-  compiled: "Drydock can't compile or run its code.",
+  image: english`Drydock doesn't simulate this server.`,
+  compiled: english`Drydock can't compile or run its code.`,
 };
 
 export const runPlaceholder = (

@@ -37,11 +37,13 @@ const prose = (note: string, ...texts: Text[]): Passage[] =>
       'text' in node && node.kind !== 'code' ? plainPassages(note, node.text) : [],
     );
 
-const whatIfPassages = (text = '') =>
-  plainPassages(
-    'Short title of one side of a comparison',
-    ...(readWhatIf(text.split('\n'))?.titles ?? []),
-  );
+function whatIfPassages(text = ''): Passage[] {
+  const { titles = [], parameter } = readWhatIf(text.split('\n')) ?? {};
+  return [
+    ...plainPassages('Short title of one side of a comparison', ...titles),
+    ...plainPassages('Label of a slider', parameter?.name),
+  ];
+}
 
 function questionPassages({ ask, answers, choices, mistakes = [], after }: LabQuestion): Passage[] {
   const typed = `Question. The accepted answers aren't translated: ${answers.join(', ')}`;

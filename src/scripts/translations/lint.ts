@@ -5,7 +5,9 @@
 import type { Node } from 'oxc-parser';
 import { nameOf, walk, type Source } from './syntax';
 
-export const LINTED = ['src/ui', 'src/model', 'src/labs'];
+/** Below the page, most text is terminal output, so only notices are linted. */
+const SIMULATOR = ['src/cluster', 'src/docker', 'src/guests', 'src/linux', 'src/sim'];
+export const LINTED = ['src/ui', 'src/model', 'src/labs', ...SIMULATOR];
 
 export interface Finding {
   readonly kind: 'unmarked' | 'frozen' | 'number';
@@ -63,7 +65,20 @@ function isUnmarked(node: Node, ancestors: readonly Node[]): boolean {
 /** The rules of explanations produce only commands, and facts for the tables in `*words.ts`. */
 const WHY_RULES = /^src\/model\/why\/(?!.*(words|values|subject)\.ts)/;
 
+function lintNotices(source: Source): Finding[] {
+  const findings: Finding[] = [];
+  if (!source.text.includes('.notice(')) return [];
+  walk(source, (node, ancestors) => {
+    const call = ancestors.find(({ type }) => type === 'CallExpression');
+    if (call?.type !== 'CallExpression' || nameOf(call) !== 'notice') return;
+    const isText = node.start >= (call.arguments[1]?.start ?? Infinity);
+    if (isText && isUnmarked(node, ancestors)) findings.push({ kind: 'unmarked', node });
+  });
+  return findings;
+}
+
 export function lint(source: Source): Finding[] {
+  if (SIMULATOR.some((folder) => source.file.startsWith(folder))) return lintNotices(source);
   if (WHY_RULES.test(source.file)) return [];
   if (/^\/\*\*((?!\*\/)[^])*Untranslated:\s/.test(source.text)) return [];
   const comments = source.text.matchAll(

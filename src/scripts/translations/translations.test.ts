@@ -71,6 +71,19 @@ test('stored text is translated only for display, and names are not', () => {
   expect(translated('no space left')).toBe('no space left');
 });
 
+test('a short phrase does not translate half of an unrelated error', () => {
+  speak(
+    'es',
+    'english`the image ${a}`; english`${a} does not exist`',
+    'la imagen {a}',
+    'falta {a}',
+  );
+  expect(translated('the image nginx:1')).toBe('la imagen nginx:1');
+  expect(translated('/My App/Dockerfile does not exist')).toBe('falta /My App/Dockerfile');
+  for (const text of ['the image could not be read', 'Error: /data does not exist'])
+    expect(translated(text)).toBe(text);
+});
+
 test('the pseudo-language is 40% longer', () => {
   speak(PSEUDO, 't`Power off this node.`');
   expect(t`Power off this node.`).toMatch(/^[^a-zA-Z]{28}$/);
@@ -108,6 +121,15 @@ test.each([
   ['// untranslated: a key\npress("Enter"); show("Done")', ['unmarked']],
 ])('the lint reads %s', (text, kinds) => {
   expect(lint({ file: 'a.tsx', text }).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test('in the simulator, the lint reads only the text of notices', () => {
+  const text =
+    'print("No such file"); sys.notice("a flag", "It is ignored."); sys.notice(a, english`No effect.`)';
+  const findings = lint({ file: 'src/docker/a.ts', text });
+  expect(findings.map(({ node }) => text.slice(node.start, node.end))).toEqual([
+    '"It is ignored."',
+  ]);
 });
 
 test("an update keeps a translator's work", () => {

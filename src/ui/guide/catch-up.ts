@@ -2,7 +2,7 @@
  * "Do it for me", Skip and "Reset this step". A solution is only known to work from the start of its step, so the
  * simulator first rewinds whatever the learner did there. Real nodes can't rewind, and get the solution as they are.
  */
-import { english, t } from '../../i18n';
+import { english } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
 import {
   goToStep,
@@ -61,7 +61,7 @@ export const rebuild = (step: number, solves = false) => pursue({ step, solves }
 export function resetStep(): Promise<void> {
   const { step } = state().progress;
   return pursue({ step }, async () => {
-    report(t`Rewinding to the start of the step…`);
+    report(english`Rewinding to the start of the step…`);
     if (await rewindStep(step)) return;
     if (isAssigned(state())) throw new Error(english`This step can’t be reset by itself.`);
     await restart();
@@ -78,7 +78,7 @@ export function startOver(): Promise<void> {
 }
 
 export function stopCatchingUp(): void {
-  if (isCatchingUp(state())) reportCatchUp({ state: 'stopping', text: t`Stopping…` });
+  if (isCatchingUp(state())) reportCatchUp({ state: 'stopping', text: english`Stopping…` });
 }
 
 /** Follows `?step=`, which is a step's title, its ID, or its number from 1. */
@@ -98,7 +98,7 @@ export async function openStep(name: string): Promise<void> {
 /** Runs `first`, and then plays solutions until the goal is reached. */
 export async function pursue(goal: Goal, first?: () => Promise<void>): Promise<void> {
   if (isCatchingUp(state())) return;
-  startCatchUp(t`Waiting for the setup…`);
+  startCatchUp(english`Waiting for the setup…`);
   let catchUp: CatchUp | undefined;
   try {
     await waitWhile(() => isSettingUp(state()));
@@ -162,7 +162,7 @@ async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void>
   const hadTrouble = useTrouble.getState().watch?.hasHadTrouble;
   const start = starts[reached];
   if (start && host().can.rewind && (await hasChangedSince(start))) {
-    report(t`Rewinding to the start of the step…`);
+    report(english`Rewinding to the start of the step…`);
     await rewindStep(reached, true);
   }
   // The rewind also takes back a repair that was made in this step.
@@ -203,7 +203,7 @@ async function playSolution({ steps }: Lab, index: number, isWatched: boolean): 
       await pace.until(() => true, { readsState: true });
     if (isSlow && shell) await sleep(READING_MS);
   }
-  report(t`Waiting for the checks…`);
+  report(english`Waiting for the checks…`);
   // The next step may rely on a prediction having come true, but that alone is no reason to fail.
   const failing = await settle(step, pace, () => expected.length === 0 || !host().can.pacing);
   if (failing !== undefined)
@@ -274,7 +274,7 @@ export function withAnswers(lab: Lab, progress: LabProgress): LabProgress {
 
 /** A learner who has to leave an earlier simulator build isn't starting over, and keeps all answers and done steps. */
 async function restart(keepsWork = host().isOlder && !isAssigned(state())): Promise<void> {
-  report(t`Starting new nodes…`);
+  report(english`Starting new nodes…`);
   const { lab, progress, visited, done } = state();
   await rewindToBoot(lab);
   await syncState();

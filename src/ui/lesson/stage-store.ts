@@ -3,7 +3,7 @@
  * come.
  */
 import { create } from 'zustand';
-import { t } from '../../i18n';
+import { t, translated } from '../../i18n';
 import type { Demo } from '../../host';
 import { host } from '../state/cluster';
 import { setStage, showError } from '../state/page-store';
@@ -133,7 +133,7 @@ function follow(): void {
   following ??= reachWanted()
     .catch((error: Error) => {
       wanted = useStage.getState().moment;
-      showError(t`This moment could not be shown: ${error.message}.`);
+      showError(t`This moment could not be shown: ${translated(error.message)}.`);
     })
     .finally(() => {
       following = undefined;

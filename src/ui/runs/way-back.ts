@@ -3,7 +3,7 @@
  * for example) so that even ^C doesn't arrive, or the simulator can crash. Recovery reloads the autosaved run
  * (`runs/`), or an in-memory copy if storage is unavailable.
  */
-import { t } from '../../i18n';
+import { t, translated } from '../../i18n';
 import { labToSave } from '../guide/lab-loading';
 import { dropLastLine, currentRun } from './go-on';
 import { beforeLastLine } from './last-line';
@@ -70,7 +70,7 @@ export async function reopen(): Promise<void> {
       if (useRuns.getState().refusal || (await loadLinks().catch(() => undefined)))
         location.replace(await linkWithLab(await wholeRun()));
     } catch (error) {
-      return showError(t`Restarting would lose your work. ${(error as Error).message}`);
+      return showError(t`Restarting would lose your work. ${translated((error as Error).message)}`);
     }
   }
   location.reload();

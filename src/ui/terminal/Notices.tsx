@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { useState } from 'react';
 import { create } from 'zustand';
 import { t, translated } from '../../i18n';
-import { PLACEHOLDER_OFFER, type RaisedNotice } from '../../api';
+import { notesInNotice, PLACEHOLDER_OFFER, type RaisedNotice } from '../../api';
 import { useCluster } from '../state/cluster-store';
 import { frontTerminal } from './terminal-session';
 import { AllowPlaceholders } from './AllowPlaceholders';
@@ -12,6 +12,11 @@ import { ManualLink } from '../kit/manual/ManualLink';
 /** Kept outside the component, so that a change of layout doesn't bring dismissed notices back. */
 const useDismissed = create<ReadonlySet<string>>(() => new Set<string>());
 const keyOf = ({ subject, text }: RaisedNotice) => `${subject}\n${text}`;
+
+function noticeText(notice: RaisedNotice): string {
+  const notes = notesInNotice(notice);
+  return notes ? `${notes.map(translated).join('; ')}.` : translated(notice.text);
+}
 
 export function Notices() {
   const all = useCluster((s) => s.notices) ?? [];
@@ -32,8 +37,7 @@ export function Notices() {
       {shown && (
         <div className="terminal-notice" role="note" aria-label={t`Simulation notice`}>
           <p aria-atomic>
-            <strong>{t`Not simulated`}</strong> <code>{shown.subject}</code>{' '}
-            {translated(shown.text)}{' '}
+            <strong>{t`Not simulated`}</strong> <code>{shown.subject}</code> {noticeText(shown)}{' '}
             {shown.text.endsWith(PLACEHOLDER_OFFER) && <AllowPlaceholders key={keyOf(shown)} />}{' '}
             <ManualLink
               to={/placeholder/i.test(shown.text) ? 'placeholders' : 'notices'}

@@ -24,8 +24,8 @@ import { scrollByTouch } from './touch-scroll';
 import { joinLines, TypedLine } from './typed-line';
 import { wantsEditor } from './wants-editor';
 
-// untranslated: terminal output
-const SHELL_ENDED = '\r\n\x1b[2mThe shell has ended. Press Return for a new one.\x1b[0m\r\n';
+const shellEnded = () =>
+  `\r\n\x1b[2m${t`The shell has ended. Press Return for a new one.`}\x1b[0m\r\n`;
 
 /** Receives all terminal output, for the guide's checks. */
 export type PrintListener = (node: string, text: string) => void;
@@ -149,7 +149,7 @@ export class TerminalSession {
       },
       closed: () => {
         this.opened = false;
-        this.terminal.write(SHELL_ENDED);
+        this.terminal.write(shellEnded());
       },
       edit: (path, isPrinted) => {
         if (!isPrinted || wantsEditor(this.lastAsked)) openFile(this.node, path);
@@ -183,7 +183,7 @@ export class TerminalSession {
     this.typed = new TypedLine();
     this.terminal.reset();
     this.write(text, size);
-    if (state === 'ended') this.terminal.write(SHELL_ENDED);
+    if (state === 'ended') this.terminal.write(shellEnded());
     if (state !== 'never') return;
     this.firstLine = undefined;
     this.connect();

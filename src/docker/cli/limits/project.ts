@@ -1,4 +1,5 @@
 /** A prediction of how each service of a project will run in Drydock, made from the project's files alone. */
+import { english } from '../../../lib/base';
 import {
   BUILD_LIMITS,
   VERDICTS,
@@ -30,16 +31,17 @@ export function* hasComposeFile(folder: string): Sys<boolean> {
 /** Checks a service's Dockerfile. A service without one is checked as `FROM` its image. */
 function* checkImage({ build, image, command, entrypoint }: ServiceConfig): Sys<Finding[]> {
   if (!build && !image)
-    return [['mistake', 'the service has neither an image nor a build context']];
+    return [['mistake', english`the service has neither an image nor a build context`]];
   const { context = '', dockerfile: file = 'Dockerfile', target = '', args = {} } = build ?? {};
-  if (build && !context.startsWith('/')) return [['unsupported', `cannot download ${context}`]];
+  if (build && !context.startsWith('/'))
+    return [['unsupported', english`cannot download ${context}`]];
   const path = file.startsWith('/') ? file : joinPath(context, file);
   const dockerfile = build
     ? (build.dockerfile_inline ??
       (yield* textOf(path)) ??
       (yield* textOf(path.replace(/Dockerfile$/, 'dockerfile'))))
     : `FROM ${image}`;
-  if (dockerfile === undefined) return [['mistake', `${path} does not exist`]];
+  if (dockerfile === undefined) return [['mistake', english`${path} does not exist`]];
   const body: BuildLimitsQuestion = {
     dockerfile,
     target,
@@ -72,7 +74,7 @@ function checkPorts(service: ServiceConfig, earlier: readonly ServiceConfig[]): 
       ),
     );
     return other && Number(published) > 0
-      ? [['mistake', `${other.name} also publishes port ${published}`] as const]
+      ? [['mistake', english`${other.name} also publishes port ${published}`] as const]
       : [];
   });
 }

@@ -1,5 +1,5 @@
 /** The notes that a RUN step leaves in its image: what it didn't compile, run or download. */
-import { SKIPPED, incomplete, isIncomplete, withNotes } from '../../../api';
+import { SKIPPED, incomplete, isIncomplete, noticeOfNotes, withNotes } from '../../../api';
 import { decodeUtf8, english } from '../../../lib/base';
 import type { EngineCore } from '../core';
 import { offerPlaceholder } from '../../../linux/kernel';
@@ -20,8 +20,10 @@ export const downloadIn = (command: string) => DOWNLOAD.exec(command)?.[1];
 /** The host of a URL, if it's on the internet. */
 export const publicHost = (url: string) => PUBLIC_URL.exec(url)?.[1];
 
-const notDownloaded = (host: string) => incomplete(`nothing was downloaded from ${host}`);
-export const PIP_NOTE = incomplete('pip installed placeholders for');
+const notDownloaded = (host: string) => incomplete(english`nothing was downloaded from ${host}`);
+const pipNote = (packages: string) =>
+  incomplete(english`pip installed placeholders for ${packages}`);
+export const PIP_NOTE = pipNote('');
 const NO_INTERNET = english`Nodes can't reach the internet.`;
 
 /** The note for an `ADD` from the internet that continues with an empty file; undefined if the step must fail. */
@@ -44,7 +46,7 @@ export function skipStep(
     name,
     english`The build step may have failed because the image is ${cause}.`,
   )
-    ? incomplete(`ignored the failure of "${name}"`)
+    ? incomplete(english`ignored the failure of "${name}"`)
     : undefined;
 }
 
@@ -75,11 +77,11 @@ export class RunNotes {
     // Record the packages that were installed as empty placeholders, because they may explain why a later step
     // can't find a module or command.
     const packages = /WARNING: not simulated: (.+): installed as a placeholder/.exec(text)?.[1];
-    if (packages) this.add(`${PIP_NOTE} ${packages}`);
+    if (packages) this.add(pipNote(packages));
     const page = /a placeholder page replaces the output of ([\w-]+)/.exec(text)?.[1];
-    if (page) this.add(`${page} wrote a placeholder page instead of the app`);
+    if (page) this.add(english`${page} wrote a placeholder page instead of the app`);
     for (const rest of text.split(SKIPPED).slice(1))
-      this.add(incomplete(`skipped ${rest.split('\n')[0]}`));
+      this.add(english`incomplete: skipped ${rest.split('\n')[0]}`);
   }
 
   /** Returns the line to print if the build continues although the step failed. */
@@ -97,6 +99,6 @@ export function announceNotes(
   tag: string | undefined,
   notes: readonly string[],
 ): void {
-  if (notes.length > 0)
-    core.runtime.notice(tag ? `Image ${tag}` : 'Built image', `${notes.join('; ')}.`);
+  const { subject, text } = noticeOfNotes(tag, notes);
+  if (notes.length > 0) core.runtime.notice(subject, text);
 }

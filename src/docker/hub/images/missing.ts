@@ -1,4 +1,5 @@
 /** Substitutes for public images that the simulated Hub lacks, for users who have allowed placeholders. */
+import { english } from '../../../lib/base';
 import { NOTES_LABEL, PLACEHOLDER_PATH, incomplete } from '../../../api';
 import type { CatalogueImage } from '../catalogue';
 import { dockerfileImage } from './dockerfile-image';
@@ -56,8 +57,11 @@ export function substituteImage(repository: string, tag: string): CatalogueImage
     closest?.offer.image() ??
     baseNamed(/alpine/.test(name + tag) ? 'alpine:3.18' : 'buildpack-deps:bookworm-curl');
   const image = { repository, tags: [tag], created: base.created, base, classic: undefined };
+  const wanted = `${name}:${tag}`;
   const note = incomplete(
-    `${name}:${tag} is ${closest ? `a copy of ${name}:${closest.other}` : 'a placeholder'}`,
+    closest
+      ? english`${wanted} is a copy of ${`${name}:${closest.other}`}`
+      : english`${wanted} is a placeholder`,
   );
   const label = { instruction: `LABEL ${NOTES_LABEL}=${note}` };
   if (closest) return dockerfileImage({ ...image, steps: [label] });

@@ -1,4 +1,5 @@
 /** Flags of `go build` and the commands that share them, from the command line and from GOFLAGS. */
+import { english } from '../../../lib/base';
 import type { ProcessStart, Sys } from '../../../linux/kernel';
 import { optionsOf } from '../../builders/stand-in';
 import { reportIgnored } from '../../interpreter/ignored';
@@ -23,6 +24,6 @@ export function* flagsOf(
   );
   for (const flag of new Set([...found.flags, ...[...found.values].map((pair) => pair.join('='))]))
     if (!QUIET.test(flag) || (command === 'test' && /^-(tags|ldflags|o)=/.test(flag)))
-      yield* reportIgnored('go', `the flag ${flag} of go ${command}`);
+      yield* reportIgnored('go', english`the flag ${flag} of go ${command}`);
   return found;
 }

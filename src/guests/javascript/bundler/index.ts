@@ -56,7 +56,7 @@ function* bundler(tool: string, { values, words, flags }: Options, env: Env): Sy
   if (tool === 'vite' && words[1]) yield* sys.chdir(words[1]);
   const project = yield* readProject(tool, command, values, env);
   if (!project.isVite && (yield* sys.exists('tsconfig.json')))
-    yield* err(`${tool}: not simulated: type checking. Only the syntax is checked`);
+    yield* err(english`${tool}: not simulated: type checking. Only the syntax is checked`);
   if (command === 'build') return yield* build(project);
   const { server, output, publicDir, base } = project;
   const isDev = command === 'serve';

@@ -1,5 +1,5 @@
 /** Programs, settings, and the script itself. */
-import { textOfBytes } from '../../../lib/base';
+import { textOfBytes, english } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../../linux/kernel';
 import { ANY_ARGUMENTS } from '../calls';
 import { Exit } from '../errors';
@@ -186,7 +186,7 @@ export const SYSTEM = define({
   'setlocale/2': (_php, [, name]) => ignore('setlocale()', /^(C|0|en_US.*|)$/.test(textOf(name!))),
   *'ini_set/2'(php, [name, value]) {
     yield* ignore(
-      `the setting ${textOf(name!)}`,
+      english`the setting ${textOf(name!)}`,
       /^(display_(startup_)?errors|memory_limit)$/.test(textOf(name!)),
     );
     const before = php.settings.get(textOf(name!));

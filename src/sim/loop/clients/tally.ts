@@ -1,12 +1,12 @@
 /** Request counts: totals, and a bounded history with one entry per second. */
-import { SECOND_US, deepFreeze } from '../../../lib/base';
+import { SECOND_US, deepFreeze, english } from '../../../lib/base';
 import type { RequestFailure, RequestPath, RequestReport, RequestSecond } from '../../../api';
 
 const MAX_SECONDS = 300;
 const MAX_PATHS = 24;
 /** The maximum number of images that get their own response count. Any further images share one count. */
 const MAX_IMAGES = 50;
-const OTHER_IMAGES = 'other images';
+const OTHER_IMAGES = english`other images`;
 
 /**
  * The outcome of a finished request: the image name of the container that responded, or the reason for the

@@ -10,7 +10,7 @@ import type { FailureReason, HopStep, RequestFailure, RequestPath } from '../../
  * The name that is reported instead of an image when the server isn't in a container's network namespace, as
  * with `--network host`.
  */
-const HOST_NETWORK = 'host network';
+const HOST_NETWORK = english`host network`;
 
 const withoutDigest = memoized(64, (image: string) => image.replace(/@sha256:.*/, ''));
 

@@ -3,7 +3,8 @@
  * analysis is static: commands are recognized by their first words, and files that a command creates are
  * unknown.
  */
-import { limitOfNpmProgram } from '../../../guests';
+import { english } from '../../../lib/base';
+import { COMPILES, limitOfNpmProgram } from '../../../guests';
 import type { BuildLimit, BuildLimitsQuestion } from '../../../api';
 import {
   stagesAhead,
@@ -14,7 +15,7 @@ import {
 } from '../../../docker/engine';
 import { commandsOfScript } from '../../../linux/tools';
 import { fileNamed, installedBy, projectOf, type Texts } from './installs';
-import { limitOfProgram, type ProgramLimit } from './programs';
+import { limitOfProgram, notSimulated, type ProgramLimit } from './programs';
 import { joinPath } from '../../../lib/go-compat';
 
 type Instruction = StageAhead['instructions'][number];
@@ -81,7 +82,10 @@ class StageReader {
     this.cmd = base?.cmd;
     if (!base && !this.image && !stage.isScratch)
       this.tell(stage.lines, {
-        text: `image ${stage.baseName} ${service && stage.ifMissing === 'mistake' ? 'is neither on this node nor a known official image' : 'is not available in Drydock'}`,
+        text:
+          service && stage.ifMissing === 'mistake'
+            ? english`image ${stage.baseName} is neither on this node nor a known official image`
+            : english`image ${stage.baseName} is not available in Drydock`,
         stops: true,
         verdict: stage.ifMissing,
       });
@@ -92,7 +96,7 @@ class StageReader {
     const isEnd = this.isStarting && stops;
     this.found.push({
       lines,
-      text: isEnd ? `${text}, so the container exits immediately` : text,
+      text: isEnd ? english`${text}, so the container exits immediately` : text,
       stops: stops && !this.isStarting,
       verdict: verdict ?? (stops ? 'offer' : undefined),
     });
@@ -121,7 +125,7 @@ class StageReader {
     const top = /^\/([\w.-]+)(\/|$)/.exec(joinPath('/', path))?.[1];
     if (top !== undefined && this.service?.entries.includes(top) === false)
       this.tell(lines, {
-        text: `${path} is not in the build context`,
+        text: english`${path} is not in the build context`,
         stops: true,
         verdict: 'mistake',
       });
@@ -129,7 +133,7 @@ class StageReader {
 
   private readDownload(host: string | undefined, lines: Lines): void {
     if (host !== undefined && !this.isStarting)
-      this.tell(lines, { text: `cannot download from ${host}`, stops: true });
+      this.tell(lines, { text: english`cannot download from ${host}`, stops: true });
   }
 
   private readCopy(instruction: Extract<Instruction, { kind: 'add' | 'copy' }>): void {
@@ -165,12 +169,12 @@ class StageReader {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const at = this.lineWith(name, lines);
     const names = /^(mvn|gradle)w$/.test(name) ? [name.slice(0, -1)] : this.namesOf(path);
-    const limit = ofProject && names.length === 0 ? npmLimit(name) : limitOfProgram(names);
-    if (limit) return this.tell(at, { ...limit, text: `${name} ${limit.text}` });
+    const limit = ofProject && names.length === 0 ? npmLimit(name) : limitOfProgram(names, name);
+    if (limit) return this.tell(at, limit);
     this.readDownload(downloadIn(words.join(' ')), at);
     if (this.service && name === 'go' && /^require/m.test(fileNamed('go.mod', this.files) ?? ''))
       this.tell(at, {
-        text: 'go builds a placeholder if Drydock lacks one of the required modules',
+        text: english`go builds a placeholder if Drydock lacks one of the required modules`,
         stops: false,
         verdict: 'offer',
       });
@@ -199,12 +203,12 @@ class StageReader {
     const at = (names: readonly string[]) => this.lineWith(names[0]!, lines);
     if (unknown.length > 0)
       this.tell(at(unknown), {
-        text: `${words[0]} cannot install ${listed(unknown)}: not available in Drydock`,
+        text: english`${words[0]} cannot install ${listed(unknown)}: not available in Drydock`,
         stops: true,
       });
     if (named.length > 0)
       this.tell(at(named), {
-        text: `installed as placeholders: ${listed(named)}`,
+        text: english`installed as placeholders: ${listed(named)}`,
         stops: false,
         verdict: 'offer',
       });
@@ -263,19 +267,15 @@ class StageReader {
 
 const listed = (names: readonly string[]) =>
   names.length > NAMES_MAX
-    ? `${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`
+    ? english`${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`
     : names.join(', ');
 
 function npmLimit(name: string): ProgramLimit | undefined {
   const limit = limitOfNpmProgram(name);
   if (limit === undefined) return undefined;
   return limit === 'fails'
-    ? { text: 'is not simulated', stops: true }
-    : {
-        text: 'does not compile code: its output is a placeholder',
-        stops: false,
-        verdict: 'placeholder',
-      };
+    ? notSimulated(name)
+    : { text: COMPILES(name), stops: false, verdict: 'placeholder' };
 }
 
 /** Strips leading wrappers such as `sudo` and `env A=b`, and their options. */

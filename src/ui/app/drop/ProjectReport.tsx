@@ -6,6 +6,13 @@ import { AllowPlaceholders } from '../../terminal/AllowPlaceholders';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import './project-report.css';
 
+/** A reason may start with its file and line. */
+const reasonText = (reason: string) =>
+  reason
+    .split(/^(\S+:\d+: )/)
+    .map(translated)
+    .join('');
+
 export function ProjectReport({ services }: { readonly services: readonly ServiceReport[] }) {
   const has = (...verdicts: string[]) => services.some(({ verdict }) => verdicts.includes(verdict));
   return (
@@ -25,7 +32,7 @@ export function ProjectReport({ services }: { readonly services: readonly Servic
                 <details open={verdict !== 'real' && verdict !== 'placeholder'}>
                   <summary>{title}</summary>
                   {reasons.map((reason) => (
-                    <p key={reason}>{translated(reason)}</p>
+                    <p key={reason}>{reasonText(reason)}</p>
                   ))}
                 </details>
               )}

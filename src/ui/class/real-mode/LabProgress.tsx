@@ -1,7 +1,7 @@
 /** The class grid in real mode, for one of the labs that students have open. */
 import { labText } from '../../../labs';
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
+import { t, translated } from '../../../i18n';
 import type { ClassCluster } from '../../../host';
 import type { Lab } from '../../../labs';
 import { LAB_INDEX } from '../../../labs/catalog-index';
@@ -70,7 +70,7 @@ function Sheet({ labId, clusters, reports, done }: Props & { readonly labId: str
   }, [labId]);
   if (!lab) return <p>{t`Loading the lab…`}</p>;
   if (lab instanceof Error)
-    return <p role="alert">{t`The lab couldn’t be loaded: ${lab.message}`}</p>;
+    return <p role="alert">{t`The lab couldn’t be loaded: ${translated(lab.message)}`}</p>;
   const steps = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
   const columns = columnsOf([{ lab, counted: steps }]);
   const rows = clusters

@@ -2,7 +2,7 @@
  * A failure demo on the stage. It is first played at full speed behind the title card. Runs are deterministic, so
  * the remote then only replays it from one pause to the next.
  */
-import { t } from '../../../i18n';
+import { t, translated } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import type { DemoBeat } from '../../../api';
 import { versionNamed } from '../../../api/versions';
@@ -50,7 +50,7 @@ export async function showDemo(demo: Demo): Promise<void> {
     if (isWanted()) await putOn(show);
   } catch (error) {
     await putOn(undefined);
-    showError(t`This demo could not be prepared. ${(error as Error).message}`);
+    showError(t`This demo could not be prepared. ${translated((error as Error).message)}`);
   }
 }
 

@@ -1,6 +1,6 @@
 /** The debrief's button that shows the incident again, with its explanation. */
 import { useState } from 'react';
-import { t } from '../../../i18n';
+import { t, translated } from '../../../i18n';
 import { useLab } from '../../lesson/lab-store';
 import { allowsWhy } from '../../lesson/why-store';
 import { host } from '../../state/cluster';
@@ -18,7 +18,7 @@ export function ReplayCause() {
     setBusy(true);
     import('./replay')
       .then((m) => m.replayCause(start.at, script))
-      .catch((error: Error) => showError(t`The replay failed. ${error.message}`))
+      .catch((error: Error) => showError(t`The replay failed. ${translated(error.message)}`))
       .finally(() => setBusy(false));
   };
   return (

@@ -1,5 +1,5 @@
 /** The page's means of repair: typing in the terminals, rewinding, and replaying solutions. */
-import { english, t } from '../../../i18n';
+import { english } from '../../../i18n';
 import type { LabStep, SolutionLine } from '../../../labs';
 import { repairsFor, repairStep, type Repair } from '../../../labs/assumptions';
 import { isAssigned, rewindWork, useLab } from '../../lesson/lab-store';
@@ -64,7 +64,7 @@ async function apply(chosen: Repair): Promise<void> {
   const { lab, reached, assisted } = useLab.getState();
   if (chosen.kind === 'commands') return type(chosen.lines);
   if (chosen.kind === 'rewind') {
-    report(t`Rewinding to the start of the step…`);
+    report(english`Rewinding to the start of the step…`);
     rewound = lab.steps[reached];
     await rewindStep(reached, true);
     return;

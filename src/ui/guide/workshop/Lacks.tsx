@@ -1,6 +1,6 @@
 /** A warning before an external lab starts: the commands, images and packages that the simulator lacks. */
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
+import { t, translated } from '../../../i18n';
 import type { Lab } from '../../../labs';
 import { NEEDS_US, needsScript } from '../../../labs/texts';
 import { tryScript } from '../hidden-shell';
@@ -27,7 +27,7 @@ export function Lacks({ lab }: { readonly lab: Lab }) {
       <p>{t`The simulator doesn’t have everything this lab needs. Steps that use the following will fail:`}</p>
       <ul>
         {lacks.map((lack) => (
-          <li key={lack}>{lack}</li>
+          <li key={lack}>{translated(lack)}</li>
         ))}
       </ul>
     </div>

@@ -1,7 +1,7 @@
 /** The file editor beside the terminals. Ctrl-S writes the file to its node's disk. */
 import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { inContext, t } from '../../../i18n';
+import { inContext, t, translated } from '../../../i18n';
 import { Tabs, type Tab } from '../../kit/controls/Tabs';
 import { BuildLimits } from './BuildLimits';
 import { makeEditor, type CodeEditor } from './code-mirror';
@@ -141,7 +141,7 @@ function useFile(file: OpenFile, front: boolean, mark: FileProps['mark']) {
         tell(t`Saved ${path} on ${node}.`);
         setSaves((count) => count + 1);
       },
-      (error: Error) => tell(error.message),
+      (error: Error) => tell(translated(error.message)),
     );
   };
   const keep = useRef({ save, mark });
@@ -168,7 +168,7 @@ function useFile(file: OpenFile, front: boolean, mark: FileProps['mark']) {
         changed(draft);
         editor.current.focus();
       },
-      (error: Error) => tell(error.message),
+      (error: Error) => tell(translated(error.message)),
     );
     return () => {
       wanted = false;

@@ -1,7 +1,7 @@
 /** The Compose panel of a node that has no project. */
 import { useState } from 'react';
 import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
+import { t, translated } from '../../../i18n';
 import { writeLabFile } from '../../lesson/run-command';
 import { host } from '../../state/cluster';
 import { useNode } from '../../state/cluster-store';
@@ -60,7 +60,7 @@ export function NoProject({ node, lacksCompose }: Props) {
             {rich`Drop your project's folder onto the page, or start with ${example}`}
           </>
         )}
-        <span role="alert">{error}</span>
+        <span role="alert">{translated(error)}</span>
       </p>
     </div>
   );

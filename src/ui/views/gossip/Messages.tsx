@@ -3,7 +3,7 @@ import { t } from '../../../i18n';
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { formatClock } from '../../state/virtual-time';
-import { labelOf } from './trips';
+import { flightName } from '../flight-words';
 
 const SHOWN = 12;
 
@@ -21,7 +21,7 @@ export function Messages() {
         {latest.toReversed().map((flight) => (
           <li key={flight.id}>
             <time>{formatClock(flight.sentAt).slice(6)}</time> {flight.from} → {flight.to}{' '}
-            <strong translate="no">{labelOf(flight)}</strong>{' '}
+            <strong translate="no">{flightName(flight)}</strong>{' '}
             {flight.arrivesAt === undefined && <b>{t`lost`}</b>}
           </li>
         ))}

@@ -1,5 +1,6 @@
 /** Gossip messages as the picture draws them: slowed down, with each reply after the message it answers. */
-import { localized, t } from '../../../i18n';
+import { flightName } from '../flight-words';
+import { t } from '../../../i18n';
 import type { Flight } from '../../../host';
 import type { Model } from './model';
 import { HOP_US, arrivalsOf } from './rumor';
@@ -15,16 +16,6 @@ export interface Trip {
   readonly startsAt: number;
   readonly endsAt: number;
 }
-
-const LABELS: Readonly<Record<string, string>> = localized(() => ({
-  'ping for': t`indirect ping`,
-  'ack for': t`forwarded ack`,
-  'ping (tcp)': t`TCP ping`,
-  'ack (tcp)': t`TCP ack`,
-}));
-
-/** A message's name, without the count of the other updates in its packet. */
-export const labelOf = ({ label }: Flight): string => LABELS[label] ?? label.replace(/ \+\d+$/, '');
 
 /** Real engines report only packets. Retransmitted rumors and NetworkDB updates would hide the probes. */
 function kindOf({ label }: Flight): Trip['kind'] | undefined {
@@ -46,7 +37,7 @@ export function tripsOf(flights: readonly Flight[], minUs: number): Trip[] {
       from,
       to,
       kind,
-      label: labelOf(flight),
+      label: flightName(flight),
       isLost: arrivesAt === undefined,
       isIndirect: label.endsWith(' for') || label === 'nack' || trigger?.isIndirect === true,
       startsAt,

@@ -1,4 +1,5 @@
 /** Details of one message on the LAN, with actions that drop it. */
+import { flightName } from '../flight-words';
 import { localized, t } from '../../../i18n';
 import type { Channel } from '../../../api';
 import type { Flight } from '../../../host';
@@ -16,7 +17,7 @@ const CHANNELS: Readonly<Record<Channel, string>> = localized(() => ({
 }));
 
 export function FlightFacts({ flight }: { readonly flight: Flight }) {
-  const { from, to, channel, label, sentAt } = flight;
+  const { from, to, channel, sentAt } = flight;
   const now = useCluster((s) => s.clock.now);
   const arrivesAt = useCluster(
     (s) => s.flights.find((f) => f.id === flight.id) ?? flight,
@@ -27,7 +28,7 @@ export function FlightFacts({ flight }: { readonly flight: Flight }) {
   const end = arrivesAt === undefined ? t`never (dropped)` : formatClock(arrivesAt);
   return (
     <>
-      <h2 translate="no">{label === '' ? channel : label}</h2>
+      <h2 translate="no">{flightName(flight) || channel}</h2>
       <p>{CHANNELS[channel]}</p>
       <Facts
         facts={[

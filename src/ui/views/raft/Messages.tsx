@@ -1,4 +1,5 @@
 /** A ladder diagram of Raft messages: the latest ones, or an election replayed in slow motion. */
+import { flightName } from '../flight-words';
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
 import type { Flight } from '../../../host';
@@ -109,8 +110,8 @@ function Message({ rung: { flight, from, to, hasLabel }, y, arrived }: MessagePr
     >
       <title>
         {lost
-          ? t`${flight.from} to ${flight.to}: ${flight.label}, lost`
-          : t`${flight.from} to ${flight.to}: ${flight.label}`}
+          ? t`${flight.from} to ${flight.to}: ${flightName(flight)}, lost`
+          : t`${flight.from} to ${flight.to}: ${flightName(flight)}`}
       </title>
       <line x1={x1} y1={y1} x2={x2} y2={y2} />
       {lost ? (
@@ -119,8 +120,8 @@ function Message({ rung: { flight, from, to, hasLabel }, y, arrived }: MessagePr
         <circle cx={x2} cy={y2} r={3.5} />
       )}
       {hasLabel && (
-        <text x={x2 + 6} y={y2 - 5} className="notranslate">
-          {flight.label}
+        <text x={x2 + 6} y={y2 - 5}>
+          {flightName(flight)}
         </text>
       )}
     </g>
@@ -140,7 +141,7 @@ function useReplay(slow: boolean, ranks: number): number {
 }
 
 function textOf(rungs: readonly Rung[]): string {
-  return rungs.map(({ flight: f }) => t`${f.from} to ${f.to}: ${f.label}`).join('; ');
+  return rungs.map(({ flight: f }) => t`${f.from} to ${f.to}: ${flightName(f)}`).join('; ');
 }
 
 function isRefusal({ kind }: Flight): boolean {

@@ -5,7 +5,7 @@
 import { useState, type KeyboardEvent } from 'react';
 import { Square, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
-import { form, plural, t, translated } from '../../../i18n';
+import { form, inContext, localized, plural, t, translated } from '../../../i18n';
 import { sumOfCounts } from '../../../api';
 import type { RequestFailure, RequestReport, RequestSecond } from '../../../api';
 import { useSize } from '../../kit/use-size';
@@ -27,6 +27,17 @@ interface Selection {
   /** The report before the rewind, so that later failures stay on the strip. */
   readonly report: RequestReport;
 }
+
+const REASONS: Readonly<Record<string, string>> = localized(
+  () =>
+    ({
+      refused: inContext('request')`refused`,
+      timeout: inContext('request')`timeout`,
+      reset: inContext('request')`reset`,
+      invalid: inContext('request')`invalid`,
+      '5xx': '5xx',
+    }) satisfies Record<RequestFailure['reason'], string>,
+);
 
 interface Props {
   readonly report: RequestReport;
@@ -143,14 +154,14 @@ function Chart(props: Props) {
           ))}
         <p role="status">
           {selected &&
-            `${formatClock(selected.at)} (${selected.reason}) ${translated(selected.why)}`}
+            `${formatClock(selected.at)} (${REASONS[selected.reason]}) ${translated(selected.why)}`}
         </p>
       </div>
       <ul className="traffic-legend" aria-label={t`Images that answered`}>
         {legendOf(Object.keys(report.answered), seconds).map((image) => (
-          <li key={image} title={t`${report.answered[image]} answered by ${image}`}>
+          <li key={image} title={t`${report.answered[image]} answered by ${translated(image)}`}>
             <i style={{ background: imageColor(image) }} />
-            {imageLabel(image, LEGEND_CHARS)}
+            {imageLabel(translated(image), LEGEND_CHARS)}
           </li>
         ))}
       </ul>
@@ -194,7 +205,7 @@ function sizeOf({ answered, failed }: RequestSecond): number {
 
 function describe({ second, answered, failed }: RequestSecond): string {
   const counts = [
-    ...Object.entries(failed).map(([reason, count]) => t`${count} failed (${reason})`),
+    ...Object.entries(failed).map(([reason, count]) => t`${count} failed (${REASONS[reason]})`),
     ...Object.entries(answered).map(([image, count]) => t`${count} answered by ${image}`),
   ];
   return `${formatClock(second * 1_000_000)}: ${counts.join(', ')}`;

@@ -2,7 +2,7 @@
 import { demoOrLabText } from '../../../labs';
 import { Dices, Pause, Play } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
-import { t, translated } from '../../../i18n';
+import { inContext, t, translated } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { FRAME_US } from '../../../host';
 import { fillParameter, timelineOf, type WhatIf } from '../../../labs/texts';
@@ -37,7 +37,7 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
     <>
       <div className="what-if-sides">
         {forks instanceof Error ? (
-          <p role="alert">{forks.message}</p>
+          <p role="alert">{translated(forks.message)}</p>
         ) : hasSpread && forks ? (
           <Spread key={value} source={source} whatIf={whatIf} value={value} titles={titles} />
         ) : (
@@ -74,9 +74,9 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
         </label>
         {parameter && (
           <label className="what-if-parameter">
-            {parameter.name}: {value}
+            {parameterText(parameter.name)}: {value}
             <input
-              aria-label={parameter.name}
+              aria-label={parameterText(parameter.name)}
               type="range"
               min={parameter.min}
               max={parameter.max}
@@ -118,6 +118,12 @@ function usePlayback(last: number, isReady: boolean) {
     setFrame(to);
   };
   return { frame, isPlaying, toggle, seek };
+}
+
+/** The parameters of the changes that the page offers. A lab or demo translates its own. */
+function parameterText(name: string): string {
+  if (name === 'replicas') return t`replicas`;
+  return name === 'timeout' ? inContext('setting')`timeout` : demoOrLabText(name);
 }
 
 const titlesOf = (whatIf: WhatIf, value: number) =>

@@ -27,7 +27,7 @@ export function Spread({ source, whatIf, value, titles }: Props) {
     );
     return () => stop.abort();
   }, [source, whatIf, value, results]);
-  if (error !== '') return <p role="alert">{error}</p>;
+  if (error !== '') return <p role="alert">{translated(error)}</p>;
   const most = Math.max(1, ...results.flat().map((damage) => damage.value));
   return titles.map((title, side) => {
     const values = results.map((both) => both[side]!.value);
