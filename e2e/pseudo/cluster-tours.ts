@@ -115,6 +115,8 @@ COPY data /
 export async function limits(tour: Tour): Promise<void> {
   const { page } = tour;
   await start(tour, 1);
+  // A confirmation keeps the language that it appeared in.
+  await tour.speak(LANGUAGE);
   await dropFolder(page, 'shop', PROJECT);
   await tour.stop('project report', '.project-report');
   await start(

@@ -4,7 +4,7 @@ const NAMES = new Set(
   [
     // Products, protocols, units and keys
     'Drydock Docker Hub Swarm Kubernetes Mesos LinuxKit CRI OCI DNS ID kB MB GB KiB MiB GiB ms Control Ctrl Shift Alt Esc AM PM',
-    'Dockerfile pip kubelet containerd CRI-O kube-controller-manager kube-apiserver mesos-master',
+    'Dockerfile pip wget kubelet containerd CRI-O kube-controller-manager kube-apiserver mesos-master',
     // Values that Docker prints
     'Ready Down Drain DOCKER-INGRESS ingress-sbox',
     // Linux's namespaces and mount options
@@ -12,13 +12,13 @@ const NAMES = new Set(
     // Objects in demos
     'demo-web my-state',
     // Objects and people in the tours
-    'web db gpu back front shop job data nginx redis redis-server alpine ingress bridge tickets photos uploads Ann Ben Cy',
+    'web db gpu back front shop shop-web shop-job job data nginx redis redis-server alpine ingress bridge tickets photos uploads Ann Ben Cy',
   ].flatMap((line) => line.split(' ')),
 );
 
 const QUOTED = [
   // Commands and Dockerfile instructions
-  /`.*?`|(\{|\b(docker|chaos|curl|printf|FROM|RUN|ADD|COPY|WORKDIR)) [\t -~]*|placeholder on/g,
+  /`.*?`|(\{|\b(docker|chaos|cd|curl|printf|FROM|RUN|ADD|COPY|WORKDIR)) [\t -~]*|placeholder on/g,
   // Docker's output
   /no suitable node [ -~]*|Up \d+ \w+|stop-first.*pause/g,
   // Names of a namespace and an image

@@ -205,7 +205,7 @@ export class Puller implements Wakeable {
     if (offerPlaceholder(this.host.kernel, name, reason))
       this.runtime.notice(
         name,
-        `The image is ${notesOf(substituteManifest(reference).image.config).join('; ')}.`,
+        english`The image is ${notesOf(substituteManifest(reference).image.config).join('; ')}.`,
       );
   }
 
