@@ -95,7 +95,8 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
   let wrong = 0;
   for (const course of courses) if (!(await judgeCourse(course, options))) wrong++;
   for (const found of labs) {
-    const isRight = (await judge(found, options)) && judgeTranslations(found, options.translate);
+    const isRight =
+      (await judge(found, options)) && (await judgeTranslations(found, options.translate));
     if (!isRight) wrong++;
   }
   const told = options.read ? 'read' : options.type ? 'typed' : 'proved';

@@ -66,3 +66,14 @@ test("a site carries a lab's translations, but short links don't depend on them"
   expect(unpackTexts('web.zip', zip).get('es.po')).toBe(PO);
   expect([...(await readBuiltIn('01-first-container')).keys()]).toEqual(['lab.md']);
 });
+
+test("the catalog translates a built-in lab's title and summary, until they are edited", async () => {
+  const folder = join(root, '03-dockerignore');
+  cpSync('src/labs/content/03-dockerignore', folder, { recursive: true });
+  const complete = await labs(folder, '--translate', 'es');
+  expect(complete).toMatch(/es.po: (\d+) of \1 passages/);
+  expect(complete).not.toContain('to do');
+  const main = join(folder, 'lab.md');
+  writeFileSync(main, readFileSync(main, 'utf8').replace(/^title:.*/m, 'title: My own'));
+  expect(await labs(folder, '--translate', 'es')).toMatch(/to do .*: My own/);
+});

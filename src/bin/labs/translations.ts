@@ -4,22 +4,40 @@ import { basename, dirname, join } from 'node:path';
 import { formatList, LANGUAGES } from '../../i18n';
 import { mergePo, PoError, readPo } from '../../i18n/po';
 import { LAB_FILE } from '../../labs/format/problems';
-import { passagesIn } from '../../labs/translation/passages';
+import { readLab } from '../../labs/format/read-lab';
+import { headPassages, passagesIn } from '../../labs/translation/passages';
 import { languageOfFile, poFile } from '../../labs/translation/po-files';
 import { reviewTranslations } from '../../labs/translation/review';
+import { readBuiltIn } from './built-in';
 import { findLabs, type FoundLab } from './find';
 import { print } from './print';
 
 const MISSING_SHOWN = 5;
 
+/** The passages that the page's catalog translates, if this is the ID of a built-in lab. */
+async function catalogPassages(id: string): Promise<string[]> {
+  const text = (await readBuiltIn(id)).get(LAB_FILE);
+  const lab = text && readLab(id, text).lab;
+  return lab ? headPassages(lab).map(({ source }) => source) : [];
+}
+
 /** Leaves a file that it can't read as it is. The review reports why. */
-function update(folder: string, files: Map<string, string>, language: string): void {
+function update(
+  folder: string,
+  files: Map<string, string>,
+  language: string,
+  inCatalog: readonly string[],
+): void {
   const name =
     [...files.keys()].find((each) => languageOfFile(each) === language) ?? poFile(language);
   const [path, old = ''] = [join(folder, name), files.get(name)];
   if (old.includes('\ufffd')) throw new Error(`${path}: save this file as UTF-8`);
   try {
-    const po = mergePo(old, passagesIn(files), language);
+    const listed = new Set(readPo(old).map(({ source }) => source));
+    const passages = passagesIn(files).filter(
+      ({ source }) => listed.has(source) || !inCatalog.includes(source),
+    );
+    const po = mergePo(old, passages, language);
     // A link or a huge file isn't among the lab's files, and must not be overwritten.
     writeFileSync(path, po, { flag: files.has(name) ? 'w' : 'wx' });
     files.set(name, po);
@@ -34,19 +52,24 @@ function update(folder: string, files: Map<string, string>, language: string): v
 }
 
 /** Returns whether no translation is wrong. With `language`, creates or updates that translation first. */
-export function judgeTranslations(found: FoundLab, language: string | undefined): boolean {
+export async function judgeTranslations(
+  found: FoundLab,
+  language: string | undefined,
+): Promise<boolean> {
   const isMain = basename(found.path).toLowerCase() === LAB_FILE;
   const {
+    id,
     path: folder,
     file: main,
     text,
     beside,
   } = isMain ? findLabs(dirname(found.path))[0]! : found;
   const files = new Map(beside).set(LAB_FILE, text);
+  const inCatalog = await catalogPassages(id);
   try {
     if (language && !existsSync(join(folder, main)))
       throw new Error(`to translate this lab, put it in a folder of its own as ${LAB_FILE}`);
-    if (language) update(folder, files, language);
+    if (language) update(folder, files, language, inCatalog);
   } catch (error) {
     print(`  WRONG  ${(error as Error).message}`);
     return false;
@@ -59,6 +82,7 @@ export function judgeTranslations(found: FoundLab, language: string | undefined)
   for (const { file, problems, total, missing } of reviews) {
     for (const { line, text: message, isError } of problems)
       print(`  ${isError ? 'WRONG ' : 'advice'} ${join(folder, file)}:${line}: ${message}`);
+    for (const source of inCatalog) missing.delete(source);
     print(`  ${file}: ${total - missing.size} of ${total} passages translated`);
   }
   return !reviews.some(({ problems }) => problems.some(({ isError }) => isError));

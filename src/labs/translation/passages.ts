@@ -80,9 +80,14 @@ const stepPassages = ({ title, parts, checks, assumes = [], hints }: LabStep): P
   ...prose('Hint', ...hints),
 ];
 
+/** For a built-in lab, `catalog.po` translates these. */
+export const headPassages = ({ title, summary }: Lab): Passage[] => [
+  ...plainPassages('Lab title', title),
+  ...plainPassages('Summary', summary),
+];
+
 export const labPassages = (lab: Lab): Passage[] => [
-  ...plainPassages('Lab title', lab.title),
-  ...plainPassages('Summary', lab.summary),
+  ...headPassages(lab),
   ...prose('', lab.intro),
   ...lab.steps.flatMap(stepPassages),
   ...plainPassages('Shown at the end', lab.ending),

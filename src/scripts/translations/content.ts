@@ -6,7 +6,13 @@ import { LAB_FILE } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
 import type { Lab } from '../../labs/lab';
 import { passageProblem } from '../../labs/translation/passage-problem';
-import { demoPassages, distinct, passagesIn, plainPassages } from '../../labs/translation/passages';
+import {
+  demoPassages,
+  distinct,
+  headPassages,
+  passagesIn,
+  plainPassages,
+} from '../../labs/translation/passages';
 import { GLOSSARY } from '../../ui/guide/glossary';
 
 interface ContentUnit {
@@ -24,12 +30,11 @@ const SHIPPED_PATHS = ['containers', 'swarm'];
 const TERMS =
   'Glossary term. List every form that translated labs use, separated by commas. Any number will do.';
 
-const cardPassages = ({ title, summary, keywords = [] }: Lab) => [
-  ...plainPassages('Lab title', title),
-  ...plainPassages('Summary', summary),
+const cardPassages = (lab: Lab) => [
+  ...headPassages(lab),
   ...plainPassages(
     'Search terms, separated by commas. The English ones keep working.',
-    keywords.join(', '),
+    lab.keywords?.join(', '),
   ),
 ];
 
