@@ -1,6 +1,7 @@
 /** Tips about flags: wrong dashes, flags after the image, and swapped ports. */
 import { flagValues } from '../../../model';
 import { WELL_KNOWN } from './names';
+import { onNameTaken } from './ports';
 import {
   corrected,
   hasFailed,
@@ -8,6 +9,7 @@ import {
   madeBy,
   onDocker,
   preceded,
+  runAgain,
   withWord,
   type Rule,
 } from './rule';
@@ -46,7 +48,7 @@ export const onDashes: Rule = (line) => {
   return tip && { tip, command: corrected(line, text) };
 };
 
-export const onFlagBehind = onDocker(/^container run$/, (line) => {
+export const onFlagBehind = onDocker(/^container run$/, (line, known) => {
   const [name = '', ...rest] = line.call.args;
   const [first = ''] = rest;
   const isMisplaced = OWN.test(first)
@@ -57,7 +59,10 @@ export const onFlagBehind = onDocker(/^container run$/, (line) => {
   while (rest[end]?.startsWith('-')) end += SWITCH.test(rest[end]!) ? 1 : 2;
   const flags = rest.slice(0, end);
   const better = line.text.replace([name, ...flags].join(' '), [...flags, name].join(' '));
-  return { tip: { kind: 'flag-after-image', name }, command: corrected(line, better) };
+  // If an older container has the name, Docker's error is about that.
+  const conflict = onNameTaken({ ...line, text: better }, known);
+  const command = runAgain(line, known, corrected(line, better));
+  return conflict ?? { tip: { kind: 'flag-after-image', name }, command };
 });
 
 export const onPortsTurned = onDocker(/^container run$/, (line, known) => {

@@ -265,3 +265,17 @@ test('the tip about a worker ends with the step that asked the worker on purpose
   expect(tip([], true)?.tip.kind).toBe('asked-worker');
   expect(tip([text], true)).toBeUndefined();
 });
+
+test.each([
+  ['docker run --name web nginx -d -p 80:80'],
+  ['docker run -d --name web nginx -p 80:80'],
+  ['docker run -d --rm --name web nginx -p 80:80'],
+  ['docker run -dit --name web alpine -e A=1'],
+  ['docker run -d --name web nginx -p 80:80', 'docker run -d --name web nginx -p 80:80'],
+  ['docker create --name web nginx', 'docker rm web && docker run -d --name web nginx -p 80:80'],
+])('the command that is offered after `%s` starts the container, case %#', (...lines) => {
+  const { cluster, type } = room(1);
+  const remark = lines.map((line) => type('node1', line)).at(-1)!;
+  expect(type('node1', remark.command!.text)).toBeUndefined();
+  expect(cluster.exec('node1', 'docker ps --format {{.Names}}').stdout).toBe('web\n');
+});

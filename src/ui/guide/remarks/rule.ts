@@ -110,5 +110,22 @@ export function madeBy({ node, call }: Line, { model, before }: Known) {
   );
 }
 
+/** A corrected `docker run`, after the removal of the container that the mistake left with its name or ports. */
+export function runAgain(line: CallLine, known: Known, command: LabCommand | undefined) {
+  const { call, facts } = line;
+  const made = madeBy(line, known);
+  if (!made || (nameOf(call) === undefined && !made.ports?.some(({ PublicPort }) => PublicPort)))
+    return command;
+  const removesIt = facts.docker
+    .slice(0, facts.docker.indexOf(call))
+    .some(
+      (each) =>
+        each.command === 'container rm' &&
+        each.args.includes(made.name) &&
+        line.text.includes(each.words.join(' ')),
+    );
+  return removesIt ? command : preceded(`docker rm -f ${made.name}`, command);
+}
+
 export const isMember = (model: ClusterModel | undefined, node: string): boolean =>
   model !== undefined && nodeNamed(model, node)?.membership === 'active';
