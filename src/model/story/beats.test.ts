@@ -13,14 +13,17 @@ function watch(nodes: number, unseen: Partial<CommandFacts> = {}) {
   let events: readonly ClusterEvent[] = [];
   const terminal = cluster.openTerminal('node1');
   cluster.runFor(STEP_US);
+  let since = cluster.now;
   const step = () => {
-    const [before, since] = [model, cluster.now];
+    const before = model;
     cluster.runFor(STEP_US);
     model = modelOf(cluster.report(), before);
     events = withEvents(events, before, model, since, cluster.now);
+    since = cluster.now;
   };
-  /** The story of a line, some seconds after it has ended. */
-  return (line: string, seconds = 1) => {
+  /** The story of a line, some seconds after it has ended. The page gets no update between `previous` and it. */
+  return (line: string, seconds = 1, previous?: string) => {
+    if (previous) expect(cluster.exec('node1', previous).exitCode).toBe(0);
     if (line.startsWith('chaos ')) cluster.chaos(line.slice(6));
     else cluster.type(terminal, `${line}\r`);
     step();
@@ -199,4 +202,29 @@ test('a story quotes the error itself, and tells a removal before the replacemen
   expect(tell('docker rm -f box; docker volume rm data')).toMatch(/container box.*volume data/);
   tell(run);
   expect(tell('docker rm -f box && docker run -d --name box alpine')).not.toContain('stops');
+});
+
+describe('when one update spans two commands', () => {
+  const tell = watch(1);
+  test.each([
+    [
+      'docker pull alpine',
+      'docker run -d --name box alpine sleep 1d',
+      /^Container box starts \| box is running$/,
+    ],
+    [
+      'docker tag alpine one',
+      'docker pull busybox',
+      /busybox \| Image busybox:latest is now on node1$/,
+    ],
+    ['docker tag alpine two', 'docker tag alpine three', /^Image three:latest is now on node1$/],
+    ['docker rmi one', 'docker commit box copy', /^Image copy:latest is now on node1$/],
+    ['docker tag alpine four', 'docker rmi two', /^Docker removes image two:latest$/],
+    ['docker network create back', 'docker volume create data', /^Volume data is ready$/],
+    ['docker run -d alpine sleep 1d', 'docker volume create logs', /^Volume logs is ready$/],
+    ['docker tag alpine six', 'docker start nope', /^The command fails/],
+    ['docker tag alpine five', 'docker swarm init', /^(?!.*five).*leads/],
+  ])('the effect of `%s` is no part of `%s`', (previous, line, story) =>
+    expect(tell(line, 1, previous)).toMatch(story),
+  );
 });

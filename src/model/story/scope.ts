@@ -1,7 +1,7 @@
 /** Selection of the events that belong to a command, as opposed to those that only happened at the same time. */
 import type { XrayEvent } from '../../host';
 import type { ClusterModel } from '../cluster/facts';
-import type { CommandFacts } from '../commands/facts';
+import { flagValues, type ApiWrite, type CommandFacts } from '../commands/facts';
 import type { ClusterEvent, Happening } from './facts';
 
 export interface StorySource {
@@ -58,6 +58,47 @@ export const refersTo = (
   (names.some((name) => given === name || given.startsWith(`${name}.`)) ||
     aliases.some((id) => id === given || (id.length > 24 && id.startsWith(given))));
 
+const LOCAL_OBJECTS = ['container', 'exec', 'image', 'network', 'volume'];
+const repositoryOf = (image: string) => image.split('/').at(-1)!.split(/[:@]/)[0];
+
+/** A test for the writes that can cause an event. Undefined if the event needs none. */
+function writeFor(
+  { fact, names }: ClusterEvent,
+  { docker }: CommandFacts,
+): ((write: ApiWrite) => boolean) | undefined {
+  if (fact.kind === 'container-created')
+    return ({ object, action }) => object === 'container' && action === 'create';
+  if (fact.kind === 'container-started') return ({ action }) => action.endsWith('start');
+  if (fact.kind !== 'created' && fact.kind !== 'removed') return undefined;
+  return ({ object, action, name, at }) => {
+    if ((action === 'commit' ? 'image' : object) !== fact.type) return false;
+    if (action === 'remove' || action === 'prune') return fact.kind === 'removed';
+    if (fact.kind === 'removed' || action === 'push') return false;
+    const isMeant = (image: string) => repositoryOf(image) === repositoryOf(names[0]!);
+    if (action === 'pull') return isMeant(name);
+    const call = docker.findLast((each) => each.at <= at);
+    if (!call || !/ (tag|commit)$|^(image|buildx) build$/.test(call.command)) return true;
+    return [...call.args.slice(1), ...flagValues(call, 'tag')].some(isMeant);
+  };
+}
+
+/** Whether the trace shows that something else caused an event. At high speed, one update spans several commands. */
+function isForeign(event: ClusterEvent, facts: CommandFacts | undefined): boolean {
+  const isCause = facts && writeFor(event, facts);
+  if (!facts || !isCause || facts.writes.some(isCause)) return false;
+  const { at, writes, apiErrors, faults, mayWrite } = facts;
+  // Real mode reports neither writes nor their refusal.
+  if (mayWrite && writes.length + apiErrors.length === 0) return false;
+  const mayBeOlder = event.since < at;
+  if (!event.topic.startsWith('image:')) return mayBeOlder && !isClusterWide(facts);
+  // A task pulls its image without a write.
+  const startsTasks =
+    isClusterWide(facts) ||
+    faults.length > 0 ||
+    writes.some(({ object }) => !LOCAL_OBJECTS.includes(object));
+  return mayBeOlder || !startsTasks;
+}
+
 export function eventsAfter({
   command: { at, facts },
   events,
@@ -81,7 +122,9 @@ export function eventsAfter({
   }
   const namesItsTargets =
     facts?.writes.length && facts.writes.every(({ action }) => action !== 'prune');
-  const later = events.filter((event) => isAfter(event) && event.since < until);
+  const later = events.filter(
+    (event) => isAfter(event) && event.since < until && !isForeign(event, facts),
+  );
   for (const event of later) {
     const { topic, fact, since } = event;
     // A repair may help anything that was failing.
