@@ -5,9 +5,19 @@ import type { Baseline } from './baseline';
 import { dataLoss, harmlessCause, lastingDamage, passingCause, type Course } from './causes';
 import type { Recording } from './recording';
 import type { Cause, Effect, Failure, Strip } from './report';
-import { judgeRequests, RECOVERED_US, severityOf, worstOf, type RequestResult } from './verdict';
+import {
+  endsInBadLuck,
+  isWorse,
+  judgeRequests,
+  RECOVERED_US,
+  severityOf,
+  worstOf,
+  type RequestResult,
+} from './verdict';
 
 const STRIP_BARS = 30;
+/** The bars that show how a run ends. */
+const LAST_BARS = 5;
 /** A gap can start this long before the frame that shows it. */
 const UNSEEN_US = 3 * SECOND_US;
 
@@ -94,6 +104,10 @@ function effectOf(course: Course, series: RequestResult[][], coveredUntil: numbe
   const kind = verdict === 'unaffected' ? harmlessCause(course) : passingCause(course, failedAt);
   const availability = worstOf([verdict, lasting?.verdict ?? verdict]);
   const firstFailedAt = loss || lasting || isOpen ? undefined : failedAt[0];
+  const strip = stripOf(results);
+  const stillAnswers =
+    strip.slice(-LAST_BARS).some((bar) => bar !== 'failed') ||
+    endsInBadLuck(results, course.recording.frames[0]!.at, coveredUntil);
   return {
     service,
     verdict: loss ? 'data-left-behind' : availability,
@@ -101,7 +115,8 @@ function effectOf(course: Course, series: RequestResult[][], coveredUntil: numbe
     cause: loss ?? lasting?.cause ?? { kind: isOpen ? 'keeps-failing' : kind, service },
     outageUs,
     errorsUs,
-    strip: stripOf(results),
+    strip,
+    isPartial: !loss && isWorse(availability, 'outage') && stillAnswers,
     at:
       firstFailedAt === undefined
         ? course.recording.now

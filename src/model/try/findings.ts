@@ -32,7 +32,7 @@ const worstFirst = (a: Effect, b: Effect) =>
 export function findingOf(failure: Failure, played: readonly Run[], about?: string): Finding {
   const mainOf = (run: Run) => (about && effectOn(run, about)) || run.effects[0]!;
   const runs = played.toSorted((a, b) => worstFirst(mainOf(a), mainOf(b)));
-  const { verdict, service, cause, strip } = mainOf(runs[0]!);
+  const { verdict, service, cause, strip, isPartial } = mainOf(runs[0]!);
   const own = runs.map((run) => effectOn(run, service)!);
   const recoveries = runs.flatMap(({ recoveryUs }) => recoveryUs ?? []);
   const others = runs
@@ -53,6 +53,7 @@ export function findingOf(failure: Failure, played: readonly Run[], about?: stri
     service,
     cause,
     strip,
+    isPartial,
     atBest: mainOf(runs.at(-1)!).verdict,
     dependsOn: Object.fromEntries(needed) as Partial<Variant>,
     outageUs: rangeOf(own.map(({ outageUs }) => outageUs)),
@@ -72,17 +73,32 @@ export function deployFindings({ broken, at }: Baseline): Finding[] {
     const { service } = cause;
     const times = { at, outageUs: 0, errorsUs: 0 };
     const effects: Effect[] = [
-      { service, verdict, availability: verdict, cause, strip: ['failed'], ...times },
+      {
+        service,
+        verdict,
+        availability: verdict,
+        cause,
+        strip: ['failed'],
+        isPartial: false,
+        ...times,
+      },
     ];
     const run = { variant: FAST, replica: 0, effects, recoveryUs: undefined };
     return findingOf({ kind: 'deploy', service }, [run]);
   });
 }
 
+/** Findings with one verdict can have different labels: down, partly down, or only stuck. */
+function extentOf({ cause, isPartial }: Finding): number {
+  if (cause.kind === 'update-stuck') return 0;
+  return isPartial ? 1 : 2;
+}
+
 export const ranked = (findings: readonly Finding[]): Finding[] =>
   findings.toSorted(
     (a, b) =>
       severityOf(b.verdict) - severityOf(a.verdict) ||
+      extentOf(b) - extentOf(a) ||
       severityOf(b.atBest) - severityOf(a.atBest) ||
       // The number of managers isn't the file's fault.
       Number(a.cause.kind === 'no-quorum') - Number(b.cause.kind === 'no-quorum') ||

@@ -16,8 +16,9 @@ export function toneOf(finding: Finding): Strip[number] {
 export function groupsOf({ findings }: Report): (readonly [Finding, ...Finding[]])[] {
   const groups = new Map<string, [Finding, ...Finding[]]>();
   for (const finding of findings) {
-    const { verdict, cause } = finding;
-    const key = cause.kind === 'none' ? '' : `${verdict} ${cause.service} ${cause.kind}`;
+    const { verdict, isPartial, cause } = finding;
+    const key =
+      cause.kind === 'none' ? '' : `${verdict} ${isPartial} ${cause.service} ${cause.kind}`;
     const group = groups.get(key);
     if (group) group.push(finding);
     else groups.set(key, [finding]);

@@ -86,6 +86,8 @@ export interface Effect {
   readonly outageUs: number;
   readonly errorsUs: number;
   readonly strip: Strip;
+  /** Whether the damage lasts, but some requests still succeed. */
+  readonly isPartial: boolean;
   /** The virtual time that shows the effect best. */
   readonly at: number;
 }
@@ -106,11 +108,12 @@ export interface Finding {
   /** Unique in a report, such as `killed:api`. */
   readonly id: string;
   readonly failure: Failure;
-  /** The verdict, service, cause and strip of the worst run. */
+  /** The verdict, service, cause, strip and extent of the worst run. */
   readonly verdict: Verdict;
   readonly service: string;
   readonly cause: Cause;
   readonly strip: Strip;
+  readonly isPartial: boolean;
   /** The verdict of the best run. */
   readonly atBest: Verdict;
   /** The assumptions that `verdict` needs. Empty if it holds under all of them. */

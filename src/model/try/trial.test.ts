@@ -3,7 +3,7 @@ import { parseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import { sample } from '../../testing/sample';
 import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials';
-import { adviceLines, findingLabel, groupsOf, otherLossesText, StackTrial } from '.';
+import { adviceLines, findingLabel, findingLines, groupsOf, otherLossesText, StackTrial } from '.';
 import { idOf } from './failures';
 
 const web = (...settings: string[]) =>
@@ -44,6 +44,23 @@ const CASES: Record<string, () => Promise<void>> = {
     const { first, advise } = await play(exampleStack('unpinned-database'), /killed:db/);
     expect(first.alsoAffected).toEqual([{ service: 'api', verdict: 'outage' }]);
     expect(adviceLines(await advise()).join()).toContain('no small change');
+  },
+
+  async 'calls the caller of a partly hung service partly down, and lists what is down first'() {
+    const deploy = 'deploy: {replicas: 3, placement: {constraints: [node.role == worker]}}';
+    const stack = [
+      web(deploy, 'environment: [API_URL=http://api:3000]'),
+      `api: {image: example/api:1, ports: ["81:3000"], ${deploy}}`,
+      'wiki: {image: example/wiki:1, ports: ["82:3000"]}',
+    ];
+    const { findings } = (await play(stack.join('\n  '), /hung:(api|wiki)/)).report;
+    expect(findings.map(findingLabel)).toEqual([
+      'Down until someone acts',
+      'Partly down until someone acts',
+    ]);
+    expect(findingLines(findings[1]!)).toContain(
+      'Also affected: web (Partly down until someone acts).',
+    );
   },
 
   async 'sees that a killed worker without a port comes back'() {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judgeRequests } from './verdict';
+import { endsInBadLuck, judgeRequests } from './verdict';
 
 /** Two requests per second, where `x` fails. */
 const series = (text: string) =>
@@ -18,4 +18,13 @@ it('needs a longer silence for an outage while a replica works', () => {
   const after = (failures: number) => series('x'.repeat(failures) + '.'.repeat(12));
   expect(judgeRequests(after(6), Infinity).verdict).toBe('some-errors');
   expect(judgeRequests(after(20), Infinity).verdict).toBe('outage');
+});
+
+it.each([
+  ['..x..xxxx', Infinity, true],
+  ['..x..xxxx', 0, false],
+  ['.xxxx', Infinity, false],
+  [`...${'x'.repeat(20)}`, Infinity, false],
+])('takes the end of %s, with a replica until %d, for chance: %s', (text, until, isChance) => {
+  expect(endsInBadLuck(series(text), 0, until)).toBe(isChance);
 });

@@ -71,3 +71,15 @@ export function judgeRequests(
   );
   return { verdict: isOutage ? 'outage' : 'some-errors', ...times };
 }
+
+/** Whether the failures at the end of a series are so few that they may have missed the working replicas by chance. */
+export function endsInBadLuck(
+  results: readonly RequestResult[],
+  failedAt: number,
+  coveredUntil: number,
+): boolean {
+  const success = results.findLast(({ isOk, sentAt }) => isOk && sentAt > failedAt);
+  if (!success) return false;
+  const end = results.at(-1)!.sentAt;
+  return end <= coveredUntil && end - success.sentAt < COVERED_OUTAGE_US;
+}

@@ -210,11 +210,10 @@ export function headline({ findings, total, isComplete, error }: Report): string
 export function findingLabel({
   verdict,
   cause,
-  strip,
-}: Pick<Finding, 'verdict' | 'cause' | 'strip'>): string {
+  isPartial,
+}: Pick<Finding, 'verdict' | 'cause' | 'isPartial'>): string {
   if (verdict === 'unaffected' && cause.kind === 'unmanaged') return t`Running without a quorum`;
   if (cause.kind === 'update-stuck') return t`Stuck until someone acts`;
-  const isPartial = strip.slice(-5).some((bar) => bar !== 'failed');
   if (isPartial && verdict === 'down-until-someone-acts') return t`Partly down until someone acts`;
   if (isPartial && verdict === 'never-comes-back') return t`A replica never comes back`;
   return verdictText(verdict);
