@@ -1,4 +1,5 @@
 /** Tests of the assumptions that steps derive and state, and of the choice of repairs. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseLab, readLab } from '../format/read-lab';
 import type { NodeScreen } from '../../api';
@@ -89,4 +90,13 @@ test('an open question, or a prediction that hasn’t been tested, keeps its pre
   expect(broken(block('question', 'Is `web` up?\n= yes'))).toContain(RUNNING);
   expect(broken(stop)).toContain(RUNNING);
   expect(broken(stop, { 1: { node: 'node1', at: 0, output: '' } })).not.toContain(RUNNING);
+});
+
+test('the .dockerignore lab watches the files that its goals need', () => {
+  const lab = parseLab('a', readFileSync('src/labs/content/03-dockerignore/lab.md', 'utf8'));
+  for (const step of lab.steps.keys()) {
+    const watched = premisesOf(lab, step).assumptions.filter(({ isLasting }) => isLasting);
+    for (const file of ['main.sh', 'lib/greet.sh', '.env', 'lib/trace.log'])
+      expect(watched.map(({ object }) => object?.name)).toContain(`/root/app/${file}`);
+  }
 });
