@@ -109,3 +109,22 @@ test(
     await expectGrades(page, []);
   },
 );
+
+test("grades quote a teacher's lab in the reader's language", inThird(2), async ({ page }) => {
+  const assignment = JSON.parse(golden('assignment.json')) as { labs: { files: string[][] }[] };
+  assignment.labs[0]!.files.push(['es.po', 'msgid "Open the shop"\nmsgstr "Abre la tienda"\n']);
+  await openPage(page, './?teach');
+  await addFiles(page, {
+    'assignment.json': JSON.stringify(assignment),
+    'stuck.json': golden('submissions/stuck.json'),
+  });
+  await expect(page.getByLabel('Steps and points')).toContainText('was stuck', { timeout: 60_000 });
+  await page.locator('.class-grid tbody button').first().click();
+  await page.locator('.language > button').click();
+  await page.getByRole('menuitemradio', { name: 'Español' }).click();
+  const quoted = /Abre la tienda.*servicio shop-\w+ /s;
+  await expect(page.getByRole('complementary', { name: 'Estudiante' })).toContainText(quoted);
+  await page.getByRole('button', { name: 'Todas las actividades' }).click();
+  const [feedback] = Object.values(unzipSync(await savedBy(page, 'Descargar comentarios')));
+  expect(strFromU8(feedback!)).toMatch(quoted);
+});

@@ -1,7 +1,7 @@
 /** Translation with a compiled catalog and Lingui. The page loads this file only for a language other than English. */
 import { setupI18n, type Messages } from '@lingui/core';
 import { memoized } from '../lib/base';
-import { VALUE } from './keys';
+import { BETWEEN_FORMS, VALUE } from './keys';
 import type { Translator } from './language';
 
 export interface Catalog {
@@ -30,6 +30,27 @@ function valuesIn(text: string, texts: readonly string[]): string[] | undefined 
     at = end + next.length;
   }
   return at === text.length ? values : undefined;
+}
+
+const plain = (text: string) => text.replaceAll('`', '');
+
+/** The ways in which `t` or `plural` may have made `text` out of a message. */
+function readingsOf(text: string, key: string) {
+  const forms = key.split(BETWEEN_FORMS);
+  return forms.flatMap((form) => {
+    const values = valuesIn(text, plain(form).split(VALUE));
+    // A phrase is less distinctive than a sentence, so its values must be names or lists of names.
+    if (!values?.every((value) => /[.`]$/.test(form) || /^\S+$/.test(value.replaceAll(', ', ','))))
+      return [];
+    const { length } = plain(form);
+    if (forms.length === 1) return { key, length, values };
+    // A plural needs its count, and the values of both forms.
+    const counts = values.filter((value) => /^\d+$/.test(value));
+    const isWhole = forms.every((each) => each.split(VALUE).length === values.length + 1);
+    return isWhole && counts.length === 1
+      ? { key, length, values: [...counts, ...values, ...values] }
+      : [];
+  });
 }
 
 export function translatorOf({ language, messages, stored }: Catalog): Translator {
@@ -66,16 +87,11 @@ export function translatorOf({ language, messages, stored }: Catalog): Translato
     return text;
   });
 
-  const plain = (text: string) => text.replaceAll('`', '');
   const sentence = memoized(512, (text: string): string => {
-    const valuesFor = (key: string) => valuesIn(text, plain(key).split(VALUE));
-    // A phrase is less distinctive than a sentence, so its values must be single names.
-    const fits = (key: string) =>
-      valuesFor(key)?.every((value) => /[.`]$/.test(key) || /^\S+$/.test(value));
-    const [key] = Object.keys(messages)
-      .filter(fits)
-      .sort((a, b) => plain(b).length - plain(a).length);
-    return key ? plain(parts(key, valuesFor(key)!)!.join('')) : text;
+    const [best] = Object.keys(messages)
+      .flatMap((key) => readingsOf(text, key))
+      .sort((a, b) => b.length - a.length);
+    return best ? plain(parts(best.key, best.values)!.join('')) : text;
   });
   return { language, parts, stored: translate, sentence };
 }

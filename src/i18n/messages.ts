@@ -49,10 +49,7 @@ export const translated = (text: string): string => translator?.stored(text) ?? 
 export const translatedSentence = (text: string): string => translator?.sentence?.(text) ?? text;
 
 /** Translates saved text that is one message, or several joined by colons, such as a goal and what it lacks. */
-export function translatedClauses(text: string, find?: (clause: string) => string | undefined) {
+export function translatedClauses(text: string): string {
   if (translated(text) !== text) return translated(text);
-  return text
-    .split(': ')
-    .map((clause) => find?.(clause) ?? translatedSentence(clause))
-    .join(': ');
+  return text.split(': ').map(translatedSentence).join(': ');
 }

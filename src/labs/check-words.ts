@@ -99,21 +99,24 @@ const GOALS: Goals = {
     ),
 };
 
-function translatedGoal({ sentence, statement, proviso }: Check): string {
+function translatedGoal({ sentence, statement, proviso }: Check, passage: typeof labText): string {
   if (!statement) {
     const { node, text: command } = commandCondition(sentence)?.script ?? {};
-    return command ? t`This command succeeds on ${node}: ${command}` : labText(sentence);
+    return command ? t`This command succeeds on ${node}: ${command}` : passage(sentence);
   }
   const goal = (SENTENCE_GOALS[statement.kind] ?? GOALS[statement.kind]!)(statement.values);
-  const condition = proviso && translatedGoal(proviso);
+  const condition = proviso && translatedGoal(proviso, passage);
   return condition ? t`${goal}. At the same time: ${condition}` : goal;
 }
 
 /** The text that the guide shows for a check. */
-export function goalOf(check: Check): string {
+export const goalOf = (check: Check): string => goalWith(check, labText);
+
+/** The same for a lab that isn't open. `passage` translates what the lab's author wrote. */
+export function goalWith(check: Check, passage: typeof labText): string {
   const { goal, sentence, statement } = check;
-  if (goal === undefined && language() !== 'en') return translatedGoal(check);
-  if (goal !== undefined || !statement) return labText(goal ?? sentence);
+  if (goal === undefined && language() !== 'en') return translatedGoal(check, passage);
+  if (goal !== undefined || !statement) return passage(goal ?? sentence);
   return (
     GOALS[statement.kind]?.(statement.values) ??
     sentence.replace(/^(?!(node|manager|worker)\d)[a-z]/, (first) => first.toUpperCase())

@@ -1,4 +1,5 @@
 /** Entry point for classes: assignments, submissions, grading and the live protocol. See docs/file-formats.md. */
+export * from './assigned-columns';
 export * from './assignment';
 export * from './errors';
 export * from './exam';

@@ -3,7 +3,7 @@
  * and real mode all use this format.
  */
 import * as z from 'zod/mini';
-import { inContext, localized } from '../../i18n';
+import { inContext, localized, translatedClauses } from '../../i18n';
 import { writeCsv } from '../../lib/base';
 import type { LabStep } from '../lab';
 import { isRightGiven } from '../progress';
@@ -34,16 +34,22 @@ export type Cell = z.infer<typeof CELL>;
 export const NO_CELL: Cell = { state: 'none', seconds: 0, hints: 0, misses: 0 };
 export const UNGRADED: Cell = { ...NO_CELL, state: 'ungraded' };
 
+type Source = Pick<Part, 'lab'> & Partial<Pick<Part, 'files'>>;
+
 export interface Column {
   readonly part: number;
   readonly step: number;
   readonly lab: string;
   readonly title: string;
+  /** The lab as a student got it. Without a student, it has its original names and ports. */
+  readonly sourceFor: (student?: string) => Source;
 }
 
 export interface Row {
   readonly id: string;
   readonly name: string;
+  /** The name in the submission, which chose the student's variant. An LMS may have another. */
+  readonly signedAs?: string | undefined;
   readonly cells: readonly Cell[];
   /** Sentences that the teacher should read, such as "Same run as Ann." */
   readonly notes: readonly string[];
@@ -54,9 +60,27 @@ export interface Row {
   readonly hasHandUp?: boolean;
 }
 
+/** The wording of the text that a grade quotes from its lab. */
+export interface GradeWords {
+  title(column: Column): string;
+  failing(column: Column, saved: string, student: Pick<Row, 'name' | 'signedAs'>): string;
+}
+
+/** The wording without the labs' translations. */
+export const SAVED_WORDS: GradeWords = {
+  title: ({ title }) => title,
+  failing: (_, saved) => translatedClauses(saved),
+};
+
 export const columnsOf = (parts: readonly Pick<Part, 'lab' | 'counted'>[]): Column[] =>
   parts.flatMap(({ lab, counted }, part) =>
-    counted.map((step) => ({ part, step, lab: lab.title, title: lab.steps[step]!.title })),
+    counted.map((step) => ({
+      part,
+      step,
+      lab: lab.title,
+      title: lab.steps[step]!.title,
+      sourceFor: () => ({ lab }),
+    })),
   );
 
 /**

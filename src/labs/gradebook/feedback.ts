@@ -1,6 +1,13 @@
 /** Feedback pages: one self-contained HTML file for each student. A page never names another student. */
-import { language, t, translated, translatedClauses, translatedSentence } from '../../i18n';
-import { columnsOf, fileName, partsOf, STATE_LABELS, type Column } from '../class';
+import { language, t, translated, translatedSentence } from '../../i18n';
+import {
+  assignedColumns,
+  fileName,
+  SAVED_WORDS,
+  STATE_LABELS,
+  type Column,
+  type GradeWords,
+} from '../class';
 import { escapeHtml } from '../format/markdown-html';
 import { sumOf, type BookPage, type BookRow } from './rows';
 import type { Student } from './students';
@@ -30,8 +37,9 @@ const tag = (name: string, text: string | false | undefined) =>
 export function feedbackPages(
   pages: readonly BookPage[],
   students: readonly Student[],
+  words = SAVED_WORDS,
 ): Map<string, string> {
-  const columns = pages.map(({ assignment }) => columnsOf(partsOf(assignment, '')));
+  const columns = pages.map(({ assignment }) => assignedColumns(assignment));
   // An assignment that nobody has handed in may not be due yet.
   const graded = pages.filter(({ rows }) => rows.length > 0);
   const possible = sumOf(graded.map((page) => page.possible));
@@ -45,7 +53,7 @@ export function feedbackPages(
       tag('p', total !== undefined && t`Total points: ${total} of ${possible}`),
       ...pages.map((page, i) =>
         graded.includes(page)
-          ? tag('h2', page.assignment.title) + section(page, columns[i]!, rows[i]!)
+          ? tag('h2', page.assignment.title) + section(page, columns[i]!, rows[i]!, words)
           : '',
       ),
     ];
@@ -64,22 +72,24 @@ function section(
   { stepPoints, possible }: BookPage,
   columns: readonly Column[],
   [row, other]: readonly BookRow[],
+  words: GradeWords,
 ): string {
   if (!row) return tag('p', t`No submission is recorded.`);
   if (other) return tag('p', t`Several submissions have this name, so there is no grade yet.`);
   const { points, cells, earned, correction, result, flags } = row;
   const steps = cells.map(({ state, error, cause, failing }, i) => {
+    const goal = failing && words.failing(columns[i]!, failing, row);
     const details = [
       tag(
         'p',
         typeof correction?.points[i] === 'number' && t`Your teacher set the points for this step.`,
       ),
-      tag('p', failing && t`Not met: ${translatedClauses(failing)}`),
+      tag('p', goal && t`Not met: ${goal}`),
       tag('pre', error && `$ ${error.command}\n${error.message}`),
       tag('p', cause && t`Cause: ${translatedSentence(cause.text)}`),
     ];
     const score = tag('td', `${pointsText(earned[i])} / ${pointsText(stepPoints[i])}`);
-    return `<tr>${tag('td', columns[i]!.title)}<td>${escapeHtml(STATE_LABELS[state])}${details.join('')}</td>${score}</tr>`;
+    return `<tr>${tag('td', words.title(columns[i]!))}<td>${escapeHtml(STATE_LABELS[state])}${details.join('')}</td>${score}</tr>`;
   });
   const own = flags
     .filter(({ kind }) => kind === 'refused' || kind === 'no-submission')

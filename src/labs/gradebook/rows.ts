@@ -76,7 +76,8 @@ export function pagesOf(book: Gradebook, term: string): BookPage[] {
       const notes = [...(result?.notes ?? []), ...flags.map(flagText)];
       const sum = earned.includes(undefined) ? undefined : sumOf(earned);
       const points = total === undefined ? sum : Math.min(total, sumOf(stepPoints));
-      return Object.assign(entry, { cells, flags, notes, correction, earned, points });
+      const signedAs = upload.submission?.name;
+      return Object.assign(entry, { signedAs, cells, flags, notes, correction, earned, points });
     });
     return { assignment, stepPoints, possible: sumOf(stepPoints), rows };
   });

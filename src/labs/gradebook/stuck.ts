@@ -7,6 +7,7 @@ export interface Obstacle {
   readonly kind: 'cause' | 'error' | 'check' | 'unknown';
   /** The text for the first of the students. Names and numbers may differ for the others. */
   readonly text: string;
+  readonly first: Row;
   readonly names: readonly string[];
 }
 
@@ -32,7 +33,7 @@ function obstacleOf({ cause, error, failing }: Cell) {
 /** A student was stuck if the step took long, or if they never finished it. */
 export function stuckOn(rows: readonly Row[], column: number): StuckStep {
   const started = rows
-    .map(({ name, cells }) => ({ name, cell: cells[column]! }))
+    .map((row) => ({ row, cell: row.cells[column]! }))
     .filter(({ cell }) => cell.state !== 'none' && cell.state !== 'ungraded');
   const stuck = started.filter(({ cell }) => cell.state === 'failed' || tookLong(cell));
   const seconds = stuck.map(({ cell }) => cell.seconds).sort((a, b) => a - b);
@@ -40,7 +41,7 @@ export function stuckOn(rows: readonly Row[], column: number): StuckStep {
   const obstacles = [...groupBy(stuck, ({ cell }) => obstacleOf(cell).key).values()].map(
     (group) => {
       const { kind, text } = obstacleOf(group[0]!.cell);
-      return { kind, text, names: group.map(({ name }) => name) };
+      return { kind, text, first: group[0]!.row, names: group.map(({ row }) => row.name) };
     },
   );
   return {

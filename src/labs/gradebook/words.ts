@@ -1,13 +1,5 @@
 /** The gradebook's messages, and their English text. A flag states a fact, and never says who copied. */
-import {
-  english,
-  form,
-  formatNumber,
-  plural,
-  t,
-  translatedClauses,
-  translatedSentence,
-} from '../../i18n';
+import { english, form, formatNumber, plural, t, translatedSentence } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 import type { Obstacle, StuckStep } from './stuck';
 
@@ -124,8 +116,8 @@ const OBSTACLES: Wording<Obstacle> = {
   check: ({ names: { length: students }, text }) =>
     plural(
       students,
-      form`${students} stopped here: ${translatedClauses(text)}`,
-      form`${students} stopped here: ${translatedClauses(text)}`,
+      form`${students} stopped here: ${text}`,
+      form`${students} stopped here: ${text}`,
     ),
   unknown: ({ names: { length: students } }) => t`For ${students}, the replay shows no cause.`,
 };

@@ -1,5 +1,4 @@
 /** Loads one language's overlays. Each PO file is a separate download. */
-import { memoized } from '../../lib/base';
 import { LANGUAGES, PSEUDO } from '../../i18n';
 import { pseudo } from '../../i18n/pseudo';
 import { cardTitled } from '../catalog-index';
@@ -16,8 +15,10 @@ interface Source {
   readonly fetchTranslation?: ((language: string) => Promise<string | undefined>) | undefined;
 }
 
+type LabSource = Source & { readonly lab: Lab };
+
 export interface Sources {
-  readonly lab?: (Source & { readonly lab: Lab }) | undefined;
+  readonly lab?: LabSource | undefined;
   readonly demo?: Source;
 }
 
@@ -54,11 +55,23 @@ const ownPo = async (language: string, { files = [], fetchTranslation }: Source 
 const builtInPo = async (lab: Pick<Lab, 'title'>, language: string) =>
   LABS[`../content/${cardTitled(lab.title)?.id}/${poFile(language)}`]?.().catch(() => undefined);
 
-const overlayOfPo = memoized(16, (po: string) => overlayOf(po));
+function variedOverlay(po: string, { lab, files = [] }: LabSource): Overlay {
+  const fill = filledFor(lab);
+  const changes = substitutionsIn(files)?.map((change) => (text: string) => fill(change(text)));
+  return overlayOf(po, changes ?? [fill]);
+}
 
-export async function builtInOverlay(title: string, language: string): Promise<Overlay> {
-  if (language === PSEUDO && cardTitled(title)) return pseudoOverlay;
-  return overlayOfPo((await builtInPo({ title }, language)) ?? '');
+/** Downloads what is needed to translate any variant of the labs with these titles. */
+export async function labOverlays(titles: readonly string[], language: string) {
+  const downloads = [...new Set(titles)].map(
+    async (title) => [title, await builtInPo({ title }, language)] as const,
+  );
+  const builtIn = new Map(await Promise.all(downloads));
+  return (source: LabSource): Overlay => {
+    const { lab, files = [] } = source;
+    if (language === PSEUDO && cardTitled(lab.title)) return pseudoOverlay;
+    return variedOverlay(translationIn(files, language) ?? builtIn.get(lab.title) ?? '', source);
+  };
 }
 
 /** The files of a built-in lab's translations. */
@@ -71,15 +84,10 @@ export async function builtInTranslations(lab: Lab): Promise<FileList> {
 
 async function labOverlay(language: string, source: Sources['lab']) {
   if (!source) return undefined;
-  const { lab, files = [] } = source;
+  const { lab } = source;
   // An assigned copy of a built-in lab uses the built-in translation. An exam brings its own, which has no hints.
   const po = (await ownPo(language, source)) ?? (lab.isExam ? '' : await builtInPo(lab, language));
-  const fill = filledFor(lab);
-  const changes = substitutionsIn(files)?.map((change) => (text: string) => fill(change(text)));
-  return {
-    find: overlayOf(po ?? '', changes ?? [fill]),
-    isEnglish: cardTitled(lab.title) !== undefined,
-  };
+  return { find: variedOverlay(po ?? '', source), isEnglish: cardTitled(lab.title) !== undefined };
 }
 
 export async function contentOf(language: string, sources: Sources): Promise<Content> {

@@ -3,6 +3,7 @@
  * it, so nothing else ever sees a translation. English needs only this file.
  */
 import { language } from '../../i18n';
+import type { Column } from '../class';
 import type { Lab } from '../lab';
 import type { Content, Sources } from './load';
 
@@ -62,6 +63,10 @@ export const translationsOf = (lab: Lab) =>
     () => [],
   );
 
-/** The translation of the built-in lab with this title, which needn't be open. */
-export const passagesOf = (title: string, tag: string) =>
-  import('./load').then((module) => module.builtInOverlay(title, tag)).catch(() => undefined);
+/** The translation of grades, whose labs needn't be open. Undefined in English, or if it can't be downloaded. */
+export async function gradeWordsIn(columns: readonly Column[], tag: string) {
+  if (tag === 'en') return undefined;
+  return import('./graded')
+    .then((module) => module.gradeWords(columns, tag))
+    .catch(() => undefined);
+}

@@ -1,5 +1,5 @@
 /** The grades of one assignment, which are also the printed report. */
-import { StepTitle } from '../grid/LabWords';
+import { useGradeWords } from '../grid/grade-words';
 import { useMemo } from 'react';
 import { useLanguage } from '../../kit/language';
 import { dateLocale, english, inContext, t } from '../../../i18n';
@@ -127,6 +127,7 @@ function Steps({
   readonly columns: readonly Column[];
 }) {
   const { assignment, stepPoints: points, rows } = page;
+  const words = useGradeWords(columns);
   const settings = {
     kind: 'settings',
     of: assignment.id,
@@ -139,19 +140,24 @@ function Steps({
       <h2>{t`Steps and points`}</h2>
       {columns.map((column, i) => {
         const step = stuckOn(rows, i);
+        const obstacles = step.obstacles.map((each) =>
+          each.kind === 'check'
+            ? { ...each, text: words.failing(column, each.text, each.first) }
+            : each,
+        );
         const onSave = (text: string) =>
           book.put({ ...settings, points: points.with(i, Number(text)) });
         return (
           <div key={i}>
             <Field
-              label={<StepTitle column={column} />}
+              label={words.title(column)}
               value={points[i]!}
               max={MAX_POINTS}
               isRequired
               onSave={onSave}
             />
             {rows.length > 0 && <p data-stuck={step.stuck > 0}>{stuckText(step)}</p>}
-            {step.obstacles.map((obstacle, k) => (
+            {obstacles.map((obstacle, k) => (
               <details key={k}>
                 <summary>{obstacleText(obstacle)}</summary>
                 <bdi translate="no">{obstacle.names.join(', ')}</bdi>

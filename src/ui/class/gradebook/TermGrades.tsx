@@ -1,8 +1,9 @@
 /** The table of students by assignments. */
 import { strToU8, zipSync } from 'fflate';
 import { useMemo } from 'react';
-import { t } from '../../../i18n';
-import { fileName } from '../../../labs/class';
+import { language, t } from '../../../i18n';
+import { gradeWordsIn } from '../../../labs';
+import { assignedColumns, fileName } from '../../../labs/class';
 import {
   feedbackPages,
   pointsText,
@@ -31,8 +32,10 @@ export function TermGrades({ pages, term, onSelect }: Props) {
   const students = useMemo(() => studentsOf(book, pages), [pages]);
   const exportCsv = () =>
     download(fileName([term, 'grades'], 'csv'), writeCsv(termTable(pages, students)), 'text/csv');
-  const saveFeedback = () => {
-    const files = [...feedbackPages(pages, students)].map(
+  const saveFeedback = async () => {
+    const columns = pages.flatMap(({ assignment }) => assignedColumns(assignment));
+    const words = await gradeWordsIn(columns, language());
+    const files = [...feedbackPages(pages, students, words)].map(
       ([name, html]) => [name, strToU8(html)] as const,
     );
     download(

@@ -1,6 +1,6 @@
 /** The grid of students by steps. */
 import { labText } from '../../../labs';
-import { StepTitle } from './LabWords';
+import { useGradeWords } from './grade-words';
 import { Check, Hand, TriangleAlert, X } from 'lucide-react';
 import { memo } from 'react';
 import { useLanguage } from '../../kit/language';
@@ -23,6 +23,7 @@ interface Props {
 }
 
 export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
+  const words = useGradeWords(columns);
   const labs = columns.filter(({ part }, i) => part !== columns[i - 1]?.part);
   return (
     <div className="class-grid" role="region" aria-label={t`Students by steps`} tabIndex={0}>
@@ -48,9 +49,7 @@ export function ClassGrid({ columns, rows, selected, onSelect }: Props) {
             </th>
             {columns.map((column, i) => (
               <th key={i} scope="col">
-                <span>
-                  <StepTitle column={column} />
-                </span>
+                <span>{words.title(column)}</span>
               </th>
             ))}
           </tr>

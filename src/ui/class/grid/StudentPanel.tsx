@@ -1,5 +1,5 @@
 /** The panel beside the class grid: one student's step, or else the most common errors. */
-import { FailingCheck, StepTitle } from './LabWords';
+import { useGradeWords } from './grade-words';
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t, translated, translatedSentence } from '../../../i18n';
@@ -39,6 +39,7 @@ function listed(all: readonly string[]): string {
 }
 
 export function StudentPanel({ columns, rows, row, column, onSelect, picture, children }: Props) {
+  const words = useGradeWords(columns);
   const cell = row.cells[column] ?? NO_CELL;
   const { error, failing } = cell;
   const look = lookOf(cell, row);
@@ -62,7 +63,7 @@ export function StudentPanel({ columns, rows, row, column, onSelect, picture, ch
       >
         {columns.map((each, i) => (
           <option key={i} value={i}>
-            {each.step + 1}. <StepTitle column={each} />
+            {each.step + 1}. {words.title(each)}
           </option>
         ))}
       </select>
@@ -88,9 +89,7 @@ export function StudentPanel({ columns, rows, row, column, onSelect, picture, ch
       {failing !== undefined && (
         <section>
           <h3>{look === 'unconfirmed' ? t`The replay doesn’t confirm` : t`Check that fails`}</h3>
-          <p>
-            <FailingCheck lab={columns[column]!.lab} text={failing} />
-          </p>
+          <p>{words.failing(columns[column]!, failing, row)}</p>
         </section>
       )}
       {row.notes.map((note, i) => (
@@ -104,6 +103,7 @@ export function StudentPanel({ columns, rows, row, column, onSelect, picture, ch
 }
 
 export function CommonErrors({ columns, rows }: Sheet) {
+  const words = useGradeWords(columns);
   const errors = commonErrors(rows).slice(0, ERRORS_SHOWN);
   return (
     <section className="class-common">
@@ -112,8 +112,7 @@ export function CommonErrors({ columns, rows }: Sheet) {
       {errors.map(({ message, column, names }) => (
         <div key={`${column} ${message}`}>
           <h3>
-            {studentCount(names.length)} ·{' '}
-            {columns[column] && <StepTitle column={columns[column]} />}
+            {studentCount(names.length)} · {columns[column] && words.title(columns[column])}
           </h3>
           <pre className="class-error">
             <span>{message}</span>

@@ -1,6 +1,6 @@
 /** The class grid in real mode, for one of the labs that students have open. */
 import { labText } from '../../../labs';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { t, translated } from '../../../i18n';
 import type { ClassCluster } from '../../../host';
 import type { Lab } from '../../../labs';
@@ -68,15 +68,18 @@ function Sheet({ labId, clusters, reports, done }: Props & { readonly labId: str
   useEffect(() => {
     import('../../../labs/texts').then(({ openLab }) => openLab(labId)).then(setLab, setLab);
   }, [labId]);
+  const columns = useMemo(() => {
+    if (!lab || lab instanceof Error) return [];
+    const counted = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
+    return columnsOf([{ lab, counted }]);
+  }, [lab]);
   if (!lab) return <p>{t`Loading the lab…`}</p>;
   if (lab instanceof Error)
     return <p role="alert">{t`The lab couldn’t be loaded: ${translated(lab.message)}`}</p>;
-  const steps = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
-  const columns = columnsOf([{ lab, counted: steps }]);
   const rows = clusters
     .map((cluster): Row => {
       const { id, from } = cluster;
-      const cells = steps.map((step) => reports[id]?.cells[step] ?? NO_CELL);
+      const cells = columns.map(({ step }) => reports[id]?.cells[step] ?? NO_CELL);
       return { id, name: nameOf(cluster), cells, notes: [], isOnline: from !== '' };
     })
     .sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));

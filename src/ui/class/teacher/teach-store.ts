@@ -1,10 +1,9 @@
 /** The teacher's current assignment, which the browser remembers. */
 import { create } from 'zustand';
 import {
-  columnsOf,
+  assignedColumns,
   csvOf,
   fileName,
-  partsOf,
   readAssignment,
   writeAssignment,
 } from '../../../labs/class';
@@ -28,7 +27,7 @@ export function setAssignment(assignment: Assignment | undefined): void {
 }
 
 export const columnsFor = (assignment: Assignment | undefined): Column[] =>
-  assignment ? columnsOf(partsOf(assignment, '')) : [];
+  assignment ? assignedColumns(assignment) : [];
 
 export const exportCsv = (assignment: Assignment, rows: readonly Row[]): void =>
   download(fileName([assignment.title], 'csv'), csvOf(columnsFor(assignment), rows), 'text/csv');

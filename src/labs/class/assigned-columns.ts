@@ -1,0 +1,22 @@
+/** The columns of an assignment, which can rebuild their lab as each student got it. */
+import { memoized } from '../../lib/base';
+import { partsOf, variantOf, type Assignment } from './assignment';
+import { studentCopy } from './exam';
+import { columnsOf, type Column } from './sheet';
+
+const VARIANTS_KEPT = 32;
+
+export function assignedColumns(assignment: Assignment): Column[] {
+  const builders = assignment.labs.map((lab) => {
+    // Only the students' copy of an exam has a translation for each variation.
+    let copy: Assignment | undefined;
+    return memoized(VARIANTS_KEPT, (variant: string) => {
+      copy ??= studentCopy({ ...assignment, labs: [lab] });
+      return partsOf(copy, variant)[0]!;
+    });
+  });
+  return columnsOf(partsOf(assignment, '')).map((column) => ({
+    ...column,
+    sourceFor: (student) => builders[column.part]!(student ? variantOf(assignment, student) : ''),
+  }));
+}
