@@ -127,6 +127,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/real-limits.ts',
   'src/labs/released-steps.ts',
   'src/labs/texts.ts',
+  'src/labs/translation/graded.ts',
   'src/labs/translation/review.ts',
   'src/labs/writing.ts',
   // The demos' compiler needs this without the simulator, which imports the compiled demos.

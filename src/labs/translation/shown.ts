@@ -3,7 +3,6 @@
  * it, so nothing else ever sees a translation. English needs only this file.
  */
 import { language } from '../../i18n';
-import type { Column } from '../class';
 import type { Lab } from '../lab';
 import type { Content, Sources } from './load';
 
@@ -62,11 +61,3 @@ export const translationsOf = (lab: Lab) =>
     (module) => module.builtInTranslations(lab),
     () => [],
   );
-
-/** The translation of grades, whose labs needn't be open. Undefined in English, or if it can't be downloaded. */
-export async function gradeWordsIn(columns: readonly Column[], tag: string) {
-  if (tag === 'en') return undefined;
-  return import('./graded')
-    .then((module) => module.gradeWords(columns, tag))
-    .catch(() => undefined);
-}

@@ -2,7 +2,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { useMemo } from 'react';
 import { language, t } from '../../../i18n';
-import { gradeWordsIn } from '../../../labs';
 import { assignedColumns, fileName } from '../../../labs/class';
 import {
   feedbackPages,
@@ -17,6 +16,7 @@ import { writeCsv } from '../../../lib/base';
 import { download } from '../../kit/download';
 import { FileButton } from '../FileButton';
 import type { Selected } from '../grid/ClassGrid';
+import { gradeWordsIn } from '../grid/grade-words';
 import { studentCount, submissionCount, focusOf } from '../grid/words';
 import { addFiles } from './add-files';
 import { book, showAssignment } from './book-store';

@@ -1,8 +1,15 @@
 /** Step titles and failing checks in the teacher's language. They belong to labs that aren't open. */
 import { useEffect, useState } from 'react';
-import { gradeWordsIn } from '../../../labs';
 import { SAVED_WORDS, type Column, type GradeWords } from '../../../labs/class';
 import { useLanguage } from '../../kit/language';
+
+/** Undefined in English, or if the translation can't be downloaded. */
+export async function gradeWordsIn(columns: readonly Column[], tag: string) {
+  if (tag === 'en') return undefined;
+  return import('../../../labs/translation/graded')
+    .then((module) => module.gradeWords(columns, tag))
+    .catch(() => undefined);
+}
 
 /** `columns` must keep its identity between renders. */
 export function useGradeWords(columns: readonly Column[]): GradeWords {
