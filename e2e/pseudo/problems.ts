@@ -130,6 +130,16 @@ export async function untranslatedIn(root: Locator): Promise<string[]> {
   });
 }
 
+/** A button that has only an icon can be pushed out of the top bar without clipping any text. */
+export const pushedOutIn = (root: Locator): Promise<string[]> =>
+  root
+    .locator('.bar-row button')
+    .evaluateAll((buttons) =>
+      buttons
+        .filter((button) => button.getBoundingClientRect().right > innerWidth)
+        .map((button) => `pushed out: ${button.ariaLabel}`),
+    );
+
 export async function clippedIn(root: Locator): Promise<string[]> {
   const lines = await root.evaluate(linesIn, [VERBATIM, ...UNSEEN].join());
   const describe = ({ text, place }: Line) => `"${text}" in ${place}`;

@@ -7,7 +7,7 @@ import { PSEUDO } from '../../src/i18n/languages';
 import { shot } from '../class-steps';
 import { SIZES } from '../layout';
 import { openPage } from '../terminal';
-import { clippedIn, untranslatedIn } from './problems';
+import { clippedIn, pushedOutIn, untranslatedIn } from './problems';
 
 export const LANGUAGE = process.env['DRYDOCK_LANG'] ?? PSEUDO;
 export const [LAPTOP, , PHONE] = SIZES;
@@ -88,7 +88,9 @@ export class Tour {
     );
     const root = this.frame.locator(`body, .stage, ${POPUP}`).last();
     const untranslated = LANGUAGE === PSEUDO ? await untranslatedIn(root) : [];
-    return [...new Set([...untranslated, ...(await clippedIn(root))])];
+    return [
+      ...new Set([...untranslated, ...(await clippedIn(root)), ...(await pushedOutIn(root))]),
+    ];
   }
 
   /** A failure doesn't end the tour, so one run reports every stop. */

@@ -42,6 +42,9 @@ const STATES: Words = localized(() => ({
   complete: t`complete`,
   failed: t`failed`,
   rejected: t`rejected`,
+  shutdown: inContext('task')`shutdown`,
+  remove: inContext('task')`remove`,
+  deleted: inContext('task')`deleted`,
   orphaned: t`orphaned`,
   created: t`created`,
   paused: t`paused`,
@@ -54,10 +57,14 @@ const STATES: Words = localized(() => ({
   stopping: t`stopping`,
   stopped: t`stopped`,
   unknown: t`unknown`,
+  down: inContext('node')`down`,
+  disconnected: inContext('node')`disconnected`,
+  changed: inContext('record')`changed`,
+  removed: t`removed`,
   on: inContext('power')`on`,
   off: inContext('power')`off`,
   frozen: t`frozen`,
 }));
 
-/** The state of a container, a task or a node's power, as a picture labels it. */
+/** The state of a container, a task, a node or a record, as a picture labels it. */
 export const stateWord = (state: string): string => STATES[state] ?? state;
