@@ -2,6 +2,7 @@
  * Real mode, which serves the web page with clusters of real Docker engines. Checks the host, cleans up what
  * an earlier run left behind, builds the nodes' disk if necessary, and starts the server.
  */
+import { english } from '../lib/base';
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
@@ -117,7 +118,7 @@ async function offerClusters(asked: Options, audit: Audit, roster: Roster): Prom
   sessions.resume(own);
   const end = async (ending: Ending) => {
     if (ending === 'delete') {
-      await sessions.endAll('The server was stopped, and this cluster was deleted');
+      await sessions.endAll(english`The server was stopped, and this cluster was deleted`);
       await far?.release();
       return ground.release();
     }

@@ -3,6 +3,7 @@
  * container shares the host's PID namespace, so it can create network links to the nodes, and it has no
  * network except the one it creates.
  */
+import { english } from '../../lib/base';
 import type { Refusals } from '../../host';
 import type { BodyRecord, Driver, FarSite } from '../cluster/driver';
 import { Lan, type Reach } from '../cluster/lan';
@@ -28,8 +29,7 @@ export const SHARED_DISK: Refusals = {
   'slow-disk': "all nodes share the Docker host's disk, which Drydock doesn't throttle",
 };
 
-export const ROOT_RISK =
-  'Warning: anyone with root on one of these nodes can take over the Docker host that runs it.';
+export const ROOT_RISK = english`Warning: anyone with root on one of these nodes can take over the Docker host that runs it.`;
 
 export class ContainerDriver implements Driver {
   readonly refuses = SHARED_DISK;

@@ -267,20 +267,20 @@ test('a cluster notifies its pages of its end, a watching teacher and announceme
   held.announce('Pause!');
   const teacher = page([]);
   held.enter(teacher, true);
-  expect(told.at(-1)).toBe('Pause! Your teacher is viewing this cluster.');
+  expect(told.at(-1)).toBe('Pause!\nYour teacher is viewing this cluster.');
   held.leave(teacher);
   held.left({ idle: 120_000, total: 50_000, keep: 0 });
-  expect(told.at(-1)).toBe('Pause! This cluster shuts down in 1 min.');
+  expect(told.at(-1)).toBe('Pause!\nThis cluster shuts down in 1 min.');
   held.left({ idle: 120_000, total: 50_000, keep: 86_400_000 });
   expect(told.at(-1)).toBe(
-    'Pause! This cluster shuts down in 1 min. You can resume it within 24 h.',
+    'Pause!\nThis cluster shuts down in 1 min.\nYou can resume it within 24 h.',
   );
   held.hint('disk', 'Warning: the disk of node1 is 95% full.');
   expect(told.at(-1)).toContain('node1 is 95% full.');
   held.hint('disk', '');
   held.left({ idle: 1e7, total: 1e7, keep: 1e7, deadline: { at: Date.now() + 9000, why: '' } });
   expect(told.at(-1)).toBe(
-    'Pause! This cluster shuts down in 1 min. Your time runs out then, so save your files.',
+    'Pause!\nThis cluster shuts down in 1 min.\nYour time runs out then, so save your files.',
   );
   held.left({ idle: 50_000, total: 120_000, keep: 0 });
   expect(told.at(-1)).toBe('Pause!');

@@ -2,6 +2,7 @@
  * The backend's HTTP endpoints: the page, its WebSocket, `/healthz` and `/metrics`. Everything involving real
  * clusters requires a member's cookie; the page itself is public.
  */
+import { english } from '../../lib/base';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import websocket from '@fastify/websocket';
@@ -33,7 +34,7 @@ export interface HttpSetup {
 /** The maximum number of failed joins per address per minute. */
 const JOINS_MAX = 10;
 const MINUTE_MS = 60_000;
-export const LINK_ENDED = 'This link is no longer valid. Ask for a new one.';
+export const LINK_ENDED = english`This link is no longer valid. Ask for a new one.`;
 
 export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance> {
   const { options, page } = setup;
@@ -116,7 +117,7 @@ function serveClusters(server: FastifyInstance, { access, clusters, options }: H
   server.get('/cluster', { websocket: true }, (socket, request) => {
     const member = access.member(request.headers);
     if (!member || !isOwnOrigin(request.headers, options.public)) {
-      const why = 'To use real mode, open the link that Drydock printed at startup';
+      const why = english`To use real mode, open the link that Drydock printed at startup`;
       socket.close(1008, why);
       return;
     }

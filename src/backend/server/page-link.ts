@@ -3,7 +3,7 @@
  * a second. Several pages can view the same cluster.
  */
 import type { IPty } from '@lydell/node-pty';
-import { toJson } from '../../lib/base';
+import { toJson, english } from '../../lib/base';
 import type { RequestReport } from '../../api';
 import {
   ScreenSource,
@@ -101,7 +101,7 @@ export class PageLink {
   receive(text: string): void {
     const message = readMessage(text);
     if (!message) {
-      this.socket.close(1008, 'The server received an invalid message');
+      this.socket.close(1008, english`The server received an invalid message`);
       return;
     }
     if ('batch' in message) for (const each of message.batch) this.attempt(each);

@@ -2,6 +2,7 @@
  * The roster: the students that a teacher has named, grouped in lists, with each one's quota. Stored in a
  * file in the state folder.
  */
+import { english } from '../../lib/base';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
@@ -52,7 +53,7 @@ const SAVE_MS = 60_000;
 
 export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
 
-export const TIME_USED_UP = 'You have used all your time. Ask your teacher for more';
+export const TIME_USED_UP = english`You have used all your time. Ask your teacher for more`;
 
 export class Roster {
   private book: Book = { pupils: [], open: { isOpen: true, link: 0 } };
@@ -148,7 +149,7 @@ export class Roster {
     const usedUp = Date.now() + timeMs - student.usedMs;
     return usedUp < until
       ? { at: usedUp, why: TIME_USED_UP }
-      : { at: until, why: 'Your link has expired. Ask your teacher to extend it' };
+      : { at: until, why: english`Your link has expired. Ask your teacher to extend it` };
   }
 
   /** Saves a change to the roster and then applies it, so a change that can't be saved has no effect. */

@@ -2,6 +2,7 @@
  * One user's cluster in a class of students: who is viewing it, when it expires, and the notices sent to the
  * browser pages that show it.
  */
+import { english } from '../../lib/base';
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
 import type { ManagedCluster } from '../cluster/cluster';
@@ -21,6 +22,7 @@ export interface Terms {
 /** The advance warning that users get before their cluster expires. */
 const WARN_MS = 5 * 60_000;
 
+/** The start of that warning, for tests. */
 export const SHUTS_DOWN = 'This cluster shuts down in';
 
 export class Session {
@@ -101,11 +103,14 @@ export class Session {
     const own = (deadline?.at ?? Infinity) - now;
     const left = Math.min(unused, all, own);
     const minutes = Math.max(1, Math.round(left / 60_000));
-    const unless = unused < Math.min(all, own) ? ' unless someone types in it' : '';
+    const when =
+      unused < Math.min(all, own)
+        ? english`This cluster shuts down in ${minutes} min unless someone types in it.`
+        : english`This cluster shuts down in ${minutes} min.`;
     const isNear = left < Math.min(WARN_MS, idle / 2);
-    const kept = keep > 0 ? ` You can resume it within ${durationOf(keep)}.` : '';
-    const back = left === own ? ' Your time runs out then, so save your files.' : kept;
-    const warning = isNear ? `${SHUTS_DOWN} ${minutes} min${unless}.${back}` : '';
+    const kept = keep > 0 ? english`You can resume it within ${durationOf(keep)}.` : '';
+    const back = left === own ? english`Your time runs out then, so save your files.` : kept;
+    const warning = isNear ? sentences([when, back]) : '';
     if (warning !== this.warning) {
       this.warning = warning;
       this.sendNotices();
@@ -129,11 +134,11 @@ export class Session {
   }
 
   private sendNotices(): void {
-    const watched = this.guests.size > 0 ? 'Your teacher is viewing this cluster.' : '';
+    const watched = this.guests.size > 0 ? english`Your teacher is viewing this cluster.` : '';
     const shared = [this.caution, this.announcement, this.warning, ...this.hints.values()];
     for (const listener of this.own) listener.notice(sentences([...shared, watched]));
     for (const listener of this.guests) {
-      const whose = `You are viewing cluster ${this.number} of your class. Its users can see that you are here.`;
+      const whose = english`You are viewing cluster ${this.number} of your class. Its users can see that you are here.`;
       listener.notice(sentences([this.caution, whose, this.warning]));
     }
   }
@@ -145,6 +150,7 @@ export function durationOf(ms: number): string {
   return minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`;
 }
 
-function sentences(texts: readonly string[]): string {
-  return texts.filter((text) => text !== '').join(' ');
+/** Puts each message on its own line, so that the page can translate it. */
+export function sentences(texts: readonly string[]): string {
+  return texts.filter((text) => text !== '').join('\n');
 }

@@ -3,6 +3,7 @@
  * limit is reached, new users wait in a queue and see how many are ahead of them. A cluster is shut down
  * after a long idle period or when its time is up.
  */
+import { english } from '../../lib/base';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -18,7 +19,7 @@ import type { Role } from './access';
 import type { Clusters, Listener } from './clusters';
 import type { PageSession } from './page-link';
 import type { Progress } from './progress';
-import { durationOf, Session, type Terms } from './session';
+import { durationOf, sentences, Session, type Terms } from './session';
 import type { Roster } from './roster';
 
 interface Waiter {
@@ -28,14 +29,14 @@ interface Waiter {
 
 const LOOK_MS = 5000;
 const TRIES_MAX = 3;
-const STOPPED = 'The server was stopped';
+const STOPPED = english`The server was stopped`;
 /**
  * The host's disk counts as nearly full when its free space drops below this fraction of the amount that
  * should stay free. Quotas keep clusters from causing that, so something else is filling the disk.
  */
 const SHORT_PART = 0.9;
 
-export const TIME_LIMIT = 'The cluster reached its time limit';
+export const TIME_LIMIT = english`The cluster reached its time limit`;
 
 export class Sessions implements Clusters {
   private readonly sessions = new Map<string, Session>();
@@ -127,7 +128,7 @@ export class Sessions implements Clusters {
       const held = this.sessions.get(member);
       return held
         ? Promise.resolve(held)
-        : Promise.reject(new Error('This cluster is no longer running'));
+        : Promise.reject(new Error(english`This cluster is no longer running`));
     });
   }
 
@@ -212,7 +213,7 @@ export class Sessions implements Clusters {
     const text = this.saved.get(member);
     if (text === undefined || this.options.keep === 0) return this.end(member, why);
     const record = JSON.parse(text) as SessionRecord;
-    const message = `${why}. Its nodes are kept for ${durationOf(this.options.keep)}`;
+    const message = english`${why}. Its nodes are kept for ${durationOf(this.options.keep)}`;
     return this.close(member, message, async (cluster) => {
       await cluster?.halt();
       await this.driver.halt(member);
@@ -420,9 +421,11 @@ export class Sessions implements Clusters {
 
   private notifyQueue(): void {
     this.line.forEach(({ listener }, ahead) => {
-      const held = ahead === 0 ? 'you are next' : `${ahead} ahead of you`;
-      const text = `All clusters are in use (${held}). Yours will start automatically.`;
-      listener.notice(`${this.announcement} ${text}`.trim());
+      const text =
+        ahead === 0
+          ? english`All clusters are in use (you are next). Yours will start automatically.`
+          : english`All clusters are in use (${ahead} ahead of you). Yours will start automatically.`;
+      listener.notice(sentences([this.announcement, text]));
     });
   }
 
@@ -438,11 +441,11 @@ export class Sessions implements Clusters {
     });
     const { freeBytes } = diskSpaceAt(this.options.state);
     const isShort = freeBytes < floorBytes * SHORT_PART;
-    const host = `This server has only ${inGigabytes(freeBytes)} of disk space left. Free up some space.`;
+    const host = english`This server has only ${inGigabytes(freeBytes)} of disk space left. Free up some space.`;
     if (isShort !== this.isShort)
       console.log(isShort ? host : 'This server has enough disk space again.');
     this.isShort = isShort;
-    const news = [...(isShort ? [host] : []), ...full].join(' ');
+    const news = sentences([isShort ? host : '', ...full]);
     for (const held of this.sessions.values()) held.hint('class', held.isTeachers ? news : '');
   }
 

@@ -45,7 +45,7 @@ function Notice({ text }: { readonly text: string }) {
   const saves = isConnected && currentMode() === 'real' && host().can.own;
   return (
     <p className="app-notice" role="status">
-      {translated(text)}
+      {text.split('\n').map(translated).join(' ')}
       {saves && (
         <a
           href={aboutCluster('/files')}
