@@ -1,7 +1,7 @@
 /** The caption below the view: the current moment's narration, commands and output. */
 import { showText } from './show-text';
 import { rich } from '../../kit/language';
-import { t } from '../../../i18n';
+import { inContext, t } from '../../../i18n';
 import { WhatHappened } from '../../workspace/WhatHappened';
 import { useLab } from '../../lesson/lab-store';
 import { Preparation } from '../../guide/Preparation';
@@ -15,6 +15,9 @@ import { useStage } from '../../lesson/stage-store';
 const ROW = 85;
 /** The number of command, output and wait lines that fit. */
 const ACTIONS = 3;
+
+/** A Chinese character is as wide as two Latin ones. */
+const widthOf = (text: string) => text.replace(/[\u3000-\u9fff\uff00-\uff60]/g, '..').length;
 
 export function Caption() {
   const show = useStage((s) => s.show);
@@ -31,7 +34,7 @@ export function Caption() {
   const room = words ? ACTIONS - 1 : ACTIONS;
   // Keep the command above the last lines of its output.
   const kept = actions.length > room ? [actions[0]!, ...actions.slice(1 - room)] : actions;
-  const length = words && 'text' in words ? showText(words.text).length : 0;
+  const length = words && 'text' in words ? widthOf(showText(words.text)) : 0;
   return (
     <div
       className="stage-caption"
@@ -49,8 +52,9 @@ export function Caption() {
 }
 
 function Idle() {
+  const enter = inContext('key')`Return`;
   return (
-    <p className="because">{rich`Press ${<kbd>L</kbd>} to choose what to show, or ${<kbd>Return</kbd>} to type.`}</p>
+    <p className="because">{rich`Press ${<kbd>L</kbd>} to choose what to show, or ${<kbd>{enter}</kbd>} to type.`}</p>
   );
 }
 

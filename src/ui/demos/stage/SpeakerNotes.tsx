@@ -6,6 +6,7 @@ import { createPortal } from 'react-dom';
 import { t } from '../../../i18n';
 import { markdownHtml } from '../../../labs/markdown';
 import { plainHtml } from '../../guide/plain-html';
+import { useLanguage } from '../../kit/language';
 import type { ShowMoment } from '../../lesson/show';
 import { useStage } from '../../lesson/stage-store';
 import { routeKey } from './use-stage-keys';
@@ -24,6 +25,11 @@ export function SpeakerNotes({ target }: { readonly target: Window }) {
       removeEventListener('pagehide', close);
     };
   }, [target]);
+  const language = useLanguage();
+  useEffect(() => {
+    Object.assign(target.document, { title: t`Speaker notes` });
+    Object.assign(target.document.documentElement, { lang: language, dir: document.dir });
+  }, [target, language]);
   const [current, next] = [show?.moments[moment], show?.moments[moment + 1]];
   const { notes = '', script = [] } = current?.beat ?? {};
   return createPortal(

@@ -1,5 +1,5 @@
 /** The stage's actions. Talks (keys.ts) use the same keys for the actions they share. */
-import { language, localized, t } from '../../../i18n';
+import { inContext, localized, t } from '../../../i18n';
 import { applicable, plainKeys, type Action } from '../../kit/controls/action';
 import { PAGE_ACTIONS, TIME_ACTIONS, hostCan } from '../../state/page-actions';
 import { CLEAR_FAULTS } from '../../views/overview/actions';
@@ -32,6 +32,8 @@ import {
 } from '../../lesson/stage-store';
 
 const SPEEDS = [1, 10, 0.1];
+// untranslated: values of KeyboardEvent.key
+const [HOME, ENTER, ESCAPE] = [['Home'], ['Enter'], ['Escape']];
 const PARTS = ['both', 'terminal', 'picture'] as const;
 
 const after = <T>(all: readonly T[], one: T): T => all[(all.indexOf(one) + 1) % all.length]!;
@@ -42,10 +44,10 @@ const playbackActions = () =>
   ({
     next: {
       label: t`Next`,
-      shortcut: plainKeys('PageDown → Space', ['PageDown', 'ArrowRight', ' ']),
+      shortcut: plainKeys(t`PageDown → Space`, ['PageDown', 'ArrowRight', ' ']),
       run: next,
     },
-    back: { label: t`Back`, shortcut: plainKeys('PageUp ←', ['PageUp', 'ArrowLeft']), run: back },
+    back: { label: t`Back`, shortcut: plainKeys(t`PageUp ←`, ['PageUp', 'ArrowLeft']), run: back },
     replay: {
       label: t`Replay this moment`,
       shortcut: plainKeys('R'),
@@ -54,8 +56,8 @@ const playbackActions = () =>
     },
     title: {
       label: t`Go to the title`,
-      // untranslated: a key
-      shortcut: plainKeys('Home'),
+      // translators: The label on a keyboard.
+      shortcut: plainKeys(inContext('key')`Home`, HOME),
       applies: canRewind,
       run: () => goTo(TITLE),
     },
@@ -115,8 +117,8 @@ const screenActions = () =>
     },
     type: {
       label: t`Type in the terminal (F6 to stop)`,
-      // untranslated: a key
-      shortcut: plainKeys('Return', ['Enter']),
+      // translators: The label on a keyboard.
+      shortcut: plainKeys(inContext('key')`Return`, ENTER),
       run: startTyping,
     },
     share: {
@@ -149,8 +151,8 @@ const screenActions = () =>
     },
     escape: {
       label: t`Close the panel, or leave the stage`,
-      // untranslated: a key
-      shortcut: plainKeys('Escape'),
+      // translators: The label on a keyboard.
+      shortcut: plainKeys(inContext('key')`Escape`, ESCAPE),
       run: escape,
     },
     leave: { label: t`Leave the stage`, run: leaveStage },
@@ -210,11 +212,9 @@ function openNotes(): void {
   const notes = open('', 'drydock-notes', 'popup,width=720,height=640');
   if (!notes) return showError(t`The browser blocked the notes. Allow pop-ups for this page.`);
   surviveTranslation(notes);
-  const { document } = notes;
-  document.title = t`Speaker notes`;
-  document.documentElement.lang = language();
   // untranslated: CSS
-  document.body.style.cssText = 'margin: 24px; font: 20px/1.4 system-ui; overflow-wrap: anywhere';
+  notes.document.body.style.cssText =
+    'margin: 24px; font: 20px/1.4 system-ui; overflow-wrap: anywhere';
   attachNotes(notes);
 }
 

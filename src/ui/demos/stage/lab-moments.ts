@@ -31,12 +31,25 @@ export function labMoments({ steps, recap = '', ending }: Lab, firstStep: number
   });
   return [
     ...moments,
-    ...paragraphsOf(recap).map((draft) => ({ ...draft, heading: t`Recap` })),
+    ...paragraphsOf(recap).map((draft) => ({
+      ...draft,
+      get heading() {
+        return t`Recap`;
+      },
+    })),
     ...(ending === '' ? [] : [draftOf([{ kind: 'markdown', text: ending }])]),
   ];
 }
 
 const draftOf = (lines: CaptionLine[]): Draft => ({ lines, does: [] });
+
+/** A line that is worded when it is drawn, because the language can change during a show. */
+const worded = (kind: 'said' | 'answer' | 'until', say: () => string): CaptionLine => ({
+  kind,
+  get text() {
+    return say();
+  },
+});
 
 function draftsOf({ parts, solution }: LabStep): Draft[] {
   const drafts: Draft[] = [];
@@ -61,14 +74,14 @@ function draftsOf({ parts, solution }: LabStep): Draft[] {
     if (line.kind === 'wait' || line.kind === 'pause') {
       if (!last) drafts.push((last = draftOf([])));
       last.does.push(line);
-      if (line.kind === 'wait') last.lines.push({ kind: 'until', text: conditionOf(line.check) });
+      if (line.kind === 'wait') last.lines.push(worded('until', () => conditionOf(line.check)));
       continue;
     }
     const at = parts.findIndex((part, i) => i >= shown && offers(part, line));
     const count = drafts.length;
     showUpTo(at >= 0 ? at + 1 : endOfRequest(parts, shown));
     if (at < 0 && task >= 0 && task < shown)
-      drafts.push(draftOf([{ kind: 'said', text: t`Solution` }]));
+      drafts.push(draftOf([worded('said', () => t`Solution`)]));
     else if (drafts.length === count) drafts.push(draftOf([]));
     last = drafts.at(-1)!;
     last.does.push(line);
@@ -135,7 +148,7 @@ function captionOf(line: SolutionLine): CaptionLine {
   if (line.kind === 'chaos') return { kind: 'typed', node: '', text: `chaos ${line.line}` };
   if (line.kind === 'write') {
     const file = line.path.replace(/^\/root\//, '');
-    return { kind: 'answer', text: t`${file} saved` };
+    return worded('answer', () => t`${file} saved`);
   }
   // untranslated: a key
   const keys = line.kind === 'keys' ? line.keys.join('').replace('\x03', 'Ctrl C') : '';

@@ -9,5 +9,7 @@ export const YOUR_TURN = '**Your turn:** ';
 export function showText(text = ''): string {
   if (text.startsWith(YOUR_TURN))
     return `**${t`Your turn:`}** ${labText(text.slice(YOUR_TURN.length))}`;
-  return demoOrLabText(text);
+  // Each item of a list is a passage of its own.
+  const parts = text.split(/((?:^|\n)(?:-|\d+\.) )/);
+  return parts.map((part, i) => (i % 2 === 1 ? part : demoOrLabText(part))).join('');
 }

@@ -1,5 +1,5 @@
 /** A talk's slide deck. Moments play one at a time, and going back rewinds the cluster. */
-import { inContext, t } from '../../../i18n';
+import { inContext, language, onLanguageChange, t } from '../../../i18n';
 import { markdownHtml } from '../../../labs/markdown';
 import type { DrydockCluster } from '../embed-api';
 import type { Moment, Piece, StageCluster, Talk } from './read-talk';
@@ -36,10 +36,11 @@ export class Deck {
 
   constructor(talk: Talk) {
     this.place.className = 'deck';
-    this.place.dataset['keys'] = keysText();
     this.slides = talk.slides.map(slideOf);
     this.place.append(...this.slides.map(({ place }) => place), this.count);
     if (talk.problems.length > 0) this.place.append(problemList(talk.problems));
+    this.showLanguage();
+    onLanguageChange(() => this.showLanguage());
   }
 
   turn(by: 1 | -1): void {
@@ -68,6 +69,11 @@ export class Deck {
 
   get elements(): readonly DrydockCluster[] {
     return this.slides.flatMap(({ clusters }) => clusters);
+  }
+
+  private showLanguage(): void {
+    this.place.dataset['keys'] = keysText();
+    for (const cluster of this.elements) cluster.lang = language();
   }
 
   private get slide(): Slide {
@@ -156,8 +162,7 @@ function slideOf(pieces: readonly Piece[]): Slide {
 
 function elementOf({ attributes }: StageCluster): DrydockCluster {
   const element = document.createElement('drydock-cluster');
-  const lang = new URLSearchParams(location.search).get('lang');
-  const all = { ...(lang && { lang }), turns: 'yes', height: '100%', zoom: '1.4', ...attributes };
+  const all = { turns: 'yes', height: '100%', zoom: '1.4', ...attributes };
   for (const [name, value] of Object.entries(all)) element.setAttribute(name, value);
   return element;
 }
@@ -165,7 +170,7 @@ function elementOf({ attributes }: StageCluster): DrydockCluster {
 function keysText(): string {
   const keys = {
     [t`PageDown, →, Space`]: inContext('slide')`next`,
-    'PageUp, ←': inContext('slide')`back`,
+    [t`PageUp, ←`]: inContext('slide')`back`,
     F: t`full screen`,
     T: t`dark or light`,
     B: inContext('hide the slide')`blank`,

@@ -1,5 +1,5 @@
 /** The talk page's start screen, where the user chooses a file. */
-import { t } from '../../../i18n';
+import { onLanguageChange, t } from '../../../i18n';
 import { readTextFile } from '../../../labs/files';
 
 // untranslated: a talk's source
@@ -19,7 +19,7 @@ node2$ chaos crash node1
 \`\`\`
 `;
 
-export function welcome(show: (text: string) => void, trouble = ''): void {
+export function welcome(show: (text: string) => void, trouble = () => ''): HTMLElement {
   const place = document.createElement('main');
   place.className = 'welcome';
   const [title, told, field, sample, button] = [
@@ -29,17 +29,22 @@ export function welcome(show: (text: string) => void, trouble = ''): void {
     document.createElement('pre'),
     document.createElement('button'),
   ];
-  title.textContent = t`A talk with live clusters`;
-  const advice = t`Choose a Markdown file, or drop it here. Separate slides with a line of ---:`;
-  told.textContent = `${trouble} ${advice}`.trim();
+  const word = () => {
+    title.textContent = t`A talk with live clusters`;
+    const advice = t`Choose a Markdown file, or drop it here. Separate slides with a line of ---:`;
+    told.textContent = `${trouble()} ${advice}`.trim();
+    field.ariaLabel = t`Talk file`;
+    button.textContent = t`Show this example`;
+    if (place.isConnected) document.title = t`Drydock: a talk`;
+  };
+  word();
+  onLanguageChange(word);
   told.setAttribute('role', 'status');
   field.type = 'file';
   field.accept = '.md,.markdown,.txt';
-  field.ariaLabel = t`Talk file`;
   sample.translate = false;
   sample.textContent = SAMPLE;
   button.type = 'button';
-  button.textContent = t`Show this example`;
   button.onclick = () => show(SAMPLE);
   const take = (file: File | undefined) => void (file && readTextFile(file).then(show));
   field.onchange = () => take(field.files?.[0]);
@@ -49,5 +54,5 @@ export function welcome(show: (text: string) => void, trouble = ''): void {
     take(event.dataTransfer?.files[0]);
   };
   place.append(title, told, field, sample, button);
-  document.body.replaceChildren(place);
+  return place;
 }

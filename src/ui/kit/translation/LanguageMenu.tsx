@@ -1,15 +1,13 @@
 /** The language menu, the note that says who translated, and the reason why a language isn't shown. */
 import { Languages } from 'lucide-react';
 import { useStore } from 'zustand';
-import { language, LANGUAGES, t } from '../../../i18n';
+import { language, t } from '../../../i18n';
 import { MenuButton, type MenuItem } from '../controls/Menu';
 import { hasManual } from '../manual/links';
 import { ManualLink } from '../manual/ManualLink';
 import { chooseLanguage, dismissTrouble, languageTrouble, offeredLanguages } from './choice';
+import { nameOf, translatorNote, troubleText } from './language-words';
 import './language.css';
-
-// untranslated: each language goes by its own name
-const nameOf = (tag: string) => (tag === 'en' ? 'English' : (LANGUAGES[tag]?.name ?? tag));
 
 export const languageItems = (): MenuItem[] =>
   offeredLanguages().map((tag) => ({
@@ -32,9 +30,8 @@ export function LanguageMenu() {
 }
 
 export function TranslatorNote() {
-  if (language() === 'en' || LANGUAGES[language()]?.reviewedBy) return null;
-  // translators: An AI language model. Keep this very short.
-  const note = t`Translated by a model`;
+  const note = translatorNote();
+  if (!note) return null;
   return (
     <small className="language-note">
       {hasManual() ? <ManualLink to="translating">{note}</ManualLink> : note}
@@ -46,12 +43,9 @@ export function LanguageTrouble() {
   const trouble = useStore(languageTrouble);
   if (!trouble) return null;
   const { kind, tag } = trouble;
-  const tags = ['en', ...Object.keys(LANGUAGES)].join(', ');
   return (
     <p className="language-trouble" role="alert">
-      {kind === 'unknown'
-        ? t`Drydock has no language “${tag}”. Use one of these: ${tags}.`
-        : t`The translation couldn’t be downloaded: ${nameOf(tag)}.`}
+      {troubleText(trouble)}
       {kind === 'failed' && (
         <button type="button" onClick={() => chooseLanguage(tag)}>{t`Try again`}</button>
       )}

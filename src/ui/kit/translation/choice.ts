@@ -8,7 +8,7 @@ const RIGHT_TO_LEFT = /^(ar|fa|he|ur)\b/;
 /** The page starts in English if a catalog takes longer than this, and switches when it arrives. */
 const PATIENCE_MS = 5000;
 
-interface Trouble {
+export interface Trouble {
   readonly kind: 'unknown' | 'failed';
   readonly tag: string;
 }
