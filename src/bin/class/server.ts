@@ -33,7 +33,9 @@ export async function startClass(store: ClassStore, { host, port, name, tls }: L
   const app = fastify({ https: tls ?? null, forceCloseConnections: true, requestTimeout: 60_000 });
   const closeSockets = serveSockets(app.server, classroom);
   await serveStaticFiles(app, { root: PAGE, cache: PAGE_CACHE });
-  app.get('/join', (_request, reply) => reply.redirect(`/${JOIN_HASH}`));
+  app.get<{ Querystring: { lang?: string } }>('/join', ({ query: { lang } }, reply) =>
+    reply.redirect(`/${lang ? `?lang=${encodeURIComponent(lang)}` : ''}${JOIN_HASH}`),
+  );
   const files = pageFiles();
   app.get(FILES_PATH, () => files);
   serveWork(app, classroom, store);
