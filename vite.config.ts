@@ -5,10 +5,11 @@ import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
 import { cachedWorker } from './src/scripts/build/cached-worker.ts';
 import { catalogs } from './src/scripts/build/catalogs.ts';
+import { classicScripts } from './src/scripts/build/classic-scripts.ts';
+import { compactTranslations } from './src/scripts/build/compact-translations.ts';
 import { nameConstant, sourceConstants } from './src/scripts/build/constants.ts';
 import { courses } from './src/scripts/build/courses.ts';
 import { deferredImports } from './src/scripts/build/deferred-imports.ts';
-import { embedScript } from './src/scripts/build/embed-script.ts';
 import { firstChunks } from './src/scripts/build/first-chunks.ts';
 import { manual } from './src/scripts/build/manual.ts';
 import { notices } from './src/scripts/build/notices.ts';
@@ -99,6 +100,7 @@ export default defineConfig({
   plugins: [
     untranslatedCode,
     react(),
+    compactTranslations,
     catalogs(),
     fetchFirst,
     inlineFromWorker,
@@ -107,7 +109,7 @@ export default defineConfig({
     adoptedStyles,
     manual(collectNotices),
     writeNotices(),
-    embedScript(),
+    classicScripts(),
     siteLabs(),
     courses(),
     writeScormPlan(),

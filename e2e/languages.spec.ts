@@ -1,43 +1,21 @@
 /** Choosing, loading and switching languages. Texts are looked up in the PO files, so a correction breaks no test. */
 import { readFileSync } from 'node:fs';
-import { expect, test, type FrameLocator, type Page } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { LANGUAGES } from '../src/i18n';
-import { readPo } from '../src/i18n/po';
 import { embed } from './cluster';
+import {
+  button,
+  choose,
+  expectFirstStep,
+  expectLanguage,
+  saved,
+  say,
+  TRANSLATIONS,
+  type Place,
+} from './language-steps';
 import { Site } from './site';
 import { openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
-
-type Place = Page | FrameLocator;
-
-const TRANSLATIONS = /\/lang\.|\.po\b/;
-
-function say(language: string, english: string): string {
-  if (language === 'en') return english;
-  const entries = readPo(readFileSync(`src/i18n/locales/${language}/interface.po`, 'utf8'));
-  return (
-    entries.find(({ source, context }) => source === english && !context)?.translation || english
-  );
-}
-
-const button = (place: Place, language: string, english: string) =>
-  place.getByRole('button', { name: say(language, english), exact: true });
-
-async function expectLanguage(place: Place, language: string): Promise<void> {
-  await expect(button(place, language, 'Language')).toBeVisible();
-  await expect(place.locator('html')).toHaveAttribute('lang', language);
-  const isByModel = language !== 'en' && !LANGUAGES[language]?.reviewedBy;
-  await expect(place.getByText(say(language, 'Translated by a model'))).toBeVisible({
-    visible: isByModel,
-  });
-}
-
-async function choose(place: Place, language: string): Promise<void> {
-  await place.locator('.language > button').click();
-  await place.getByRole('menuitemradio', { name: LANGUAGES[language]?.name ?? 'English' }).click();
-  await expectLanguage(place, language);
-}
 
 /** Types half of a command in one language, and the rest in another. */
 async function typeAcrossSwitch(page: Page, place: Place, language: string): Promise<void> {
@@ -77,14 +55,6 @@ async function tapCluster(page: Page) {
         ),
       );
     }, method);
-}
-
-async function saved(page: Page, place: Place, language: string, english: string) {
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    button(place, language, english).click(),
-  ]);
-  return readFileSync(await download.path());
 }
 
 test('a switch keeps the run, whose link has the same trace hash in another language', async ({
@@ -204,6 +174,9 @@ test.describe('in a Spanish browser', () => {
         .getByLabel(say('zh-CN', 'Add files'))
         .setInputFiles({ name: 'ana.json', mimeType: '', buffer });
       await expect(teacher.getByRole('row', { name: 'Ana' })).toContainText('1/1');
+
+      await page.frames()[1]!.evaluate(() => location.assign('?demos'));
+      await expect(frame.getByRole('link')).toHaveText(say('pt-BR', 'Back to the assignment'));
       await teacher.close();
       await site.close();
     },
@@ -213,7 +186,7 @@ test.describe('in a Spanish browser', () => {
 test.describe('offline', () => {
   test.use({ serviceWorkers: 'allow', locale: 'pt-PT' });
 
-  test('only the language in use is cached', inThird(2), async ({ page }) => {
+  test('only the languages in use are cached', inThird(2), async ({ page }) => {
     const site = new Site();
     await site.open();
     await openPage(page, `${site.address}?nodes=1`);
@@ -225,8 +198,15 @@ test.describe('offline', () => {
       }, files);
     await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
     await expect.poll(cached).toEqual(files.filter((file) => /\.(all|pt-BR)\./.test(file)));
+    await choose(page, 'es');
+    await expect.poll(cached).toEqual(files.filter((file) => /\.(all|es|pt-BR)\./.test(file)));
     await site.close();
+    await page.goto(`${site.address}?lab=02-images-in-layers`);
+    await expectLanguage(page, 'es');
+    await expectFirstStep(page, 'es', '02-images-in-layers');
     await page.goto(`${site.address}?demos`);
-    await expectLanguage(page, 'pt-BR');
+    await choose(page, 'pt-BR');
+    await page.goto(`${site.address}?demos&lang=zh-CN`);
+    await expect(page.getByRole('alert')).toContainText('The translation couldn’t be downloaded');
   });
 });

@@ -9,6 +9,7 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
 import { pressEverything } from './everything';
+import { choose, expectFirstStep, expectLanguage } from './language-steps';
 import { findsSection, openTeachersGuide } from './manual';
 import { Site } from './site';
 import { openPage, shows, type } from './terminal';
@@ -66,6 +67,7 @@ test('the folder works under any path of a web server', async ({ page }) => {
     await type(page, 'node1', 'docker swarm init', 'join-token manager');
     await openView(page, 'Raft');
     await expect(page.getByRole('tabpanel', { name: 'Raft' })).toContainText('Leader');
+    await choose(page, 'pt-BR');
     expect(asked.filter((address) => !address.startsWith(site.address))).toEqual([]);
     expect(failed).toEqual([]);
   } finally {
@@ -89,4 +91,19 @@ test('the single-file page needs no server', async ({ page }) => {
   await findsSection(await openTeachersGuide(page));
   expect(asked).toEqual([address]);
   expect(failed).toEqual([]);
+});
+
+test('the single-file page has every language', async ({ page }) => {
+  const file = join(folder, 'drydock.html');
+  write('--single', file);
+  const { asked } = listen(page);
+  const lab = '02-images-in-layers';
+  const address = `${pathToFileURL(file).href}?lab=${lab}&lang=es`;
+  await openPage(page, address);
+  await expectLanguage(page, 'es');
+  for (const language of ['pt-BR', 'zh-CN']) {
+    await choose(page, language);
+    await expectFirstStep(page, language, lab);
+  }
+  expect(asked).toEqual([address]);
 });

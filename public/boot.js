@@ -10,12 +10,16 @@
   } catch {
     document.documentElement.dataset.theme = 'dark';
   }
+  const translator = Object.assign(document.createElement('script'), { src: 'static-page.js' });
   // Show a message if the page fails to start. Browsers block module scripts in files and in sandboxed frames.
   const tell = () => {
     if (document.getElementById('root')?.firstChild) return;
     const served = origin === 'null' ? 'no-origin' : 'no-start';
-    document.getElementById(location.protocol === 'file:' ? 'no-server' : served).hidden = false;
+    const isSingleFile = document.getElementById('packs');
+    const reason = location.protocol === 'file:' ? 'no-server' : served;
+    document.getElementById(isSingleFile ? 'no-start' : reason).hidden = false;
     document.getElementById('try-again').onclick = () => location.reload();
+    if (!isSingleFile) document.head.append(translator);
   };
   // A script can fail before the HTML with the error messages has been parsed. In that case, wait for the HTML.
   const fail = () =>

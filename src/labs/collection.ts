@@ -1,6 +1,7 @@
 /**
  * A lab catalog as plain text: a Markdown list of links under headings. It reads well in any Markdown viewer.
  */
+import { english } from '../lib/base';
 import { markdownNodes } from './format/markdown-nodes';
 import { isBlock } from './format/pieces';
 import { plainText } from './format/plain-text';
@@ -21,6 +22,11 @@ export interface LabCollection {
 export const CATALOGUE_FILE = 'catalogue.md';
 /** The folder of the labs that a site's owner has added, both in the repository and next to the page. */
 export const SITE_LABS = 'site-labs';
+export const SITE_TITLE = english`Labs from this site`;
+export const DEMOS_TITLE = english`Demos`;
+/** The titles and summaries of those labs, by original text and language. */
+export type ListTranslations = Record<string, Record<string, string>>;
+export const LIST_TRANSLATIONS = 'translations.json';
 
 const LINK =
   /^\[([^\]]+)\]\((?:<([^>]+)>|([^)>\s]+))(?:\s[^)]*)?\)\s*(?:[-:\u2013\u2014]\s*)?([^]*)$/;

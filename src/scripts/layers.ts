@@ -110,6 +110,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/i18n/catalog.ts',
   'src/i18n/po.ts',
   'src/i18n/pseudo.ts',
+  'src/i18n/standalone.ts',
   'src/i18n/verify.ts',
   'src/i18n/words.ts',
   'src/labs/assumptions/index.ts',

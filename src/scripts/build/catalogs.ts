@@ -5,12 +5,17 @@ import { LANGUAGES, PSEUDO } from '../../i18n/languages.ts';
 import type * as Compiler from '../translations/compile.ts';
 import type { SourceMessage } from '../translations/extract.ts';
 
-const CATALOG = 'virtual:catalog/';
+export const CATALOG = 'virtual:catalog/';
 const TRANSLATION = /(?:virtual:catalog\/|\/locales\/)([\w-]+)|\/([\w-]+)\.po\b/;
 const TRANSLATOR = /\/src\/(i18n\/catalog|labs\/translation\/load)\.ts$/;
 
 /** Loaded on first use, because Vite's configuration can't import the app's source. */
 let compiler: Promise<{ module: typeof Compiler }> | undefined;
+
+export async function loadCompiler(): Promise<typeof Compiler> {
+  compiler ??= runnerImport(resolve(import.meta.dirname, '../translations/compile.ts'));
+  return (await compiler).module;
+}
 
 /** A chunk's language, `all` for the code that translates, or undefined if English visitors need it too. */
 function languageOf(moduleIds: readonly string[]): string | undefined {
@@ -42,9 +47,7 @@ export const catalogs = (languages = [...Object.keys(LANGUAGES), PSEUDO]): Plugi
         const loaders = languages.map((each) => `'${each}': () => import('${CATALOG}${each}')`);
         return `export const CATALOGS = { ${loaders.join(', ')} };`;
       }
-      compiler ??= runnerImport(resolve(import.meta.dirname, '../translations/compile.ts'));
-      const { compileCatalog, interfaceFile, readIfThere, sourceMessages } = (await compiler)
-        .module;
+      const { compileCatalog, interfaceFile, readIfThere, sourceMessages } = await loadCompiler();
       if (language === 'all') return keysModule(sourceMessages());
       const file = interfaceFile(language);
       if (readIfThere(file)) this.addWatchFile(resolve(file));

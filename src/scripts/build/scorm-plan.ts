@@ -2,6 +2,7 @@
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { PSEUDO } from '../../i18n/languages.ts';
 import { PLAN_FILE, type PackagePlan } from '../../ui/class/scorm/plan.ts';
+import { STATIC_SCRIPT } from '../../ui/kit/translation/static-texts.ts';
 import { pythonPackFile } from '../packs/paths.ts';
 import { NOTICES } from './notices.ts';
 
@@ -56,7 +57,7 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
   );
   const linked = [...page.matchAll(/ (?:src|href)="\.\/([^"]+)"/g)].map(([, file]) => file!);
   const workers = workerChunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName);
-  const files = filesFrom([...linked, ...workers, launcher!, NOTICES], chunks);
+  const files = filesFrom([...linked, ...workers, launcher!, NOTICES, STATIC_SCRIPT], chunks);
   const parts = workerChunks.flatMap((chunk) => {
     const [, part] = PART.exec(sourceOf(chunk)) ?? [];
     const own = () => [...filesFrom([chunk.fileName], chunks)].filter((file) => !files.has(file));

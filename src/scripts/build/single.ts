@@ -10,6 +10,7 @@ import react from '@vitejs/plugin-react';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { LANGUAGES } from '../../i18n/languages.ts';
 import { catalogs } from './catalogs.ts';
+import { staticScript } from './classic-scripts.ts';
 import { buildConstants } from './constants.ts';
 import { heldManual } from './manual.ts';
 import { NOTICES, notices } from './notices.ts';
@@ -162,7 +163,7 @@ const putTogether: Plugin = {
   },
   generateBundle: {
     order: 'post',
-    handler(_options, bundle) {
+    async handler(_options, bundle) {
       let script = '';
       let style = '';
       for (const [file, built] of Object.entries(bundle)) {
@@ -179,13 +180,14 @@ const putTogether: Plugin = {
         this.error('inlined text would close its script element');
       const held = `<script type="text/plain" id="notices">${harmless(String(texts.source))}</script>`;
       const lent = `<script type="application/json" id="packs">${packs()}</script>`;
+      const translator = `<script>${harmless(await staticScript())}</script>`;
       const main = `<script type="module">${harmless(script)}</script>`;
       page.source = String(page.source)
         .replace(/\s*<script type="module"[^>]*><\/script>/, '')
         .replace(/\s*<link rel="(stylesheet|manifest|apple-touch-icon|modulepreload)"[^>]*>/g, '')
         .replace('./icon.svg', ICON)
         .replace('</head>', () => `<style>${style}</style></head>`)
-        .replace('</body>', () => `${held}${lent}${main}</body>`);
+        .replace('</body>', () => `${held}${lent}${translator}${main}</body>`);
       delete bundle[NOTICES];
     },
   },

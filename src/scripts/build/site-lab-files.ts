@@ -8,6 +8,10 @@ import { strToU8, zipSync } from 'fflate';
 import { findLabs, usedFiles, type FoundLab } from '../../bin/labs/find';
 import {
   CATALOGUE_FILE,
+  DEMOS_TITLE,
+  LIST_TRANSLATIONS,
+  SITE_TITLE,
+  type ListTranslations,
   readCollection,
   writeCollection,
   type ListedLab,
@@ -17,10 +21,11 @@ import { decodeTextFile } from '../../labs/files';
 import { plainPath } from '../../labs/format/paths';
 import { LAB_FILE } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
+import { overlayOf } from '../../labs/translation/overlay';
+import { languageOfFile } from '../../labs/translation/po-files';
 import { reviewTranslations } from '../../labs/translation/review';
 import { unpackTexts } from '../../ui/guide/workshop/unpack';
 
-const TITLE = 'Labs from this site';
 /** The characters that mean the same in every URL and on every file system. */
 const PLAIN_NAME = /^[\p{L}\p{M}\p{N} ._/()-]+$/u;
 
@@ -29,6 +34,7 @@ interface SiteLab extends ListedLab {
   readonly source: string;
   readonly file: string;
   readonly content: string | Uint8Array;
+  readonly beside: FoundLab['beside'];
 }
 
 /** Returns the files by their paths in the folder. Throws an error that names the file and line of each mistake. */
@@ -41,10 +47,27 @@ export function siteLabFiles(folder: string): Map<string, string | Uint8Array> {
   // A broken lab would also be reported as a broken link.
   const catalog = errors.length === 0 ? catalogOf(folder, labs, errors) : '';
   if (errors.length > 0) throw new Error(`The site's labs have errors:\n${errors.join('\n')}`);
-  return new Map([
+  const files = new Map([
     [CATALOGUE_FILE, catalog],
     ...labs.map(({ file, content }) => [file, content] as const),
   ]);
+  if (labs.length > 0) files.set(LIST_TRANSLATIONS, JSON.stringify(listTranslations(labs)));
+  return files;
+}
+
+function listTranslations(labs: readonly SiteLab[]): ListTranslations {
+  const all: ListTranslations = {};
+  for (const { title, about = '', beside } of labs)
+    for (const [name, po] of beside) {
+      const language = languageOfFile(name);
+      if (!language) continue;
+      const find = overlayOf(po);
+      for (const text of [title, about]) {
+        const translation = find(text);
+        if (translation) all[text] = { ...all[text], [language]: translation };
+      }
+    }
+  return all;
 }
 
 function readSiteLab(folder: string, found: FoundLab, errors: string[]): SiteLab | undefined {
@@ -75,11 +98,12 @@ function readSiteLab(folder: string, found: FoundLab, errors: string[]): SiteLab
   return {
     source,
     file,
+    beside,
     content: isFolder ? zipOf(found, fail) : text,
     title: about.title || id,
     address: encodeURI(file),
     about: about.summary,
-    path: demo ? 'Demos' : lab?.lab?.path,
+    path: demo ? DEMOS_TITLE : lab?.lab?.path,
   };
 }
 
@@ -98,7 +122,7 @@ function zipOf(found: FoundLab, fail: (why: string) => void) {
 function catalogOf(folder: string, labs: readonly SiteLab[], errors: string[]): string {
   const names = existsSync(folder) ? readdirSync(folder) : [];
   const name = names.find((each) => each.toLowerCase() === CATALOGUE_FILE);
-  if (name === undefined) return writeCollection(TITLE, labs);
+  if (name === undefined) return writeCollection(SITE_TITLE, labs);
   const file = join(folder, name);
   const text = decodeTextFile(readFileSync(file));
   const own = readCollection(text);
@@ -113,7 +137,7 @@ function catalogOf(folder: string, labs: readonly SiteLab[], errors: string[]): 
       return link;
     }),
   );
-  return writeCollection(own?.title || TITLE, listed);
+  return writeCollection(own?.title || SITE_TITLE, listed);
 }
 
 /** The lab that a link means: by its file, its folder or its folder's `lab.md`, in any letter case. */

@@ -1,9 +1,11 @@
 /** The interface's catalogs: the messages in the source, joined with a language's PO file. */
 import { existsSync, readFileSync } from 'node:fs';
-import type { Catalog } from '../../i18n/catalog';
-import { PSEUDO } from '../../i18n/languages';
+import { translatorOf, type Catalog } from '../../i18n/catalog';
+import { VALUE } from '../../i18n/keys';
+import { LANGUAGES, PSEUDO } from '../../i18n/languages';
 import { PoError, readPo, type Entry } from '../../i18n/po';
 import { pseudo } from '../../i18n/pseudo';
+import type { HeldMessages } from '../../i18n/standalone';
 import { decodeTextFile } from '../../labs/files/text-file';
 import { extract, type SourceMessage } from './extract';
 import { compile, keyOfPassage, messageProblem } from './icu';
@@ -60,4 +62,31 @@ export function compileCatalog(
   }
   const stored = sources.filter(({ key, isStored }) => isStored && key in messages);
   return { language, messages, stored: stored.map(({ key }) => key) };
+}
+
+/** The translations of one source file's messages, in every language. */
+export function heldMessages(file: string): HeldMessages {
+  const own = sourceMessages().filter(({ places }) => places?.includes(file));
+  const held: HeldMessages = {};
+  for (const language of Object.keys(LANGUAGES)) {
+    const translator = translatorOf(compileCatalog(language, own));
+    for (const { key } of own) {
+      const positions = [...key.split(VALUE).keys()];
+      const parts = translator.parts(key, positions) as (string | number)[] | undefined;
+      if (parts) (held[key] ??= {})[language] = parts;
+    }
+  }
+  return held;
+}
+
+/** The current translations in every language's `NAME.po`, by English text and language. */
+export function sharedPassages(name: string): Map<string, Record<string, string>> {
+  const passages = new Map<string, Record<string, string>>();
+  for (const language of Object.keys(LANGUAGES)) {
+    const entries = readPo(readIfThere(`src/i18n/locales/${language}/${name}.po`));
+    for (const { source, translation, isStale } of entries)
+      if (translation && !isStale)
+        passages.set(source, { ...passages.get(source), [language]: translation });
+  }
+  return passages;
 }

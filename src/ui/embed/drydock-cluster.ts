@@ -1,9 +1,10 @@
 /**
  * `embed.js`: the `<drydock-cluster>` element for other sites. It loads Drydock in an iframe when it nears the
  * viewport, and talks to it over a private MessagePort. It is built as a standalone script
- * (`scripts/build/embed-script.ts`).
- * Untranslated: this script has no catalog, and its errors are for programmers.
+ * (`scripts/build/classic-scripts.ts`).
+ * Untranslated: its errors are for programmers.
  */
+import { languageFor, tagFor } from '../../i18n/standalone';
 import type * as limits from '../../labs/files';
 import { followTheme, themeAround } from './host-theme';
 import type { Call, ClusterCalls, Kept, FrameMessage } from './protocol';
@@ -15,7 +16,7 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** A copy, because this script can't import values. The type keeps the two equal. */
+/** A copy, to keep this script small. The type keeps the two equal. */
 const LINK_MAX_LENGTH: typeof limits.LINK_MAX_LENGTH = 2_000_000;
 
 /** Attributes that are passed in the iframe's URL. The element handles the others. */
@@ -37,7 +38,16 @@ const MOST_OPEN = 4;
 const MARGIN = '300px';
 /** A blocked iframe can't be told from a slow one, so after this long the element only shows a hint. */
 const HINT_MS = 20_000;
-const PLACEHOLDER = 'A Docker Swarm starts here.';
+
+function textsIn(lang: string) {
+  const t = tagFor(languageFor(lang));
+  return {
+    title: t`A Docker Swarm`,
+    placeholder: t`A Docker Swarm starts here.`,
+    hint: (address: string) =>
+      t`Still waiting for ${address}. If nothing appears, its server may not allow iframes.`,
+  };
+}
 
 /** The iframe was closed before it answered. */
 class Closed extends Error {}
@@ -85,6 +95,8 @@ class Cluster extends HTMLElement implements DrydockCluster {
   private abandon: ((why: string) => void) | undefined;
   private arrive: ((port: MessagePort) => void) | undefined;
   private kept: Kept | undefined;
+  /** Words the note that replaces the placeholder. */
+  private trouble: (() => string) | undefined;
   private lastId = 0;
   private seenAt = 0;
   private isNear = false;
@@ -193,8 +205,20 @@ class Cluster extends HTMLElement implements DrydockCluster {
     this.place.style.setProperty('--zoom', String(Number(this.getAttribute('zoom')) || 1));
     this.caption.textContent = this.getAttribute('caption');
     this.words.hidden = !this.caption.textContent && !this.textContent?.trim();
-    this.note.textContent ||= PLACEHOLDER;
+    this.showNote(this.trouble);
+    this.nameFrame();
     this.showTheme();
+  }
+
+  private showNote(trouble?: () => string): void {
+    this.trouble = trouble;
+    this.note.lang = languageFor(this.lang);
+    this.note.textContent = trouble?.() ?? textsIn(this.lang).placeholder;
+  }
+
+  private nameFrame(): void {
+    const fallback = this.textContent?.trim() || textsIn(this.lang).title;
+    if (this.frame) this.frame.title = this.getAttribute('caption') ?? fallback;
   }
 
   private theme(): string {
@@ -224,7 +248,7 @@ class Cluster extends HTMLElement implements DrydockCluster {
   /** Opens the iframe if necessary, and resolves once it is listening. */
   private wake(): Promise<MessagePort> {
     this.connected ??= this.start().catch((error: Error) => {
-      if (!(error instanceof Closed)) this.note.textContent = error.message;
+      if (!(error instanceof Closed)) this.showNote(() => error.message);
       throw error;
     });
     return this.connected;
@@ -234,24 +258,24 @@ class Cluster extends HTMLElement implements DrydockCluster {
     const address = await this.address();
     if (!this.isConnected) throw new Error('the element is not in a document');
     const frame = document.createElement('iframe');
-    frame.title = this.getAttribute('caption') ?? (this.textContent?.trim() || 'A Docker Swarm');
     frame.allow = 'clipboard-write';
     frame.src = address.href;
     this.frame = frame;
+    this.nameFrame();
     this.place.append(frame);
     open.add(this);
     void closeOne();
     return new Promise((resolve, reject) => {
       const place = address.origin + address.pathname;
-      const hint = `Still waiting for ${place}. If nothing appears, its server may not allow iframes.`;
-      const timer = setTimeout(() => (this.note.textContent = hint), HINT_MS);
+      const hint = () => textsIn(this.lang).hint(place);
+      const timer = setTimeout(() => this.showNote(hint), HINT_MS);
       this.abandon = (why) => {
         clearTimeout(timer);
         reject(new Closed(why));
       };
       this.arrive = (port) => {
         clearTimeout(timer);
-        this.note.textContent = PLACEHOLDER;
+        this.showNote();
         frame.className = 'here';
         this.connected = Promise.resolve(port);
         resolve(port);

@@ -54,7 +54,7 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
     <>
       <p role="status">
         {session.isExam && delivery !== 'failed'
-          ? t`Your LMS is told only whether you have finished. Your teacher grades the file that you hand in.`
+          ? t`Your LMS receives only your completion status, not a score. Your teacher grades the file that you hand in.`
           : SCORE[delivery](passed, steps)}{' '}
         {session.passingScore !== undefined && t`You need ${session.passingScore}% to pass.`}{' '}
         {!session.hasCredit && NOTES.noCredit} {isFinished && NOTES.finished}

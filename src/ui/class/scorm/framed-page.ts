@@ -38,6 +38,15 @@ function launchPage() {
   }
 }
 
+/** The student's language, which a static page can't read from the scoped storage. */
+function chosenLanguage(): string {
+  try {
+    return localStorage.getItem('drydock.language') ?? 'auto';
+  } catch {
+    return 'auto';
+  }
+}
+
 const bridge = (window.drydockPackage = launchPage());
 if (bridge) scopeStorage(bridge.scope);
 // A package has no service worker.
@@ -45,7 +54,9 @@ Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
 
 const query = new URLSearchParams(location.search);
 if (['lab', 'demos', 'teach', 'course', 'stack', 'embed'].some((name) => query.has(name)))
-  location.replace('left-out.html');
+  location.replace(
+    `left-out.html?lang=${encodeURIComponent(query.get('lang') ?? chosenLanguage())}`,
+  );
 // This fragment opens the assignment dialog.
 else if (bridge && location.hash === '') history.replaceState(history.state, '', '#assignment=');
 

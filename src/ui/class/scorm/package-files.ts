@@ -1,14 +1,16 @@
 /**
  * The contents of a SCORM 1.2 package: the site's files that it needs, and the files that are written for it.
- * Untranslated: these files are read before a catalog is loaded, or by the LMS.
+ * Untranslated: markup, and an error that terminals print.
  */
+import { english } from '../../../i18n';
 import { cardTitled } from '../../../labs/catalog-index';
 import { partsOf, studentCopy, writeAssignment, type Assignment } from '../../../labs/class';
+import { STATIC_SCRIPT, staticTexts, type StaticText } from '../../kit/translation/static-texts';
 import type { Needs } from './measure-needs';
 import type { PackagePlan } from './plan';
 
 const LAUNCH_PAGE = 'index.html';
-const LEFT_OUT = 'this SCORM package includes only what the labs of its assignment need';
+const LEFT_OUT = english`this SCORM package includes only what the labs of its assignment need`;
 
 /** The paths to copy from the site. */
 export function siteFiles(plan: PackagePlan, { parts, packs, unsolved }: Needs): string[] {
@@ -34,12 +36,17 @@ const escaped = (text: string) =>
     .replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, ' ')
     .replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 
+/** An element with English text, which the page's script translates. */
+const worded = (tag: string, name: StaticText) =>
+  `<${tag} data-text="${name}">${staticTexts(english)[name]}</${tag}>`;
+
 const htmlPage = (title: string, body: string) => `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escaped(title)}</title>
+${title}
+<script defer src="${STATIC_SCRIPT}"></script>
 <link rel="icon" href="icon.svg">
 </head>
 <body>
@@ -57,16 +64,16 @@ export function writtenFiles(
   const json = writeAssignment(studentCopy(assignment)).replaceAll('<', '\\u003c');
   const files = {
     [LAUNCH_PAGE]: htmlPage(
-      assignment.title,
-      `<p>Starting… This page needs JavaScript, and must be opened from an LMS or a web server.</p>
+      `<title>${escaped(assignment.title)}</title>`,
+      `${worded('p', 'launching')}
 <script type="application/json" id="assignment">${json}</script>
 <script type="module" src="${plan.launcher}"></script>`,
     ),
     'drydock.html': plan.page,
     'left-out.html': htmlPage(
-      'Not included',
-      `<p>That page isn’t available: ${LEFT_OUT}.</p>
-<p><a href="drydock.html">Back to the assignment</a></p>`,
+      worded('title', 'notIncluded'),
+      `${worded('p', 'leftOut')}
+<p><a href="drydock.html">${worded('span', 'back')}</a></p>`,
     ),
     // The simulator reads this when a runtime or a pack is missing (host/left-out.ts).
     'left-out.json': JSON.stringify({ why: LEFT_OUT }),

@@ -1,7 +1,15 @@
 /** The list of the labs that the site's owner has added (scripts/build/site-labs.ts). They open as external labs. */
+import { translated } from '../../../i18n';
 import { folded } from '../../../i18n/words';
 import { useEffect, useState } from 'react';
-import { CATALOGUE_FILE, SITE_LABS, type LabLink } from '../../../labs/texts';
+import {
+  CATALOGUE_FILE,
+  LIST_TRANSLATIONS,
+  SITE_LABS,
+  type LabLink,
+  type ListTranslations,
+} from '../../../labs/texts';
+import { useLanguage } from '../../kit/language';
 import { fetchLab, type FetchedCollection } from './fetch-lab';
 
 let listing: Promise<FetchedCollection | undefined> | undefined;
@@ -19,18 +27,34 @@ async function fetchList(): Promise<FetchedCollection | undefined> {
   }
 }
 
+/** Returns a function that translates the list's text. Without a download, the labs keep their original titles. */
+function useListText(hasLabs: boolean): (text: string) => string {
+  const language = useLanguage();
+  const [translations, setTranslations] = useState<ListTranslations>({});
+  useEffect(() => {
+    if (!hasLabs || language === 'en') return;
+    fetch(`${SITE_LABS}/${LIST_TRANSLATIONS}`)
+      .then((response) => response.json() as Promise<ListTranslations>)
+      .then(setTranslations, () => undefined);
+  }, [hasLabs, language]);
+  return (text) => translations[text]?.[language] ?? text;
+}
+
 /** The site's labs whose title or description has every word of the query. Undefined if there are none. */
 export function useSiteLabs(query: string): FetchedCollection | undefined {
   const [all, setAll] = useState<FetchedCollection>();
   useEffect(() => void (listing ??= fetchList()).then(setAll), []);
+  const say = useListText(all !== undefined);
   if (!all) return undefined;
   const words = folded(query).split(/\s+/);
   const matches = ({ title, about }: LabLink) =>
-    words.every((word) => folded(`${title} ${about}`).includes(word));
+    words.every((word) => folded(`${title} ${about} ${say(title)} ${say(about)}`).includes(word));
+  const shown = (lab: LabLink) => ({ ...lab, title: say(lab.title), about: say(lab.about) });
   const groups = all.collection.groups
-    .map(({ title, labs }) => ({ title, labs: labs.filter(matches) }))
+    .map(({ title, labs }) => ({ title: translated(title), labs: labs.filter(matches).map(shown) }))
     .filter(({ labs }) => labs.length > 0);
-  return groups.length > 0 ? { ...all, collection: { ...all.collection, groups } } : undefined;
+  const collection = { title: translated(all.collection.title), groups };
+  return groups.length > 0 ? { ...all, collection } : undefined;
 }
 
 /** Each lab of a list once, with its absolute URL. */
