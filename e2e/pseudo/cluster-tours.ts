@@ -1,5 +1,5 @@
 /** Tours of the main page: its views, dialogs and menus. */
-import { dropFolder } from '../folder-drop';
+import { drop } from '../folder-drop';
 import { chooseFromMenu } from '../menu';
 import { run } from '../scenes';
 import { enter, prompt } from '../terminal';
@@ -117,7 +117,7 @@ export async function limits(tour: Tour): Promise<void> {
   await start(tour, 1);
   // A confirmation keeps the language that it appeared in.
   await tour.speak(LANGUAGE);
-  await dropFolder(page, 'shop', PROJECT);
+  await drop(page, 'shop', PROJECT);
   await tour.stop('project report', '.project-report');
   await start(
     tour,
