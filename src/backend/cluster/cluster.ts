@@ -365,12 +365,10 @@ export class ManagedCluster {
     return this.members.reduce((sum, { machine }) => sum + machine.diskBytes, 0);
   }
 
-  /** Messages about nodes whose disks are nearly full. */
-  get fullDisks(): string[] {
+  /** The nodes whose disks are nearly full. */
+  get fullDisks(): { node: string; percent: number }[] {
     return this.members.flatMap(({ machine: { plan, diskPart } }) =>
-      diskPart < FULL_PART
-        ? []
-        : [`the disk of ${plan.name} is ${Math.round(diskPart * 100)}% full`],
+      diskPart < FULL_PART ? [] : [{ node: plan.name, percent: Math.round(diskPart * 100) }],
     );
   }
 

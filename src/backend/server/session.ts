@@ -84,9 +84,8 @@ export class Session {
     this.sendNotices();
   }
 
-  /** The nodes' warnings about full disks. */
-  get fullDisks(): string {
-    return this.ready?.fullDisks.join(', ') ?? '';
+  get fullDisks() {
+    return this.ready?.fullDisks ?? [];
   }
 
   /** Shows a notice about an ongoing condition; '' removes it. */

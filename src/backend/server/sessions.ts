@@ -434,10 +434,15 @@ export class Sessions implements Clusters {
     const full = [...this.sessions.values()].flatMap((held) => {
       const { fullDisks, number, member } = held;
       const name = this.roster.find(member)?.name;
-      held.hint('disk', fullDisks && `Warning: ${fullDisks}.`);
-      return fullDisks
-        ? [`In ${name ? `${name}'s cluster` : `cluster ${number}`}, ${fullDisks}.`]
-        : [];
+      const warnings = fullDisks.map(
+        ({ node, percent }) => english`Warning: the disk of ${node} is ${percent}% full.`,
+      );
+      held.hint('disk', sentences(warnings));
+      return fullDisks.map(({ node, percent }) =>
+        name
+          ? english`In ${name}'s cluster, the disk of ${node} is ${percent}% full.`
+          : english`In cluster ${number}, the disk of ${node} is ${percent}% full.`,
+      );
     });
     const { freeBytes } = diskSpaceAt(this.options.state);
     const isShort = freeBytes < floorBytes * SHORT_PART;

@@ -61,7 +61,11 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
   const crumbs = 'dd if=/dev/urandom bs=4k conv=fsync >>/var/big 2>/dev/null';
   const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
   check('df reports the full disk', Number(free) < 100, free);
-  check('the warning names the cluster', greedy.fullDisks.length === 2, `${greedy.fullDisks}`);
+  check(
+    'the warning names the cluster',
+    greedy.fullDisks.length === 2,
+    JSON.stringify(greedy.fullDisks),
+  );
   const left = diskSpaceAt(STATE).freeBytes;
   check("the host's reserved space stays free", left >= floorBytes + bytes * 0.9, `${left}`);
   const write = 'dd if=/dev/urandom of=/var/mine bs=1M count=200 conv=fsync && md5sum /var/mine';
