@@ -1,13 +1,13 @@
 /** A ladder diagram of Raft messages: the latest ones, or an election replayed in slow motion. */
-import { flightName } from '../flight-words';
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
 import type { Flight } from '../../../host';
+import { flightName } from '../flight-words';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
 import { useIsStill } from '../../kit/theme/use-is-still';
-import { electionsOf, ladderOf, type Ladder, type Rung } from './ladder';
+import { electionsOf, ladderOf, type Ladder, type Rung, unfinishedPart } from './ladder';
 
 const ROW = 34;
 const STEP = 58;
@@ -96,7 +96,7 @@ interface MessageProps {
 
 function Message({ rung: { flight, from, to, hasLabel }, y, arrived }: MessageProps) {
   const lost = flight.arrivesAt === undefined;
-  const part = lost || !arrived ? 0.5 : 1;
+  const part = lost || !arrived ? unfinishedPart((y(flight.to) - y(flight.from)) / ROW) : 1;
   const x1 = LEFT + from * STEP + 12;
   const x2 = x1 + (to - from) * STEP * part;
   const y1 = y(flight.from);

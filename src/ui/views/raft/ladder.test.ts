@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { MessageKind } from '../../../api';
 import type { Flight } from '../../../host';
-import { electionsOf, ladderOf } from './ladder';
+import { electionsOf, ladderOf, unfinishedPart } from './ladder';
 
 let id = 0;
 const flight = (
@@ -33,4 +33,8 @@ test('elections are separated by the silence between them', () => {
     'node1 1 of 3 votes',
     'node2 2 of 3 votes',
   ]);
+});
+
+test("a lost message ends next to its recipient's line", () => {
+  expect([1, 2, -4].map((rows) => rows * unfinishedPart(rows))).toEqual([0.5, 1.5, -3.5]);
 });

@@ -68,3 +68,6 @@ export function electionsOf(votes: readonly Flight[], managers: number): readonl
     return { at, title: t`${formatList(counts)} of ${managers} votes`, flights };
   });
 }
+
+/** The drawn part of a message that hasn't arrived. Halfway across an even number of rows is another node's line. */
+export const unfinishedPart = (rows: number): number => 1 - 0.5 / Math.max(1, Math.abs(rows));
