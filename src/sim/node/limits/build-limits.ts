@@ -46,10 +46,11 @@ export function buildLimits(engine: Engine, question: BuildLimitsQuestion): read
       ? [{ lines: plan.lines ?? NO_LINES, text: plan.message, stops: true, verdict: 'mistake' }]
       : [];
   const texts: Texts = new Map(Object.entries(files));
+  const { allowed } = engine.core.kernel.placeholders;
   const stages: StageReader[] = [];
   for (const stage of plan) {
     const base = stage.base === undefined ? undefined : stages[stage.base];
-    stages.push(new StageReader(stage, base, texts, dockerfile.split('\n'), service));
+    stages.push(new StageReader(stage, base, texts, dockerfile.split('\n'), service, allowed));
   }
   stages.at(-1)?.readStart();
   const found = stages.flatMap((stage) => stage.found);
@@ -75,6 +76,7 @@ class StageReader {
     private readonly files: Texts,
     private readonly source: readonly string[],
     private readonly service: BuildLimitsQuestion['service'],
+    private readonly allowsPlaceholders: boolean,
   ) {
     this.programs = new Map(base?.programs);
     this.image = base ? base.image : stage.image;
@@ -92,13 +94,15 @@ class StageReader {
     for (const instruction of stage.instructions) this.read(instruction);
   }
 
-  private tell(lines: Lines, { text, stops, verdict }: ProgramLimit): void {
+  private tell(lines: Lines, limit: ProgramLimit): void {
+    const { text, verdict = limit.stops ? 'offer' : undefined } = limit;
+    const stops = limit.stops && !(verdict === 'offer' && this.allowsPlaceholders);
     const isEnd = this.isStarting && stops;
     this.found.push({
       lines,
       text: isEnd ? english`${text}, so the container exits immediately` : text,
       stops: stops && !this.isStarting,
-      verdict: verdict ?? (stops ? 'offer' : undefined),
+      verdict,
     });
   }
 
