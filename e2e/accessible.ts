@@ -8,9 +8,11 @@ import { expect, type Page } from '@playwright/test';
  */
 export async function accessible(page: Page, level: 'serious' | 'all' = 'serious'): Promise<void> {
   await settled(page);
+  // Loading axe takes longer than running it, so replace its source with an empty statement if the page has it.
+  const hasAxe = page.frames().length === 1 && (await page.evaluate(() => 'axe' in window));
   // Don't let axe open its extra page for cross-origin frames. There are none, and skipping it halves the run
   // time.
-  const { violations } = await new AxeBuilder({ page })
+  const { violations } = await new AxeBuilder({ page, ...(hasAxe && { axeSource: ';' }) })
     .exclude('.xterm')
     .setLegacyMode()
     .options({ resultTypes: ['violations'] })

@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { chooseFromMenu } from './menu';
+import { skipPreloading } from './preloading';
 import { openPage, shows, type } from './terminal';
+
+test.beforeEach(skipPreloading);
 
 const REPLAY = { timeout: 120_000 };
 const fragmentOf = (folder: string) =>

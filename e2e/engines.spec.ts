@@ -1,6 +1,9 @@
 /** The page starts with Docker 29, but a user's lab gets it only by asking. */
 import { test } from '@playwright/test';
+import { skipPreloading } from './preloading';
 import { openPage, type } from './terminal';
+
+test.beforeEach(skipPreloading);
 
 const PROBE = 'echo $(docker info -f {{.ServerVersion}}) $(date +%F)';
 

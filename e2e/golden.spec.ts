@@ -8,9 +8,12 @@ import { expectedOf, goldenPath, readGolden, runsOf } from '../src/testing/compa
 import { sample } from '../src/testing/sample';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
 import { replacementOf } from './first-edition';
+import { skipPreloading } from './preloading';
 import { front, openPage, prompt, shows, type } from './terminal';
 import { FULL_ONLY } from './thirds';
 import { chooseFromMenu } from './menu';
+
+test.beforeEach(skipPreloading);
 
 const REPLAY = { timeout: 180_000 };
 

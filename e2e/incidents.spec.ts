@@ -2,7 +2,10 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { mockBackend } from './mock-backend';
+import { skipPreloading } from './preloading';
 import { enter, openPage, prompt, shows } from './terminal';
+
+test.beforeEach(skipPreloading);
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -1,10 +1,13 @@
 /** Autosave tests: the page resumes its run no matter how the tab was closed. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
+import { skipPreloading } from './preloading';
 import { front, openPage, prompt, shows, type } from './terminal';
 import { FULL_ONLY } from './thirds';
 import { openView } from './views';
 import { chooseFromMenu } from './menu';
+
+test.beforeEach(skipPreloading);
 
 interface TabState {
   readonly drydock?: { readonly id: string };

@@ -2,7 +2,10 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { embed } from './cluster';
+import { skipPreloading } from './preloading';
 import { enter, openPage, prompt, shows } from './terminal';
+
+test.beforeEach(skipPreloading);
 
 const NOTICE = { name: 'Simulation notice' };
 const CREATE = 'docker create --device-read-bps /dev/sda:1mb --cpu-shares 512 alpine';

@@ -5,7 +5,10 @@
 import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../src/testing/own-labs';
 import { drop } from './folder-drop';
+import { skipPreloading } from './preloading';
 import { enter, openPage, prompt, shows, type } from './terminal';
+
+test.beforeEach(skipPreloading);
 
 const LAB = `---
 title: Data that stays

@@ -3,7 +3,10 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { chooseFromMenu } from './menu';
 import { mockBackend } from './mock-backend';
+import { skipPreloading } from './preloading';
 import { enter, openPage, prompt, shows, type } from './terminal';
+
+test.beforeEach(skipPreloading);
 
 const block = (kind: string, text: string) => `\`\`\`${kind}\n${text}\n\`\`\`\n`;
 const LAB = `---

@@ -4,8 +4,11 @@
  */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
+import { skipPreloading } from './preloading';
 import { openPage, prompt, shows, type } from './terminal';
 import { FULL_ONLY } from './thirds';
+
+test.beforeEach(skipPreloading);
 
 test('seeks back, branches, returns and shares the run', FULL_ONLY, async ({ page, context }) => {
   await openPage(page);

@@ -2,8 +2,11 @@
 import { expect, test } from '@playwright/test';
 import { ownLab } from '../src/testing/own-labs';
 import { replacementOf } from './first-edition';
+import { skipPreloading } from './preloading';
 import { openPage, type } from './terminal';
 import { FULL_ONLY } from './thirds';
+
+test.beforeEach(skipPreloading);
 
 const SEQUEL = ownLab('02-images-in-layers');
 

@@ -2,9 +2,12 @@
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { embed } from './cluster';
+import { skipPreloading } from './preloading';
 import { enter, openPage, prompt, shows, speed, type } from './terminal';
 import { inThird } from './thirds';
 import { openView } from './views';
+
+test.beforeEach(skipPreloading);
 
 /** A gzipped `docker save` archive of the image `dropped:1`, which has one layer with /etc/greeting. */
 const ARCHIVE =
