@@ -15,7 +15,7 @@ import {
   type ImageReference,
   type ReferenceReader,
 } from '../../../api';
-import { encodeUtf8 } from '../../../lib/base';
+import { encodeUtf8, oncePer } from '../../../lib/base';
 import {
   blobOf,
   chainIdOf,
@@ -65,10 +65,10 @@ export function packedBytes(image: Image): number {
   return layers + describingBytes(image);
 }
 
-function describingBytes(image: Image): number {
+const describingBytes = oncePer((image: Image): number => {
   const config = encodeUtf8(image.configText ?? configTextOf(image)).length;
   return config + encodeUtf8(manifestText(image)).length;
-}
+});
 
 export class ImageStore implements ReferenceReader {
   constructor(
