@@ -33,6 +33,41 @@ test('the first commands need no deferred code, and a failed download is reporte
   }
 });
 
+test('a lab in English stays within its download budgets, and loads no translation', async ({
+  page,
+}) => {
+  const site = await serveSlowly('dist', Infinity);
+  const paths = () => [...site.files.keys()].join('\n');
+  const bytes = () => [...site.files.values()].reduce((sum, file) => sum + file.length, 0);
+  // Hold back preloading until the first screen has been counted. The service worker is registered after it.
+  await page.addInitScript(() => {
+    const request = requestIdleCallback;
+    const counted = new Promise((resolve) => addEventListener('counted', resolve));
+    Object.assign(window, {
+      requestIdleCallback: (run: () => void) => void counted.then(() => request(run)),
+    });
+    navigator.serviceWorker.register = () => {
+      document.body.dataset['preloaded'] = '';
+      return Promise.reject(new Error('blocked by the test'));
+    };
+  });
+  try {
+    await page.goto(`${site.address}?lab=01-first-container`);
+    await prompt(page);
+    for (const late of ['deferred-code', 'PaletteList', 'Assumptions', 'addon-search'])
+      await expect.poll(paths).toContain(late);
+    for (let before = 0; before < bytes(); await page.waitForTimeout(1000)) before = bytes();
+    expect(bytes()).toBeLessThan(BUDGETS.firstLab);
+    await page.dispatchEvent('body', 'counted');
+    await page.locator('body[data-preloaded]').waitFor();
+    expect(paths()).toContain('RaftView');
+    expect(paths()).not.toContain('/lang.');
+    expect(bytes()).toBeLessThan(BUDGETS.preloaded);
+  } finally {
+    site.close();
+  }
+});
+
 test("?host=inline runs the workers' script on the page, and starts no worker", async ({
   page,
 }) => {

@@ -14,6 +14,10 @@ export const BUDGETS = {
   scripts: 775_000,
   /** Everything before the first prompt, including styles and fonts. */
   firstPrompt: 900_000,
+  /** Everything that the first lab loads in English for its first screen, including the deferred code. */
+  firstLab: 2_252_000,
+  /** The same, after the page has preloaded its other views. */
+  preloaded: 2_773_000,
   /** All files that the service worker caches after a first visit. */
   offline: 6_000_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */

@@ -25,6 +25,8 @@ export async function serveSlowly(folder: string, bitsPerSecond: number) {
   const site = {
     /** Bytes of response bodies sent so far. */
     sent: 0,
+    /** The gzipped files that were requested, by path. */
+    files: compressed as ReadonlyMap<string, Buffer>,
     /** Paths that get "not found". */
     withheld: undefined as RegExp | undefined,
   };

@@ -2,7 +2,8 @@
  * The `index.json` of a Katacoda or Killercoda scenario. People edit it by hand, so it is read as JSON5.
  * Untranslated: its messages are for lab authors.
  */
-import JSON5 from 'json5';
+// The package's browser bundle would add polyfills and a serializer to every lab's download.
+import parseJson5 from 'json5/lib/parse.js';
 import { fileNamed } from '../format/paths';
 import { LAB_FILE } from '../format/problems';
 
@@ -65,7 +66,7 @@ export function readIndex(files: ReadonlyMap<string, string>): Scenario | undefi
 function parse(text: string): unknown {
   if (text.includes('\0')) throw new Error(`${INDEX_FILE}, line 1: save this file as UTF-8`);
   try {
-    return JSON5.parse(text.replace(/\r\n?/g, '\n'));
+    return parseJson5(text.replace(/\r\n?/g, '\n'));
   } catch (error) {
     const { message, lineNumber, columnNumber } = error as SyntaxError & Record<string, number>;
     // The JSON5 library reports an error at a line break as column 0 of the next line.

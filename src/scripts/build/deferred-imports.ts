@@ -20,6 +20,9 @@ const STARTUP = {
   tags: ['$initial' as const],
   test: (id: string) => !/workers[\\/]\w+\.ts$/.test(id),
 };
+const DEFERRED_ROOT = /[\\/]sim[\\/]node[\\/]deferred-code\.ts$/;
+/** Includes the modules that on-demand parts use too, which would otherwise become many small files. */
+const DEFERRED = { name: 'deferred-code', test: DEFERRED_ROOT };
 
 const quotedPath = (...parts: string[]) => JSON.stringify(normalizePath(join(...parts)));
 
@@ -107,10 +110,9 @@ export function deferredImports(): Plugin {
       precomputed = all.filter(({ mark }) => mark === 'precomputed');
       values = await evaluate(precomputed);
     },
-    // Bundle all startup code into one file. Keep the entry point separate, so that no lazy chunk has to import
-    // it.
-    outputOptions: (options) => ({ ...options, codeSplitting: { groups: [STARTUP] } }),
-    load: { filter: { id: /\/sim\/node\/deferred-code\.ts$/ }, handler: () => moduleOf(deferred) },
+    // Bundle each stage into one file. Keep the entry point separate, so that no lazy chunk has to import it.
+    outputOptions: (options) => ({ ...options, codeSplitting: { groups: [STARTUP, DEFERRED] } }),
+    load: { filter: { id: DEFERRED_ROOT }, handler: () => moduleOf(deferred) },
     transform: {
       filter: { id: /\.ts$/, code: MARK },
       async handler(text, file) {

@@ -4,6 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
+import { laterGroups } from './later-chunks.ts';
 
 /** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
 export const SOON = ['src/ui/app/draw.tsx'];
@@ -61,7 +62,7 @@ export function firstChunks(): Plugin {
       strictExecutionOrder: true,
       codeSplitting: {
         includeDependenciesRecursively: false,
-        groups: [{ name: (id) => chunkOf.get(id), tags: ['$initial'] }],
+        groups: [{ name: (id) => chunkOf.get(id), tags: ['$initial'] }, ...laterGroups()],
       },
     }),
   };
