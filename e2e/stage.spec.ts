@@ -180,7 +180,7 @@ test(
 );
 
 /**
- * Plays a video in the page. Returns its width and the number of color values that differ between its first
+ * Opens a video in the page. Returns its width and the number of color values that differ between its first
  * and last frame.
  */
 async function watch(film: string): Promise<{ width: number; change: number }> {
@@ -194,8 +194,12 @@ async function watch(film: string): Promise<{ width: number; change: number }> {
     return context.getImageData(0, 0, 320, 200).data;
   };
   const first = picture();
-  video.playbackRate = 8;
-  await Promise.all([new Promise((resolve) => (video.onended = resolve)), video.play()]);
+  // Seek instead of playing, because a busy computer drops frames and can end on an early one.
+  video.currentTime = video.duration;
+  await Promise.all([
+    new Promise((resolve) => (video.onseeked = resolve)),
+    new Promise((resolve) => video.requestVideoFrameCallback(resolve)),
+  ]);
   const change = picture().filter((value, i) => Math.abs(value - first[i]!) > 24).length;
   return { width: video.videoWidth, change };
 }
