@@ -228,3 +228,18 @@ describe('when one update spans two commands', () => {
     expect(tell(line, 1, previous)).toMatch(story),
   );
 });
+
+describe('a request and a change on one line', () => {
+  test.each([
+    ['curl -s localhost && chaos partition node2', /^The connection.*reaches web \|.*node2/],
+    ['curl -s localhost && chaos crash node2', /^The connection.*reaches web \|.*node2/],
+    ['curl -s localhost && docker pause web', /^The connection.*reaches web \|.*paused/],
+    ['curl -s localhost && docker rm -f web', /^The connection.*reaches web \|.*remove/],
+    ['true && chaos partition node2 && curl -s localhost', /node2.*\| The connection/],
+    ['docker rm -f web && curl -s localhost', /remove.*\|.*refuse/],
+  ])('`%s` is told in order', (line, story) => {
+    const tell = watch(2);
+    tell('docker run -d --name web -p 80:80 nginx:1.25');
+    expect(tell(line)).toMatch(story);
+  });
+});

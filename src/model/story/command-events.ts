@@ -31,14 +31,19 @@ export function withCommandEvents(
   const seen = reported
     .map((one) => backdated(one, facts?.writes ?? []))
     .sort((a, b) => a.at - b.at);
+  const requests = facts ? [...requestEvents(facts)] : [];
   const own = [
     ...(facts?.writes.flatMap((write) => [...writeEvents(write, source, seen)]) ?? []),
     ...buildEvents(source),
     ...hangEvents(source),
-    ...(facts ? [...requestEvents(facts), ...copyUpEvents(source, facts)] : []),
+    ...(facts ? [...requests, ...copyUpEvents(source, facts)] : []),
   ];
+  const changes = [...(facts?.writes ?? []), ...(facts?.faults ?? [])];
   // The cluster's events are seen a little late. Giving both kinds the same time keeps causes before effects.
   const aligned = own.map((one) => {
+    // In `curl ... && docker stop ...`, nothing that the command changes can be a cause of the request.
+    if (requests.includes(one) && changes.length > 0 && changes.every(({ at }) => at > one.at))
+      return one;
     const next = seen.find(({ at }) => at >= one.at);
     return next && next.since < one.at && next.at - one.at < MAX_SHIFT_US
       ? { ...one, at: next.at }
