@@ -1,9 +1,18 @@
-/** The code that loads before the first commands answer (ARCHITECTURE.md#startup). */
+/** What the page downloads, and when (ARCHITECTURE.md#startup). */
 import { readFileSync, readdirSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
 import { BUDGETS } from '../src/testing/sizes';
 import { serveSlowly } from '../src/testing/slow-site';
 import { enter, front, openPage, prompt, shows, type } from './terminal';
+
+/** The size of the requested files, once a second has passed without a new one. */
+async function totalOf(files: ReadonlyMap<string, Buffer>): Promise<number> {
+  const count = files.size;
+  await sleep(1000);
+  if (files.size > count) return totalOf(files);
+  return [...files.values()].reduce((sum, file) => sum + file.length, 0);
+}
 
 test('the first commands need no deferred code, and a failed download is reported', async ({
   page,
@@ -38,7 +47,6 @@ test('a lab in English stays within its download budgets, and loads no translati
 }) => {
   const site = await serveSlowly('dist', Infinity);
   const paths = () => [...site.files.keys()].join('\n');
-  const bytes = () => [...site.files.values()].reduce((sum, file) => sum + file.length, 0);
   // Hold back preloading until the first screen has been counted. The service worker is registered after it.
   await page.addInitScript(() => {
     const request = requestIdleCallback;
@@ -53,20 +61,31 @@ test('a lab in English stays within its download budgets, and loads no translati
   });
   try {
     await page.goto(`${site.address}?lab=01-first-container`);
-    await prompt(page);
-    for (const late of ['deferred-code', 'PaletteList', 'Assumptions', 'addon-search'])
+    await page.getByRole('region', { name: 'Step', exact: true }).waitFor();
+    for (const late of ['deferred-code', 'PaletteList', 'Assumptions', 'addon-webgl'])
       await expect.poll(paths).toContain(late);
-    for (let before = 0; before < bytes(); await page.waitForTimeout(1000)) before = bytes();
-    expect(bytes()).toBeLessThan(BUDGETS.firstLab);
+    expect(await totalOf(site.files)).toBeLessThan(BUDGETS.firstLab);
     await page.dispatchEvent('body', 'counted');
     await page.locator('body[data-preloaded]').waitFor();
     expect(paths()).toContain('RaftView');
     expect(paths()).not.toContain('/lang.');
-    expect(bytes()).toBeLessThan(BUDGETS.preloaded);
+    expect(await totalOf(site.files)).toBeLessThan(BUDGETS.preloaded);
   } finally {
     site.close();
   }
 });
+
+for (const [option, budget] of Object.entries(BUDGETS.pages))
+  test(`?${option} stays within its download budget`, async ({ page }) => {
+    const site = await serveSlowly('dist', Infinity);
+    try {
+      await page.goto(`${site.address}?${option}`);
+      await page.locator('#root h1').first().waitFor();
+      expect(await totalOf(site.files)).toBeLessThan(budget);
+    } finally {
+      site.close();
+    }
+  });
 
 test("?host=inline runs the workers' script on the page, and starts no worker", async ({
   page,

@@ -11,7 +11,7 @@ export * from './format/problems';
 export * from './format/read-lab';
 export * from './format/wanted';
 export * from './library';
-export * from './import';
+export * from './import/scenario-file';
 export * from './needs';
 export { stepToResume } from './released-steps';
 export { SENTENCES } from '../sim/conditions';

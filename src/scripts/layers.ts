@@ -124,6 +124,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/course.ts',
   'src/labs/files/index.ts',
   'src/labs/gradebook/index.ts',
+  'src/labs/import/index.ts',
   'src/labs/markdown.ts',
   'src/labs/real-limits.ts',
   'src/labs/released-steps.ts',

@@ -18,6 +18,8 @@ export const BUDGETS = {
   firstLab: 2_252_000,
   /** The same, after the page has preloaded its other views. */
   preloaded: 2_773_000,
+  /** Everything that each page without a cluster loads in English, by its URL option. */
+  pages: { demos: 568_000, teach: 708_000, stack: 718_000 },
   /** All files that the service worker caches after a first visit. */
   offline: 6_000_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */

@@ -1,6 +1,6 @@
 /**
  * Importers that convert labs from other formats to ours, so that they can be read, fixed, linked and
- * verified like any other lab.
+ * verified like any other lab. A separate entry point, because built-in labs don't need them.
  */
 import { importKatacoda } from './katacoda';
 import type { Imported } from './lab-text';
@@ -8,7 +8,7 @@ import { plainPages } from './limits';
 import { importPlayWithDocker, isPost } from './posts';
 import { importSlides, isChapter } from './slides';
 
-export { INDEX_FILE, isScenarioIndex } from './katacoda-index';
+export { INDEX_FILE, isScenarioIndex } from './scenario-file';
 export type { Imported };
 
 /**

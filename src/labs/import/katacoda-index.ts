@@ -2,12 +2,11 @@
  * The `index.json` of a Katacoda or Killercoda scenario. People edit it by hand, so it is read as JSON5.
  * Untranslated: its messages are for lab authors.
  */
-// The package's browser bundle would add polyfills and a serializer to every lab's download.
+// The package's browser bundle would add polyfills and a serializer.
 import parseJson5 from 'json5/lib/parse.js';
 import { fileNamed } from '../format/paths';
 import { LAB_FILE } from '../format/problems';
-
-export const INDEX_FILE = 'index.json';
+import { INDEX_FILE } from './scenario-file';
 
 const PAGE_FIELDS = [
   'title',
@@ -40,12 +39,6 @@ interface Scenario {
   readonly environment: { readonly uilayout?: string; readonly uieditorpath?: string };
   readonly backend: { readonly imageid?: string };
 }
-
-/**
- * Distinguishes a scenario's index, even a malformed one, from other files with that name, such as a course
- * index.
- */
-export const isScenarioIndex = (text: string): boolean => /\bdetails["']?\s*:|"details"/.test(text);
 
 /**
  * Reads a scenario's index; returns undefined if the files are not a scenario. Throws an error with a

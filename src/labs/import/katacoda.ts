@@ -6,7 +6,8 @@
 import { absolute, fileNamed } from '../format/paths';
 import { folderAfter } from './folders';
 import { takeAssets } from './katacoda-assets';
-import { INDEX_FILE, readIndex, type Page } from './katacoda-index';
+import { readIndex, type Page } from './katacoda-index';
+import { INDEX_FILE } from './scenario-file';
 import { PAIRS, takeMachine } from './katacoda-machine';
 import { takeMarkdown } from './katacoda-marks';
 import { LabText, type Imported } from './lab-text';

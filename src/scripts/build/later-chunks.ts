@@ -29,11 +29,11 @@ const CHUNKS: Record<string, Record<string, string>> = {
     'cluster/gossip': 'predictions',
   },
   'guide-parts': {
-    'ui/guide': 'EarlierBuild FreePlay PictureAnswer Preparation RealLimit Visit',
+    'ui/guide': 'EarlierBuild PictureAnswer RealLimit Visit',
     'ui/guide/challenge': 'Score solution-count',
     'ui/guide/incident': 'IncidentLine StatusBoard',
     'ui/views': 'pick pick.css',
-    labs: 'clear-nodes real-limits',
+    labs: 'real-limits',
   },
   'next-labs': {
     'ui/guide': 'ExperimentCard Finished ReviewLink next-lab',
@@ -41,8 +41,7 @@ const CHUNKS: Record<string, Record<string, string>> = {
   },
   services: { 'ui/views/services': 'Loop Services WhyPending remedy' },
   'own-labs': {
-    'ui/guide/workshop':
-      'Collection Elsewhere Lacks collection.css fetch-file fetch-lab foreign lab-files read-text site-labs',
+    'ui/guide/workshop': 'Collection Lacks collection.css fetch-lab lab-files read-text site-labs',
   },
   'run-links': { 'ui/state/run': 'moment read-run run-link', 'ui/sharing': 'open-run' },
   'class-records': {

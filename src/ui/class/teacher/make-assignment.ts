@@ -17,14 +17,7 @@ import {
 } from '../../../labs/class';
 import type { Assignment, FileList, Variation } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
-import {
-  builtInFiles,
-  importLab,
-  LAB_FILE,
-  parseLab,
-  readDemo,
-  type LabFiles,
-} from '../../../labs/texts';
+import { builtInFiles, LAB_FILE, parseLab, readDemo, type LabFiles } from '../../../labs/texts';
 import { verifyLab } from '../../../labs/writing';
 import { readRun } from '../../state/run/read-run';
 
@@ -68,7 +61,9 @@ export async function pickOwn(file: File): Promise<PickedLab[]> {
     ? labFolders(unpackTexts(file.name, new Uint8Array(await file.arrayBuffer())))
     : new Map([['', new Map([[file.name, await readTextFile(file)]])]]);
   if (found.size === 0) throw new Error(t`${file.name} contains no lab`);
-  return [...found].map(([folder, files]) => pickedExternal(file.name + folder, files));
+  return Promise.all(
+    [...found].map(([folder, files]) => pickedExternal(file.name + folder, files)),
+  );
 }
 
 export async function pickHosted(url: string): Promise<PickedLab> {
@@ -77,7 +72,8 @@ export async function pickHosted(url: string): Promise<PickedLab> {
   return pickedExternal(url, found);
 }
 
-function pickedExternal(key: string, files: LabFiles): PickedLab {
+async function pickedExternal(key: string, files: LabFiles): Promise<PickedLab> {
+  const { importLab } = await import('../../../labs/import');
   const names = [...files.keys()];
   const main = names.find((name) => name.toLowerCase() === LAB_FILE) ?? names[0]!;
   const imported = importLab(files);

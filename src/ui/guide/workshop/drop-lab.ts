@@ -2,15 +2,10 @@
  * Opens a lab dropped onto the page as a file or folder. The lab goes into the URL, so it survives a reload and
  * can be shared.
  */
+import { importLab } from '../../../labs/import';
 import { refuseWrongTranslations } from '../../../labs/translation/review';
 import { t } from '../../../i18n';
-import {
-  CATALOGUE_FILE,
-  importLab,
-  INDEX_FILE,
-  LAB_FILE,
-  type LabFiles,
-} from '../../../labs/texts';
+import { CATALOGUE_FILE, INDEX_FILE, LAB_FILE, type LabFiles } from '../../../labs/texts';
 import { packedLabs } from './packed-labs';
 import { isPacked } from './unpack';
 import { linkOf } from './lab-files';

@@ -3,7 +3,6 @@ import { english, LANGUAGES } from '../../../i18n';
 import { readTextFile } from '../../../labs/files';
 import {
   CATALOGUE_FILE,
-  importLab,
   INDEX_FILE,
   isScenarioIndex,
   LAB_FILE,
@@ -85,6 +84,7 @@ async function fetchZip(address: URL): Promise<LabFiles> {
 async function fetchScenario(index: URL, text: string): Promise<LabFiles> {
   const files = new Map([[INDEX_FILE, text]]);
   const beside = new Wanted(files);
+  const { importLab } = await import('../../../labs/import');
   importLab(beside);
   for (const name of beside.wanted) {
     const own = await fetchText(new URL(name, index), true);

@@ -2,19 +2,14 @@
  * External labs, read from a link or fetched from a URL. They are untrusted text: fetched without cookies, shown
  * without images or links, and stored only as part of a run.
  */
+import { importLab } from '../../../labs/import';
 import { language } from '../../../i18n';
 import { create } from 'zustand';
 import { DEFAULT_RELEASES, OLDEST, releaseOf } from '../../../api/versions';
 import type { Demo } from '../../../host';
 import type { Lab } from '../../../labs';
 import { TERMS_FILE, termsIn, withTerms } from '../../../labs/class/terms';
-import {
-  importLab,
-  LAB_FILE,
-  type LabCollection,
-  type LabFiles,
-  translationIn,
-} from '../../../labs/texts';
+import { LAB_FILE, type LabCollection, type LabFiles, translationIn } from '../../../labs/texts';
 import { currentMode, REAL_START_TIME } from '../../state/cluster';
 import { applyNotice } from '../../state/cluster-store';
 import { setDesk, usePage } from '../../state/page-store';

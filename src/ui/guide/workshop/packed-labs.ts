@@ -1,5 +1,6 @@
 /** Detection of labs in a zip file or a git bundle, which may as well hold a library with a CHANGELOG.md. */
-import { importLab, readLab, type LabFiles } from '../../../labs/texts';
+import { importLab } from '../../../labs/import';
+import { readLab, type LabFiles } from '../../../labs/texts';
 import { labFolders, unpackTexts } from './unpack';
 
 const MARKDOWN = /\.(md|markdown)$/i;
