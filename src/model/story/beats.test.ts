@@ -237,7 +237,7 @@ describe('a request and a change on one line', () => {
     ['curl -s localhost && docker rm -f web', /^The connection.*reaches web \|.*remove/],
     ['true && chaos partition node2 && curl -s localhost', /node2.*\| The connection/],
     ['docker rm -f web && curl -s localhost', /remove.*\|.*refuse/],
-  ])('`%s` is told in order', (line, story) => {
+  ])('the events of `%s` are listed in order', (line, story) => {
     const tell = watch(2);
     tell('docker run -d --name web -p 80:80 nginx:1.25');
     expect(tell(line)).toMatch(story);

@@ -110,7 +110,8 @@ export function deferredImports(): Plugin {
       precomputed = all.filter(({ mark }) => mark === 'precomputed');
       values = await evaluate(precomputed);
     },
-    // Bundle each stage into one file. Keep the entry point separate, so that no lazy chunk has to import it.
+    // Bundle the startup code and the deferred code into one file each. Keep the entry point separate, so that
+    // no lazy chunk has to import it.
     outputOptions: (options) => ({ ...options, codeSplitting: { groups: [STARTUP, DEFERRED] } }),
     load: { filter: { id: DEFERRED_ROOT }, handler: () => moduleOf(deferred) },
     transform: {

@@ -1,6 +1,6 @@
 /**
  * Merges small lazy modules that are used together. In a file of its own, such a module compresses badly, and its
- * import statements can outweigh its code. Whoever loads one module of a chunk also downloads everything that the
+ * import statements can outweigh its code. Loading one module of a chunk also downloads everything that the
  * others import, so don't add a module with a large dependency of its own.
  */
 import { existsSync } from 'node:fs';
