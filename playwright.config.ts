@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
-import { FRESH_CLONES, FULL_ONLY, THIRDS } from './e2e/thirds';
+import { FRESH_CLONES, FULL_ONLY, THIRDS } from './e2e/helpers/thirds';
 import { isFull, sample } from './src/testing/sample';
 
 const executablePath = process.env['DRYDOCK_BROWSER'];

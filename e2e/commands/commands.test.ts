@@ -8,7 +8,7 @@ import { root } from '../../src/scripts/install.mjs';
 import { BENCHMARKS } from '../../src/testing/bench/names';
 import { FUZZERS } from '../../src/testing/fuzz/fuzzers';
 import { sample } from '../../src/testing/sample';
-import { Program } from '../program';
+import { Program } from '../helpers/program';
 
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
 const DRYDOCK = 'node src/bin/command.js';

@@ -6,7 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { WebSocket } from 'ws';
 import { cellOf, partsOf, readAssignment, STUDENT_PATH, StudentLink } from '../../src/labs/class';
 import type { Assignment, OpenSocket, Status, SubmittedPart } from '../../src/labs/class';
-import { Program } from '../program';
+import { Program } from '../helpers/program';
 
 const LAB = 'Volumes and bind mounts: keep your data';
 const STEPS = 5;

@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { test, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
-import { chooseFromMenu } from '../menu';
-import { SCENES, run } from '../scenes';
-import { enter } from '../terminal';
+import { chooseFromMenu } from '../helpers/menu';
+import { SCENES, run } from '../helpers/scenes';
+import { enter } from '../helpers/terminal';
 import { picturesOfClass } from './class';
-import { openView, type VIEWS } from '../views';
+import { openView, type VIEWS } from '../helpers/views';
 
 const FOLDER = new URL('../../docs/pictures/', import.meta.url);
 /** The number of colors in a screenshot. A limited palette makes the files several times smaller. */

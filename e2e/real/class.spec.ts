@@ -4,7 +4,7 @@
  */
 import { expect, test } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
-import { openPage, type } from '../terminal';
+import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
 
 test('a teacher and a member', async ({ browser, page }) => {

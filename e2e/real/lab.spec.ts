@@ -3,10 +3,10 @@
  * other things that a user can do with a real cluster.
  */
 import { expect, test, type Page } from '@playwright/test';
-import { openPage, type } from '../terminal';
+import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
 import { play, playSequel } from './play';
-import { openView } from '../views';
+import { openView } from '../helpers/views';
 
 test('the Swarm lab on real engines', async ({ page }) => {
   await openPage(page, joinLink());

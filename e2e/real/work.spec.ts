@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { openPage, type } from '../terminal';
+import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
 
 test('an image of 70 MB is saved with the files, and dropped onto the page', async ({ page }) => {

@@ -3,8 +3,8 @@ import { chromium } from '@playwright/test';
 import { root } from '../../src/scripts/install.mjs';
 import { findBrowser } from '../../src/testing/find-browser';
 import { parseCommandLine } from '../../src/testing/usage';
-import { Program } from '../program';
-import { openPage, type } from '../terminal';
+import { Program } from '../helpers/program';
+import { openPage, type } from '../helpers/terminal';
 
 parseCommandLine(
   `Usage:  npm run test:start

@@ -1,6 +1,6 @@
 /**
- * The download sizes of a built site, in gzipped bytes, and their budgets. e2e/startup.spec.ts counts what a
- * browser really downloads, and e2e/installed.spec.ts measures the package.
+ * The download sizes of a built site, in gzipped bytes, and their budgets. e2e/workspace/startup.spec.ts counts what a
+ * browser really downloads, and e2e/install/installed.spec.ts measures the package.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

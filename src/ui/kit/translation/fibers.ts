@@ -1,5 +1,5 @@
 /**
- * React's own record of the DOM, its fiber tree. React has no public API for it; e2e/translated.spec.ts fails if
+ * React's own record of the DOM, its fiber tree. React has no public API for it; e2e/languages/translated.spec.ts fails if
  * these internals change.
  */
 export interface Fiber {

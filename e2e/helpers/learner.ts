@@ -1,0 +1,366 @@
+/** A simulated learner who works through a lab in the page, following the lab's text and solution. */
+import { setTimeout } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { cardsOf } from '../../src/labs/cards';
+import { isSameCommand } from '../../src/labs/command-attempts';
+import {
+  fileOf,
+  type Lab,
+  type LabCommand,
+  type LabFile,
+  type LabPart,
+  type LabQuestion,
+  type LabShell,
+  type LabStep,
+  type SolutionLine,
+} from '../../src/labs/lab';
+import { labAddress } from '../../src/testing/own-labs';
+import { expectGoalsInView } from './goals';
+import { HighlightWatch } from './highlights';
+import { enter, fillEditor, openPage, prompt, rows } from './terminal';
+
+export type Hands = 'clicking' | 'typing';
+
+/** Timeout in virtual seconds, the same as in `drydock labs`. */
+const PATIENCE = 90;
+/** Polling delays to try before switching the simulation to max speed. Most commands finish within them. */
+const GRACE_MS = [0, 50, 150];
+/** Matches any shell prompt, including one inside a container. */
+const ANY_PROMPT = /[#$] ?$/;
+const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
+
+/** Whether this part of a step's text shows this line of its solution. */
+function isShownAs(line: SolutionLine, part: LabPart): boolean {
+  if (line.kind === 'write') return part.kind === 'file' && part.file.path === line.path;
+  if (part.kind !== 'command') return false;
+  const { node, text } = part.command;
+  if (line.kind === 'chaos') return isSameCommand(text, `chaos ${line.line}`);
+  return (
+    line.kind === 'command' && line.command.node === node && isSameCommand(line.command.text, text)
+  );
+}
+
+/** The part to read up to for a line that the text doesn't show: the next task, with the predictions about it. */
+function taskAfter({ parts }: LabStep, read: number): number {
+  const command = parts.findIndex(({ kind }, i) => i > read && kind === 'command');
+  const before = command < 0 ? parts : parts.slice(0, command);
+  return Math.max(
+    read,
+    before.findLastIndex(({ kind }) => kind === 'task' || kind === 'prediction'),
+  );
+}
+
+export class Learner {
+  private readonly guide: Locator;
+  private speed = '1×';
+  /** The simulation speed to use when the test isn't waiting for anything. */
+  private cruise = '1×';
+
+  constructor(
+    private readonly page: Page,
+    private readonly hands: Hands,
+  ) {
+    // The element isn't located by ARIA role, because computing roles for the whole page on every poll would
+    // take most of a lab's run time.
+    this.guide = page.locator('.guide-body');
+  }
+
+  async open(lab: Lab): Promise<void> {
+    await openPage(this.page, labAddress(lab));
+    await prompt(this.page);
+  }
+
+  /**
+   * Completes one lab step and clicks "Next step", which appears only when everything is done. If `screenshot` is
+   * a path, saves a picture of the completed step there.
+   */
+  async doStep(step: LabStep, screenshot?: string): Promise<void> {
+    const { guide, page } = this;
+    await expect(guide.locator('h1')).toHaveText(step.title.trim());
+    // A lab without time controls hides its clock at 1x, so run it at 10x. Such a lab has one node, which
+    // uses little CPU when idle.
+    if ((await page.locator('.bar-clock').count()) === 0) this.cruise = '10×';
+    await this.pace(this.cruise);
+    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
+      timeout: 120_000,
+    });
+    await expect(guide.locator('[role="alert"]')).toBeHidden();
+    const open = page.locator('.check:not([data-state="done"])');
+    if (step.checks.length > 0) await expect(open).not.toHaveCount(0);
+    const highlights = new HighlightWatch(page, step);
+    await highlights.lookAtStart();
+    let read = -1;
+    const readTo = async (last: number) => {
+      while (read < last) await this.readPart(step, ++read, highlights);
+    };
+    for (const line of step.solution) {
+      const at = step.parts.findIndex((part, i) => i > read && isShownAs(line, part));
+      if (['command', 'write', 'chaos'].includes(line.kind))
+        await readTo(at < 0 ? taskAfter(step, read) : at);
+      await this.follow(step, line, step.parts[at]);
+      if (line.kind === 'command' && step.parts.some(({ kind }) => kind === 'prediction'))
+        await this.expectOnTrack(step);
+    }
+    await this.hurryUntil(() => open.allTextContents(), []);
+    await readTo(step.parts.length - 1);
+    await this.awaitVerdicts(step);
+    await highlights.expectAtEnd();
+    if (screenshot !== undefined) await this.photograph(screenshot);
+    await page
+      .locator('.guide-next:not([aria-disabled="true"])', { hasText: 'Next step' })
+      .dispatchEvent('click');
+  }
+
+  /** Answers a part if it is a question. If it starts a card, first waits for that card and checks the screen. */
+  private async readPart(step: LabStep, at: number, highlights: HighlightWatch): Promise<void> {
+    const card = cardsOf(step).findIndex(([first]) => first === at);
+    if (card >= 0) {
+      const isOpen = async () => (await this.guide.locator('.step-card').count()) > card;
+      await this.hurryUntil(isOpen, true);
+      const place = `card ${card + 1} of "${step.title}"`;
+      await expectGoalsInView(this.page, place);
+      await highlights.expectDrawnInView(place);
+    }
+    if ('question' in step.parts[at]!) await this.answer(step, at);
+  }
+
+  /**
+   * Asserts that the lab guide marks no prediction as off track, since this learner follows the instructions.
+   */
+  private async expectOnTrack({ title }: LabStep): Promise<void> {
+    const troubles = await this.guide.locator('.guide-trouble').allTextContents();
+    expect.soft(troubles, `false assumptions in "${title}"`).toEqual([]);
+    const blamed = await this.guide.locator('[data-verdict="off-track"] legend').allTextContents();
+    expect.soft(blamed, `predictions that are off track in "${title}"`).toEqual([]);
+  }
+
+  /** Expects every prediction to be judged right. A failure doesn't stop the test. */
+  private async awaitVerdicts({ title, parts }: LabStep): Promise<void> {
+    if (!parts.some(({ kind }) => kind === 'prediction')) return;
+    await this.hurryUntil(
+      () => this.guide.locator('[data-verdict="waiting"], [data-verdict="early"]').count(),
+      0,
+    );
+    await expect
+      .soft(
+        this.guide.locator(
+          '.question:not([data-verdict="right"], :has(.question-objects [data-mark="right"])) .question-status',
+        ),
+        `verdicts in "${title}"`,
+      )
+      .toHaveText([], { timeout: 2000 });
+  }
+
+  /**
+   * Takes a screenshot at 1x speed, because at other speeds the page shows time controls that the lab may not
+   * offer.
+   */
+  private async photograph(path: string): Promise<void> {
+    await this.pace('1×');
+    await this.page.screenshot({ path });
+  }
+
+  private async follow(step: LabStep, line: SolutionLine, part?: LabPart): Promise<void> {
+    const shown = part?.kind === 'command' ? part.command : undefined;
+    if (line.kind === 'command') await this.command(line.command, line.typed !== 'moment', shown);
+    else if (shown) await this.command(shown, true);
+    else if (line.kind === 'chaos') await this.chaos(line.line);
+    else if (line.kind === 'write') await this.write(fileOf(step, line)!);
+    else if (line.kind === 'pause') await this.letPass(line.seconds);
+    else if (line.kind === 'wait') await this.waitFor(step, line.check.sentence);
+    else if (line.kind === 'keys') {
+      await this.goTo(line);
+      for (const key of line.keys) await this.page.keyboard.insertText(key);
+      await this.letPass(1);
+    }
+  }
+
+  private async command(command: LabCommand, hasEnd: boolean, shown = command): Promise<void> {
+    const { page } = this;
+    const block = await this.blockOf(shown);
+    await this.goTo(command);
+    let before = await this.settled('');
+    // Two commands can leave the same text on a phone's three rows, so separate them with an empty line.
+    if (page.viewportSize()!.width <= 720) {
+      await page.keyboard.press('Enter');
+      before = await this.settled(before);
+    }
+    if (this.hands === 'clicking' && !shown.byHand)
+      await block.locator('.command-run:enabled').dispatchEvent('click');
+    else
+      for (const line of (await this.asShown(command, block)).split('\n')) await enter(page, line);
+    await (hasEnd ? this.settled(before) : this.letPass(1));
+  }
+
+  private async goTo({ node, slot = 0 }: LabShell): Promise<void> {
+    const { page } = this;
+    const name = `${node}, terminal${slot > 0 ? ` ${slot + 1}` : ''}`;
+    const screen = page.locator(`.terminal-screen[aria-label="${name}"]`);
+    if ((await screen.count()) === 0) {
+      const tabs = page.locator('.terminal-tab', { hasText: new RegExp(`^${node}\\b`) });
+      await tabs.first().click();
+      while ((await tabs.count()) <= slot)
+        await page.locator(`[aria-label="New terminal on ${node}"]`).click();
+      await tabs.nth(slot).click();
+    }
+    await screen.locator('.xterm-helper-textarea').focus();
+  }
+
+  /** Finds the command's code block in the step's text or, if it isn't there, in the solution. */
+  private async blockOf({ node, text }: LabCommand): Promise<Locator> {
+    const words = text.replace(/[.*+?^$()|[\]\\]|\{(?!\w+-token)/g, '\\$&');
+    const shown = new RegExp(`^${words.replace(/\{\w+-token\}/g, '(join token ?|SWMTKN\\S+)')}$`);
+    const block = this.guide
+      .locator('.command')
+      .filter({ has: this.page.locator('code', { hasText: shown }) })
+      .filter({ has: this.page.locator('.command-where', { hasText: node }) })
+      .last();
+    if ((await block.count()) === 0) await this.askForSolution();
+    await this.expand(block);
+    await expect(block, `${node}$ ${text}`).toBeVisible();
+    return block;
+  }
+
+  /** Opens the finished card that holds a block, to use the block again. */
+  private async expand(block: Locator): Promise<void> {
+    if (await block.isVisible()) return;
+    await block.locator('..').locator('> .step-card-line').click();
+  }
+
+  private async askForSolution(): Promise<void> {
+    const first = this.page.locator('.step-actions button', { hasText: /^Hint$/ });
+    if ((await first.count()) > 0) await first.click();
+    const more = this.guide.locator('.guide-hints > button');
+    while ((await more.count()) > 0) await more.click();
+  }
+
+  /** Returns the command as the guide shows it, with the actual tokens filled in. */
+  private async asShown({ text }: LabCommand, block: Locator): Promise<string> {
+    if (!text.includes('-token}')) return text;
+    await expect(block).toContainText(TOKEN);
+    return (await block.locator('code').textContent())!;
+  }
+
+  private chaos(line: string): Promise<void> {
+    return this.command({ node: 'node1', text: `chaos ${line}` }, true);
+  }
+
+  private async write({ node, path, text }: LabFile): Promise<void> {
+    if (this.hands === 'typing') {
+      await this.goTo({ node });
+      await this.settled('');
+      await enter(this.page, `edit ${path}`);
+      return fillEditor(this.page, text);
+    }
+    const name = path.replace(/^\/root\//, '');
+    const block = this.guide
+      .locator('.lab-file')
+      .filter({ has: this.page.locator('figcaption').getByText(name, { exact: true }) })
+      .first();
+    await this.expand(block);
+    await block.getByRole('button', { name: /Write it for me|Written/ }).click();
+    await expect(block).toContainText('Written');
+  }
+
+  /** Waits for a check to pass. If the step doesn't have that check, waits for a fixed time instead. */
+  private async waitFor({ checks }: LabStep, sentence: string): Promise<void> {
+    const at = checks.findIndex((check) => check.sentence.split(' while ')[0] === sentence);
+    if (at < 0) return this.letPass(PATIENCE / 2);
+    const line = this.page.locator('.check').nth(at);
+    await this.hurryUntil(() => line.getAttribute('data-state'), 'done');
+  }
+
+  /** Answers the question at this index among the step's parts. */
+  private async answer({ parts }: LabStep, at: number): Promise<void> {
+    const questions = parts
+      .slice(0, at + 1)
+      .flatMap((part) => ('question' in part ? part.question : []));
+    const question = questions.at(-1)!;
+    const form = this.guide.locator('.question').nth(questions.length - 1);
+    const inputs = form.locator('input');
+    for (const [i, { isRight }] of question.choices.entries())
+      if (isRight) await inputs.nth(i).dispatchEvent('click');
+    // Only the run knows the right object, so any will do.
+    if (question.click) await inputs.last().dispatchEvent('click');
+    else if (question.choices.length === 0) await inputs.fill(await this.findOut(question));
+    await form.locator('[type="submit"]:enabled').dispatchEvent('click');
+    await expect(form.locator('fieldset')).toHaveAttribute('disabled');
+  }
+
+  /** Looks up the answer in a second terminal, because the first may be inside a container. */
+  private async findOut({ answers, asks }: LabQuestion): Promise<string> {
+    if (!asks) return answers[0]!;
+    await this.goTo(asks);
+    await this.page.getByRole('button', { name: `New terminal on ${asks.node}` }).click();
+    await expect(this.page.getByRole('tabpanel', { name: /terminal 2$/ })).toBeVisible();
+    await prompt(this.page);
+    const before = await rows(this.page);
+    await enter(this.page, asks.text);
+    await this.settled(before);
+    const told = (await rows(this.page)).split('\n').at(-2)!;
+    await this.page.locator('.terminal-end').click();
+    return told;
+  }
+
+  /**
+   * Waits until the terminal's text has changed and ends in a prompt. A terminal full of identical lines
+   * never changes, so after a timeout the prompt alone is enough.
+   */
+  private async settled(before: string): Promise<string> {
+    let end: number | undefined;
+    let now = '';
+    const isLate = async () => {
+      const seconds = await this.seconds();
+      return seconds > (end ??= seconds + PATIENCE);
+    };
+    const isSettled = async () => {
+      now = await rows(this.page);
+      const isThere = ANY_PROMPT.test(now) && (now !== before || (await isLate()));
+      return isThere ? 'a prompt' : now;
+    };
+    await this.hurryUntil(isSettled, 'a prompt');
+    return now;
+  }
+
+  private async letPass(seconds: number): Promise<void> {
+    const end = (await this.seconds()) + seconds;
+    // At max speed the clock jumps from event to event, and stops when there are none.
+    await this.hurryUntil(async () => (await this.seconds()) > end, true, '10×');
+  }
+
+  /** Runs the simulation at max speed only while waiting. At other times, that would just waste CPU. */
+  private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
+    for (const ms of GRACE_MS) {
+      await setTimeout(ms);
+      if (isDeepStrictEqual(await look(), wanted)) return;
+    }
+    await this.pace(speed);
+    await expect
+      .poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] })
+      .toEqual(wanted);
+    await this.pace(this.cruise);
+  }
+
+  /** Sets the simulation speed, using the command palette if the lab hides the time controls. */
+  private async pace(speed: string): Promise<void> {
+    if (speed === this.speed) return;
+    const { page } = this;
+    const button = page.locator('.bar-speed');
+    if (this.speed === '1×' && (await button.count()) === 0) {
+      await page.locator('.bar-search').dispatchEvent('click');
+      await page.locator('[cmdk-input]').fill(`Speed ${speed}`);
+      await page.locator('[cmdk-item]', { hasText: `Speed ${speed}` }).dispatchEvent('click');
+    } else {
+      await button.dispatchEvent('click');
+      const item = page.locator('.popup-menu button', { hasText: new RegExp(`^${speed}`) });
+      await item.dispatchEvent('click');
+    }
+    this.speed = speed;
+  }
+
+  private async seconds(): Promise<number> {
+    const clock = (await this.page.locator('.bar-clock').textContent()) ?? '';
+    return clock.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * Installation tests: Drydock is installed from a tarball and from a git URL, and started in a fresh clone.
+ * Each one forms a swarm in the page, and opens the teacher's guide with the network off.
+ */
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test, type Page } from '@playwright/test';
+import { nameOfCommit } from '../../src/scripts/machines/name';
+import { goldenPath } from '../../src/testing/compatibility/golden';
+import { BUDGETS } from '../../src/testing/sizes';
+import { Installed, ROOT } from '../helpers/installed';
+import { openTeachersGuide } from '../helpers/manual';
+import type { Program } from '../helpers/program';
+import { openPage, type } from '../helpers/terminal';
+import { FULL_ONLY, inThird } from '../helpers/thirds';
+
+const DRYDOCK = 'npm exec --no -- drydock';
+const TEST = `import { startSwarm } from 'drydock-swarm';
+  const swarm = await startSwarm({ nodes: 1, managers: 1, speed: 0 });
+  console.log((await swarm.exec("docker node ls --format '{{.Hostname}}'")).stdout);
+  await swarm.stop();`;
+
+// The timeout covers npm cloning, installing and building.
+test.describe.configure({ timeout: 1_200_000 });
+test.use({ serviceWorkers: 'allow' });
+
+let installed: Installed;
+test.beforeEach(() => {
+  installed = new Installed();
+});
+test.afterEach(() => installed.remove());
+
+async function formsSwarm(page: Page, server: Program): Promise<void> {
+  const [, address] = await server.prints(/ready at (http:\S+)/);
+  await openPage(page, `${address}?nodes=3`);
+  await type(page, 'node1', 'docker swarm init', 'Swarm initialized');
+  await type(page, 'node1', 'docker node ls', 'Leader');
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await server.interrupt();
+  await (await openTeachersGuide(page)).close();
+  await page.close();
+}
+
+async function works(page: Page): Promise<void> {
+  await formsSwarm(page, installed.start(`${DRYDOCK} --port 0 --no-open`));
+  expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
+}
+
+test('installed from a tarball, it forms a swarm', inThird(2), async ({ page }) => {
+  installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
+  await works(page);
+});
+
+test('the installed package runs what earlier releases ran', FULL_ONLY, async () => {
+  const tarball = installed.pack(ROOT, '--ignore-scripts');
+  expect(statSync(tarball).size).toBeLessThan(BUDGETS.package);
+  installed.installTarball(tarball);
+  for (const [release, labCount] of Object.entries({ '332bc3f9': 2, '7d17cb3f': 3 })) {
+    installed.copy(goldenPath(release, 'program.test.mjs'), `${release}.test.mjs`);
+    const report = installed.node('--test', '--test-reporter=tap', `${release}.test.mjs`);
+    expect(report).toContain('# pass 3\n# fail 0');
+
+    installed.copy(goldenPath(release, 'own-lab'), release);
+    const labs = installed.start(`${DRYDOCK} labs ${release}`);
+    expect(await labs.ended, labs.output).toBe(0);
+    expect(labs.output).toMatch(new RegExp(`\\n${labCount} proved, 0 failed\\n$`));
+  }
+});
+
+// Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
+
+test('installed from a git URL, it forms a swarm', { tag: '@git-url' }, async ({ page }) => {
+  installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
+  await works(page);
+});
+
+test('npm pack works in a fresh clone', { tag: '@npm-pack' }, async ({ page }) => {
+  installed.installTarball(installed.pack(installed.clone()));
+  await works(page);
+});
+
+test('npm start works in a fresh clone', { tag: '@npm-start' }, async ({ page }) => {
+  await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
+});
+
+test('the last commit can be archived as a release', { tag: '@gen-release' }, async () => {
+  const clone = installed.clone();
+  const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
+  expect(await keep.ended, keep.output).toBe(0);
+  const archive = `src/scripts/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
+  expect(existsSync(join(clone, archive))).toBe(true);
+});

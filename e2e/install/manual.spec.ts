@@ -1,0 +1,45 @@
+/** Browser tests for the manual in the site. written-site.spec.ts covers the single-file page's manual. */
+import { expect, test } from '@playwright/test';
+import { accessible } from '../helpers/accessible';
+import { findsSection, openTeachersGuide } from '../helpers/manual';
+import { Site } from '../helpers/site';
+import { openPage } from '../helpers/terminal';
+
+test.use({ serviceWorkers: 'allow' });
+
+let site: Site;
+test.beforeEach(async () => {
+  site = new Site();
+  await site.open();
+});
+test.afterEach(() => site.close());
+
+test('after one visit, Help opens the teacher’s guide without a network', async ({ page }) => {
+  await openPage(page, `${site.address}?nodes=1`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await site.close();
+  const guide = await openTeachersGuide(page);
+  await findsSection(guide);
+  await guide.goto(`${site.address}manual/`);
+  await expect(guide).toHaveTitle('Drydock manual');
+});
+
+test('the manual is accessible in both themes, on a phone, and under a strict policy', async ({
+  page,
+}) => {
+  site.policy = "default-src 'self'";
+  await page.goto(`${site.address}manual/class.html`);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
+  await findsSection(page);
+  expect(site.violations).toEqual([]);
+  await page.getByRole('searchbox').fill('lab');
+  await expect(page.getByRole('status')).toContainText('results');
+  await accessible(page, 'all');
+
+  await page.evaluate(() => localStorage.setItem('drydock.theme', 'dark'));
+  await page.setViewportSize({ width: 320, height: 700 });
+  await page.getByRole('link', { name: 'Drydock manual' }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await accessible(page, 'all');
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});

@@ -1,0 +1,62 @@
+/** Browser tests for the guide's cards, and for the room that it leaves to the terminal. */
+import { expect, test } from '@playwright/test';
+import { accessible } from '../helpers/accessible';
+import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
+
+test.use({ viewport: { width: 1366, height: 657 } });
+
+test('text about a result waits for that result, and a learner can always read on', async ({
+  page,
+}) => {
+  await openPage(page, '/?lab=01-first-container&container-start=2');
+  await prompt(page);
+  await page.locator('.app-notice').getByRole('button', { name: 'Dismiss' }).click();
+  await expect(page.locator('.app-notice')).toHaveCount(0);
+
+  await page.locator('.terminal-screen').click();
+  await enter(page, 'docker create --name web -p 8080:80 nginx');
+  await shows(page, /^[\da-f]{64}$/m);
+  const step = page.locator('.guide-body');
+  const run = step.getByRole('button', { name: 'Run on node1' });
+  const result = step.getByText('last line is the container');
+  await run.click();
+  await expect(step.getByText('The command failed')).toBeInViewport();
+  await expect(result).toHaveCount(0);
+
+  await enter(page, 'docker start web; docker ps');
+  await shows(page, /^[\da-f]{12} +nginx .*8080->80\/tcp +web$/m);
+
+  await step.getByRole('button', { name: 'Read ahead' }).click();
+  await expect(result).toBeInViewport();
+  await expect(run).toBeHidden();
+  await accessible(page);
+  await step.getByRole('button', { name: /^Earlier in this step/ }).click();
+  await expect(run).toBeVisible();
+
+  await page.getByRole('button', { name: /^Step 3/ }).click();
+  const premise = step.getByText('nginx is running in');
+  await expect(premise).toBeVisible();
+  await type(page, 'node1', 'docker stop web');
+  await expect(premise).toBeHidden();
+  await step.getByRole('button', { name: 'Show it anyway' }).click();
+  await expect(premise).toBeVisible();
+});
+
+test('a command that is typed before its file is written doesn’t count', async ({ page }) => {
+  const body =
+    '---\nformat: 2\nnodes: 1\n---\n## List\n~~~file notes\nHi\n~~~\n~~~run\nls\n~~~\nThere it is.';
+  await page.route(
+    ({ pathname }) => pathname === '/list.md',
+    (route) => route.fulfill({ body }),
+  );
+  await openPage(page, '/?nodes=1&lab=./list.md');
+  const step = page.locator('.guide-body');
+  await expect(step).toContainText('after you run this');
+  await type(page, 'node1', 'ls');
+  await expect(step).toContainText('before writing the file');
+  await step.getByRole('button', { name: 'Write it for me' }).click();
+  await expect(step).toContainText('Written');
+  await expect(step).not.toContainText('There it is');
+  await type(page, 'node1', 'ls', 'notes');
+  await expect(step).toContainText('There it is');
+});

@@ -1,0 +1,61 @@
+/** Browser tests for the lab catalog: entry points, search and progress. */
+import { expect, test, type Page } from '@playwright/test';
+import { ownLab } from '../../src/testing/own-labs';
+import { accessible } from '../helpers/accessible';
+import { inThird } from '../helpers/thirds';
+
+const catalogOf = (page: Page) => page.getByRole('dialog', { name: 'Labs' });
+const cardOf = (page: Page, id: string) => page.locator(`.lab-card:has(h2 [href="?lab=${id}"])`);
+
+test('a new visitor finds a lab by path and by search', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('link', { name: 'Labs' }).click();
+  const catalog = catalogOf(page);
+  await expect(cardOf(page, '01-first-container')).toContainText('Start here');
+  await accessible(page);
+  await page.keyboard.type('quorom');
+  await expect(catalog.getByRole('status')).toContainText('match “quorum”');
+  await page.keyboard.type(' penguin');
+  await expect(catalog.getByRole('status')).toContainText('No labs match');
+  await catalog.getByRole('button', { name: 'quorum' }).click();
+  await expect(cardOf(page, '03-quorum')).toContainText(ownLab('03-quorum').summary!);
+  await page.keyboard.press('Escape');
+  await catalog.getByRole('tab', { name: 'Know Docker, new to Swarm' }).click();
+  await expect(cardOf(page, '91-swarm-review')).toContainText('Review quiz');
+
+  await page.keyboard.press('Control+Shift+K');
+  await page.keyboard.type('bind mounts');
+  const { title } = ownLab('04-volumes');
+  await expect(page.getByRole('option').first()).toContainText(title);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.bar-lab')).toHaveText(title);
+  await expect(page.getByText('1 node, simulated')).toBeVisible();
+});
+
+test('the catalog remembers progress, on a phone too', inThird(2), async ({ page }) => {
+  const { id, steps, requires } = ownLab('02-images');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`/?lab=${id}`);
+  await page.getByRole('button', { name: /^Step 2:/ }).click();
+  await expect(page.getByRole('heading', { name: steps[1]!.title })).toBeVisible();
+  const labs = page.getByRole('button', { name: 'Labs', exact: true });
+  await labs.click();
+  await expect(cardOf(page, id)).toContainText(`Step 2 of ${steps.length}`);
+  const first = ownLab(requires![0]!).title;
+  await cardOf(page, id)
+    .getByRole('link', { name: `Not done: ${first}` })
+    .click();
+  await expect(page.locator('.bar-lab')).toHaveText(first);
+  await labs.click();
+  const catalog = catalogOf(page);
+  const back = catalog.getByRole('link', { name: 'Continue where you left off' });
+  await accessible(page);
+  await back.click();
+  await expect(page.locator('.bar-lab')).toHaveText(ownLab(id).title);
+  await labs.click();
+  await catalog.getByRole('button', { name: 'Reset progress' }).click();
+  await catalog.getByRole('button', { name: 'Reset', exact: true }).click();
+  await expect(back).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(catalog).toHaveCount(0);
+});

@@ -1,0 +1,68 @@
+/**
+ * Browser tests that play the built-in labs from the first step to the last. The labs rotate, one per run.
+ * Each card must show its unmet goals and the objects that its step highlights, without scrolling.
+ * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
+ */
+import { expect, test } from '@playwright/test';
+import { ownLab, ownLabIds } from '../../src/testing/own-labs';
+import { sample } from '../../src/testing/sample';
+import { isIncident, type Lab } from '../../src/labs/lab';
+import { inPathOrder } from '../../src/labs/lab-order';
+import { SEQUELS } from '../../src/labs/sequels';
+import { Learner, type Hands } from '../helpers/learner';
+
+/** These labs are played both by clicking and by typing. Challenges have no commands to click. */
+const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];
+
+function handsFor({ id, path }: Lab): Hands[] {
+  if (path === 'challenges' || isIncident({ path })) return ['typing'];
+  return TYPED.includes(id) ? ['clicking', 'typing'] : ['clicking'];
+}
+
+const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
+const LABS = inPathOrder(ownLabIds().map(ownLab));
+/** The start of the beginner path. */
+const ON_A_PHONE = [
+  '01-first-container',
+  '01-environment',
+  '04-volumes',
+  '04-networks',
+  '04-debugging',
+];
+const ALL = [
+  ...LABS.flatMap((lab) => handsFor(lab).map((hands) => [lab, hands, 'laptop'] as const)),
+  ...LABS.filter(({ id }) => ON_A_PHONE.includes(id)).map(
+    (lab) => [lab, 'clicking', 'phone'] as const,
+  ),
+];
+const plays = sample('labs in the browser', ALL, { oneIn: ALL.length, oneInFull: ALL.length });
+
+async function play(learner: Learner, { id, steps }: Lab, screen: string): Promise<void> {
+  const folder = process.env['DRYDOCK_SHOTS'];
+  for (const [i, step] of steps.entries())
+    await test.step(step.title, () =>
+      learner.doStep(step, folder && `${folder}/${id}-${i + 1}-${screen}.png`),
+    );
+}
+
+for (const [lab, hands, screen] of plays) {
+  test(`${lab.id} by ${hands} on a ${screen}`, async ({ page }) => {
+    test.setTimeout(600_000);
+    await page.setViewportSize(SCREENS[screen]);
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    const learner = new Learner(page, hands);
+    await learner.open(lab);
+    await play(learner, lab, screen);
+    await expect(page.locator('.guide-body h1')).toHaveText('Lab finished');
+    await expect(page.locator('.guide-recap')).toHaveCount(lab.recap === undefined ? 0 : 1);
+    // A lab's sequel is also played in a separate test, where the sequel's own setup prepares the nodes.
+    const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
+    if (sequel) {
+      await page.locator('.guide-on').click();
+      await play(learner, ownLab(sequel.id), screen);
+      await expect(page).toHaveURL(new RegExp(`lab=${sequel.id}$`));
+    }
+    expect(errors).toEqual([]);
+  });
+}

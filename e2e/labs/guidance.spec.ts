@@ -1,0 +1,104 @@
+/** Browser tests for onboarding: the first-visit intro, and hints about mistakes. */
+import { expect, test } from '@playwright/test';
+import { ownLab } from '../../src/testing/own-labs';
+import { accessible } from '../helpers/accessible';
+import { drop } from '../helpers/folder-drop';
+import { enter, openPage, prompt, shows } from '../helpers/terminal';
+import { FULL_ONLY } from '../helpers/thirds';
+
+const FIRST_LAB = ownLab('01-first-container');
+
+test(
+  'a first visit shows a swarm that survives losing its leader, then turns into the regular page',
+  FULL_ONLY,
+  async ({ page }) => {
+    await page.goto('/');
+    // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
+    await expect(page.getByRole('status')).toContainText('Each small box');
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await expect(page.getByRole('status')).toContainText('Green dots');
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: 'Crash the leader' }).click();
+    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
+    await expect(page.getByRole('status')).toContainText('was elected');
+    await expect(page.locator('.opening-count')).toContainText(/ [1-9]\d* failed/);
+    await accessible(page);
+    await page.getByRole('button', { name: 'Just play' }).click();
+    await expect(page.getByRole('heading', { name: 'Failure demos' })).toBeVisible();
+    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
+    await page.goto('about:blank');
+    await page.goto('/');
+    await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
+  },
+);
+
+test('a lab that was skipped to its end stays open', FULL_ONLY, async ({ page }) => {
+  await page.goto('/?lab=91-swarm-review');
+  for (const { title } of ownLab('91-swarm-review').steps) {
+    await expect(page.locator('.guide-body h1')).toHaveText(title);
+    await page.getByRole('button', { name: 'Skip this step' }).click();
+  }
+  await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
+  await page.getByRole('button', { name: 'Labs', exact: true }).click();
+  await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(/\d+ in total/);
+});
+
+test('the guide shows the actual tokens, and a mistake gets a helpful hint', async ({ page }) => {
+  await openPage(page, '/?nodes=2&lab=01-swarm');
+  await prompt(page);
+  await enter(page, 'swarm init');
+  const remark = page.getByRole('note', { name: 'Tip' });
+  await remark.getByRole('button', { name: 'Run on node1' }).click();
+  await expect(page.locator('.machine[data-rank="leader"]')).toContainText('node1');
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(page.locator('.token').first()).toHaveText(
+    /^SWMTKN-1-[a-z0-9]{50}-[a-z0-9]{25}\s*$/,
+  );
+  await page.locator('.guide dfn').first().focus();
+  await accessible(page);
+});
+
+test('a learner who is new to terminals can get through', FULL_ONLY, async ({ page }) => {
+  await openPage(page, '/?lab=01-first-container');
+  await prompt(page);
+  await page.locator('.guide-body h1').click();
+  const remark = page.getByRole('note', { name: 'Tip' });
+  const run = page.locator('.guide-body').getByRole('button', { name: 'Run on node1' });
+  // Types without clicking the terminal first.
+  await page.keyboard.type('echo "open\n');
+  await expect(remark).toContainText('A quote or parenthesis is still open');
+  await run.click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(page.locator('.guide-body h1')).toHaveText(FIRST_LAB.steps[1]!.title);
+  await prompt(page);
+  await page.keyboard.type('docker ru');
+  await shows(page, /docker ru$/);
+  await run.click();
+  await expect(page.locator('.step-card-line')).toContainText('docker ps');
+  await run.click();
+  await shows(page, 'nginx: command not found');
+  await prompt(page);
+  await enter(page, 'docker exec -it web sh');
+  await shows(page, /\n#$/);
+  await enter(page, 'docker ps');
+  await remark.getByRole('button', { name: 'Run on node1' }).click();
+  await prompt(page);
+  await expect(remark).toHaveCount(0);
+  await page.getByRole('button', { name: /^Step 4/ }).click();
+  const marks = page.locator('.guide-progress button');
+  await expect(marks.nth(0)).toHaveAttribute('data-state', 'done');
+  await expect(marks.nth(2)).toHaveAttribute('data-state', 'skipped');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole('button', { name: 'Guide', exact: true }).click();
+  await run.first().click();
+  await expect(page.locator('.question legend')).toBeInViewport();
+  await expect(page.locator('[data-object="container:site"]')).toBeInViewport();
+  await expect(page.locator('.xterm-rows > div').nth(2)).toBeInViewport();
+});
+
+test('a lab that is dropped on a first visit opens', async ({ page }) => {
+  await page.goto('/');
+  await expect(page.getByRole('button', { name: 'Just play' })).toBeVisible();
+  await drop(page, 'mine', { 'mine.md': '---\nnodes: 1\n---\n## My step\nText.\n' }, 'mine.md');
+  await expect(page.locator('.guide-body h1')).toHaveText('My step');
+});

@@ -1,0 +1,83 @@
+/** Browser tests of incidents and on-call mode. */
+import { expect, test } from '@playwright/test';
+import { accessible } from '../helpers/accessible';
+import { mockBackend } from '../helpers/mock-backend';
+import { skipPreloading } from '../helpers/preloading';
+import { enter, openPage, prompt, shows } from '../helpers/terminal';
+
+test.beforeEach(skipPreloading);
+
+test.use({ viewport: { width: 1366, height: 657 } });
+
+const READY = '.guide-next[aria-disabled="false"]';
+
+test('the picture hides the cause until the incident is resolved', async ({ page }) => {
+  await openPage(page, './?lab=36-rollback-failed&variation=4');
+  await expect(page.locator('.board')).toContainText('tickets 0/1');
+  await expect(page.locator('.canvas-views, .canvas-foot, .remark')).toHaveCount(0);
+  expect(await page.locator('.app').innerHTML()).not.toContain('license');
+  await accessible(page);
+  await page.locator('.xterm-helper-textarea').focus();
+  await prompt(page);
+  await enter(page, 'docker service ps --no-trunc --format {{.Error}} tickets');
+  await shows(page, /config \w+ not found/);
+  await expect(page.locator('.incident-line')).toHaveText('Open incident');
+  await enter(
+    page,
+    'docker service update -d --config-rm license-v1 --config-add src=license-v2,target=/license tickets',
+  );
+  await expect(page.locator('.incident-line')).toContainText('Resolved', { timeout: 60_000 });
+  await expect(page.locator('.canvas-views')).toBeVisible();
+  await page.locator(READY).click();
+  await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('rotated a config');
+  await page.getByRole('button', { name: 'Replay the cause' }).click();
+  await expect(page.locator('.why-chain li').last()).toContainText('license-v1');
+  await expect(page.locator('.canvas-view')).not.toContainText('running');
+  await page.getByRole('button', { name: 'Close the explanation' }).click();
+  await expect(page.locator('.canvas-view')).toContainText('running');
+  await expect(page.getByRole('region', { name: 'Debrief' })).toBeVisible();
+});
+
+test('a hint reveals the picture, and a saved run keeps that and its variation', async ({
+  page,
+}) => {
+  await openPage(page, './?lab=31-old-price&variation=5');
+  await expect(page.locator('.board')).toContainText('tickets running');
+  await page.getByRole('button', { name: 'Hint', exact: true }).click();
+  await expect(page.locator('.canvas-views')).toBeVisible();
+  await page.locator('.xterm-helper-textarea').focus();
+  await enter(page, 'docker ps');
+  await page.waitForFunction('history.state?.drydock?.id');
+  await page.evaluate('history.replaceState(history.state, "", "?lab=31-old-price")');
+  await page.reload();
+  await expect(page.locator(READY)).toBeVisible();
+  await expect(page.locator('.guide-body')).toContainText('/srv/tickets');
+  await expect(page.locator('.canvas-views')).toBeVisible();
+});
+
+test('going on call draws an incident that its seed opens again', async ({ page }) => {
+  await openPage(page, './?nodes=1#labs');
+  await page.getByRole('tab', { name: /^Troubleshooting/ }).click();
+  await page.getByRole('button', { name: /^Go on call/ }).click();
+  await page.waitForURL(/\?oncall=\d+&lab=[\w-]+&variation=\d$/);
+  const address = page.url();
+  const report = await page.locator('.guide-body blockquote').innerText();
+  await page.goto(address.split('&')[0]!);
+  await expect(page).toHaveURL(address);
+  await expect(page.locator('.guide-body blockquote')).toHaveText(report);
+  await expect(page.locator('.board-cards')).toBeVisible({ timeout: 120_000 });
+  await expect(page.locator('.canvas-views')).toHaveCount(0);
+  await page.goto('./?lab=31-old-price&variation=99');
+  await expect(page.locator('.guide-body')).toContainText('must be a number from 1 to 6');
+});
+
+test('real nodes are cleared only with consent, and the setup stays folded', async ({ page }) => {
+  const heard = await mockBackend(page, 1);
+  await openPage(page, '/?nodes=1&lab=36-rollback-failed');
+  const request = page.locator('.guide-body [role="alert"]');
+  await expect(request).toContainText('deletes');
+  await expect(request.getByText('docker secret rm')).toBeHidden();
+  expect(heard).toEqual([]);
+  await request.getByRole('button', { name: 'Clear the nodes and set up' }).click();
+  await expect.poll(() => heard.join()).toMatch(/swarm leave.*swarm init.*secret rm/s);
+});

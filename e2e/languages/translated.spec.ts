@@ -1,0 +1,50 @@
+/** Browser test of the page under an imitation of Chrome's translator, which here "translates" into capitals. */
+import { expect, test } from '@playwright/test';
+import { ownLab } from '../../src/testing/own-labs';
+import { openPage, shows } from '../helpers/terminal';
+
+/** Like Chrome, merges adjacent text, and replaces it with `<font><font>TEXT</font></font>`. Runs in the page. */
+function translateForever(): void {
+  const fontWith = (content: Node | string) => {
+    const font = document.createElement('font');
+    font.append(content);
+    return font;
+  };
+  setInterval(() => {
+    for (const element of document.querySelectorAll<HTMLElement>('body *:not(font, svg *)')) {
+      if (!element.translate || element.matches('script, noscript, adopted-style')) continue;
+      const texts = () => [...element.childNodes].filter((node) => node instanceof Text);
+      if (texts().length > 1) element.normalize();
+      for (const text of texts())
+        if (text.data.trim()) text.replaceWith(fontWith(fontWith(text.data.toUpperCase())));
+    }
+  }, 100);
+}
+
+test('a translated lab stays up to date, and keeps its commands and names', async ({ page }) => {
+  const errors: string[] = [];
+  page.on('pageerror', (error) => errors.push(error.message));
+  await page.addInitScript(translateForever);
+  const { id, steps } = ownLab('01-first-container');
+  await openPage(page, `/?lab=${id}`);
+  for (const { title } of steps.slice(0, 4)) {
+    await expect(page.locator('.guide-body h1')).toHaveText(title.toUpperCase());
+    await page.locator('.guide-next[aria-disabled="false"]').dispatchEvent('click');
+  }
+  await expect(page.locator('.guide-body h1')).toHaveText(steps[4]!.title.toUpperCase());
+  await shows(page, 'docker run');
+
+  const soon = expect.configure({ soft: true, timeout: 10_000 });
+  await soon(page.locator('.check')).toHaveText([/^YOU FOUND YOUR REQUEST IN THE LOGS.*NOT YET$/]);
+  for (const name of ['web', 'site']) {
+    const card = page.locator(`[data-object="container:${name}"]`);
+    await soon(card.locator('strong')).toHaveText(name);
+    await soon(card.locator('.host-state')).toContainText('RUNNING');
+  }
+  await soon(page.locator('.command code').first()).toHaveText('docker logs site');
+  await page.locator('.command-run:enabled').click();
+  await soon(page.locator('.prose code')).toContainText(['GET /', 'curl']);
+  await soon(page.locator('.terminal-tab')).toContainText('node1');
+  await soon(page.getByText('because of a bug in Drydock')).toHaveCount(0);
+  expect(errors).toEqual([]);
+});

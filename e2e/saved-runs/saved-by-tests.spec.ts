@@ -1,0 +1,111 @@
+/** Tests for a cluster driven by a test: its run is deterministic, resumes elsewhere, and opens in the page. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { startSwarm, type SwarmOptions } from '../../src/bin/testing';
+import { openPage, prompt, type } from '../helpers/terminal';
+import { chooseFromMenu } from '../helpers/menu';
+
+const folder = mkdtempSync(join(tmpdir(), 'drydock-tests-'));
+test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+/** Drives a cluster and returns its run file. */
+async function drive(name: string, options: SwarmOptions): Promise<string> {
+  const swarm = await startSwarm(options);
+  const file = join(folder, name);
+  try {
+    await swarm.exec('docker service create --detach --name web --replicas 3 nginx');
+    await swarm.wait('service web 3/3');
+    await swarm.chaos('crash node1');
+    await swarm.wait('leader', { node: 'node2' });
+    // Only the first of two equal runs asks, so their comparison shows that asking changes nothing.
+    if (name === 'first.json') {
+      const { verdict, text } = await swarm.why('node:node1');
+      expect([verdict, text]).toEqual(['cause', expect.stringMatching(/power/)]);
+      expect((await swarm.why()).links).not.toEqual([]);
+      expect((await swarm.why('Node:node2')).verdict).toBe('no-failure');
+      await expect(swarm.why('service:wbe')).rejects.toThrow('no such object: service:wbe');
+      await expect(swarm.why('web')).rejects.toThrow('expected TYPE:NAME');
+    }
+    await swarm.saveRun(file);
+  } finally {
+    await swarm.stop();
+  }
+  return file;
+}
+
+test('a run saved by a test resumes and opens in the page', async ({ page }) => {
+  const options = { managers: 3, speed: 0, date: '2026-01-15T09:00:00Z' };
+  const file = await drive('first.json', options);
+  expect(readFileSync(await drive('second.json', options))).toEqual(readFileSync(file));
+
+  // UTF-16, as PowerShell's `>` would write it.
+  const wide = join(folder, 'utf-16.json');
+  writeFileSync(wide, `\ufeff${readFileSync(file, 'utf8')}\r\n`, 'utf16le');
+  const next = await startSwarm({ speed: 0, run: wide });
+  const nodes = "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'";
+  const { stdout } = await next.exec(nodes, { node: 'node2' });
+  await next.stop();
+  expect(stdout).toContain('Leader');
+  expect(stdout).not.toContain('node1 Leader');
+
+  await openPage(page);
+  await prompt(page);
+  await chooseFromMenu(page, 'My runs');
+  await page.getByLabel('Import').setInputFiles(file);
+  await page.getByRole('button', { name: 'first', exact: true }).click();
+  await page.getByRole('button', { name: 'Resume time' }).click();
+  await type(page, 'node2', nodes, stdout.trim().split('\n')[1]);
+});
+
+test('invalid options and commands are rejected with a message', async () => {
+  await expect(startSwarm({ managers: 9 })).rejects.toThrow(
+    "--managers (9) can't be greater than --nodes (3)",
+  );
+  await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('no such file: /nosuch');
+  const swarm = await startSwarm({ nodes: 1, speed: 0 });
+  try {
+    expect((await swarm.exec('docker info -f {{.ServerVersion}}')).stdout).toBe('28.5.2\n');
+    await expect(swarm.chaos('crash node7')).rejects.toThrow('no such node: node7');
+    await expect(swarm.wait('nonsense')).rejects.toThrow('unknown wait: nonsense');
+    await expect(swarm.exec('true', { node: 'node7' })).rejects.toThrow('no such node: node7');
+    expect(await swarm.exec('cat; false', { stdin: 'ü' })).toEqual({
+      exitCode: 1,
+      stdout: 'ü',
+      stderr: '',
+    });
+  } finally {
+    await swarm.stop();
+  }
+});
+
+test('a test sends traffic and reads its counts', async () => {
+  const swarm = await startSwarm({ nodes: 1, speed: 0 });
+  try {
+    await swarm.exec('docker run -d --name web -p 8080:80 nginx:alpine');
+    await swarm.wait('ok curl -sf localhost:8080');
+    await swarm.chaos('traffic 8080 10');
+    await swarm.wait('at least 20 requests were answered and none failed');
+    await swarm.exec('docker kill web');
+    await swarm.wait('at least 5 requests failed');
+    const { answered, failed } = await swarm.traffic();
+    expect(answered['nginx:alpine']).toBeGreaterThanOrEqual(20);
+    expect(failed['refused']).toBeGreaterThanOrEqual(5);
+  } finally {
+    await swarm.stop();
+  }
+});
+
+test('a test sets the container start time', async () => {
+  const swarm = await startSwarm({ nodes: 1, speed: 0, containerStart: '5s' });
+  try {
+    await swarm.exec('docker create --name web nginx');
+    const { stdout } = await swarm.exec(
+      't=$(date +%s); docker start web; echo $(($(date +%s) - t))',
+    );
+    expect(stdout).toMatch(/^web\n[56]\n$/);
+  } finally {
+    await swarm.stop();
+  }
+});

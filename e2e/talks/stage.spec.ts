@@ -1,0 +1,205 @@
+/**
+ * Browser tests for a slide deck with a live cluster, and for the main page's presentation mode: a
+ * presenter's remote moves forward and back through the steps.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api';
+import { accessible } from '../helpers/accessible';
+import { openPage, shows } from '../helpers/terminal';
+import { FULL_ONLY } from '../helpers/thirds';
+import { chooseFromMenu } from '../helpers/menu';
+
+const TALK = `# One machine
+
+---
+
+## It works
+
+\`\`\`cluster containers terminal nodes=1
+docker run -d --name web nginx
+> Another one
+docker run -d --name db redis
+\`\`\`
+`;
+
+test('a talk steps through its moments and back', FULL_ONLY, async ({ page }) => {
+  await page.route('**/talk.md', (route) =>
+    route.fulfill({ body: TALK, contentType: 'text/markdown' }),
+  );
+  await page.goto('/stage.html?talk=talk.md');
+  await expect(page.getByRole('heading', { name: 'One machine' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  const cluster = page.locator('drydock-cluster');
+  const names = async () => {
+    const command = "docker ps --format '{{.Names}}'";
+    const run = (element: DrydockCluster, line: string) => element.run('node1', line);
+    return (await cluster.evaluate(run, command)).stdout.trim().split('\n');
+  };
+  await expect.poll(names).toEqual(['web']);
+  // The presenter's remote also works while the terminal has focus.
+  await cluster.locator('iframe').contentFrame().locator('.terminal-screen').click();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('Another one')).toBeVisible();
+  await expect.poll(names).toEqual(['db', 'web']);
+  await expect(page).toHaveURL(/#2\.1$/);
+  await accessible(page);
+  await page.keyboard.press('PageUp');
+  await expect(page.getByText('Another one')).toBeHidden();
+  await expect.poll(names).toEqual(['web']);
+  // A link can point to a step of the presentation. Opening it plays everything up to and including that
+  // step.
+  await page.goto('about:blank');
+  await page.goto('/stage.html?talk=talk.md#2.1');
+  await expect(page.getByText('Another one')).toBeVisible();
+  await expect.poll(names).toEqual(['db', 'web']);
+});
+
+test('a talk lists the problems in its file', async ({ page }) => {
+  const body = '---\nmarp: true\n---\n# One\n<!-- a note -->\n\n---\n\n```cluster <b>\n';
+  await page.route('**/talk.md', (route) => route.fulfill({ body, contentType: 'text/markdown' }));
+  await page.goto('/stage.html?talk=talk.md');
+  await expect(page.locator('section').first()).toHaveText('One');
+  await expect(page.getByText('Error, line 9: this block is not closed')).toBeVisible();
+  await accessible(page);
+  await page.getByText('1 error and 1 note in this talk').press('Space');
+  await expect(page.getByText('Error, line 9')).toBeHidden();
+  await expect(page).toHaveURL(/#1$/);
+});
+
+const caption = (page: Page) => page.locator('.stage-caption');
+
+async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+const LAB = `---
+title: On the stage
+nodes: 1
+---
+## Start
+~~~show
+view: Overview
+~~~
+Not found.
+~~~run
+nginx
+~~~
+Start it.
+~~~run
+docker run -d \\
+  --name web nginx
+~~~
+~~~task
+List it.
+~~~
+Look at **Processes**.
+~~~solution
+node1$ nginx
+node1$ docker run -d --name web nginx
+node1$ docker ps
+~~~
+## End
+~~~show
+view: Overview
+~~~
+That's all.
+`;
+
+test('a remote steps through a lab on the stage, and back', async ({ page }) => {
+  await page.route(
+    ({ pathname }) => pathname === '/lab.md',
+    (route) => route.fulfill({ body: LAB }),
+  );
+  await openPage(page, './?nodes=1&lab=/lab.md');
+  await chooseFromMenu(page, 'Present on the stage');
+  await expect(page.getByRole('button', { name: /On the stage/ })).toBeFocused();
+  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+  await press(page, 'PageDown');
+  await expect(page.getByText('Press → to start')).toBeVisible();
+  // However fast the keys are pressed, every command runs in turn.
+  await press(page, ...Array<string>(4).fill('PageDown'));
+  await expect(caption(page)).toContainText('docker ps');
+  await shows(page, /nginx .* Up .* web/);
+  // The stage opens the view that the lab's next paragraph mentions.
+  await press(page, 'PageDown');
+  await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
+  // The next step opens its own view.
+  await press(page, 'PageDown');
+  await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
+  await press(page, ...Array<string>(5).fill('PageUp'));
+  await expect(caption(page)).toContainText('Not found');
+  await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
+  // Keys go to the terminal while the user types there, and back to the presentation afterward.
+  await press(page, 'Enter');
+  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.keyboard.type('docker ps -aq | wc -l\n');
+  await shows(page, /\n0\n/);
+  await press(page, 'F6', 'c', 'c');
+  await expect(page.locator('.stage-terminals')).toBeHidden();
+  await press(page, 'Escape');
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toBeVisible();
+  await expect(page).toHaveURL(/\?nodes=1&lab=%2Flab\.md$/);
+});
+
+test(
+  'a moment of a failure can be shared as a link and as a video',
+  FULL_ONLY,
+  async ({ page, context }) => {
+    test.setTimeout(480_000);
+    const words = 'Who <b>leads</b> now?';
+    await page.goto('./?nodes=3&stage=leader-crash');
+    await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
+    await press(page, ...Array<string>(5).fill('PageDown'));
+    await expect(caption(page)).toContainText(/node[23] times out/);
+    await expect(page.locator('.stage-skipped')).toHaveText(/\+\d+s/);
+    await accessible(page);
+    await press(page, 's');
+    await page.getByLabel('Caption').fill(words);
+    await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
+    const link = await page.getByLabel('Link to this run').inputValue();
+
+    const saved = page.waitForEvent('download', { timeout: 120_000 });
+    await page.getByRole('button', { name: 'Export video' }).click();
+    const film = readFileSync(await (await saved).path()).toString('base64');
+    const { width, change } = await page.evaluate(watch, film);
+    expect(width).toBe(1280);
+    expect(change).toBeGreaterThan(1000);
+    await expect(caption(page)).toContainText(/node[23] times out/);
+    await page.close();
+
+    const other = await context.newPage();
+    await other.goto(link);
+    await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
+    await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
+    await expect(other.locator('.raft-manager[data-role="leader"]')).toContainText('term 3', {
+      timeout: 120_000,
+    });
+    await expect(other.locator('.stage-time')).toContainText('Paused');
+  },
+);
+
+/**
+ * Opens a video in the page. Returns its width and the number of color values that differ between its first
+ * and last frame.
+ */
+async function watch(film: string): Promise<{ width: number; change: number }> {
+  const video = document.createElement('video');
+  video.src = URL.createObjectURL(await (await fetch(`data:;base64,${film}`)).blob());
+  video.muted = true;
+  await new Promise((resolve) => video.requestVideoFrameCallback(resolve));
+  const picture = () => {
+    const context = new OffscreenCanvas(320, 200).getContext('2d')!;
+    context.drawImage(video, 0, 0, 320, 200);
+    return context.getImageData(0, 0, 320, 200).data;
+  };
+  const first = picture();
+  // Seek instead of playing, because a busy computer drops frames and can end on an early one.
+  video.currentTime = video.duration;
+  await Promise.all([
+    new Promise((resolve) => (video.onseeked = resolve)),
+    new Promise((resolve) => video.requestVideoFrameCallback(resolve)),
+  ]);
+  const change = picture().filter((value, i) => Math.abs(value - first[i]!) > 24).length;
+  return { width: video.videoWidth, change };
+}

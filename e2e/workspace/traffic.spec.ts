@@ -1,0 +1,33 @@
+/** Browser test for steady traffic: the button beside a port, the request strip, and rewinding to a failure. */
+import { expect, test } from '@playwright/test';
+import { accessible } from '../helpers/accessible';
+import { SIZES, expectToFit } from '../helpers/layout';
+import { openPage, type } from '../helpers/terminal';
+import { showPicture } from '../helpers/views';
+import { inThird } from '../helpers/thirds';
+
+test('sends traffic to a port, and rewinds to a failed request', inThird(1), async ({ page }) => {
+  await openPage(page);
+  await type(page, 'node1', 'docker run -d --name web -p 8080:80 nginx:1.25', /\n\w{64}\n/);
+  const strip = page.getByRole('region', { name: 'Requests to port 8080' });
+  await expect(strip).toBeHidden();
+  await page.getByRole('button', { name: 'Send traffic to port 8080' }).click();
+  await expect(strip).toContainText('nginx:1.25');
+  await type(page, 'node2', 'chaos traffic reset; sleep 2; chaos crash node1');
+  await strip
+    .getByRole('button', { name: /failed \(timeout\)/ })
+    .nth(1)
+    .click();
+  await expect(strip.getByRole('status')).toContainText('went to node1, which is down');
+  await expect(page.getByRole('button', { name: 'Resume time' })).toBeVisible();
+  await accessible(page);
+  for (const size of SIZES.toReversed()) {
+    await page.setViewportSize(size);
+    await showPicture(page);
+    await expectToFit(page, `the request strip at ${size.width}x${size.height}`, '.traffic');
+  }
+  expect((await strip.boundingBox())!.height).toBeLessThanOrEqual(50);
+  await strip.getByRole('button', { name: 'Stop traffic' }).click();
+  await strip.getByRole('button', { name: 'Clear' }).click();
+  await expect(strip).toBeHidden();
+});
