@@ -81,7 +81,7 @@ const generate: Plugin = {
   name: 'drydock-generate',
   config() {
     generateSources();
-    makeMissingPacks();
+    if (!process.env['VITEST']) makeMissingPacks();
   },
 };
 
