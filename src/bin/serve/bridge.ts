@@ -94,24 +94,31 @@ function refuse(response: ServerResponse, { status, message }: ApiError): void {
 }
 
 /** Handles a request to upgrade its connection to a raw stream. */
-export function bridgeUpgrade(
+export async function bridgeUpgrade(
   host: ClusterHost,
   node: string,
   request: IncomingMessage,
   socket: Duplex,
   first: Buffer,
   around?: Surroundings,
-): void {
-  const length = Number(request.headers['content-length'] ?? 0);
-  let held = first;
+): Promise<void> {
   let exchange: ApiExchange | undefined;
-  let inputClosed = false;
+  socket.on('error', () => undefined);
+  socket.on('close', () => exchange?.hangUp());
+  // Node 26 delivers the body through the request. Earlier versions leave it at the start of the stream.
+  const parsed = await readBody(request);
+  const length = Number(request.headers['content-length'] ?? parsed?.length);
+  if (!parsed || length > MAX_BODY_BYTES || socket.destroyed) {
+    socket.destroy();
+    return;
+  }
+  let held = Buffer.concat([parsed, first]);
   const begin = () => {
     const body = held.subarray(0, length);
     const rest = held.subarray(length);
     exchange = openRaw(host, node, apiRequest(request, body), socket, around);
     if (rest.length > 0) exchange.send(new Uint8Array(rest));
-    if (inputClosed) exchange.closeInput();
+    if (socket.readableEnded) exchange.closeInput();
   };
   socket.on('data', (chunk: Buffer) => {
     if (exchange) {
@@ -121,12 +128,7 @@ export function bridgeUpgrade(
     held = Buffer.concat([held, chunk]);
     if (held.length >= length) begin();
   });
-  socket.on('end', () => {
-    inputClosed = true;
-    exchange?.closeInput();
-  });
-  socket.on('error', () => undefined);
-  socket.on('close', () => exchange?.hangUp());
+  socket.on('end', () => exchange?.closeInput());
   if (held.length >= length) begin();
 }
 

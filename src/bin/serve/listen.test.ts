@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, type AddressInfo } from 'node:net';
 import type { Server } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -60,6 +61,18 @@ describe('a served node', () => {
       'HTTP/1.1 101 UPGRADED\r\nContent-Type: application/x-raw\r\nConnection: Upgrade\r\n' +
         'Upgrade: tcp\r\n\r\nbody of 5\ntyped\nbye\n',
     );
+  });
+
+  it('waits for the body of an upgrade request, and keeps the input that follows it', async () => {
+    const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
+    const upgraded = once(server, 'upgrade');
+    socket.write(
+      'POST /attach HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\n' +
+        'Upgrade: tcp\r\nContent-Length: 5\r\n\r\nab',
+    );
+    await upgraded;
+    socket.end('cdetyped\n');
+    expect((await socket.toArray()).join('')).toMatch(/\r\n\r\nbody of 5\ntyped\nbye\n$/);
   });
 
   it.each([

@@ -39,7 +39,7 @@ export async function listen(
     request.url = spokenPath(request.url ?? '/', own);
     // `Upgrade: tcp` switches the connection to a raw stream, and `Upgrade: websocket` to WebSocket messages.
     // On other routes, Docker clients request "h2c" (HTTP/2).
-    bridgeUpgrade(host, node, request, socket, first, around);
+    bridgeUpgrade(host, node, request, socket, first, around).catch(() => socket.destroy());
   });
   // `docker events` and `logs -f` can be silent for hours.
   server.requestTimeout = 0;
