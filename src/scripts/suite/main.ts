@@ -82,7 +82,7 @@ async function staticChecks(toLint: readonly string[], alongside: Check[] = []):
     ['untranslated text', tool('tsx', 'src/scripts/check-messages.ts')],
     ['format', tool('oxfmt', '--check', ...STYLED)],
   ];
-  await check('generated sources', tool('tsx', 'src/scripts/generate/preload.mjs'));
+  await check('generated sources', ['src/scripts/run.mjs']);
   const lane = async () => {
     for (let next = rest.shift(); next; next = rest.shift()) await check(...next);
   };

@@ -13,9 +13,7 @@ import { formMachines, Machines } from './machines';
 import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds';
 
 const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
-const PRELOAD = new URL('../../../scripts/generate/preload.mjs', import.meta.url).href;
-/** Whether this process was started with tsx; unit tests run without it. */
-const IS_TSX = process.execArgv.some((word) => word.includes('tsx'));
+const LOADER = new URL('../../../host/node/load-typescript.mjs', import.meta.url).href;
 /**
  * CPU time limits in seconds, after which a run counts as hung: one for a whole batch of inputs, and one for
  * each input when they are retried individually to find the one that hangs.
@@ -91,11 +89,7 @@ function secondsOf(pid: number): number {
 /** Runs a job in a child process, and kills it if it works too long without reporting. */
 function inChild(order: Order, hangS: number, onFound: (found: Found) => void): Promise<End> {
   const child = fork(CHILD, [], {
-    execArgv: [
-      ...(IS_TSX ? process.execArgv : ['--import', 'tsx', '--import', PRELOAD]),
-      `--max-old-space-size=${HEAP_MB}`,
-      `--stack-size=${STACK_KB}`,
-    ],
+    execArgv: [`--import=${LOADER}`, `--max-old-space-size=${HEAP_MB}`, `--stack-size=${STACK_KB}`],
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
   const pid = child.pid!;
